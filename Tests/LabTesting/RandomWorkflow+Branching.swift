@@ -15,7 +15,8 @@ extension RandomWorkflow {
     lines += ["nodes:", "  web: \(start)"] + design.nodes
     if !design.channels.isEmpty { lines += ["channels:"] + design.channels }
     lines += design.rarely("workflow: {must_complete: true}", "workflow: {must_complete: true, start: web, core: [n1]}")
-    lines.append("scenarios: {random: {load: \(design.load())}}")
+    let load = design.load(canShare: lines.contains { $0.contains(": account") })
+    lines.append("scenarios: {random: {load: \(load)}}")
     return (lines + ["expect: \(design.writtenExpectations())", ""]).joined(separator: "\n")
   }
 
@@ -24,9 +25,10 @@ extension RandomWorkflow {
     return map([trigger, "do: [\(child(depth: 0, isDurable: false))]"])
   }
 
-  private mutating func load() -> String {
-    if one(in: 25) { return pick(["{users: 1, think: 1s, for: 2s}", "{count: 3, every: 5ms}"]) }
-    return pick(["1", "1", "{count: 2, every: 1ms}", "{count: 2, every: 1ms, same: [account]}"])
+  private mutating func load(canShare: Bool) -> String {
+    if one(in: 15) { return pick(["{users: 1, think: 1s, for: 2s}", "{count: 3, every: 5ms}"]) }
+    if canShare, one(in: 2) { return "{count: 2, every: 1ms, same: [account]}" }
+    return pick(["1", "1", "{count: 2, every: 1ms}"])
   }
 
   private mutating func writtenExpectations() -> String {
@@ -37,10 +39,10 @@ extension RandomWorkflow {
       if group.count > 1, one(in: 2) { entries.append("\(key): [\(list(Array(group)))]") }
     }
     if !compensations.isEmpty { entries.append("compensated_by: \(map(compensations))") }
-    entries += rarely("ordered: [{\(pick(places)): account}]")
+    entries += sometimes("ordered: [{\(pick(places)): account}]")
     let codes = ["DIVERGE", "DUP", "LOST", "OOO", "ORPHAN", "PARKED", "PARTIAL", "SAGA", "STALE", "STUCK"]
     entries += sometimes("never: [\(pick(codes))]")
-    entries += slip(pick(["answers: [{of: n1, at_least: 90%, within: 1s, recovers: 1s}]"] + expectations))
+    entries += rarely(pick(["answers: [{of: n1, at_least: 90%, within: 1s, recovers: 1s}]"] + expectations))
     var tolerances: [String] = []
     while one(in: 2), tolerances.count < 3 {
       let code = one(in: 4) ? pick(codes) : pick(["LOST", "LOST", "PARTIAL", "DUP"])
@@ -73,9 +75,10 @@ extension RandomWorkflow {
     var words = callSettings(isDurable: isDurable)
     if depth > 0, one(in: 5) {
       let booking = newEffect()
-      let cancel = map(["effect: un\(booking)", "key: id"] + sometimes("cancels: \(booking)"))
+      let verb = stages.isMultiple(of: 2) ? "effect" : "write"
+      let cancel = map(["\(verb): un\(booking)", "key: id"] + sometimes("cancels: \(booking)"))
       compensations.append("\(booking): un\(booking)")
-      let handlers = "handlers: {book: [{effect: \(booking), key: id}], cancel: [\(cancel)]}"
+      let handlers = "handlers: {book: [{\(verb): \(booking), key: id}], cancel: [\(cancel)]}"
       nodes.append("  \(name): \(map(rarely("kind: external, idempotency: true") + [handlers]))")
       return map(["call: \(name).book", "undo: {call: \(name).cancel}"] + words)
     }
@@ -128,7 +131,8 @@ extension RandomWorkflow {
 
   private mutating func addConsumer(_ name: String, of channel: String, _ scope: Scope) {
     let trigger = readerSettings().first.map { "{\(channel): {\($0)}}" } ?? channel
-    addNode(name, scope, ["trigger: \(trigger)"] + rarely("ack: before", "ack: before", "ack: fetch", "skip_poison: park"))
+    addNode(
+      name, scope, ["trigger: \(trigger)"] + rarely("ack: before", "ack: before", "ack: fetch", "skip_poison: park"))
   }
 
   private mutating func addNode(_ name: String, _ scope: Scope, _ words: [String]) {
@@ -196,7 +200,8 @@ extension RandomWorkflow {
   }
 
   private mutating func effect(_ words: [String] = []) -> String {
-    if one(in: 12) { return map(["write: \(newEffect())", "version: account"] + words) }
+    if one(in: 12) { return map(["write: \(newEffect())", "key: account, version: revision"] + words) }
+    if one(in: 40) { return map(["effect: \(newEffect())", "key: account"] + words) }
     return map(["\(pick(["write", "effect"])): \(newEffect())"] + (one(in: 4) ? [] : ["key: id"]) + words)
   }
 

@@ -9,10 +9,10 @@ import Testing
     var unused = SchemaKeys.all.subtracting(["a graph: from", "a graph: parameters"])
     #expect(unused.isSuperset(of: ["`call`: on_error", "a fault: grace", "a reader: batch"]))
     for seed in 0..<UInt64(5_000) where !unused.isEmpty {
-      let run = try RandomRun(seed: seed)
+      let faults = unused.contains { $0.hasPrefix("a fault") } ? try RandomRun(seed: seed).plan.faults : []
       var keys = SchemaKeys()
-      keys.add(run.text)
-      for fault in run.plan.faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
+      keys.add(RandomRun.text(seed: seed))
+      for fault in faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
       unused.subtract(keys.found)
     }
     #expect(unused.sorted() == [])

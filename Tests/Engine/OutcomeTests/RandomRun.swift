@@ -14,22 +14,26 @@ struct RandomRun {
   let text: String
   let graph: Graph
   let plan: RunPlan
+  let deployment: Deployment
   private let loaded: LoadedGraph
   private let logs: LogChoice
 
-  /// - Parameter tolerance: one more entry of `tolerate`. It changes neither the faults nor the trace.
+  /// - Parameter tolerance: more entries of `tolerate`. They change neither the faults nor the trace.
   init(seed: UInt64, tolerating tolerance: String? = nil) throws {
-    var generator = SeededGenerator(seed: seed).fork(label: "run")
-    let log = generator.next(below: 12) == 0 ? SchemaKeys.randomLog(using: &generator) : nil
-    let text = RandomWorkflow.branchingText(seed: seed, log: log)
-      .replacing("tolerate: [", with: "tolerate: [" + (tolerance.map { "\($0), " } ?? ""))
+    var generator = Self.generator(seed: seed)
+    let (design, log) = Self.design(seed: seed, using: &generator)
+    let text = design.replacing("tolerate: [", with: "tolerate: [" + (tolerance.map { "\($0), " } ?? ""))
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "seed \(seed): \(loaded.diagnostics.map(\.message))\n\(text)")
-    let deployment = Deployment(graph, logs: log == nil ? .ideal : .replicated)
+    deployment = Deployment(graph, logs: log == nil ? .ideal : .replicated)
     var source = ArbitraryFaults(deployment, calmLength: .milliseconds(80), seed: seed, isBrief: true)
     var faults = [source.next()]
     if generator.next(below: 3) == 0 { faults.append(source.next()) }
     if generator.next(below: 10) == 0 { faults = source.deployOrHold().map { [$0] } ?? [] }
+    // Arbitrary faults seldom let a record expire.
+    if text.contains("retention: 1d"), generator.next(below: 4) == 0 {
+      faults = [try GraphReader.decodeFault("{crash: n1, at: 0s, restart: 25h}", in: graph).get()]
+    }
     self.seed = seed
     self.text = text
     self.loaded = loaded
@@ -38,9 +42,24 @@ struct RandomRun {
     plan = try #require(Lab.plan(graph, scenario: "random", faults: faults))
   }
 
-  /// Nil for a run that is too long to trace, such as one that retries for days.
+  /// The design alone, which is much quicker to make.
+  static func text(seed: UInt64) -> String {
+    var generator = generator(seed: seed)
+    return design(seed: seed, using: &generator).text
+  }
+
+  private static func generator(seed: UInt64) -> SeededGenerator { SeededGenerator(seed: seed).fork(label: "run") }
+
+  private static func design(seed: UInt64, using generator: inout SeededGenerator) -> (text: String, log: String?) {
+    let log = generator.next(below: 12) == 0 ? SchemaKeys.randomLog(using: &generator) : nil
+    return (RandomWorkflow.branchingText(seed: seed, log: log), log)
+  }
+
+  /// Nil for a run that is too long to follow, such as one that retries for days.
   func report() -> GraphReport? {
-    let report = Lab.run(loaded, plan, RunOptions(seed: seed, logs: logs)) { $0.states < 20_000 ? .goOn : .stop }
+    let report = Lab.run(loaded, plan, RunOptions(seed: seed, logs: logs), isTold: false) {
+      $0.states < 5_000 ? .goOn : .stop
+    }
     return report.scenarios[0].isComplete ? report : nil
   }
 

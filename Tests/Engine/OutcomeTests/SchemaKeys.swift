@@ -78,7 +78,7 @@ struct SchemaKeys {
 
   private static func randomValue(_ shape: Shape, using generator: inout SeededGenerator) -> String {
     if case .table(let table) = shape {
-      let keys = table.keys.filter { $0.isRequired || generator.next(below: 3) == 0 }
+      let keys = table.keys.filter { $0.isRequired || generator.next(below: 3) < ($0.name == "weaken" ? 2 : 1) }
       return "{\(keys.map { "\($0.name): \(randomValue($0.shape, using: &generator))" }.joined(separator: ", "))}"
     }
     guard case .scalar(let forms) = shape else { preconditionFailure("a setting of a log is a scalar or a map") }

@@ -1,0 +1,79 @@
+import LabTesting
+import MachineContract
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: random designs run under random faults, and the product and `ReferenceJudge` judge each run.
+@Suite struct JudgeAgreementTests {
+  private static let seeds = 0..<UInt64(Sweep.count(5_000))
+
+  @Test func `both judges agree on every expectation`() throws {
+    var judged = 0
+    var held: Set<Substring> = []
+    var broken: Set<Substring> = []
+    var excuses: Set<ReferenceJudge.Excuse> = []
+    for seed in Self.seeds {
+      let run = try RandomRun(seed: seed)
+      guard let verdicts = Verdicts(run) else { continue }
+      judged += 1
+      let problems = verdicts.disagreements + Self.silentLosses(in: verdicts)
+      if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
+      for expectation in verdicts.expectations {
+        let kind = expectation.name.prefix { $0 != " " }
+        if expectation.holds { held.insert(kind) }
+        if expectation.isBroken { broken.insert(kind) }
+      }
+      excuses.formUnion(verdicts.violations.values.joined().compactMap(\.excuse))
+    }
+    let common: Set<Substring> = [
+      "once", "at_most_once", "eventually", "all_or_none", "exclusive", "ordered", "never", "must_complete", "max_age",
+      "fresh_write",
+    ]
+    let kinds = common.union(Sweep.isComplete ? ["unlocks", "answers", "drains"] : [])
+    #expect(kinds.subtracting(held) == [])
+    #expect(kinds.subtracting(broken) == [])
+    #expect(Set(ReferenceJudge.Excuse.allCases).subtracting(excuses) == [])
+    #expect(judged * 100 >= Self.seeds.count * 98, "too many runs were too long")
+  }
+
+  @Test func `tolerating one effect changes no expectation about another`() throws {
+    var changed = 0
+    for seed in Self.seeds {
+      let run = try RandomRun(seed: seed)
+      guard let before = run.report()?.scenarios[0].violated, !before.isEmpty else { continue }
+      let effects = run.graph.steps.compactMap(\.verb.ownEffect).map { run.graph[$0] }
+      let effect = effects[Int(seed) % effects.count]
+      let entries = AnomalyCode.allCases.map { "{anomaly: \($0.rawValue), of: \(effect), because: added}" }
+      let tolerant = try RandomRun(seed: seed, tolerating: entries.joined(separator: ", "))
+      let after = try #require(tolerant.report()).scenarios[0].violated
+      if after != before { changed += 1 }
+      let aboutOthers = Set(before).symmetricDifference(after).filter { name in
+        let named = name.split { $0 == " " || $0 == "," }.map(String.init).filter(effects.contains)
+        return !named.isEmpty && !named.contains(effect)
+      }
+      #expect(aboutOthers == [], "seed \(seed)\n\(tolerant.reproduction)")
+    }
+    #expect(changed > Self.seeds.count / 50, "tolerances that change nothing show nothing")
+  }
+
+  /// A rule too simple to share a mistake with the judges: if the client finished without an error and no work is on
+  /// record as unfinished, an effect that `eventually` lists must have happened.
+  private static func silentLosses(in verdicts: Verdicts) -> [String] {
+    let judge = verdicts.reference
+    let table = judge.table
+    let expected = judge.graph.expectations
+    let isToldOK = table.entries.contains { table[$0].isFinished && !table[$0].results.values.contains(.callFailed) }
+    let isOnRecord = table.works.values.contains { work in
+      work.records.values.contains { $0 != .gone } || !work.openAttempts.isEmpty || work.failure == .cancelled
+        || work.isJournaled && !work.isFinished
+    }
+    guard isToldOK, !isOnRecord, judge.outage != .forever, !expected.impliesEventually, expected.tolerate.isEmpty
+    else { return [] }
+    return expected.eventually.filter { name in !judge.roots.contains { judge.happened(name, $0) } }
+      .map { "eventually \(judge.graph[$0])" }
+      .filter { name in !verdicts.expectations.contains { $0.name == name && $0.isBroken } }
+      .map { "\($0): product holds, but the effect was lost silently" }
+  }
+}

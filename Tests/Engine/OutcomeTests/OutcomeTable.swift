@@ -1,0 +1,198 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What each handler did for each root trigger, read from the observations of a run. It judges nothing.
+///
+/// A handler has one piece of work for each trigger, because the nodes of a random design form a tree.
+struct OutcomeTable {
+  struct Key: Hashable {
+    var root: UInt64
+    var handler: HandlerID
+  }
+
+  enum StepResult { case outdated, refused, deduplicated, cached, called, answered, callFailed }
+  enum RecordState { case stored, parked, expired, gone }
+
+  struct Work {
+    var hasArrived = false
+    var isJournaled = false
+    var isFinished = false
+    var isAborted = false
+    var isPaused = false
+    var repliedOK = false
+    /// The row accesses that met a write of an earlier attempt.
+    var ownClaims: Set<StepID> = []
+    var failure: FailureReason?
+    /// The machine of each attempt that has not ended.
+    var openAttempts: [MachineID] = []
+    var begun: Set<StepID> = []
+    /// The steps of the latest attempt, and of the latest one that finished.
+    var path: Set<StepID> = []
+    var finishedPath: Set<StepID> = []
+    var results: [StepID: StepResult] = [:]
+    /// The copies of the record or reliable call that starts it, by message id.
+    var records: [UInt64: RecordState] = [:]
+    /// By `WorkUnit.path`, because two events of one trigger are decided separately.
+    var choices: [UInt64: [StepID: Int]] = [:]
+    var changedChoices: Set<StepID> = []
+    var triggers: Set<UInt64> = []
+  }
+
+  /// The attempts of one call, or the deliveries of one record.
+  struct Retries {
+    var root: UInt64
+    var id: UInt64
+    var first: SimInstant?
+    var last: SimInstant
+    /// Set if the last attempt failed: a fault that is longer than this explains why.
+    var patience: SimDuration?
+  }
+
+  let design: GraphIndex
+  private(set) var entries: [Key] = []
+  private(set) var works: [Key: Work] = [:]
+  /// In the order in which they happened.
+  private(set) var effects: [AppliedEffect] = []
+  private(set) var staleWrites: [RowEvent] = []
+  private(set) var retries: [Retries] = []
+  /// The ids of the records and durable runs that a log has lost.
+  var lostByLogs: Set<UInt64> = []
+  private var graph: Graph { design.graph }
+
+  init(_ graph: Graph) { design = GraphIndex(graph) }
+
+  subscript(key: Key) -> Work { works[key] ?? Work() }
+
+  private subscript(unit: WorkUnit) -> Work {
+    get { self[Key(root: unit.root, handler: unit.handler)] }
+    set { works[Key(root: unit.root, handler: unit.handler)] = newValue }
+  }
+
+  mutating func crash(_ machine: MachineID) {
+    for key in works.keys { works[key]?.openAttempts.removeAll { $0 == machine } }
+  }
+
+  mutating func read(_ observation: Observation, from machine: MachineID, at time: SimInstant) {
+    if case .load(.cacheHit(let step, let root)) = observation {
+      works[Key(root: root, handler: graph[step].handler)]?.results[step] = .cached
+    }
+    guard case .work(let event) = observation else { return }
+    readWork(event, from: machine)
+    readSteps(event)
+    readRecords(event)
+    readRetries(event, at: time)
+  }
+
+  private mutating func readWork(_ event: WorkObservation, from machine: MachineID) {
+    func endAttempt(_ unit: WorkUnit) {
+      if let index = self[unit].openAttempts.firstIndex(of: machine) { self[unit].openAttempts.remove(at: index) }
+    }
+    switch event {
+    case .started(let node, let root): entries.append(Key(root: root, handler: graph[node].handlers[0]))
+    case .due(let timer), .missed(let timer):
+      let key = Key(root: timer.root, handler: timer.handler)
+      if !entries.contains(key) { entries.append(key) }
+    case .arrived(let unit, _):
+      self[unit].hasArrived = true
+      self[unit].triggers.insert(unit.trigger)
+      if self[unit].openAttempts.isEmpty { self[unit].path = [] }
+      self[unit].openAttempts.append(machine)
+    case .accepted(let unit):
+      self[unit].isJournaled = true
+      self[unit].isAborted = false
+    case .finished(let unit):
+      endAttempt(unit)
+      self[unit].finishedPath = self[unit].path
+      if graph[unit.node].kind != .stream { self[unit].isFinished = true }
+    case .checkpointed(let unit, _): self[unit].isFinished = true
+    case .failed(let unit, _, let reason):
+      endAttempt(unit)
+      self[unit].failure = reason
+    case .rewound: crash(machine)
+    case .aborted(let unit): self[unit].isAborted = true
+    case .suspended(let unit, _): self[unit].isPaused = true
+    case .replied(let unit, nil): self[unit].repliedOK = true
+    default: break
+    }
+  }
+
+  private mutating func readSteps(_ event: WorkObservation) {
+    switch event {
+    case .began(let unit, let step), .replayed(let unit, let step):
+      self[unit].begun.insert(step)
+      self[unit].path.insert(step)
+    case .effect(let effect):
+      // A broker that restarts announces its records again.
+      if effect.record == nil || !effects.contains(where: { $0.record == effect.record }) { effects.append(effect) }
+    case .outdated(let unit, let step): self[unit].results[step] = .outdated
+    case .deduplicated(let unit, let step) where graph[step].verb.ownEffect != nil:
+      self[unit].results[step] = .deduplicated
+    case .chose(let unit, let step, let option, _):
+      let first = self[unit].choices[unit.path, default: [:]].updateValue(option, forKey: step)
+      if first != nil, first != option { self[unit].changedChoices.insert(step) }
+    case .called(let unit, let step, _, _) where self[unit].results[step] == nil: self[unit].results[step] = .called
+    case .answered(let unit, let step, _): self[unit].results[step] = .answered
+    case .callFailed(let unit, let step, _, _): self[unit].results[step] = .callFailed
+    case .row(let access):
+      if access.outcome == .stale { staleWrites.append(access) }
+      let step = graph[access.step]
+      guard access.outcome == .found || access.outcome == .refused, step.row?.branches.isEmpty == false else { break }
+      if access.outcome == .refused { self[access.unit].results[access.step] = .refused }
+      if effects.contains(where: { $0.unit.root == access.unit.root && $0.name == step.rowName }) {
+        self[access.unit].ownClaims.insert(access.step)
+      }
+    default: break
+    }
+  }
+
+  private mutating func readRecords(_ event: WorkObservation) {
+    func set(_ record: StoredTrigger, _ state: RecordState) {
+      let readers = record.consumer.map { [graph[$0].handlers[0]] } ?? design.consumers(of: record.channel)
+      for key in readers.map({ Key(root: record.root, handler: $0) }) {
+        guard state != .stored || self[key].records[record.message] == nil else { continue }
+        works[key, default: Work()].records[record.message] = state
+      }
+    }
+    switch event {
+    case .stored(let record), .storedAgain(let record), .delivered(let record, _): set(record, .stored)
+    case .acknowledged(let record), .dropped(let record), .passedOver(let record): set(record, .gone)
+    case .parked(let record): set(record, .parked)
+    case .expired(let record): set(record, .expired)
+    default: break
+    }
+  }
+
+  private mutating func readRetries(_ event: WorkObservation, at time: SimInstant) {
+    func update(_ id: UInt64, root: UInt64, isNew: Bool = false, _ change: (inout Retries) -> Void) {
+      if isNew || !retries.contains(where: { $0.id == id }) { retries.append(Retries(root: root, id: id, last: time)) }
+      if let index = retries.lastIndex(where: { $0.id == id }) { change(&retries[index]) }
+    }
+    switch event {
+    case .called(let unit, _, let request, let attempt):
+      update(request, root: unit.root, isNew: attempt == 1) {
+        $0.last = time
+        $0.patience = nil
+      }
+    case .answered(let unit, _, let request): update(request, root: unit.root) { $0.patience = nil }
+    case .callFailed(let unit, let step, let request, let reason):
+      guard case .call(let call) = graph[step].verb, !reason.isTerminal else { break }
+      update(request, root: unit.root) { series in
+        let single: SimDuration? =
+          reason == .refused ? .zero : reason == .timedOut ? max(call.timeout, .seconds(5)) : nil
+        series.patience = series.first.map { series.last - $0 } ?? single
+        series.first = series.first ?? time
+      }
+    // A reliable call has the same id as its record, so that of a record is inverted.
+    case .delivered(let record, _):
+      update(~record.message, root: record.root) {
+        $0.first = $0.first ?? time
+        $0.last = time
+      }
+    case .parked(let record):
+      update(~record.message, root: record.root) { $0.patience = max($0.last - ($0.first ?? $0.last), .seconds(1)) }
+    case .timedOut(let unit, _): update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
+    default: break
+    }
+  }
+}

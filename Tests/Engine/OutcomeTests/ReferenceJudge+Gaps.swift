@@ -1,0 +1,135 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Where the flow to a missing effect ended (docs/decisions/judge.md#a-missing-effect).
+extension ReferenceJudge {
+  struct Gap {
+    enum State {
+      case superseded, skipped, handled, told, unanswered, compensated, parked, expired, gaveUp, stuck, lost
+    }
+
+    var state: State
+    var holder: Key
+  }
+
+  /// Walks back from a step to the entry point, along every way that leads to it.
+  func gaps(before step: StepID, _ root: UInt64, isApplied: Bool = false) -> [Gap] {
+    let key = Key(root: root, handler: graph[step].handler)
+    let starters = starters(of: key.handler).filter { [nil, graph[$0].verb.event].contains(design[step].event) }
+    let own = isApplied ? [] : [gap(at: step, in: key)]
+    if starters.isEmpty { return own }
+    return starters.flatMap { starter in
+      let isStarted =
+        graph[starter].verb.callee == nil
+        ? table.effects.contains { $0.step == starter && $0.unit.root == root }
+        : table[key].hasArrived || !table[key].records.isEmpty
+      if case .call(let call) = graph[starter].verb, !call.isAwaited, !isStarted {
+        // A one-way request that is lost is the callee's work.
+        let caller = table[Key(root: root, handler: graph[starter].handler)]
+        if caller.finishedPath.contains(starter), caller.results[starter] == .called { return [unfinished(key)] }
+      }
+      return (isStarted ? own : []) + gaps(before: starter, root, isApplied: isStarted)
+    }
+  }
+
+  func gap(at step: StepID, in key: Key) -> Gap {
+    let work = table[key]
+    func gap(_ state: Gap.State) -> Gap { Gap(state: state, holder: key) }
+    if work.results[step] == .outdated { return gap(.superseded) }
+    if work.results[step] == .refused { return gap(.skipped) }
+    if work.results[step] == .deduplicated, graph[step].verb.key.map(sharedFields.contains) == true {
+      return gap(sharesWork ? .superseded : .lost)
+    }
+    guard work.isFinished else { return unfinished(key) }
+    // A poisoned call fails before it is made.
+    let isPoisoned = faults.contains { $0.kind == .poison(step) } && work.begun.contains(step)
+    if work.results[step] == .callFailed || isPoisoned && graph[step].verb.callee != nil && work.results[step] == nil {
+      return gap(isOutside(key) ? .told : .handled)
+    }
+    let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil
+    let isBypassed = isOptional && !work.finishedPath.contains(step)
+    if graph[step].verb.output != nil, !isBypassed, node(key).work == .transactional { return gap(.stuck) }
+    let isSkipped = isBypassed || graph.isLeftBehind(step) || work.results[step] == .cached
+    let metOwnClaim = work.ownClaims.contains {
+      graph[$0].writesRow ? step > $0 : design.steps(guardedBy: $0).contains(step)
+    }
+    return gap(isSkipped && !metOwnClaim ? .skipped : .lost)
+  }
+
+  func unfinished(_ key: Key) -> Gap {
+    let work = table[key]
+    let handler = graph[key.handler]
+    func gap(_ state: Gap.State) -> Gap { Gap(state: state, holder: key) }
+    if work.failure == .cancelled { return gap(.compensated) }
+    if work.isJournaled {
+      if work.isPaused || work.isAborted { return gap(work.isPaused ? .parked : .gaveUp) }
+      return gap(work.triggers.isSubset(of: table.lostByLogs) ? .lost : .stuck)
+    }
+    if !work.openAttempts.isEmpty { return gap(.stuck) }
+    let isStored = work.records.contains { $0.value == .stored && !table.lostByLogs.contains($0.key) }
+    if !handler.channels.isEmpty {
+      if work.records.values.contains(.parked) { return gap(.parked) }
+      return gap(hasExpired(key) ? .expired : isStored || work.records.isEmpty ? .stuck : .lost)
+    }
+    if isStored { return gap(.stuck) }
+    if work.repliedOK { return gap(.lost) }
+    if let step = design.callers(of: key.handler).first, case .call(let call) = graph[step].verb {
+      let caller = Key(root: key.root, handler: graph[step].handler)
+      return !call.isAwaited && table[caller].isFinished ? gap(.lost) : self.gap(at: step, in: caller)
+    }
+    if case .every = handler.triggers[0] { return gap(.stuck) }
+    return gap(handler.isFiredByTimer ? .lost : work.failure == nil ? .unanswered : .told)
+  }
+
+  /// The excuse of work that a long fault has parked, blocked or let expire.
+  func longFaultExcuse(_ gap: Gap) -> Excuse? {
+    let root = gap.holder.root
+    if gap.state == .expired { return .expired }
+    guard isLong(root) else { return nil }
+    let mayWait = node(gap.holder).work == .durable || outage == .forever || works(of: root).contains(where: hasExpired)
+    return gap.state == .parked ? .parked : gap.state == .stuck && mayWait ? .waiting : nil
+  }
+
+  /// docs/pass.md#faults-that-outlast-the-retries
+  func isLong(_ root: UInt64) -> Bool {
+    faults.contains { if case .poison = $0.kind { true } else { false } } || outage == .forever
+      || table.retries.contains { $0.root == root && outage > $0.patience ?? .forever }
+  }
+
+  func hasExpired(_ key: Key) -> Bool {
+    guard let retention = graph[key.handler].channels.first.flatMap({ graph[$0].retention }) else { return false }
+    return table[key].records.values.contains(.expired) && retention >= .hours(24)
+      && outage.microseconds > retention.microseconds / 2
+  }
+
+  var outage: SimDuration { faults.map(length).max() ?? .zero }
+
+  private func length(of fault: Fault) -> SimDuration {
+    switch fault.kind {
+    case .crash(.node(let id), let restart, _) where fault.instance != nil:
+      graph[id].work == .durable ? min(restart ?? .forever, graph[id].takeover) : .zero
+    case .crash(_, let restart, _): restart ?? .forever
+    case .pause(_, let length), .down(_, let length): fault.instance == nil ? length : .zero
+    case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length
+    case .partition(_, _, _, let length), .message(.delay(let length), _): length
+    case .deploy(let id, let grace, _): graph[id].machineCount > 1 ? .zero : grace + .seconds(1)
+    case .message, .poison, .hold: .zero
+    }
+  }
+
+  // MARK: The tree of work
+
+  func node(_ key: Key) -> Node { graph[graph[key.handler].node] }
+  func works(of root: UInt64) -> [Key] { graph.handlerIDs.map { Key(root: root, handler: $0) } }
+  func isOutside(_ key: Key) -> Bool { table.entries.contains(key) && [.client, .external].contains(node(key).kind) }
+
+  func starters(of handler: HandlerID) -> [StepID] {
+    design.callers(of: handler) + graph[handler].channels.flatMap(design.publishers)
+  }
+
+  /// The step, and those that lead to it from the entry point.
+  func lineage(_ step: StepID) -> [StepID] { Array(sequence(first: step) { starters(of: graph[$0].handler).first }) }
+
+  func leads(_ key: Key, to step: StepID) -> Bool { lineage(step).contains { graph[$0].handler == key.handler } }
+}

@@ -1,0 +1,238 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// A second judge, written from docs/pass.md and docs/decisions/judge.md. It shares no code with `Properties`.
+///
+/// This file judges the expectations about effects from the outcome table alone.
+struct ReferenceJudge {
+  typealias Key = OutcomeTable.Key
+
+  enum Excuse: CaseIterable {
+    case callerTold, parked, waiting, gaveUp, expired, compensated, superseded, notOnPath, tolerated
+  }
+
+  /// An expectation holds if each of its violations has an excuse.
+  struct Violation {
+    var reason: String
+    var excuse: Excuse?
+  }
+
+  let table: OutcomeTable
+  /// Those that were injected.
+  let faults: [Fault]
+  /// The fields that have one value for all triggers.
+  let sharedFields: [NameID]
+  var design: GraphIndex { table.design }
+  var graph: Graph { design.graph }
+  var roots: [UInt64] { table.entries.map(\.root) }
+
+  /// By the name that reports give an expectation.
+  func violationsOfEffects() -> [String: [Violation]] {
+    let expected = graph.expectations
+    var all: [String: [Violation]] = [:]
+    for name in expected.once {
+      let field = expected.countingField(of: name).map { " by \(graph[$0])" } ?? ""
+      all["once \(graph[name])\(field)"] = repeats(name) + missing(name, isOnce: true)
+    }
+    for name in expected.atMostOnce { all["at_most_once \(graph[name])"] = repeats(name) }
+    for name in expected.eventually { all["eventually \(graph[name])"] = missing(name, isOnce: false) }
+    for group in expected.allOrNone { all["all_or_none \(title(group))"] = roots.compactMap { halfDone(group, $0) } }
+    for group in expected.exclusive { all["exclusive \(title(group))"] = roots.compactMap { diverged(group, $0) } }
+    for name in graph.steps.compactMap(\.rowName) { all["fresh_write \(graph[name])"] = overwrites(name) }
+    return all
+  }
+
+  // MARK: Counts
+
+  func repeats(_ name: NameID) -> [Violation] {
+    let field = graph.expectations.countingField(of: name)
+    let applied = table.effects.filter { $0.name == name }
+    return applied.indices.compactMap { index in
+      let effect = applied[index]
+      let isRepeat = applied[..<index].contains { earlier in
+        guard let field else { return earlier.unit.root == effect.unit.root && earlier.strand == effect.strand }
+        return earlier.unit.root == effect.unit.root
+          || sharedFields.contains(field) && remains(name, earlier.unit.root) && remains(name, effect.unit.root)
+      }
+      return isRepeat ? Violation(reason: "repeated", excuse: tolerance([.dup], name, effect.unit.handler)) : nil
+    }
+  }
+
+  private func overwrites(_ name: NameID) -> [Violation] {
+    table.staleWrites.filter { graph[$0.step].rowName == name }
+      .map { Violation(reason: "overwritten", excuse: tolerance([.stale], name, $0.unit.handler)) }
+  }
+
+  private func missing(_ name: NameID, isOnce: Bool) -> [Violation] {
+    guard let step = step(of: name) else { return [] }
+    return roots.flatMap { root -> [Violation] in
+      if happened(name, root) { return remains(name, root) ? [] : [Violation(reason: "undone", excuse: .compensated)] }
+      guard isOwed(step, root) else { return [] }
+      let all = gaps(before: step, root)
+      let isSkippedForRow = lineage(step).filter(isGuarded).contains { guarded in
+        all.contains { $0.state == .skipped && $0.holder.handler == graph[guarded].handler }
+      }
+      if isShared(step) || isSkippedForRow, roots.contains(where: { happened(name, $0) }) {
+        return [Violation(reason: "done by another trigger", excuse: .superseded)]
+      }
+      if all.contains(where: { $0.state == .superseded }) {
+        return [Violation(reason: "outdated", excuse: .superseded)]
+      }
+      return (all.allSatisfy { $0.state == .skipped } ? all : all.filter { $0.state != .skipped }).map { gap in
+        let hasEffect = remaining(root).contains { $0.unit.handler == gap.holder.handler }
+        let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
+        return Violation(
+          reason: "\(gap.state) in \(node(gap.holder).name)",
+          excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, gap.holder.handler))
+      }
+    }
+  }
+
+  private func excuse(_ gap: Gap, isOnce: Bool) -> Excuse? {
+    let root = gap.holder.root
+    let isImplied = graph.expectations.impliesEventually
+    let isUndone = graph.expectations.compensatedBy.contains { pair in
+      let path = step(of: pair.undoneBy).map(lineage) ?? []
+      return happened(pair.effect, root) && !remains(pair.effect, root)
+        && path.contains { graph[$0].handler == gap.holder.handler && design[$0].role == .fallback }
+    }
+    return switch gap.state {
+    case .superseded: .superseded
+    case .parked: .parked
+    case .expired: .expired
+    case .compensated: .compensated
+    case .stuck: longFaultExcuse(gap)
+    case .told: isOnce || isLong(root) ? .callerTold : nil
+    case .gaveUp: isOnce || isLong(root) ? .gaveUp : nil
+    case .unanswered: isOnce || isOutside(gap.holder) || remaining(root).isEmpty ? .callerTold : nil
+    case .handled: isOnce || isLong(root) && (isImplied || isUndone) ? .notOnPath : nil
+    case .skipped: isOnce || isImplied ? .notOnPath : nil
+    case .lost: isOnce && failedCleanly(root) ? .callerTold : nil
+    }
+  }
+
+  // MARK: Groups
+
+  func halfDone(_ group: [NameID], _ root: UInt64) -> Violation? {
+    let steps = group.compactMap(step)
+    let codes: [AnomalyCode] = Set(steps.map { graph[$0].handler }).count == 1 ? [.saga, .partial] : [.saga]
+    let members = steps.filter { step in
+      ![.outdated, .refused].contains(table[Key(root: root, handler: graph[step].handler)].results[step])
+        && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
+    }
+    let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
+    let lacking = members.filter { step in
+      !(isShared(step) ? roots.flatMap(remaining) : done).contains { $0.step == step }
+        && !gaps(before: step, root).contains { $0.state == .superseded }
+    }
+    guard let last = done.last, !lacking.isEmpty else { return nil }
+    return Violation(
+      reason: "lacks \(lacking.map { graph[$0].label })",
+      excuse: groupExcuse(lacking: lacking, done: done, root) ?? tolerance(codes, nil, last.unit.handler))
+  }
+
+  func groupExcuse(lacking: [StepID], done: [AppliedEffect], _ root: UInt64) -> Excuse? {
+    let open = works(of: root).filter { !table[$0].isFinished && (table[$0].hasArrived || !table[$0].records.isEmpty) }
+    let held = (open.map(unfinished) + lacking.flatMap { gaps(before: $0, root) }).filter { longFaultExcuse($0) != nil }
+    func isReachable(_ step: StepID) -> Bool { held.contains { leads($0.holder, to: step) } }
+    let canUndo = done.allSatisfy { compensation(of: $0.name).flatMap(step).map(isReachable) ?? false }
+    return lacking.allSatisfy { isOwed($0, root) && isReachable($0) } || canUndo
+      ? held.first.flatMap(longFaultExcuse) : nil
+  }
+
+  private func diverged(_ group: [NameID], _ root: UInt64) -> Violation? {
+    let hasChanged = works(of: root).flatMap { table[$0].changedChoices }.contains { step in
+      guard case .choose(let choose) = graph[step].verb else { return false }
+      return choose.branches.map(\.name) == group.map { graph[$0] }
+    }
+    guard hasChanged || !graph.expectations.impliesExclusive else { return nil }
+    let effects = remaining(root).filter { tolerance([.diverge], $0.name, nil) == nil }
+    let present = group.compactMap { name in
+      effects.last { $0.name == name || branches(of: $0.step).contains(graph[name]) }
+    }
+    guard present.count > 1, let last = effects.last(where: present.contains) else { return nil }
+    return Violation(
+      reason: "has \(present.map { graph[$0.name] })", excuse: tolerance([.diverge], nil, last.unit.handler))
+  }
+
+  /// The branches of `choose` that a step is in, or that called it.
+  private func branches(of step: StepID) -> [String] {
+    let callers = sequence(first: step) { design.callers(of: graph[$0].handler).first }
+    return callers.flatMap(graph.nesting).compactMap { inner in
+      guard let parent = graph[inner].parent, case .choose(let choose) = graph[parent].verb else { return nil }
+      return choose.branches.first { $0.steps.contains(inner) }?.name
+    }
+  }
+
+  // MARK: Facts
+
+  /// Looks for an entry that names nothing, the effect, the handler's node or a channel that leads to the handler.
+  func tolerance(_ codes: [AnomalyCode], _ effect: NameID?, _ handler: HandlerID?) -> Excuse? {
+    var names = effect.map { [graph[$0]] } ?? []
+    if let handler {
+      let channels = lineage(graph[handler].steps[0]).flatMap { graph[graph[$0].handler].channels }
+      names += [graph[graph[handler].node].name] + channels.map { graph[$0].name }
+    }
+    let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
+    return entries.contains { $0.subject.map { names.contains(graph[$0]) } ?? true } ? .tolerated : nil
+  }
+
+  func title(_ group: [NameID]) -> String { group.map { graph[$0] }.joined(separator: ", ") }
+
+  func step(of name: NameID) -> StepID? { graph.stepIDs.first { graph[$0].verb.ownEffect == name } }
+
+  func happened(_ name: NameID, _ root: UInt64) -> Bool {
+    table.effects.contains { $0.name == name && $0.unit.root == root }
+  }
+
+  func remaining(_ root: UInt64) -> [AppliedEffect] {
+    table.effects.filter { effect in
+      effect.unit.root == root && remains(effect.name, root)
+        && lineage(effect.step).allSatisfy { design[$0].role != .compensating }
+    }
+  }
+
+  /// An undo that comes before its effect undoes nothing.
+  private func remains(_ name: NameID, _ root: UInt64) -> Bool {
+    let undo = compensation(of: name)
+    return table.effects.last { $0.unit.root == root && ($0.name == name || $0.name == undo) }?.name == name
+  }
+
+  private func compensation(of name: NameID) -> NameID? {
+    graph.expectations.compensatedBy.first { $0.effect == name }?.undoneBy
+      ?? step(of: name).flatMap { graph[$0].undo }.flatMap { graph[$0].verb.ownEffect }
+  }
+
+  /// Steps that handle a failure are owed once they have begun, or if the file lists them under `eventually`.
+  func isOwed(_ step: StepID, _ root: UInt64) -> Bool {
+    let listed = graph.expectations.impliesEventually ? [] : graph.expectations.eventually
+    return design[step].role == .forward || listed.contains { $0 == graph[step].verb.ownEffect }
+      || table[Key(root: root, handler: graph[step].handler)].begun.contains(step)
+  }
+
+  /// True if a row that the triggers share decides whether the step runs.
+  private func isGuarded(_ step: StepID) -> Bool {
+    let guards = design.steps(of: graph[step].handler).filter { design.steps(guardedBy: $0).contains(step) }
+    return guards.compactMap { graph[$0].row?.field }.contains(where: sharedFields.contains)
+  }
+
+  /// True if the effect of one trigger counts for all.
+  private func isShared(_ step: StepID) -> Bool {
+    isCountedTogether(step) || sharesWork && sharedFields.contains { $0 == graph[step].verb.identity }
+  }
+
+  private func isCountedTogether(_ step: StepID) -> Bool {
+    graph[step].verb.ownEffect.flatMap(graph.expectations.countingField).map(sharedFields.contains) ?? false
+  }
+
+  /// True if the shared fields identify one piece of work: an effect is counted by them, or their row guards one.
+  var sharesWork: Bool {
+    graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && (isGuarded($0) || isCountedTogether($0)) }
+  }
+
+  private func failedCleanly(_ root: UInt64) -> Bool {
+    remaining(root).isEmpty
+      && works(of: root).contains { isOutside($0) && table[$0].results.values.contains(.callFailed) }
+  }
+}

@@ -18,10 +18,17 @@ public struct Finding: Equatable, Sendable {
   public var related: [Related]
   public var grade: Grade?
   public var fix: String?
-  /// The reason given by the waiver that accepts the finding; nil if none does.
+  /// The reason given by the waiver or tolerance that accepts the finding; nil if none does.
   public var because: String?
   /// The guessed part of an imported design on which the finding rests, if any.
   public var guess: Place?
+  /// True if the rule's pattern matches, but the design is sound. Such a finding is not reported. It exists so that
+  /// the waivers and baseline entries that earlier releases required do not become findings themselves.
+  public var isExempt = false
+  /// Those of the rule's anomalies that this finding predicts; nil for all.
+  var anomalies: [AnomalyCode]?
+  /// The reason given by the tolerance that accepts the finding; nil if none does.
+  var tolerance: String?
 
   public struct Related: Equatable, Sendable {
     public var place: Place
@@ -45,6 +52,18 @@ public struct Finding: Equatable, Sendable {
     self.related = related
     self.grade = grade
     self.fix = fix
+  }
+
+  func exempt(if isSound: Bool) -> Finding {
+    var finding = self
+    finding.isExempt = isSound
+    return finding
+  }
+
+  func predicting(_ anomalies: [AnomalyCode]) -> Finding {
+    var finding = self
+    finding.anomalies = anomalies
+    return finding
   }
 }
 

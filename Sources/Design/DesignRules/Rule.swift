@@ -40,6 +40,10 @@ public struct RuleGuide: Sendable {
   public var fix: String
   /// Where to read on.
   public var references: [String]
+  /// Nil if the anomalies are only symptoms of a structural problem, which a tolerance does not accept.
+  public var cause: RuleCause?
+  /// True if one fault or race under the usual load shows the mistake, so that a search can refute a finding.
+  public var isRefutable = false
   /// The anomalies that a run can show where the rule is right.
   public var anomalies: [AnomalyCode] = []
   /// The changes that `fix` tries against a finding, least invasive first.

@@ -43,19 +43,23 @@ public enum RuleBook {
   ]
 
   /// The findings of all rules in the order of their codes, with waivers applied, then the findings about waivers.
-  public static func judge(_ graph: Graph, _ options: RuleOptions = RuleOptions()) -> [Finding] {
+  public static func judge(_ graph: Graph, _ options: RuleOptions = RuleOptions(), keepingExempt: Bool = false)
+    -> [Finding]
+  {
     let design = Design(graph)
     let found = findings { options.isOff($0.guide.code) ? [] : $0.findings(in: design) }
-    return apply(options, andWaiversOf: graph, to: found)
+    return apply(options, andWaiversOf: design, to: found).filter { keepingExempt || !$0.isExempt }
   }
 
   /// The same for an imported design, by each rule's platform variant. Includes what the importer found.
-  public static func judge(_ imported: ImportedDesign, _ options: RuleOptions) -> [Finding] {
+  public static func judge(_ imported: ImportedDesign, _ options: RuleOptions, keepingExempt: Bool = false) -> [Finding]
+  {
     var found = findings { $0.findings(onPlatform: imported) }
     for index in found.indices where found[index].guess == nil {
       found[index].guess = imported.firstGuess(in: found[index])
     }
-    return apply(options, andWaiversOf: imported.graph, to: imported.importerFindings + found)
+    return apply(options, andWaiversOf: imported.design, to: imported.importerFindings + found)
+      .filter { keepingExempt || !$0.isExempt }
   }
 
   /// Runs one check of every rule, and fills in the defaults of its guide.
@@ -70,9 +74,13 @@ public enum RuleBook {
     }
   }
 
-  private static func apply(_ options: RuleOptions, andWaiversOf graph: Graph, to found: [Finding]) -> [Finding] {
+  private static func apply(_ options: RuleOptions, andWaiversOf design: Design, to found: [Finding]) -> [Finding] {
+    var findings = found.compactMap(options.regraded)
+    if let tolerances = Tolerances(design) {
+      for index in findings.indices { findings[index].tolerance = tolerances.reason(toAccept: findings[index]) }
+    }
     // The waivers of a rule that is off are not reported as unused: it might have had findings.
-    Waivers(graph, options).apply(to: found.compactMap(options.regraded)) { guide(to: $0) != nil && !options.isOff($0) }
+    return Waivers(design.graph, options).apply(to: findings) { guide(to: $0) != nil && !options.isOff($0) }
   }
 }
 
@@ -95,6 +103,9 @@ public struct RuleOptions: Equatable, Sendable {
   public func isOff(_ code: String) -> Bool {
     if case .off? = regradings[code] { true } else { false }
   }
+
+  /// True if the user has chosen the rule's severity.
+  public func setsGrade(of code: String) -> Bool { regradings[code] != nil }
 
   /// The codes of the rules that are switched off, in their order.
   public var off: [String] { regradings.keys.filter(isOff).sorted() }

@@ -14,23 +14,28 @@ public struct Waivers {
     self.options = options
   }
 
-  /// Returns the findings, with `because` set where a waiver covers them, then the findings about waivers.
+  /// Returns the findings, with `because` set where a waiver or a tolerance covers them, then those about waivers.
   ///
   /// - Parameter isChecked: true for the rule codes that were checked to produce `findings`. Rules and budgets share
   /// one `allow` list, and each check reports only its own unused entries.
   public func apply(to findings: [Finding], isChecked: (String) -> Bool) -> [Finding] {
     var isUsed = Array(repeating: false, count: waivers.count)
+    var isNeeded = isUsed
     let positions = Dictionary(grouping: waivers.indices) { waivers[$0].rule }
     var findings = findings
     for index in findings.indices {
       for position in positions[findings[index].code] ?? [] where waivers[position].covers(findings[index]) {
         isUsed[position] = true
+        if !findings[index].isExempt, findings[index].tolerance == nil { isNeeded[position] = true }
         if findings[index].because == nil, !hasExpired(waivers[position]) {
           findings[index].because = waivers[position].because
         }
       }
+      findings[index].because = findings[index].because ?? findings[index].tolerance
     }
-    return findings + waivers.indices.compactMap { finding(about: $0, isUsed: isUsed[$0], isChecked) }
+    // A waiver that matches, but is not needed, is neither unused nor can it expire.
+    let judged = waivers.indices.filter { isNeeded[$0] || !isUsed[$0] }
+    return findings + judged.compactMap { finding(about: $0, isUsed: isUsed[$0], isChecked) }
   }
 
   /// True if the waiver's `until` date has passed. ISO dates can be compared as strings.

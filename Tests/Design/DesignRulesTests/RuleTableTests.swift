@@ -67,6 +67,32 @@ import Testing
     ("HW5", "Ordering, streams, agents and tables"),
   ]
 
+  private static func codes(where counts: (RuleGuide) -> Bool) -> String {
+    RuleBook.guides.filter(counts).map(\.code).joined(separator: ", ")
+  }
+
+  private static let rulesAndRuns = """
+    ## Rules and runs
+
+    A rule predicts an anomaly, and `check` also searches for it. A finding cites a run only if the rule's cause is in \
+    that run: a record that its consumer drops is no evidence against the log.
+
+    If the search tried the cause and no run shows the anomaly, `check` lowers the error to a warning and says so. \
+    Half-done work that is parked or waiting does not count while `all_or_none` holds and no step is a `fail`. This \
+    applies to \(codes(where: \.isRefutable)). The other rules depend on what the search does not try, such as a lost \
+    disk, load or two faults. The error also stays:
+
+    - in `lint`, in infrastructure files, and if you have configured the rule's severity;
+    - if the search is incomplete, tried only representatives, or left out a step, a combination of branches, an order \
+    of a race or a kind of fault that the rule needs;
+    - under `max_outage`, for the rules about lost or half-done work;
+    - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
+
+    A finding needs no waiver if [`tolerate`](graph-file.md#expectations) covers every anomaly that it predicts, for \
+    every effect that it is about. These rules are about structure, and always need one: \
+    \(codes { $0.cause == nil }).
+    """
+
   private static var page: String {
     var text = """
       # Design rules
@@ -76,6 +102,8 @@ import Testing
       To accept a finding, add a [waiver](graph-file.md#waivers). \
       A rule without an entry "In infrastructure files" applies to [those](infrastructure.md) only once an overlay \
       has `expect`.
+
+      \(rulesAndRuns)
 
       """
     for (prefix, title) in sections {

@@ -33,6 +33,7 @@ enum AcknowledgementBeforeWork: Rule {
     references: [
       "Apache Kafka documentation, Message delivery semantics: https://kafka.apache.org/documentation/#semantics"
     ],
+    cause: .failure, isRefutable: true,
     anomalies: [.lost, .partial], remedies: [.acknowledgement])
 
   static func findings(in design: Design) -> [Finding] {
@@ -45,11 +46,13 @@ enum AcknowledgementBeforeWork: Rule {
         let channels = graph[handler].channels
         guard let channel = channels.first, let work = design.index.steps(of: handler).first(where: design.bearsWork)
         else { continue }
+        let hasParts = node.handlers.contains { design.index.steps(of: $0).count(where: design.bearsWork) > 1 }
         return Finding(
           node.name,
           "`\(node.name)` acknowledges `\(graph[channel].name)` first, so a crash loses the remaining work",
           at: .node(id, key: "ack"), names: [graph[channel].name],
-          related: [.init(.step(work), "a crash can skip this step, and nothing retries it")])
+          related: [.init(.step(work), "a crash can skip this step, and nothing retries it")]
+        ).predicting(hasParts ? [.lost, .partial] : [.lost])
       }
       return nil
     }

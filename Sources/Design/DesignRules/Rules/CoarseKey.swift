@@ -35,6 +35,7 @@ enum CoarseKey: Rule {
       """,
     fix: "use a field that identifies one trigger, such as `order_id`; to keep the latest value, add `version`",
     references: ["Pat Helland, Idempotence Is Not a Medical Condition: https://queue.acm.org/detail.cfm?id=2187821"],
+    cause: .sharedKey,
     anomalies: [.lost], remedies: [.key, .version])
 
   static func findings(in design: Design) -> [Finding] {

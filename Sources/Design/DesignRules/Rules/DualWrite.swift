@@ -7,7 +7,9 @@ enum DualWrite: Rule {
     code: "HW201", title: "dual write", grade: .error,
     what: """
       A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes, transactional \
-      nodes and stream jobs are exempt.
+      nodes and stream jobs are exempt. So is a handler that writes first, deduplicates the write, and is \
+      retried until it is done: by a durable caller that never gives up, or by a channel with a `dlq` and a \
+      `redrive` owner. It must have no branch or condition by which a retry could skip the message.
       """,
     onPlatform: .init(
       what: """
@@ -51,6 +53,7 @@ enum DualWrite: Rule {
       "Chris Richardson, Transactional outbox: https://microservices.io/patterns/data/transactional-outbox.html",
       "Pat Helland, Life beyond Distributed Transactions: https://queue.acm.org/detail.cfm?id=3025012",
     ],
+    cause: .splitWork, isRefutable: true,
     anomalies: [.partial, .saga, .lost], remedies: [.transaction, .transactional, .durable])
 
   /// Of a handler with thousands of steps only the first ones are compared with each other.
@@ -59,7 +62,8 @@ enum DualWrite: Rule {
   static func findings(in design: Design) -> [Finding] { findings(in: design) { _ in true } }
 
   private static func findings(in design: Design, counting counts: (StepID) -> Bool) -> [Finding] {
-    design.graph.handlerIDs.compactMap { handler in
+    let recovery = ForwardRecovery(design)
+    return design.graph.handlerIDs.compactMap { handler in
       let node = design.node(of: handler)
       switch node.kind {
       case .stream, .external, .client: return nil
@@ -69,8 +73,16 @@ enum DualWrite: Rule {
       case .durable, .transactional: return nil
       case .none, .idempotent: break
       }
-      return finding(in: handler, of: node, design, counts)
+      return finding(in: handler, of: node, design, counts)?.predicting([.partial])
+        .exempt(if: recovery.completes(handler) && isSafeToRepeat(handler, design))
     }
+  }
+
+  /// True if a retry repeats no write, and no message can reach its consumer before a write.
+  private static func isSafeToRepeat(_ handler: HandlerID, _ design: Design) -> Bool {
+    let steps = design.index.steps(of: handler)
+    return steps.filter(design.isWrite).allSatisfy(design.isRecognised)
+      && !steps.drop { !design.graph[$0].isMessage }.contains(where: design.isWrite)
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {

@@ -35,6 +35,7 @@ enum EffectOutsideCheckpoint: Rule {
       "Apache Flink documentation, Fault tolerance: "
         + "https://nightlies.apache.org/flink/flink-docs-stable/docs/learn-flink/fault_tolerance/"
     ],
+    cause: .repetition, isRefutable: true,
     anomalies: [.dup], remedies: [.key])
 
   static func findings(in design: Design) -> [Finding] {

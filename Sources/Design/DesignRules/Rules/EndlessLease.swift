@@ -37,6 +37,7 @@ enum EndlessLease: Rule {
       "Redis documentation, Streams: "
         + "https://redis.io/docs/latest/develop/data-types/streams/"
     ],
+    cause: .failure,
     anomalies: [.stuck], remedies: [.lease])
 
   static func findings(in design: Design) -> [Finding] {

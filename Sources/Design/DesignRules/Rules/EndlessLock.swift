@@ -19,6 +19,7 @@ enum EndlessLock: Rule {
     references: [
       "David Rice, Pessimistic Offline Lock: https://martinfowler.com/eaaCatalog/pessimisticOfflineLock.html"
     ],
+    cause: .failure,
     anomalies: [.stuck], remedies: [.lockLease])
 
   static func findings(in design: Design) -> [Finding] {

@@ -31,6 +31,7 @@ enum IdempotentAndForgotten: Rule {
       "AWS Builders' Library, Timeouts, retries, and backoff with jitter: "
         + "https://aws.amazon.com/builders-library/timeouts-retries-and-backoff-with-jitter/"
     ],
+    cause: .splitWork,
     anomalies: [.partial], remedies: [.retry, .queue, .durable])
 
   static func findings(in design: Design) -> [Finding] {

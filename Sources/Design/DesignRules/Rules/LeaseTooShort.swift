@@ -55,6 +55,7 @@ enum LeaseTooShort: Rule {
       "Amazon SQS, Visibility timeout: "
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html"
     ],
+    cause: .slowWork,
     anomalies: [.dup], remedies: [.lease, .durable])
 
   static func findings(in design: Design) -> [Finding] {

@@ -35,6 +35,7 @@ enum LossyStreamOutput: Rule {
       "Apache Flink documentation, Fault tolerance: "
         + "https://nightlies.apache.org/flink/flink-docs-stable/docs/learn-flink/fault_tolerance/"
     ],
+    cause: .failure,
     anomalies: [.lost], remedies: [.guarantee])
 
   static func findings(in design: Design) -> [Finding] {

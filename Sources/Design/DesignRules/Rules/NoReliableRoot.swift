@@ -35,6 +35,7 @@ enum NoReliableRoot: Rule {
     references: [
       "Jack Vanlightly, Coordinated Progress (2025): https://jack-vanlightly.com"
     ],
+    cause: .failure,
     anomalies: [.lost, .partial, .saga], remedies: [.durable, .queue])
 
   static func findings(in design: Design) -> [Finding] {

@@ -55,6 +55,7 @@ enum PoisonWithoutParking: Rule {
       "Amazon SQS, Dead-letter queues: "
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html"
     ],
+    cause: .failure,
     anomalies: [.stuck], remedies: [.deadLetters])
 
   static func findings(in design: Design) -> [Finding] {
@@ -80,7 +81,8 @@ enum PoisonWithoutParking: Rule {
           .init(place, isDropped ? "this consumer reaches the delivery limit" : "this consumer retries it forever")
         ],
         grade: channel.isOrdered && isOnCore ? .error : .warning,
-        fix: isUncounted ? "reject failing records so that they count (`counts: all`), and add a `dlq`" : nil)
+        fix: isUncounted ? "reject failing records so that they count (`counts: all`), and add a `dlq`" : nil
+      ).predicting(readers.map { $0.retriesFailuresForever ? .stuck : .lost } + (table == nil ? [] : [.stuck]))
     }
   }
 

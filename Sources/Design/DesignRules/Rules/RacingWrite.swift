@@ -10,7 +10,8 @@ enum RacingWrite: Rule {
       A handler reads a row and then writes it without `if: unchanged`, and its node can run two attempts for that row \
       at once: it is durable or its concurrency is above one, and neither `serial` nor an ordered channel uses the \
       row's field. A conditional write does not protect an `effect` without a key that comes before it, or that also \
-      runs after the write was rejected.
+      runs after the write was rejected. A flag is exempt: a row with one write, which runs only if the row is \
+      missing, where that write and all other work after the read have the row's field as their `key`.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -22,11 +23,35 @@ enum RacingWrite: Rule {
     references: [
       "David Rice, Optimistic Offline Lock: https://martinfowler.com/eaaCatalog/optimisticOfflineLock.html"
     ],
+    cause: .race, isRefutable: true,
     anomalies: [.stale, .dup], remedies: [.conditionalWrite, .lock])
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.handlerIDs.flatMap { handler in
-      design.races(in: handler).filter { canOverlap($0, design) }.map { finding(for: $0, design) }
+      design.races(in: handler).filter { canOverlap($0, design) }.map { race in
+        let stale: [AnomalyCode] = design.graph[race.write].row?.isConditional == true ? [] : [.stale]
+        return finding(for: race, design).predicting(stale + (race.effects.isEmpty ? [] : [.dup]))
+          .exempt(if: isKeyedFlag(race, design))
+      }
+    }
+  }
+
+  /// True if the row only saves work: keys turn all that the second attempt does into a no-op.
+  private static func isKeyedFlag(_ race: RowRace, _ design: Design) -> Bool {
+    let graph = design.graph
+    let writes = design.node(of: race.write).handlers.flatMap(design.index.steps(of:)).filter {
+      graph[$0].writesRow && design.guards.isSameRow($0, race.write)
+    }
+    guard writes == [race.write], design.guards.isGuarded(race.write, by: race.read) else { return false }
+    return design.index.steps(of: graph[race.write].handler).filter { $0 > race.read }.allSatisfy { step in
+      switch graph[step].verb {
+      case .write, .effect: graph[step].verb.identity == race.field
+      case .call(let call):
+        graph[step].verb.key == race.field && graph[call.target].kind == .external && graph[call.target].acceptsKeys
+      // The key of a message only selects a partition, and two attempts can decide differently.
+      case .send, .publish, .signal, .choose: false
+      case .compute, .read, .transaction, .checkpoint, .wait, .parallel, .each, .reply, .fail, .stop: true
+      }
     }
   }
 

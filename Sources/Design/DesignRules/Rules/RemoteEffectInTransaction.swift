@@ -30,6 +30,7 @@ enum RemoteEffectInTransaction: Rule {
     references: [
       "Chris Richardson, Transactional outbox: https://microservices.io/patterns/data/transactional-outbox.html"
     ],
+    cause: .splitWork, isRefutable: true,
     anomalies: [.partial, .dup], remedies: [.reorder])
 
   static func findings(in design: Design) -> [Finding] {

@@ -37,6 +37,7 @@ enum ReturningBatch: Rule {
       "AWS Lambda, Handling errors for an SQS event source: "
         + "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html"
     ],
+    cause: .batchFailure,
     anomalies: [.dup], remedies: [.key, .reader])
 
   static func findings(in design: Design) -> [Finding] {

@@ -38,6 +38,7 @@ enum SecondRecord: Rule {
       "Amazon SQS, Standard queues: "
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/standard-queues.html"
     ],
+    cause: .repetition,
     anomalies: [.dup], remedies: [.key])
 
   static func findings(in design: Design) -> [Finding] {

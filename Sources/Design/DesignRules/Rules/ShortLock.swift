@@ -20,6 +20,7 @@ enum ShortLock: Rule {
     references: [
       "David Rice, Pessimistic Offline Lock: https://martinfowler.com/eaaCatalog/pessimisticOfflineLock.html"
     ],
+    cause: .slowWork,
     anomalies: [.stale, .dup], remedies: [.lockLease, .conditionalWrite])
 
   static func findings(in design: Design) -> [Finding] {

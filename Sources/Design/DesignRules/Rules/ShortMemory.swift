@@ -39,6 +39,7 @@ enum ShortMemory: Rule {
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/"
         + "FIFO-queues-exactly-once-processing.html",
     ],
+    cause: .repetition,
     anomalies: [.dup], remedies: [.dedupWindow, .key])
 
   static func findings(in design: Design) -> [Finding] {

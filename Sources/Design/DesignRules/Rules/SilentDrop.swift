@@ -55,6 +55,7 @@ enum SilentDrop: Rule {
       "AWS Lambda, Errors of asynchronous invocations: "
         + "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html"
     ],
+    cause: .failure,
     anomalies: [.lost], remedies: [.deadLetters])
 
   static func findings(in design: Design) -> [Finding] {

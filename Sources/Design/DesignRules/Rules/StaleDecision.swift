@@ -39,6 +39,7 @@ enum StaleDecision: Rule {
       "Martin Kleppmann, Turning the database inside-out: "
         + "https://martin.kleppmann.com/2015/11/05/database-inside-out-at-strange-loop.html"
     ],
+    cause: .lag,
     anomalies: [.stale], remedies: [.freshness])
 
   static func findings(in design: Design) -> [Finding] {

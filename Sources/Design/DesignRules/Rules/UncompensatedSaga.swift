@@ -8,7 +8,9 @@ enum UncompensatedSaga: Rule {
     code: "HW403", title: "saga without compensation", grade: .error,
     what: """
       An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
-      later step can fail. A durable node that retries forever, or pauses, cannot fail. A warning is given where a \
+      later step can fail. A durable node that retries forever, or pauses, cannot fail. Nor can the consumer of a \
+      channel with a `dlq` and a `redrive` owner, if nothing from there on can refuse, skip or drop the work, and the \
+      message is sent from an outbox or by another such consumer. A warning is given where a \
       durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect.
       """,
     why: """
@@ -41,6 +43,7 @@ enum UncompensatedSaga: Rule {
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742",
       "Chris Richardson, Saga: https://microservices.io/patterns/data/saga.html",
     ],
+    cause: .failure, isRefutable: true,
     anomalies: [.saga], remedies: [.undo, .cancels])
 
   static func findings(in design: Design) -> [Finding] {
@@ -56,15 +59,19 @@ enum UncompensatedSaga: Rule {
       for name in design.names(of: step) { bearers[name, default: []].append(step) }
     }
     let compensated = Set(graph.expectations.compensatedBy.map { graph[$0.effect] })
+    let recovery = ForwardRecovery(design)
     return graph.expectations.allOrNone.compactMap { group in
       let steps = group.flatMap { bearers[graph[$0]] ?? [] }
       guard design.index.nodes(of: steps).count > 1 else { return nil }
       var saga = SagaPaths(design, members: Set(steps))
-      for step in steps where !isCompensated(step, compensated, design) {
+      var redriven = SagaPaths(design, members: Set(steps), recovery: recovery)
+      let uncompensated = steps.filter { !isCompensated($0, compensated, design) }
+      for step in uncompensated {
         guard let failure = saga.failure(after: step), let name = design.effectName(of: step) else { continue }
         return Finding(
           design.node(of: step).name, "`\(name)` is not compensated when a later step fails",
-          at: .step(step), names: group.map { graph[$0] }, related: [.init(.step(failure), "this can still fail")])
+          at: .step(step), names: group.map { graph[$0] }, related: [.init(.step(failure), "this can still fail")]
+        ).exempt(if: uncompensated.allSatisfy { redriven.failure(after: $0) == nil })
       }
       return nil
     }
@@ -80,11 +87,14 @@ enum UncompensatedSaga: Rule {
 private struct SagaPaths {
   private let design: Design
   private let members: Set<StepID>
+  /// Nil to count parked work as failed.
+  private let recovery: ForwardRecovery?
   private var seen: Set<StepID> = []
   /// The member in hand: it is not what comes after it.
   private var origin: StepID?
 
-  init(_ design: Design, members: Set<StepID>) {
+  init(_ design: Design, members: Set<StepID>, recovery: ForwardRecovery? = nil) {
+    self.recovery = recovery
     self.design = design
     self.members = members
   }
@@ -103,16 +113,19 @@ private struct SagaPaths {
         other > step && graph[other].parent != step && design.canBothRun(step, other)
       }
       let apart = following.filter { design.index[$0].transaction == nil || !isCommitted($0, with: step) }
-      if let failure = apart.first(where: canFail) { return failure }
+      if !completes(handler), let failure = apart.first(where: canFail) { return failure }
       let together = design.index.steps(of: handler).filter { $0 != step && isCommitted($0, with: step) }
       for message in together + following {
-        if let failure = lostReader(of: message) { return failure }
+        let isSent = together.contains(message) || recovery?.completes(handler) == true
+        if let failure = lostReader(of: message, isSent: isSent) { return failure }
       }
       waiting += continuations(of: step, in: handler)
       if let failure = siblingReader(of: handler) { return failure }
     }
     return nil
   }
+
+  private func completes(_ handler: HandlerID) -> Bool { recovery?.completesAll(from: handler) ?? false }
 
   private func isCommitted(_ one: StepID, with other: StepID) -> Bool {
     design.index[one].transaction.map { $0 == design.index[other].transaction } ?? false
@@ -160,14 +173,15 @@ private struct SagaPaths {
   // MARK: Over channels
 
   /// A member of the group that a reader of this message has to do, and may fail at for good.
-  private func lostReader(of step: StepID) -> StepID? {
-    graph[step].verb.output.flatMap { member(below: design.index.recipients(of: $0)) }
+  private func lostReader(of step: StepID, isSent: Bool) -> StepID? {
+    guard let channel = graph[step].verb.output else { return nil }
+    return member(below: design.index.recipients(of: channel).filter { !isSent || !completes($0) })
   }
 
   /// Another reader of the record that started this handler.
   private func siblingReader(of handler: HandlerID) -> StepID? {
     graph[handler].channels.flatMap { [$0] + graph[$0].subscriptions }.lazy.compactMap { channel in
-      member(below: design.index.recipients(of: channel).filter { $0 != handler })
+      member(below: design.index.recipients(of: channel).filter { $0 != handler && !completes($0) })
     }.first
   }
 

@@ -35,6 +35,7 @@ enum UndoListInMemory: Rule {
     references: [
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742"
     ],
+    cause: .failure,
     anomalies: [.saga], remedies: [.durable])
 
   static func findings(in design: Design) -> [Finding] {

@@ -36,6 +36,7 @@ enum UnorderedWork: Rule {
     references: [
       "Apache Kafka documentation, Main concepts: https://kafka.apache.org/documentation/#intro_concepts_and_terms"
     ],
+    cause: .reordering,
     anomalies: [.ooo], remedies: [.order, .version])
 
   static func findings(in design: Design) -> [Finding] {

@@ -34,6 +34,7 @@ enum UnrecordedChance: Rule {
       "Temporal documentation, Deterministic constraints: "
         + "https://docs.temporal.io/workflow-definition#deterministic-constraints"
     ],
+    cause: .repetition,
     anomalies: [.diverge], remedies: [.recorded])
 
   static func findings(in design: Design) -> [Finding] {

@@ -37,6 +37,7 @@ enum UnrecordedEffect: Rule {
       "Temporal documentation, Deterministic constraints: "
         + "https://docs.temporal.io/workflow-definition#deterministic-constraints"
     ],
+    cause: .repetition, isRefutable: true,
     anomalies: [.dup], remedies: [.recorded, .key])
 
   static func findings(in design: Design) -> [Finding] {

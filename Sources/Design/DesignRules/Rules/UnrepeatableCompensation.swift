@@ -33,6 +33,7 @@ enum UnrepeatableCompensation: Rule {
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742",
       "Chris Richardson, Saga: https://microservices.io/patterns/data/saga.html",
     ],
+    cause: .repetition,
     anomalies: [.dup], remedies: [.key, .idempotent])
 
   static func findings(in design: Design) -> [Finding] {

@@ -50,6 +50,7 @@ enum UnreplicatedTrigger: Rule {
       "Apache Kafka documentation, min.insync.replicas: "
         + "https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas"
     ],
+    cause: .logLoss,
     anomalies: [.lost], remedies: [.log])
 
   static func findings(in design: Design) -> [Finding] {

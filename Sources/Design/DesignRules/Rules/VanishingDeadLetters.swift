@@ -52,6 +52,7 @@ enum VanishingDeadLetters: Rule {
       "Amazon SQS, Dead-letter queues: "
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html"
     ],
+    cause: .failure,
     anomalies: [.lost], remedies: [.retention])
 
   static func findings(in design: Design) -> [Finding] {

@@ -31,6 +31,7 @@ enum WebhookAnsweredFirst: Rule {
       """,
     fix: "store the event first, as a row or in a queue, and then reply",
     references: ["Stripe documentation, Receive events in a webhook endpoint: https://docs.stripe.com/webhooks"],
+    cause: .failure, isRefutable: true,
     anomalies: [.lost], remedies: [.reorder])
 
   static func findings(in design: Design) -> [Finding] {

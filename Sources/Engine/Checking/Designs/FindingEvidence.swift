@@ -1,5 +1,8 @@
 import DesignRules
+import LabEngine
+import Primitives
 import ProgressGraph
+import Properties
 import Results
 
 /// Picks the run of a search that demonstrates a design rule's finding.
@@ -8,8 +11,10 @@ struct FindingEvidence {
   private var consumers: [String: Set<String>] = [:]
   /// The names of the nodes of an imported design; empty for a graph file. For look-up only.
   private let functions: Set<String>
+  private let graph: Graph
 
   init(_ graph: Graph) {
+    self.graph = graph
     functions = graph.isOnPlatform ? Set(graph.nodes.map(\.name)) : []
     for handler in graph.handlers {
       for channel in handler.channels { consumers[graph[channel].name, default: []].insert(graph[handler.node].name) }
@@ -23,8 +28,42 @@ struct FindingEvidence {
     let shown = violations.indices.filter { position in
       let violation = violations[position]
       return codes.contains(violation.code) && names.contains(violation.subject) && !isOfAnother(violation, than: names)
+        && hasCause(of: finding, in: violation)
     }
     return shown.min { (violations[$0].cause, violations[$0].steps) < (violations[$1].cause, violations[$1].steps) }
+  }
+
+  /// True if the anomaly came about in the way that the rule describes.
+  private func hasCause(of finding: Diagnostic, in violation: ViolationReport) -> Bool {
+    let faults = violation.faults.withoutHolds.compactMap { try? $0.bound(in: graph).get().kind }
+    let reason = violation.account?.reason
+    switch RuleBook.guide(to: finding.code)?.cause {
+    case .failure, nil:
+      // A log that loses a record is HW105, whatever its consumer does.
+      return reason != .recordGone && reason != .journalLost || !faults.contains(where: \.crashesLog)
+    case .logLoss:
+      return faults.contains { $0.logTargets.contains { owner(of: $0) == finding.subject } }
+    case .splitWork:
+      return reason != .recordGone && (violation.account?.worker ?? finding.subject) == finding.subject
+    case .repetition:
+      return reason != .repeatedForValue || !faults.isEmpty
+    case .race:
+      return reason == .staleWrite || violation.faults.contains(where: \.isHold)
+        || reason == .repeatedForValue && faults.allSatisfy(\.takesTime)
+    case .slowWork: return faults.allSatisfy(\.takesTime)
+    // The triggers of a search are too few to tell a returning batch from the redelivery of one record.
+    case .batchFailure: return false
+    case .sharedKey: return reason == .keyShared || reason == .runShared
+    case .reordering: return reason != .parkedBehind
+    case .lag: return reason == .staleRead && faults.isEmpty
+    }
+  }
+
+  private func owner(of target: FaultTarget) -> String {
+    switch target {
+    case .node(let node), .journalReplica(let node, _): graph[node].name
+    case .channel(let channel), .logReplica(let channel, _): graph[channel].name
+    }
   }
 
   /// True if the finding names consumers of the channel, and the violation is about a different consumer.
@@ -37,5 +76,36 @@ struct FindingEvidence {
     guard let readers = consumers[violation.subject], let worker = violation.account?.worker, readers.contains(worker)
     else { return false }
     return !names.contains(worker) && names.contains(where: readers.contains)
+  }
+}
+
+extension FaultKind {
+  /// The replicas that the fault hits. A broker counts if it loses writes, as one does that holds its own log.
+  fileprivate var logTargets: [FaultTarget] {
+    switch self {
+    case .crash(.channel(let channel), _, let disk): disk == .keep ? [] : [.channel(channel)]
+    case .crash(let target, _, _), .pause(let target, _): [target].filter(\.isReplica)
+    case .partition(let left, let right, _, _): [left, right].filter(\.isReplica)
+    case .down, .slow, .poison, .message, .skew, .deploy, .hold: []
+    }
+  }
+
+  fileprivate var crashesLog: Bool { if case .crash = self { !logTargets.isEmpty } else { false } }
+
+  /// True if the fault can prolong an attempt without ending it.
+  fileprivate var takesTime: Bool {
+    switch self {
+    case .pause, .down, .slow, .partition, .skew, .hold, .message(.delay, _): true
+    case .crash, .poison, .message, .deploy: false
+    }
+  }
+}
+
+extension FaultTarget {
+  fileprivate var isReplica: Bool {
+    switch self {
+    case .logReplica, .journalReplica: true
+    case .node, .channel: false
+    }
   }
 }

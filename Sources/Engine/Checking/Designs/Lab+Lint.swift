@@ -21,7 +21,8 @@ extension Lab {
     report.checks.append(.rules)
     if let review = PlatformReview(loaded) { return review.applyRules(options, to: &report) }
     var lines = QuotedLines(source: loaded.decoded.source)
-    let findings = RuleBook.judge(graph, options).map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
+    let found = report.setAsideExempt(RuleBook.judge(graph, options, keepingExempt: true))
+    let findings = found.map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
   }
 
@@ -32,6 +33,17 @@ extension Lab {
     for index in report.findings.indices {
       report.findings[index].shownBy = evidence.shortest(for: report.findings[index], among: violations)
     }
+  }
+}
+
+extension GraphReport {
+  /// Keeps the exempt findings for the baseline, and returns the others.
+  mutating func setAsideExempt(_ found: [Finding]) -> [Finding] {
+    let exempt = found.filter(\.isExempt).map {
+      Diagnostic(code: $0.code, severity: .note, subject: $0.subject, names: $0.names, message: $0.message)
+    }
+    if !exempt.isEmpty { exemptFindings = exempt }
+    return found.filter { !$0.isExempt }
   }
 }
 

@@ -27,7 +27,7 @@ struct PlatformReview {
     let imported = ImportedDesign(
       graph, sources, hasGoals: reading.hasGoals, remarks: reading.remarks, formats: reading.summary.formats)
     var lines = QuotedLines(source: sources.source)
-    let findings = RuleBook.judge(imported, options).map { found in
+    let findings = report.setAsideExempt(RuleBook.judge(imported, options, keepingExempt: true)).map { found in
       var finding = Diagnostic(found, sources, quoting: &lines)
       if let place = found.guess { markGuess(in: &finding, at: place) }
       markAssumption(in: &finding)

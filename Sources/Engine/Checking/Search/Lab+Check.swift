@@ -163,6 +163,7 @@ extension Lab {
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
+    if isAll { FindingRefutation.apply(to: &report, about: deployment.graph, options.rules) }
     let replay = SectionSearch(loaded, deployment, options).map { SectionReplay($0, slices) }
     if options.isTraced, var tracer = FailureTracer(loaded, options.run) {
       // The violations of sections are traced when they are confirmed on the whole design.

@@ -1,0 +1,64 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+
+/// Finds the handlers whose interrupted work is always completed later, so that it needs no transaction and no undo.
+struct ForwardRecovery {
+  /// Both hold vertices of `GraphIndex.flow`, for look-up only.
+  private let atRisk: Set<Int>
+  private let leadingToRisk: Set<Int>
+
+  init(_ design: Design) {
+    let graph = design.graph
+    let index = design.index
+    let unprotected = graph.handlerIDs.filter { !design.isRetriedUntilDone($0) }
+    // A callee is retried only as long as its caller is, unless a journal holds the call.
+    let calls = index.flow { graph[$0].isCall && design.node(of: $0).work != .durable }
+    let risks = calls.reached(from: unprotected.map(\.index))
+    atRisk = Set(risks)
+    leadingToRisk = Set(index.flow().reversed.reached(from: risks))
+  }
+
+  /// True if the handler runs again after every crash or failure, or is parked for an owner who redrives it.
+  func completes(_ handler: HandlerID) -> Bool { !atRisk.contains(handler.index) }
+
+  /// True if that also holds for every handler that it starts, directly or not.
+  func completesAll(from handler: HandlerID) -> Bool { !leadingToRisk.contains(handler.index) }
+}
+
+extension Design {
+  /// Assumes that the handler's callers are retried until they are done.
+  fileprivate func isRetriedUntilDone(_ handler: HandlerID) -> Bool {
+    guard index.isTriggered(handler), !index.steps(of: handler).contains(where: canLeaveWorkUndone) else {
+      return false
+    }
+    return index.callers(of: handler).allSatisfy { !canLeaveWorkUndone($0) }
+      && graph[handler].triggers.allSatisfy { trigger in
+        switch trigger {
+        case .channel(let channel): isRedriven(Consumption(of: channel, by: handler, in: graph))
+        case .rpc: graph.workflow.start != graph[handler].node
+        case .every, .cron, .start: false
+        }
+      }
+  }
+
+  private func isRedriven(_ consumption: Consumption) -> Bool {
+    if consumption.node.work == .durable { return !consumption.node.acknowledgement.isEarly }
+    guard consumption.returnsAfterCrash, !consumption.retriesFailuresForever, let limit = consumption.limit,
+      let parked = consumption.reader.deadLetters, !index.discardsEverything(parked)
+    else { return false }
+    return limit.deliveries > 1 && limit.then == .park && (consumption.channel.redrive ?? graph[parked].redrive) != nil
+  }
+
+  /// True if the step can refuse the work, hide a failure, or send a second attempt down another path.
+  private func canLeaveWorkUndone(_ step: StepID) -> Bool {
+    if node(of: step).work == .durable, graph.canGiveUp(at: step) { return true }
+    if graph[step].undo != nil { return true }
+    if let access = graph[step].row, access.isConditional || !access.branches.allSatisfy(\.isEmpty) { return true }
+    return switch graph[step].verb {
+    case .call(let call): !call.isAwaited || call.onError != .fail || !call.catches.isEmpty
+    case .fail, .stop, .choose, .wait, .reply, .parallel, .each: true
+    case .compute, .read, .write, .effect, .send, .publish, .transaction, .checkpoint, .signal: false
+    }
+  }
+}

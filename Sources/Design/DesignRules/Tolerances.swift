@@ -1,0 +1,74 @@
+import Primitives
+import ProgressGraph
+
+/// Accepts the findings whose whole risk the design already lists under `tolerate`.
+struct Tolerances {
+  private let design: Design
+  private let flow: Arcs
+  private var graph: Graph { design.graph }
+  private var index: GraphIndex { design.index }
+
+  /// Nil for a design without tolerances.
+  init?(_ design: Design) {
+    guard !design.graph.expectations.tolerate.isEmpty else { return nil }
+    self.design = design
+    flow = design.index.flow()
+  }
+
+  /// The reason of a tolerance, if every anomaly that the finding predicts is tolerated wherever it can occur.
+  func reason(toAccept finding: Finding) -> String? {
+    guard let guide = RuleBook.guide(to: finding.code), guide.cause != nil else { return nil }
+    let reasons = (finding.anomalies ?? guide.anomalies).map { reason(toAccept: $0, of: finding) }
+    return reasons.contains(nil) ? nil : reasons.first ?? nil
+  }
+
+  private func reason(toAccept code: AnomalyCode, of finding: Finding) -> String? {
+    let entries = graph.expectations.tolerate.filter { $0.anomaly == code }
+    guard !entries.isEmpty else { return nil }
+    let handlers = handlers(of: finding)
+    let whole = entries.first { entry in
+      guard let name = entry.subject.map({ graph[$0] }) else { return true }
+      return name == finding.subject || !handlers.isEmpty && handlers.allSatisfy { covers(name, $0) }
+    }
+    if let whole { return whole.because }
+    let reasons = effects(of: finding, from: handlers).map { step in
+      entries.first { entry in
+        guard let name = entry.subject.map({ graph[$0] }) else { return false }
+        return design.names(of: step).contains(name) || covers(name, graph[step].handler)
+      }?.because
+    }
+    return reasons.contains(nil) ? nil : reasons.first ?? nil
+  }
+
+  /// True if the name is that of the handler's node, or of a channel from which all of the handler's work comes.
+  private func covers(_ name: String, _ handler: HandlerID) -> Bool {
+    if design.node(of: handler).name == name { return true }
+    guard let channel = index.channel(named: name) else { return false }
+    let downstream = flow.reached(from: [index.vertex(of: channel)])
+    let inputs =
+      graph[handler].channels.map(index.vertex(of:)) + index.callers(of: handler).map { graph[$0].handler.index }
+    return !inputs.isEmpty && inputs.allSatisfy(downstream.contains) && !graph[handler].startsItself
+  }
+
+  /// The handlers of the finding's subject whose work is at risk.
+  private func handlers(of finding: Finding) -> [HandlerID] {
+    guard let node = index.node(named: finding.subject) else {
+      return index.channel(named: finding.subject).map(index.recipients(of:)) ?? []
+    }
+    guard case .step(let step, _) = finding.place else { return graph[node].handlers }
+    let own = ([graph[step].handler] + index.receivers(of: step)).first { graph[$0].node == node }
+    return own.map { [$0] } ?? graph[node].handlers
+  }
+
+  /// The effects that the finding names, or else all that these handlers lead to.
+  private func effects(of finding: Finding, from handlers: [HandlerID]) -> [StepID] {
+    let reached = Set(flow.reached(from: handlers.map(\.index)))
+    let all = graph.stepIDs.filter { step in
+      // A call or a message stands for the work of its receivers, if the design does not describe that.
+      reached.contains(graph[step].handler.index) && design.bearsWork(step)
+        && index.receivers(of: step).allSatisfy { graph[$0].steps.isEmpty }
+    }
+    let named = all.filter { design.names(of: $0).contains(where: finding.names.contains) }
+    return named.isEmpty ? all : named
+  }
+}

@@ -41,6 +41,3 @@ scenarios:
     summary: No key helps here. The mail is dead-lettered, and redriven when its address is corrected.
     faults: [{poison: provider/email}]
     outcome: [PARKED, SAGA]
-
-allow:
-  - {rule: HW403, because: "an order without its mail stays an order; the parked mail is sent by hand"}

@@ -37,7 +37,3 @@ scenarios:
     summary: The order is stored. The relay misses the queue's acknowledgement and resends, so there are two mails.
     faults: [{crash: shop, after: work}]
     outcome: [DUP]
-
-allow:
-  - {rule: HW202, on: mailer, because: "see tolerate; the file queue-and-key ends it"}
-  - {rule: HW403, because: "an order without its mail stays an order; the parked mail is sent by hand"}

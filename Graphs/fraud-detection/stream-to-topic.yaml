@@ -37,6 +37,3 @@ scenarios:
     summary: Decisions wait in their topic, and the job keeps deciding. Only the effect is late.
     faults: [{pause: blocker, at: 0s, for: 10m}]
     outcome: []
-
-allow:
-  - {rule: HW403, because: "a payment that was counted stays counted; a parked decision is carried out by hand"}

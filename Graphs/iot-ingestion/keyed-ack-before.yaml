@@ -38,6 +38,3 @@ scenarios:
     load: {count: 3, every: 10s, same: [device_id]}
     faults: [{poison: store/latest}]
     outcome: [LOST]
-
-allow:
-  - {rule: HW102, on: store, because: "samples only; what is billed by the reading must not be done like this"}

@@ -69,6 +69,5 @@ scenarios:
     outcome: []
 
 allow:
-  - {rule: HW204, on: ses, because: "see tolerate"}
   - {rule: HW301, because: "the buyer must see the tax before paying"}
   - {rule: HW401, because: "the cart and the order are where the teams meet"}

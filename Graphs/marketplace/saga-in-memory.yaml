@@ -71,6 +71,5 @@ allow:
   - {rule: HW102, on: order, because: "a mistake that this file shows; durable-saga journals the order first"}
   - {rule: HW402, because: "a mistake that this file shows; in durable-saga the workflow knows the status"}
   - {rule: HW405, because: "a mistake that this file shows; durable-saga journals its undos"}
-  - {rule: HW204, on: ses, because: "see tolerate"}
   - {rule: HW301, because: "the buyer must see the tax before paying"}
   - {rule: HW401, because: "the cart and the order are where the teams meet"}

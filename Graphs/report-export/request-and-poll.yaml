@@ -46,6 +46,3 @@ scenarios:
     summary: Dead-lettered after five attempts. The browser polls forever, unless the status shows that.
     faults: [{poison: exporter/report}]
     outcome: [PARKED, SAGA]
-
-allow:
-  - {rule: HW403, because: "a request without its report is a request that was parked, and somebody owns it"}

@@ -48,6 +48,3 @@ scenarios:
     summary: The second delivery finds the run that the first one started.
     faults: [{duplicate: questions -> agent}]
     outcome: []
-
-allow:
-  - {rule: HW204, on: model, because: "see tolerate: a model takes no key, and asking twice changes nothing"}

@@ -35,6 +35,3 @@ scenarios:
     summary: The indexer crashes before it acknowledges. Indexing the same version again changes nothing.
     faults: [{crash: indexer, after: work}]
     outcome: []
-
-allow:
-  - {rule: HW403, because: "a change is a fact; the index only has to catch up"}

@@ -4,8 +4,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// The cells of docs/semantics.md#agents. They die and decide again: the first decision is the left branch, and any
-/// other one the right branch.
+/// The cells of docs/failure-tables.md#agents. They die and decide again: the first decision is the left branch, and
+/// any other one the right branch.
 struct AgentCell: Sendable, CustomTestStringConvertible {
   enum Memory: String, CaseIterable, Sendable {
     case none = "no D"

@@ -1,7 +1,7 @@
 import ProgressGraph
 
-/// The outcomes of docs/semantics.md#reliable-calls: the trigger is a reliable RPC. An engine stores the invocation and
-/// re-invokes until it is done.
+/// The outcomes of docs/failure-tables.md#reliable-calls: the trigger is a reliable RPC. An engine stores the
+/// invocation and re-invokes until it is done.
 enum ReliableTable {
   static func lookup(_ cell: Cell) -> Expected {
     let column = cell.column

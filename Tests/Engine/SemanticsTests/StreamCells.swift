@@ -1,4 +1,4 @@
-/// The cells of docs/semantics.md#stream-jobs as small designs: a client, a topic, and the job whose one record is
+/// The cells of docs/failure-tables.md#stream-jobs as small designs: a client, a topic, and the job whose one record is
 /// judged.
 extension StreamCell {
   static let all: [StreamCell] = Location.allCases.flatMap { location in

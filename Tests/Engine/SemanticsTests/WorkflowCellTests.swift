@@ -3,7 +3,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// The simulated outcome of every cell of docs/semantics.md#workflows equals the cell, over both kinds of log.
+/// The simulated outcome of every cell of docs/failure-tables.md#workflows equals the cell, over both kinds of log.
 ///
 /// Method: as for the other tables, one generated design for each cell. To see who knows the status, whoever is in the
 /// middle dies for good, and what is left stored is what anybody could still ask.

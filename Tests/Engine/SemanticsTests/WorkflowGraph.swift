@@ -1,4 +1,5 @@
-/// The smallest design that a cell of docs/semantics.md#workflows is about, with its faults as the scenario `cell`.
+/// The smallest design that a cell of docs/failure-tables.md#workflows is about, with its faults as the scenario
+/// `cell`.
 struct WorkflowGraph {
   let cell: WorkflowCell
   /// Who dies stays dead.

@@ -5,8 +5,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Method: the four designs of the checkout, and small pairs of designs whose difference docs/semantics.md predicts,
-/// are compared; cells are checked against single runs and against the tables.
+/// Method: the four designs of the checkout, and small pairs of designs whose difference docs/failure-tables.md
+/// predicts, are compared; cells are checked against single runs and against the tables.
 @Suite struct ComparisonTests {
   private func compare(_ loaded: [LoadedGraph], _ faults: ComparedFaults) throws -> Comparison {
     guard case .comparison(let comparison) = Lab.compare(loaded, under: faults, RunOptions()) else {

@@ -1,4 +1,4 @@
-// What docs/semantics.md calls each cell. The outcome is always the one that the cell's test compares a run with.
+// What docs/failure-tables.md calls each cell. The outcome is always the one that the cell's test compares a run with.
 
 private let keyed = "effects have a `key`"
 private let noEffect = "no effect yet"

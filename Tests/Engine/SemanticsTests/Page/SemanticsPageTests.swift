@@ -2,11 +2,11 @@ import LabTesting
 import ProgressGraph
 import Testing
 
-/// The tables of docs/semantics.md are the cells that the other suites run. `HEADWAY_ACCEPT=1` rewrites them.
+/// The tables of docs/failure-tables.md are the cells that the other suites run. `HEADWAY_ACCEPT=1` rewrites them.
 ///
 /// Method: the page's prose is written by hand; each table stands below a comment that names it.
 @Suite(.serialized) struct SemanticsPageTests {
-  private let path = Repository.path("docs/semantics.md")
+  private let path = Repository.path("docs/failure-tables.md")
 
   private static var tables: KeyValuePairs<String, FailureTable> {
     [
@@ -27,19 +27,20 @@ import Testing
   }
 
   @Test func `the tables are the tested cells`() throws {
-    var lines = try page()
+    var lines = try page(at: path)
     for (name, table) in Self.tables {
       let marker = try #require(lines.firstIndex(of: "<!-- generated: \(name) -->"), "no place for \(name)")
       let old = lines[(marker + 1)...].prefix { $0.hasPrefix("|") }
       lines.replaceSubrange(old.indices, with: try table.markdown())
     }
     if TextFile.acceptsChanges { #expect(TextFile.write(lines.joined(separator: "\n"), to: path)) }
-    let changes = Array(lines.difference(from: try page()))
-    #expect(changes.isEmpty, "docs/semantics.md is stale: rewrite it with HEADWAY_ACCEPT=1")
+    let changes = Array(lines.difference(from: try page(at: path)))
+    #expect(changes.isEmpty, "docs/failure-tables.md is stale: rewrite it with HEADWAY_ACCEPT=1")
   }
 
   @Test func `every anomaly code is defined once`() throws {
-    let section = try page().drop { $0 != "## Anomaly codes" }.dropFirst().prefix { !$0.hasPrefix("#") }
+    let lines = try page(at: Repository.path("docs/semantics.md"))
+    let section = lines.drop { $0 != "## Anomaly codes" }.dropFirst().prefix { !$0.hasPrefix("#") }
     let codes = section.filter { $0.hasPrefix("| [`") }.map { String($0.split(separator: "`")[1]) }
     #expect(codes == AnomalyCode.allCases.map(\.rawValue))
   }
@@ -64,7 +65,7 @@ import Testing
     return FailureTable(corner: "fault", entries: cells.sorted { $0.row.rawValue < $1.row.rawValue }.map(\.entry))
   }
 
-  private func page() throws -> [String] {
+  private func page(at path: String) throws -> [String] {
     try #require(TextFile.read(path)).split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 }

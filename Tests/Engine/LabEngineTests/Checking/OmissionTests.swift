@@ -90,7 +90,7 @@ struct OmissionTests {
   }
 
   @Test func `the manual names every reason with its soundness`() throws {
-    let rows = try #require(TextFile.read(Repository.path("docs/pass.md"))).split(separator: "\n")
+    let rows = try #require(TextFile.read(Repository.path("docs/search.md"))).split(separator: "\n")
     for reason in Omission.allCases {
       #expect(rows.contains { $0.hasPrefix("| `\(reason.rawValue)` | \(reason.soundness.rawValue) |") }, "\(reason)")
     }

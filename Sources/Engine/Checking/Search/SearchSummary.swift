@@ -171,7 +171,7 @@ struct SearchSummary {
 
   func violation(_ finding: SearchTally.Finding) -> ViolationReport {
     // A caller told "failed" where the work must complete is lost work
-    // (docs/semantics.md#when-an-anomaly-fails-a-check).
+    // (docs/pass.md#expectations).
     let code = finding.anomaly?.code ?? .lost
     let node = finding.failure?.abandonedBy ?? finding.failure.flatMap { graph.startNode(ofRoot: $0.root) }
     let subject = finding.anomaly?.subject.name(in: graph) ?? node.map { graph[$0].name } ?? graph.name

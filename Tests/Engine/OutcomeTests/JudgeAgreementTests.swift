@@ -1,9 +1,12 @@
+import LabEngine
 import LabTesting
 import MachineContract
 import Primitives
 import ProgressGraph
 import Results
 import Testing
+
+@testable import Properties
 
 /// Method: random designs run under random faults, and the product and `ReferenceJudge` judge each run.
 @Suite struct JudgeAgreementTests {
@@ -56,6 +59,34 @@ import Testing
       #expect(aboutOthers == [], "seed \(seed)\n\(tolerant.reproduction)")
     }
     #expect(changed > Self.seeds.count / 50, "tolerances that change nothing show nothing")
+  }
+
+  /// Method: the judge gets the anomalies of a run without those of one detector, and then without any.
+  @Test func `no expectation on effects holds because a detector is switched off`() throws {
+    var silenced: Set<AnomalyCode> = []
+    for seed in Self.seeds {
+      let run = try RandomRun(seed: seed)
+      guard run.report() != nil else { continue }
+      var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
+      while execution.advance() != nil {}
+      let whole = execution.judgement
+      let broken = whole.violations.map(\.expectation).filter(Self.isOnEffects)
+      let evidence = Evidence(
+        ledger: execution.judge.ledger, catalogue: execution.judge.catalogue, facts: execution.facts)
+      for rest in whole.anomalies.map({ off in whole.anomalies.filter { $0.reason != off.reason } }) + [[]] {
+        let judgement = ExpectationJudge(Outcome(evidence, isSettled: true), anomalies: rest).judgement
+        #expect(Set(broken).isSubset(of: judgement.violations.map(\.expectation)), "\(run.reproduction)")
+      }
+      if !broken.isEmpty { silenced.formUnion(whole.outcome) }
+    }
+    #expect(silenced.isSuperset(of: [.lost, .stuck, .partial, .saga, .dup, .diverge, .parked]))
+  }
+
+  private static func isOnEffects(_ expectation: Properties.Expectation) -> Bool {
+    switch expectation {
+    case .once, .atMostOnce, .eventually, .allOrNone, .wholeHandler, .exclusive: true
+    default: false
+    }
   }
 
   /// A rule too simple to share a mistake with the judges: if the client finished without an error and no work is on

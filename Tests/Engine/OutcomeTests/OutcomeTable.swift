@@ -190,6 +190,8 @@ struct OutcomeTable {
         $0.last = time
       }
     case .parked(let record):
+      let steps = design.consumers(of: record.channel).flatMap { self[Key(root: record.root, handler: $0)].begun }
+      if steps.contains(where: { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }) { break }
       update(~record.message, root: record.root) { $0.patience = max($0.last - ($0.first ?? $0.last), .seconds(1)) }
     case .timedOut(let unit, _): update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
     default: break

@@ -76,6 +76,8 @@ extension ReferenceJudge {
     }
     switch code {
     case .parked: return isLong(key.root) ? .parked : nil
+    case .stuck where finding.reason == "lockHeld" && (table[key].isFinished || !table[key].isJournaled):
+      return outage == .forever ? .waiting : nil
     case .stuck: return longFaultExcuse(Gap(state: .stuck, holder: key))
     case .lost: return works(of: key.root).contains(where: hasExpired) ? .expired : nil
     case .partial, .saga: return groupExcuse(lacking: lacking.isEmpty ? own : lacking, done: done, key.root)

@@ -44,17 +44,19 @@ extension ReferenceJudge {
     guard work.isFinished else { return unfinished(key) }
     // A poisoned call fails before it is made.
     let isPoisoned = faults.contains { $0.kind == .poison(step) } && work.begun.contains(step)
-    if work.results[step] == .callFailed || isPoisoned && graph[step].verb.callee != nil && work.results[step] == nil {
+    if case .call(let call) = graph[step].verb, call.onError != .fail,
+      work.results[step] == .callFailed || isPoisoned && work.results[step] == nil
+    {
       return gap(isOutside(key) ? .told : .handled)
     }
     let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil
     let isBypassed = isOptional && !work.finishedPath.contains(step)
     if graph[step].verb.output != nil, !isBypassed, node(key).work == .transactional { return gap(.stuck) }
-    let isSkipped = isBypassed || graph.isLeftBehind(step) || work.results[step] == .cached
+    let isSkipped = isBypassed || work.results[step] == .cached
     let metOwnClaim = work.ownClaims.contains {
       graph[$0].writesRow ? step > $0 : design.steps(guardedBy: $0).contains(step)
     }
-    return gap(isSkipped && !metOwnClaim ? .skipped : .lost)
+    return gap(isSkipped && !metOwnClaim ? .skipped : graph.isLeftBehind(step) ? .handled : .lost)
   }
 
   func unfinished(_ key: Key) -> Gap {

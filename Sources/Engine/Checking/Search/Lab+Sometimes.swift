@@ -9,7 +9,7 @@ import Results
 /// What a check that proves nothing says: a fault that never struck, an effect that no run came to.
 extension Lab {
   /// A scenario declares a fault whose moment never comes.
-  public static let unstruckFaultCode = "HW901"
+  public static let unstruckFaultCode = ScenarioReport.unstruckFaultCode
   static func warnings(onUnstruckFaultsOf scenario: ScenarioReport) -> [Diagnostic] {
     guard let span = scenario.span else { return [] }
     return scenario.unstruck.map { fault in

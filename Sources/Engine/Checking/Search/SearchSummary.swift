@@ -195,7 +195,7 @@ struct SearchSummary {
   /// The step that names the effect, or the handler.
   private func span(of finding: SearchTally.Finding) -> SourceSpan? {
     let sources = loaded.decoded.sources
-    guard let anomaly = finding.anomaly else { return nil }
+    guard let anomaly = finding.anomaly else { return finding.failure?.abandonedBy.map(span(of:)) }
     switch anomaly.subject {
     case .effect(let name):
       let step = graph.stepIDs.first { id in

@@ -40,10 +40,11 @@ package struct FaultWitness: Sendable {
 
   /// In the order of the plan.
   func unstruck(in simulator: Simulator<LabMachine>) -> [Fault] {
-    planned.compactMap { fault, number in
-      guard let number, !hasStruck(fault, number, in: simulator) else { return nil }
-      return fault
-    }
+    planned.indices.filter { isUnstruck(at: $0, in: simulator) }.map { planned[$0].fault }
+  }
+
+  func isUnstruck(at position: Int, in simulator: Simulator<LabMachine>) -> Bool {
+    planned[position].number.map { !hasStruck(planned[position].fault, $0, in: simulator) } ?? false
   }
 
   private func hasStruck(_ fault: Fault, _ number: Int, in simulator: Simulator<LabMachine>) -> Bool {

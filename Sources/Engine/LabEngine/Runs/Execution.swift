@@ -444,7 +444,9 @@ package struct Execution: Sendable {
 
   package var facts: RunFacts {
     let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []
-    var facts = RunFacts(of: judgedFaults, in: deployment.graph, missing: missing)
+    // A fault that was never injected excuses nothing.
+    let injected = faults.indices.filter { !withdrawn.contains($0) && !witness.isUnstruck(at: $0, in: simulator) }
+    var facts = RunFacts(of: injected.map { faults[$0] }, in: deployment.graph, missing: missing)
     facts.isEndless = isEndless
     facts.overloads = overloads
     return facts

@@ -156,7 +156,15 @@ extension Lab {
     // Actions tell no time, so the measures come from the same run made anew.
     let timed = file.expected.outcome.contains(.overload) ? remake(file, on: loaded, pace: pace)?.run : nil
     facts.overloads = timed?.overloads ?? []
-    let judgement = replay.judge.verdict(settled: replay.isWhole, facts: facts)
+    var judgement = replay.judge.verdict(settled: replay.isWhole, facts: facts)
+    // Nor do they tell which faults were never injected, and so excuse nothing.
+    if replay.isWhole, RunFile.Expected(judgement, isComplete: true) != file.expected,
+      let again = remake(file, on: loaded, pace: pace)?.run, !again.unstruck.isEmpty
+    {
+      facts.neverHeals = again.facts.neverHeals
+      facts.outage = again.facts.outage
+      judgement = replay.judge.verdict(settled: true, facts: facts)
+    }
     report.replay = replay.report(judgement, faults)
     report.scenarios = [replay.scenario(judgement, faults)]
     report.scenarios[0].load = timed?.loadReport

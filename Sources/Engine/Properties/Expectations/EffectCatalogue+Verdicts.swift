@@ -40,7 +40,7 @@ extension EffectCatalogue {
     of anomaly: Anomaly, after channels: [ChannelID], isMissing: (NameID) -> Bool
   ) -> Expectations.Tolerance? {
     var codes = [anomaly.code]
-    if case .group(let position) = anomaly.subject, !isSpreadGroup[position] { codes.append(.partial) }
+    if case .group(let position) = anomaly.subject, isLocalGroup[position] { codes.append(.partial) }
     let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
     var places = channels.map { graph[$0].name } + [anomaly.subject.name(in: graph)]
     if let handler = anomaly.handler { places.append(graph[graph[handler].node].name) }
@@ -54,9 +54,11 @@ extension EffectCatalogue {
     case .exclusion(let position):
       return entry(forAll: anomaly.standing.isEmpty ? graph.expectations.exclusive[position] : anomaly.standing, but: 1)
     case .group(let position):
-      let absent = graph.expectations.allOrNone[position].filter { !anomaly.standing.contains($0) }
+      let group = graph.expectations.allOrNone[position]
       // Spans do not tell which members remain.
-      return entry(forAll: anomaly.standing) ?? entry(forAll: absent, but: anomaly.standing.isEmpty ? 1 : 0)
+      guard !anomaly.standing.isEmpty else { return entry(forAll: group, but: 1) }
+      let absent = group.filter { !anomaly.standing.contains($0) && isMissing($0) }
+      return entry(forAll: anomaly.standing) ?? entry(forAll: absent)
     case .node, .channel:
       let own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }
       let missing = own.filter(isMissing)

@@ -90,7 +90,11 @@ final class Excuses {
     let kind: Excuse.Kind?
     switch anomaly.code {
     case .parked: kind = .parked
-    case .stuck: kind = mayWait(anomaly.handler, under: anomaly.root) ? .waiting : nil
+    case .stuck:
+      // A durable run that has ended will not release its lock.
+      let work = anomaly.unit.flatMap(evidence.ledger.position).map { evidence.ledger.works[$0] }
+      let hasEnded = anomaly.reason == .lockHeld && work.map(evidence.isUnfinishedRun) != true
+      kind = mayWait(hasEnded ? nil : anomaly.handler, under: anomaly.root) ? .waiting : nil
     case .lost: kind = anomaly.reason == .recordGone && expiredRoots.contains(anomaly.root) ? .expired : nil
     case .partial, .saga: return pendingWork(finishing: anomaly)
     case .dup, .ooo, .orphan, .overload, .diverge, .stale: kind = nil
@@ -113,8 +117,8 @@ final class Excuses {
 
   private func isTolerated(_ gap: Gap, before name: NameID) -> Bool {
     guard !graph.expectations.tolerate.isEmpty else { return false }
-    let holder = gap.work.map { evidence.ledger.works[$0] }
-    let isPartial = holder.map { $0.unit.handler == gap.handler && evidence.hasStandingEffect($0) } ?? false
+    let holder = gap.work.flatMap { evidence.ledger.works[$0].unit.handler == gap.handler ? $0 : nil }
+    let isPartial = holder.map(evidence.standingEffects) ?? 0 > 0
     let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial ? [.lost, .partial] : [.lost]
     let channels = gaps.channels(above: gap.work, record: gap.record)
     return codes.contains { code in
@@ -129,7 +133,8 @@ final class Excuses {
     let work = anomaly.unit.flatMap(evidence.ledger.position)
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
     let tolerance = catalogue.tolerance(of: anomaly, after: channels) { name in
-      gaps[anomaly.root].contains { $0.state != .skipped && $0.effects.contains(name) }
+      if case .group = anomaly.subject { return !evidence.isSuperseded(name, under: anomaly.root) }
+      return gaps[anomaly.root].contains { $0.state != .skipped && $0.effects.contains(name) }
     }
     return tolerance != nil
   }

@@ -14,8 +14,7 @@ extension Evidence {
     let records = ledger.stored.filter { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
     let waits = ledger.works { $0.hasTimedOut && facts.outage > Self.restart }
     let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
-    // Triggers that share a key can block each other, so one outlasted trigger then excuses all of them.
-    return catalogue.shared.isEmpty || roots.isEmpty ? roots.contains : { _ in true }
+    return roots.contains
   }
 
   // MARK: Retries
@@ -33,19 +32,24 @@ extension Evidence {
     // Assume the lowest retry limit: the run does not record which error kind used up the workflow engine's retries.
     let engine = isHeldByEngine(record) ? graph.retryLimits(of: record.step).min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
+    let span = backoff.shortestTotal(ofRetries: retries)
     switch reason {
-    case .refused: return backoff.shortestTotal(ofRetries: retries)
+    case .refused: return record.timeouts > 1 ? span + call.timeout * Int64(record.timeouts - 1) : span
     case .timedOut where retries < 1: return min(max(call.timeout, Self.brief), engine ?? .forever)
     // After timeouts, the outage must have lasted from the end of the first attempt to the start of the last.
-    case .timedOut: return backoff.shortestTotal(ofRetries: retries) + call.timeout * Int64(retries - 1)
-    case .failed, .killed: return retries < 1 ? engine : backoff.shortestTotal(ofRetries: retries)
+    case .timedOut: return span + call.timeout * Int64(retries - 1)
+    case .failed, .killed: return retries < 1 ? engine : span
     case .terminal, .cancelled, .poisoned, .mismatched, .conflict: return nil
     }
   }
 
   /// The shortest outage that explains why a record was dead-lettered after its last delivery.
   private func retrySpan(of record: StoredRecord) -> SimDuration? {
-    record.consumers.filter { $0.parkedAt >= 0 }.map { consumer in
+    record.consumers.filter { $0.parkedAt >= 0 }.compactMap { consumer in
+      // No outage explains a record that the design itself rejects.
+      let handler = catalogue.consumers(of: record).first { graph[$0].node == consumer.node }
+      let work = handler.flatMap { ledger.work(of: record, at: consumer.node, handler: $0) }
+      if let work, !work.isFinished, catalogue.hasRefused(work) { return nil }
       let reader = graph.reader(consumer.node, of: record.channel)
       let retries = (reader.limit(at: graph[consumer.node])?.deliveries ?? 1) - 1
       let lease = min(graph[record.channel].lease, graph[record.channel].hold)

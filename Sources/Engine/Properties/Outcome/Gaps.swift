@@ -32,6 +32,8 @@ struct Gaps {
   private var records: [[Int]]
   /// Indexed by work, for unfinished work. Callers come first, so that a chain of calls is walked once.
   private var holders: [Gap?]
+  /// Root and handler of all work.
+  private lazy var begunHandlers = Set(ledger.works.map { SIMD2($0.unit.root, UInt64($0.unit.handler.raw)) })
 
   private var ledger: WorkLedger { _read { yield evidence.ledger } }
   private var graph: Graph { _read { yield evidence.graph } }
@@ -152,12 +154,18 @@ struct Gaps {
       let step = ledger.calls[call].step
       done.insert(step)
       guard ledger.calls[call].callees.isEmpty else { continue }
+      // A second request joins the run of the first, which has gaps of its own.
+      if ledger.calls[call].sharesRun, let callee = graph[step].verb.callee,
+        begunHandlers.contains(SIMD2(work.unit.root, UInt64(callee.raw)))
+      {
+        continue
+      }
       add(gap(atCall: call, callee: nil), catalogue.flow.effects(of: step, hasBegun: true), to: work.unit.root)
     }
     for step in catalogue.index.steps(of: work.unit.handler) where !done.contains(step) {
       let effects = catalogue.flow.effects(of: step, hasBegun: work.begun.contains(step))
       guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { continue }
-      if work.recognised.contains(step), evidence.isKnown(step, in: work) { continue }
+      if work.recognised.contains(step), !work.outdated.contains(step), evidence.isKnown(step, in: work) { continue }
       add(gap(at: step, in: position), effects, to: work.unit.root)
     }
   }

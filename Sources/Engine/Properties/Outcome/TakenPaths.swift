@@ -8,12 +8,14 @@ extension Evidence {
   func state(of step: StepID, in position: Int) -> Gap.State? {
     let work = ledger.works[position]
     if work.outdated.contains(step), graph[step].row?.otherwise == nil { return .superseded }
-    if work.recognised.contains(step), graph[step].verb.callee == nil {
+    // A transaction that is recognised as a whole names its fallback steps too.
+    let isReached = catalogue.index[step].role == .forward || work.begun.contains(step)
+    if isReached, work.recognised.contains(step), graph[step].verb.callee == nil {
       return isKeyedByWork(step) || isRequestKeyedByWork(work) ? .superseded : .lost
     }
     if work.outdated.contains(step) { return .skipped }
     guard work.isFinished else { return nil }
-    if !failedCalls(at: step, in: position).isEmpty {
+    if hasHandledFailure(at: step, in: position) {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
       return meetsOwnClaim(at: step, in: position, of: position) ? .lost : .handled
     }
@@ -21,8 +23,23 @@ extension Evidence {
       let hasOutbox = catalogue.index[step].transaction != nil || graph[work.unit.node].work == .transactional
       return hasOutbox ? .stuck : .lost
     }
-    if case .call(let call) = graph[step].verb, call.cache != nil, work.begun.contains(step) { return .skipped }
-    return graph.isLeftBehind(step) || isOffPath(step, in: position) ? .skipped : .lost
+    if case .call(let call) = graph[step].verb, call.cache != nil, work.begun.contains(step),
+      failedCalls(at: step, in: position).isEmpty
+    { return .skipped }
+    return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
+  }
+
+  /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
+  private func hasHandledFailure(at step: StepID, in position: Int) -> Bool {
+    guard case .call(let call) = graph[step].verb, call.onError != .fail else { return false }
+    let begun = ledger.works[position].begun
+    if case .steps(let steps) = call.onError, !steps.isEmpty, !call.catches.contains(where: \.steps.isEmpty) {
+      guard steps.contains(where: { begun.contains($0) || graph[$0].when != nil || !catalogue.isLeaf($0) }) else {
+        return false
+      }
+    }
+    // A poisoned call fails before it is made.
+    return !failedCalls(at: step, in: position).isEmpty || facts.neverHeals && begun.contains(step)
   }
 
   /// True for a client or an external system, whose own failures the design cannot fix.

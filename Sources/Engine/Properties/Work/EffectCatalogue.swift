@@ -48,8 +48,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   let rows: RowCatalogue
   /// `Expectation.all`, which every verdict needs.
   package private(set) var expectations: [Expectation] = []
-  /// Indexed by `all_or_none` group: `isSpread`.
-  private(set) var isSpreadGroup: [Bool] = []
+  /// Indexed by `all_or_none` group: `isLocal`.
+  private(set) var isLocalGroup: [Bool] = []
   /// The names under `once` and `eventually` that any trigger may apply for all.
   let requiredCommonEffects: [NameID]
   let hasRows: Bool
@@ -76,7 +76,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     isDecidedByTurns = graph.expectations.exclusive.map { exclusive.areBranches($0) }
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
-    isSpreadGroup = graph.expectations.allOrNone.map(isSpread)
+    isLocalGroup = graph.expectations.allOrNone.map(isLocal)
     sharing = stepsSharingAnEffect()
     expectations = Expectation.all(in: self)
   }

@@ -34,7 +34,7 @@ extension Outcome {
   var sagas: [Anomaly] {
     let works = splits.isEmpty ? [:] : Dictionary(grouping: halfDone, by: \.root)
     return splits.filter { split in
-      guard case .group(let position) = split.subject, !evidence.catalogue.isSpreadGroup[position] else { return true }
+      guard case .group(let position) = split.subject, evidence.catalogue.isLocalGroup[position] else { return true }
       let group = Expectation.allOrNone(evidence.graph.expectations.allOrNone[position])
       return !works[split.root, default: []].contains { evidence.catalogue.concerns($0, group) }
     }
@@ -83,6 +83,14 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
+  /// True if one handler has all members, also those that only a failure leads to.
+  func isLocal(_ group: [NameID]) -> Bool {
+    !isSpread(group)
+      && graph.handlerIDs.contains { handler in
+        group.allSatisfy { name in index.steps(of: handler).contains { names[$0.index].contains(name) } }
+      }
+  }
+
   /// True where PARTIAL cannot speak for a group: its members lie in several nodes, or no handler has them all.
   package func isSpread(_ group: [NameID]) -> Bool {
     let handlers = group.map(handlers(doing:)).filter { !$0.isEmpty }

@@ -142,7 +142,7 @@ extension CallRecord {
     }
     fingerprinter.feed(request)
     fingerprinter.feed(sharesRun)
-    fingerprinter.feed(attempts)
+    fingerprinter.feed(timeouts << 32 | attempts)
     for event in [failedAt, answeredAttemptAt, ignoredAt, calledAt] { fingerprinter.feed(ranks[event]) }
     fingerprinter.feed(positions: callees)
   }

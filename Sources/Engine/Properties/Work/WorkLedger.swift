@@ -225,7 +225,10 @@ struct WorkLedger: Sendable {
     works[index].arrivedAt = step
     works[index].noteArrival()
     remember(TriggerKey(node: unit.node, trigger: unit.trigger), index)
-    for call in works[index].calls { calls[call].attempts = 0 }
+    for call in works[index].calls {
+      calls[call].attempts = 0
+      calls[call].timeouts = 0
+    }
     if let request = requests[unit.trigger] {
       works[index].parentCall = request.call
       works[index].depth = works[calls[request.call].work].depth + 1
@@ -410,6 +413,7 @@ struct WorkLedger: Sendable {
     guard calls[index].request == request || calls[index].calledAt < 0 else { return }
     calls[index].outcome = .failed(reason)
     calls[index].failedAt = step
+    if reason == .timedOut { calls[index].timeouts += 1 }
   }
 
   private mutating func noteIgnoredReply(_ request: UInt64, step: EventStep) {

@@ -1,0 +1,81 @@
+import LabEngine
+import Results
+import Testing
+
+/// Method: a design runs under one fault, beside a twin in which the same violation has its excuse.
+@Suite struct ExcuseTests {
+  /// The client calls `shop`, which has these steps.
+  private func violated(
+    _ steps: String, beside node: String = "", expect: String, under faults: String...
+  ) throws -> [String] {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 5s, retry: 3}]}
+        shop: {do: [\(steps)]}
+        \(node)
+      expect: {\(expect)}
+      """
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else {
+      return ["\(faults) do not fit: \(loaded.diagnostics.map(\.message))"]
+    }
+    return try #require(Lab.run(loaded, plan, RunOptions()).scenarios.first).violated
+  }
+
+  private let mailer = "mailer: {do: [{effect: mail, key: id}]}"
+
+  @Test(arguments: [("ignore", ["eventually mail"]), ("fail", [])])
+  func `a long outage excuses only a failure that the caller sees`(onError: String, broken: [String]) throws {
+    let steps = "{call: mailer, retry: 3, on_error: \(onError)}"
+    #expect(try violated(steps, beside: mailer, expect: "eventually: [mail]", under: "{down: mailer, for: 1h}") == broken)
+  }
+
+  @Test func `a fault that is never injected excuses nothing`() throws {
+    let steps = "{fail: declined}, {call: mailer}"
+    let fault = "{crash: mailer, after: work, restart: never}"
+    #expect(try violated(steps, beside: mailer, expect: "eventually: [mail]", under: fault) == ["eventually mail"])
+  }
+
+  @Test func `a stop excuses once and not a listed eventually`() throws {
+    let steps = "{read: order, row: id, missing: [{stop: unknown}]}, {effect: mail}"
+    #expect(try violated(steps, expect: "eventually: [mail]") == ["eventually mail"])
+  }
+
+  @Test(arguments: ["{crash: shop, after: lock}", "{drop: lock -> shop}"])
+  func `a retry that finds its claim in another node has lost the effect`(fault: String) throws {
+    let steps = "{call: lock, on_error: {taken: [{stop: duplicate}]}}, {effect: mail, key: id}"
+    let lock = "lock: {do: [{read: claim, row: id, found: [{fail: taken}]}, {write: claim, row: id}]}"
+    #expect(try violated(steps, beside: lock, expect: "once: [mail]", under: fault) == ["once mail"])
+    #expect(try violated(steps, beside: lock, expect: "once: [mail]", under: "{crash: shop, after: mail}") == [])
+  }
+
+  @Test func `a call that failed before a retry stopped was not handled`() throws {
+    let steps = "{read: claim, row: id, found: [{stop: seen}]}, {write: claim, row: id}, {call: mailer}"
+    #expect(try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
+  }
+
+  @Test(arguments: [("metric", ["once charge"]), ("charge", ["once metric"]), ("shop", [])])
+  func `a tolerance covers only what it names`(name: String, broken: [String]) throws {
+    let steps = "{reply: accepted}, {effect: charge}, {effect: metric}"
+    let expect = "tolerate: [{anomaly: LOST, of: \(name), because: accepted}]"
+    #expect(try violated(steps, expect: expect, under: "{crash: shop, before: charge}") == broken)
+  }
+
+  @Test(arguments: [("once: []", ["all_or_none shop"]), ("once: [], all_or_none: []", [])])
+  func `an empty all_or_none turns the implied groups off`(expect: String, broken: [String]) throws {
+    let steps = "{reply: accepted}, {effect: charge}, {effect: metric}"
+    #expect(try violated(steps, expect: expect, under: "{crash: shop, after: charge}") == broken)
+  }
+
+  @Test func `a group within one handler is judged although the work finishes`() throws {
+    let steps = "{effect: charge}, {read: order, row: id, found: [{effect: parcel}]}"
+    #expect(try violated(steps, expect: "all_or_none: [[charge, parcel]]") == ["all_or_none charge, parcel"])
+  }
+
+  @Test func `members of exclusive conflict outside of the choose that separates them`() throws {
+    let choose = "{choose: {left: [{write: paid}], right: [{write: void}]}}"
+    let expect = "exclusive: [[paid, void]]"
+    #expect(try violated(choose, expect: expect) == [])
+    #expect(try violated(choose + ", {write: paid}, {write: void}", expect: expect) == ["exclusive paid, void"])
+  }
+}

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Runs `swift test` with short output. Sourced after set-up.bash.
+# Runs tests with short output. Sourced after set-up.bash.
 
 readonly closing_line='^[^ ]* Test run with'
 
@@ -7,8 +7,7 @@ readonly closing_line='^[^ ]* Test run with'
 condense() {
   local line passed=0 shown=$SECONDS
   # The arguments in the announcement of a test can span lines.
-  stdbuf -oL sed -E -e 's/^Another instance of SwiftPM .* has been passed//' \
-    -e '/^[^ ]*◇/{:more;/ started\.$/!{N;bmore};d}' -e "/$closing_line/d" \
+  stdbuf -oL sed -E -e '/^[^ ]*◇/{:more;/ started\.$/!{N;bmore};d}' -e "/$closing_line/d" \
     -e '/^[^ ]* (Testing Library Version|Target Platform):|^\[[0-9]+\/[0-9]+\] |^[^ ]*➜/d' |
     while IFS= read -r line || [ -n "$line" ]; do
       if [[ ${line%% *} != *✔* ]]; then
@@ -22,9 +21,9 @@ condense() {
     done
 }
 
-# run_tests NAME LOG ARGUMENT…: succeeds if tests ran to their end, and passed. The log has the whole output.
+# run_tests NAME LOG COMMAND…: succeeds if tests ran to their end, and passed. The log has the whole output.
 run_tests() {
-  swift test --disable-xctest --parallel "${@:3}" </dev/null 2>&1 | tee "$2" | condense "$1" || return
+  "${@:3}" </dev/null 2>&1 | tee "$2" | condense "$1" || return
   case $(grep -a "$closing_line" "$2") in
     '') fail "no test ran to its end; see $2" ;;
     *'with 0 tests'*) fail "no test matched" ;;

@@ -44,7 +44,8 @@ final class ScriptBench {
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
           mkdir -p .build/release
           echo 'exit 7' >.build/release/headway
-          chmod +x .build/release/headway
+          echo 'swift test' >.build/release/headwayPackageTests.xctest
+          chmod +x .build/release/headway*
           ;;
         test) echo "${FAKE_TESTS-✔ Test run with 3 tests passed.}"; exit "${FAKE_TEST_STATUS:-0}" ;;
       esac

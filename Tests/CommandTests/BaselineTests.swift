@@ -35,6 +35,24 @@ import Testing
     #expect(try run(["check", "naive.yaml"], in: folder).status == 1)
   }
 
+  @Test func `a known failure does not cover the silent loss of another effect`() throws {
+    let design = """
+      channels: {bills: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: bills}, {call: counter}]}
+        counter: {do: [{effect: metric, key: id}]}
+        billing: {trigger: bills, do: [{call: bank, on_error: fail}]}
+        bank: {do: [{effect: charge, key: id}]}
+      expect: {eventually: [metric, charge]}
+      """
+    let folder = try Folder()
+    try folder.write("shop.yaml", design)
+    #expect(try run(["check", "shop.yaml", "--write-baseline", "known.json"], in: folder).status == 0)
+    try folder.write("shop.yaml", design.replacing("on_error: fail", with: "on_error: ignore"))
+    let check = try run(["check", "shop.yaml", "--baseline", "known.json"], in: folder)
+    #expect(check.status == 1 && check.output.contains("`billing` went on after a failure"), "\(check.output)")
+  }
+
   /// Lines move, and one effect gets another name: what was wrong with it is gone, and what is wrong now is new.
   @Test func onlyWhatIsNewFailsAndWhatIsGoneIsAFinding() throws {
     let folder = try folder()

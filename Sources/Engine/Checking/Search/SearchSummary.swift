@@ -260,6 +260,7 @@ extension SearchTally.Thing {
   fileprivate var text: String {
     switch self {
     case .failure: "failure"
+    case .silentLoss(let node): "silent loss \(node.index)"
     case .anomaly(let code, .effect(let name)): "\(code.rawValue) effect \(name.index)"
     case .anomaly(let code, .group(let position)): "\(code.rawValue) group \(position)"
     case .anomaly(let code, .exclusion(let position)): "\(code.rawValue) exclusion \(position)"

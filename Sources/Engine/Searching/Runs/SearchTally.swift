@@ -12,6 +12,8 @@ package struct SearchTally: Sendable {
   package enum Thing: Hashable, Sendable {
     case anomaly(AnomalyCode, AnomalySubject)
     case failure
+    /// An effect that this node left out, with no anomaly and no error.
+    case silentLoss(NodeID)
   }
 
   /// The run that shows one thing best: with the fewest faults, then the mildest, the most plausible and the shortest.
@@ -216,7 +218,8 @@ package struct SearchTally: Sendable {
     var findings: [Finding] = []
     for violation in run.judgement.violations {
       let anomaly = violation.cause.anomaly
-      let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? .failure
+      let silent = violation.cause.failure.flatMap { $0.reason == .abandoned ? nil : $0.abandonedBy }
+      let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? silent.map(Thing.silentLoss) ?? .failure
       if anomaly?.code == .ooo, run.hasNoOrder { continue }
       if let known = findings.firstIndex(where: { $0.thing == thing }) {
         if !findings[known].expectations.contains(violation.expectation) {

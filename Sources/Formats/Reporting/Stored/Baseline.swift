@@ -2,6 +2,7 @@ import Checking
 import LabEngine
 import Primitives
 public import Results
+import Text
 
 /// What a team knew to be wrong with its designs when it wrote this list: that no longer fails a check, everything new
 /// does. An entry for something that is not found any more is a finding: it would let the same mistake back in.
@@ -72,7 +73,11 @@ public struct Baseline: Equatable, Codable, Sendable {
     var moved = ProblemFingerprints()
     func isListed(_ problem: Problem, among files: [String] = []) -> Bool {
       let listed = problem.forEachSubject.map { own in
-        let former = own.formerIdentities(among: files, entries).compactMap { positions[moved.next(of: $0)] }
+        let former = own.formerIdentities(among: files, entries).compactMap { identity in
+          // One entry of version 0.3.0 can stand for several of today's losses.
+          var first = ProblemFingerprints()
+          return positions[identity.subject == own.subject ? moved.next(of: identity) : first.next(of: identity)]
+        }
         return positions[fingerprints.next(of: own)] ?? former.first
       }
       guard problem.canBeKnown else { return false }
@@ -126,10 +131,13 @@ extension Problem {
   }
 
   /// The identities that a violation may have had with another witness. It is located by its run, in any file of an
-  /// imported design. The one clean failure of a design is named after the node that gave up in that run.
+  /// imported design. A clean failure is named after the node that gave up in that run, so its expectations identify it.
   fileprivate func formerIdentities(among files: [String], _ entries: [Baseline.Entry]) -> [Problem] {
     guard let violation else { return [] }
-    let subjects = [subject] + (violation.isCleanFailure ? entries.filter { $0.code == code }.map(\.subject) : [])
+    let alike = entries.filter { entry in
+      violation.isCleanFailure && violation.expectations.contains { entry.message.contains("`\(clipped($0))`") }
+    }
+    let subjects = [subject] + alike.map(\.subject)
     let all = ([file] + files).withoutRepeats.flatMap { file in
       subjects.withoutRepeats.map { identified(by: $0, in: file) }
     }

@@ -170,7 +170,7 @@ import Testing
   /// is, and the count of what is not listed has the severity of what it counts.
   @Test func `warnings never become an error, however many`() throws {
     let lonely = (0..<12_000).map { "  n\($0): {do: [{write: x}]}\n" }.joined()
-    let decoded = GraphReader.decode("nodes:\n" + lonely, file: "many.yaml")
+    let decoded = GraphReader.decode("workflow: {start: n0}\nnodes:\n" + lonely, file: "many.yaml")
     #expect(decoded.graph != nil)
     #expect(decoded.diagnostics.allSatisfy { $0.severity == .warning })
     let last = try #require(decoded.diagnostics.last)

@@ -43,7 +43,7 @@ import Testing
     #expect(callers.map(\.index) == [0, 1] && index.nodes(of: callers) == [NodeID(0)])
     #expect(index.graph.stepIDs.map { index.receivers(of: $0).map(\.index) } == [[1], [1], [2], [], [2], [], [], [2]])
     #expect(index.graph.handlerIDs.map(index.isTriggered) == [true, true, true, true, false])
-    #expect(index.graph.nodeIDs.filter(index.isCore) == [NodeID(1)])
+    #expect(index.graph.nodeIDs.filter(index.isCore) == [NodeID(1), NodeID(4)], "a queue without a sender starts")
   }
 
   @Test func `a step inherits from the steps around it, and the innermost role counts`() throws {

@@ -51,7 +51,8 @@ import Testing
 
   /// Shows the run to cohorts of one root beside its own judge.
   private func cohorts(watching run: inout Execution) -> CohortJudge? {
-    guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], facts: run.facts, size: 1, progressLimit: 1)
+    let facts = run.plannedFacts
+    guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], facts: facts, size: 1, progressLimit: 1)
     else { return nil }
     while run.simulator.steps < 1_000, run.advance() != nil {
       for event in run.simulator.events {
@@ -69,7 +70,8 @@ import Testing
     var forgetful = 0
     for seed in 1...30 as ClosedRange<UInt64> {
       var run = try randomRun(seed, load: Load(count: 16, every: .seconds(20)), logs: .ideal)
-      guard let cohorts = cohorts(watching: &run), !cohorts.isMistaken, !run.isEndless else { continue }
+      guard let cohorts = cohorts(watching: &run), !cohorts.isMistaken, !run.isEndless, run.unstruck.isEmpty
+      else { continue }
       #expect(cohorts.verdict(settled: true, facts: run.facts) == run.judge.verdict(settled: true, facts: run.facts))
       #expect(cohorts.appliedEffects == run.judge.appliedEffects && cohorts.progress() == run.judge.progress(limit: 1))
       if cohorts.rememberedRoots < run.judge.rootOutcomes().count { forgetful += 1 }

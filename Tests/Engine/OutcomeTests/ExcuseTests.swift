@@ -27,7 +27,8 @@ import Testing
   @Test(arguments: [("ignore", ["eventually mail"]), ("fail", [])])
   func `a long outage excuses only a failure that the caller sees`(onError: String, broken: [String]) throws {
     let steps = "{call: mailer, retry: 3, on_error: \(onError)}"
-    #expect(try violated(steps, beside: mailer, expect: "eventually: [mail]", under: "{down: mailer, for: 1h}") == broken)
+    #expect(
+      try violated(steps, beside: mailer, expect: "eventually: [mail]", under: "{down: mailer, for: 1h}") == broken)
   }
 
   @Test func `a fault that is never injected excuses nothing`() throws {
@@ -51,7 +52,8 @@ import Testing
 
   @Test func `a call that failed before a retry stopped was not handled`() throws {
     let steps = "{read: claim, row: id, found: [{stop: seen}]}, {write: claim, row: id}, {call: mailer}"
-    #expect(try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
+    #expect(
+      try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
   }
 
   @Test(arguments: [("metric", ["once charge"]), ("charge", ["once metric"]), ("shop", [])])
@@ -65,6 +67,21 @@ import Testing
   func `an empty all_or_none turns the implied groups off`(expect: String, broken: [String]) throws {
     let steps = "{reply: accepted}, {effect: charge}, {effect: metric}"
     #expect(try violated(steps, expect: expect, under: "{crash: shop, after: charge}") == broken)
+  }
+
+  @Test func `a tolerated effect does not hide the loss of a callee's effect`() throws {
+    let steps = "{reply: accepted}, {call: mailer}, {write: metric}"
+    let expect = "once: [], never: [LOST], tolerate: [{anomaly: LOST, of: metric, because: accepted}]"
+    #expect(
+      try violated(steps, beside: mailer, expect: expect, under: "{crash: shop, before: mailer}") == ["never LOST"])
+  }
+
+  @Test func `each branch of a fan-out owes its own effect`() throws {
+    let steps = "{each: 2, do: [{call: mailer, await: false}]}"
+    let mailer = "mailer: {do: [{effect: mail}]}"
+    #expect(try violated(steps, beside: mailer, expect: "once: [mail]") == [])
+    #expect(
+      try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
   }
 
   @Test func `a group within one handler is judged although the work finishes`() throws {

@@ -68,10 +68,12 @@ extension ReferenceJudge {
     let subject = design.name(spelled: finding.anomaly.subject)
     if let excuse = tolerance([code], subject, key.handler) { return excuse }
     if [.dup, .ooo, .stale, .overload].contains(code) { return nil }
-    let own = design.steps(of: key.handler).filter { graph[$0].verb.ownEffect != nil && isOwed($0, key.root) }
+    let isBlocked = code == .lost || code == .stuck
+    let steps = isBlocked ? graph.stepIDs.filter { leads(key, to: $0) } : design.steps(of: key.handler)
+    let own = steps.filter { graph[$0].verb.ownEffect != nil && isOwed($0, key.root) }
     let done = remaining(key.root).filter { leads(key, to: $0.step) }
     let lacking = own.filter { step in !done.contains { $0.step == step } }
-    for steps in [done.map(\.step), lacking.isEmpty ? own : lacking] where !steps.isEmpty {
+    for steps in [isBlocked ? [] : done.map(\.step), lacking.isEmpty ? own : lacking] where !steps.isEmpty {
       if steps.allSatisfy({ tolerance([code], graph[$0].verb.ownEffect, nil) != nil }) { return .tolerated }
     }
     switch code {

@@ -6,7 +6,7 @@ import ProgressGraph
 extension ReferenceJudge {
   struct Gap {
     enum State {
-      case superseded, skipped, handled, told, unanswered, compensated, parked, expired, gaveUp, stuck, lost
+      case superseded, skipped, handled, ignored, told, unanswered, compensated, parked, expired, gaveUp, stuck, lost
     }
 
     var state: State
@@ -38,7 +38,9 @@ extension ReferenceJudge {
     func gap(_ state: Gap.State) -> Gap { Gap(state: state, holder: key) }
     if work.results[step] == .outdated { return gap(.superseded) }
     if work.results[step] == .refused { return gap(.skipped) }
-    if work.results[step] == .deduplicated, graph[step].verb.key.map(sharedFields.contains) == true {
+    if work.results[step] == .deduplicated, graph[step].verb.key.map(sharedFields.contains) == true,
+      design[step].role == .forward || work.begun.contains(step)
+    {
       return gap(sharesWork ? .superseded : .lost)
     }
     guard work.isFinished else { return unfinished(key) }
@@ -47,7 +49,8 @@ extension ReferenceJudge {
     if case .call(let call) = graph[step].verb, call.onError != .fail,
       work.results[step] == .callFailed || isPoisoned && work.results[step] == nil
     {
-      return gap(isOutside(key) ? .told : .handled)
+      let hasFallback = work.begun.contains { graph[$0].parent == step }
+      return gap(isOutside(key) ? .told : hasFallback ? .handled : .ignored)
     }
     let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil
     let isBypassed = isOptional && !work.finishedPath.contains(step)

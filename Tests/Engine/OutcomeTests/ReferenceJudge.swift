@@ -73,7 +73,13 @@ struct ReferenceJudge {
       let isSkippedForRow = lineage(step).filter(isGuarded).contains { guarded in
         all.contains { $0.state == .skipped && $0.holder.handler == graph[guarded].handler }
       }
-      if isShared(step) || isSkippedForRow, roots.contains(where: { happened(name, $0) }) {
+      let isPending = roots.flatMap { gaps(before: step, $0) }.contains {
+        $0.state == .parked || longFaultExcuse($0) != nil
+      }
+      let isDone = roots.contains { happened(name, $0) }
+      if isShared(step) && isDone
+        || isSkippedForRow && all.allSatisfy({ $0.state == .skipped }) && (isDone || isPending)
+      {
         return [Violation(reason: "done by another trigger", excuse: .superseded)]
       }
       if all.contains(where: { $0.state == .superseded }) {
@@ -107,6 +113,7 @@ struct ReferenceJudge {
     case .gaveUp: isOnce || isLong(root) ? .gaveUp : nil
     case .unanswered: isOnce || isOutside(gap.holder) || remaining(root).isEmpty ? .callerTold : nil
     case .handled: isOnce || isLong(root) && (isImplied || isUndone) ? .notOnPath : nil
+    case .ignored: isOnce ? .notOnPath : nil
     case .skipped: isOnce || isImplied ? .notOnPath : nil
     case .lost: isOnce && failedCleanly(root) ? .callerTold : nil
     }
@@ -123,7 +130,9 @@ struct ReferenceJudge {
     }
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
     let lacking = members.filter { step in
-      !(isShared(step) ? roots.flatMap(remaining) : done).contains { $0.step == step }
+      let isDeduplicated = table[Key(root: root, handler: graph[step].handler)].results[step] == .deduplicated
+      return !(isShared(step) || isDeduplicated && codes.contains(.partial) ? roots.flatMap(remaining) : done).contains
+      { $0.step == step }
         && !gaps(before: step, root).contains { $0.state == .superseded }
     }
     guard let last = done.last, !lacking.isEmpty else { return nil }

@@ -34,7 +34,7 @@ import Testing
     #expect(
       Self.fields(of: CallRecord(work: 0, step: StepID(1))) == [
         "work", "step", "strand", "outcome", "request", "calledAt", "attempts", "failedAt", "answeredAttemptAt",
-        "ignoredAt", "callees", "sharesRun",
+        "ignoredAt", "callees", "sharesRun", "timeouts",
         "answeredAt",
       ])
     #expect(

@@ -38,7 +38,10 @@ import Testing
         // A broken saga also loses its warnings, which `holds` lets pass.
         let completesSaga = warned.contains { $0.hasPrefix("HW403") }
         for change in fix.changes where !(completesSaga && [.undo, .cancels].contains(change.kind)) {
-          #expect(!holds(original.making(fix.changes.filter { $0 != change }).loaded), "\(change.kind) of \(context)")
+          // An edit may also end an error of `lint` that only a full check lowers to a warning.
+          let without = original.making(fix.changes.filter { $0 != change }).loaded
+          let passesLint = Lab.lint(without, RuleOptions()).verdict(failOn: .error) == .pass
+          #expect(!holds(without) || !passesLint, "\(change.kind) of \(context)")
         }
       }
     }

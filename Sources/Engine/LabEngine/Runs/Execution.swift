@@ -357,7 +357,7 @@ package struct Execution: Sendable {
     fingerprinter.feed(Int(clamping: (horizon.start - simulator.now).microseconds))
     fingerprinter.feed(horizon.turns)
     if sweeps.count > 0 { fingerprinter.feed(sweeps.count) }
-    let facts = RunFacts(of: judgedFaults, in: deployment.graph, missing: [])
+    let facts = plannedFacts
     fingerprinter.feed(facts.neverHeals)
     fingerprinter.feed(Int(clamping: facts.outage.microseconds))
     return fingerprinter.value
@@ -405,7 +405,7 @@ package struct Execution: Sendable {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience goes by all work so far.
     guard patience == nil else { return }
-    boxedCohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: facts).map(Boxed.init)
+    boxedCohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: plannedFacts).map(Boxed.init)
   }
 
   /// True where only the same run without forgetting can be judged.
@@ -441,6 +441,9 @@ package struct Execution: Sendable {
 
   /// Faults of the plan that never struck.
   package var unstruck: [Fault] { witness.unstruck(in: simulator) }
+
+  /// The facts once every fault has been injected.
+  var plannedFacts: RunFacts { RunFacts(of: judgedFaults, in: deployment.graph, missing: []) }
 
   package var facts: RunFacts {
     let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []

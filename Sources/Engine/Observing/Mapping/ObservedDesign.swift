@@ -45,6 +45,8 @@ package final class ObservedDesign {
   let requestHandlers: [[HandlerID]]
   /// The positions of the `all_or_none` groups that no single handler does.
   let spreadGroups: [Int]
+  /// Indexed by `exclusive` group.
+  let isDecidedByTurns: [Bool]
   /// Indexed by handler: every attempt that succeeds has a span for some step.
   private(set) var alwaysShowsStep: [Bool] = []
   private var stepsByEffect: [NameID: [StepID]] = [:]
@@ -74,6 +76,7 @@ package final class ObservedDesign {
     }
     namedSteps = graph.nodes.map { _ in [:] }
     let groups = graph.expectations.allOrNone
+    isDecidedByTurns = graph.expectations.exclusive.map(catalogue.isDecidedByTurns)
     spreadGroups = groups.indices.filter { [catalogue] in catalogue.isSpread(groups[$0]) }
     addTraits()
     alwaysShowsStep = graph.handlerIDs.map { handler in

@@ -111,7 +111,7 @@ extension TriggerJudge {
     guard design.catalogue.hasDecisions || !design.graph.expectations.exclusive.isEmpty else { return }
     let standing = effects.standingNames
     for (position, group) in design.graph.expectations.exclusive.enumerated()
-    where !design.catalogue.isDecidedByTurns[position] && group.count(where: standing.contains) > 1 {
+    where !design.isDecidedByTurns[position] && group.count(where: standing.contains) > 1 {
       add(.anomaly(.diverge, .exclusion(position), nil, nil), doubts, facts[0])
     }
     // A step that several branches have does not tell which one ran.

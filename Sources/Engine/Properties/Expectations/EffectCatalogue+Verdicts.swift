@@ -60,7 +60,10 @@ extension EffectCatalogue {
       let absent = group.filter { !anomaly.standing.contains($0) && isMissing($0) }
       return entry(forAll: anomaly.standing) ?? entry(forAll: absent)
     case .node, .channel:
-      let own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }
+      var own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }
+      if anomaly.code == .lost || anomaly.code == .stuck {
+        own += zip(graph.steps, names).flatMap { $0.verb.output == nil ? $1 : [] }.filter { blocks($0, anomaly) }
+      }
       let missing = own.filter(isMissing)
       return entry(forAll: anomaly.standing) ?? entry(forAll: missing.isEmpty ? own : missing)
     }

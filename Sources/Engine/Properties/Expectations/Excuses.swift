@@ -10,6 +10,8 @@ final class Excuses {
   private(set) lazy var gaps = Gaps(evidence)
   private lazy var isOutlasted = evidence.outlastedRoots()
   private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
+  private lazy var pendingEffects = evidence.ledger.roots.flatMap { pendingGaps(under: $0.root) }
+    .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
 
   private var graph: Graph { _read { yield evidence.graph } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
@@ -24,12 +26,14 @@ final class Excuses {
   /// The gaps that each need an excuse. A path that the design chose counts only where nothing failed.
   func gaps(before name: NameID, under root: UInt64) -> [Gap] {
     let all = gaps[root].filter { $0.effects.contains(name) }
-    let isDoneByAny = !evidence.effects(named: name).isEmpty
-    for var gap in all where gap.state == .superseded || gap.state == .skipped && gap.isGuarded && isDoneByAny {
+    let isLeftToOthers =
+      all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
+      && (!evidence.effects(named: name).isEmpty || pendingEffects.contains(name))
+    if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
       return [gap]
     }
-    func weight(_ gap: Gap) -> Int { gap.state == .skipped ? 0 : gap.state == .handled ? 1 : 2 }
+    func weight(_ gap: Gap) -> Int { gap.state == .skipped ? 0 : [.handled, .ignored].contains(gap.state) ? 1 : 2 }
     let highest = all.map(weight).max()
     return all.filter { weight($0) == highest }
   }
@@ -48,6 +52,7 @@ final class Excuses {
       case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
       case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
       case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
+      case .ignored: isOnce ? .notOnPath : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
       case .lost: nil
       }
@@ -55,7 +60,7 @@ final class Excuses {
       let caller = evidence.ledger.root(row.root).flatMap(evidence.entryPoint)
       return Excuse(kind: .callerTold, handler: caller, step: gap.step)
     }
-    if kind == nil, isTolerated(gap, before: name) { kind = .tolerated }
+    if kind == nil, isTolerated(gap, before: name, in: row) { kind = .tolerated }
     return kind.map { Excuse(kind: $0, handler: gap.handler, step: gap.step) }
   }
 
@@ -102,10 +107,14 @@ final class Excuses {
     return kind.map { Excuse(kind: $0, handler: anomaly.handler, step: anomaly.step) }
   }
 
-  private func pendingWork(finishing halfDone: Anomaly) -> Excuse? {
-    let pending = gaps[halfDone.root].filter {
-      $0.state == .parked || $0.state == .expired || $0.state == .stuck && mayWait($0.handler, under: halfDone.root)
+  private func pendingGaps(under root: UInt64) -> [Gap] {
+    gaps[root].filter {
+      [.parked, .expired].contains($0.state) || $0.state == .stuck && mayWait($0.handler, under: root)
     }
+  }
+
+  private func pendingWork(finishing halfDone: Anomaly) -> Excuse? {
+    let pending = pendingGaps(under: halfDone.root)
     guard let first = pending.first, evidence.canFinish(halfDone, by: eachOnce(pending.map(\.handler))) else {
       return nil
     }
@@ -115,11 +124,12 @@ final class Excuses {
 
   // MARK: Tolerances
 
-  private func isTolerated(_ gap: Gap, before name: NameID) -> Bool {
+  private func isTolerated(_ gap: Gap, before name: NameID, in row: Outcome.Row) -> Bool {
     guard !graph.expectations.tolerate.isEmpty else { return false }
-    let holder = gap.work.flatMap { evidence.ledger.works[$0].unit.handler == gap.handler ? $0 : nil }
-    let isPartial = holder.map(evidence.standingEffects) ?? 0 > 0
-    let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial ? [.lost, .partial] : [.lost]
+    let isPartial = evidence.ledger.root(row.root)?.effects.contains {
+      !evidence.isUndone[$0] && graph[evidence.ledger.effects[$0].step].handler == gap.handler
+    }
+    let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
     let channels = gaps.channels(above: gap.work, record: gap.record)
     return codes.contains { code in
       let anomaly = Anomaly(code, about: .effect(name), in: gap.handler)
@@ -134,7 +144,8 @@ final class Excuses {
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
     let tolerance = catalogue.tolerance(of: anomaly, after: channels) { name in
       if case .group = anomaly.subject { return !evidence.isSuperseded(name, under: anomaly.root) }
-      return gaps[anomaly.root].contains { $0.state != .skipped && $0.effects.contains(name) }
+      let own = gaps[anomaly.root].filter { $0.effects.contains(name) }
+      return own.isEmpty ? !evidence.exists(name, under: anomaly.root) : own.contains { $0.state != .skipped }
     }
     return tolerance != nil
   }

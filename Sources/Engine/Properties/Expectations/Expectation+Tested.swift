@@ -21,11 +21,11 @@ extension WorkJudge {
   package func tested(by runs: RunExtent) -> [Expectation] {
     let begun = catalogue.graph.stepIDs.filter { runs.steps[$0.index] }
     let names = Set(begun.flatMap { catalogue.names[$0.index] })
-    return Expectation.all(in: catalogue).filter { catalogue.isTested($0, by: runs, begun: begun, names: names) }
+    return catalogue.expectations.filter { catalogue.isTested($0, by: runs, begun: begun, names: names) }
   }
 
   /// Every expectation that applies to the design, whether written in its file or implied.
-  package var expectations: [Expectation] { Expectation.all(in: catalogue) }
+  package var expectations: [Expectation] { catalogue.expectations }
 }
 
 extension EffectCatalogue {
@@ -40,6 +40,13 @@ extension EffectCatalogue {
     case .allOrNone(let group): return group.contains(where: names.contains)
     case .wholeHandler(let handler): return index.steps(of: handler).contains { runs.steps[$0.index] }
     case .exclusive(let group):
+      // Without a row or a counting field, nothing ties the triggers of two entry points together.
+      let counts = graph.workflow.entryPoints.map { entry in
+        group.count { name in index.handlers(of: entry).contains { reaches($0, name) } }
+      }
+      if counts.max() == 1, counts.count(where: { $0 == 1 }) > 1, !hasRows, graph.expectations.oncePerValue.isEmpty {
+        return false
+      }
       return group.contains(where: names.contains) || begun.contains { decides($0, among: group) }
     case .ordered(let ordering):
       let isShared = runs.load.count > 1 && runs.load.same.contains(ordering.field)
@@ -87,9 +94,9 @@ extension Expectation {
   /// The text that a report gives as the reason when no run tested this expectation.
   package var untestedReason: String {
     switch self {
-    case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .exclusive, .mustComplete, .settles,
-      .freshWrite, .unlocks:
+    case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .mustComplete, .settles, .freshWrite, .unlocks:
       "never reached"
+    case .exclusive: "never reached by one trigger"
     case .ordered, .never(.ooo): "no two messages had the same key"
     case .maxAge: "no table was read with `max_age`"
     case .never(.stale): "no table was read with `max_age`, and no row was read and written"

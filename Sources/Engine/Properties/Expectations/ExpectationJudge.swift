@@ -70,15 +70,17 @@ struct ExpectationJudge {
   }
 
   private func require(_ name: NameID, in result: inout ExpectationResult) {
-    for row in outcome.rows where !row.remaining.contains(name) {
-      if row.applied.contains(name), let undone = evidence.effects(named: name, for: row.root).last {
+    let isOnce = result.expectation == .once(name)
+    for row in outcome.rows where !row.remaining.contains(name) || isOnce && catalogue.copied.contains(name) {
+      let hasCopy = row.remaining.contains(name)
+      if !hasCopy, row.applied.contains(name), let undone = evidence.effects(named: name, for: row.root).last {
         let effect = evidence.ledger.effects[undone]
         result.add(Excuse(kind: .compensated, handler: evidence.graph[effect.step].handler, step: effect.lastAt))
         continue
       }
       let gaps = excuses.gaps(before: name, under: row.root)
-      guard row.owed.contains(name) || !gaps.isEmpty else { continue }
-      let found = gaps.map { excuses.excuse(for: $0, before: name, in: row, isOnce: result.expectation == .once(name)) }
+      guard row.owed.contains(name) && !hasCopy || !gaps.isEmpty else { continue }
+      let found = gaps.map { excuses.excuse(for: $0, before: name, in: row, isOnce: isOnce) }
       let unexcused = found.firstIndex(of: nil).map { gaps[$0] }
       if !gaps.isEmpty, unexcused == nil {
         for case let excuse? in found { result.add(excuse) }
@@ -98,7 +100,13 @@ struct ExpectationJudge {
   /// The cause of a missing effect that no anomaly explains.
   private func failure(at gap: Gap?, under root: UInt64) -> CleanFailure {
     if let told = excuses.failures[root] { return told }
-    let reason: AnomalyReason = gap?.state == .skipped ? .skipped : gap?.state ?? .lost == .lost ? .omitted : .abandoned
+    let reason: AnomalyReason =
+      switch gap?.state {
+      case .skipped: .skipped
+      case .ignored, .handled: .swallowed
+      case .told, .unanswered, .gaveUp: .abandoned
+      case .lost, .stuck, .parked, .expired, .cancelled, .superseded, nil: .omitted
+      }
     let node = gap.map { evidence.graph[$0.handler].node } ?? evidence.ledger.root(root)?.node
     return CleanFailure(root: root, step: gap?.step ?? 0, reason: reason, abandonedBy: node)
   }

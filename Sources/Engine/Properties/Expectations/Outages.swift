@@ -34,7 +34,7 @@ extension Evidence {
     guard case .failed(let reason) = record.outcome else { return engine }
     let span = backoff.shortestTotal(ofRetries: retries)
     switch reason {
-    case .refused: return record.timeouts > 1 ? span + call.timeout * Int64(record.timeouts - 1) : span
+    case .refused: return record.timeouts > 0 ? span + call.timeout * Int64(record.timeouts) : span
     case .timedOut where retries < 1: return min(max(call.timeout, Self.brief), engine ?? .forever)
     // After timeouts, the outage must have lasted from the end of the first attempt to the start of the last.
     case .timedOut: return span + call.timeout * Int64(retries - 1)

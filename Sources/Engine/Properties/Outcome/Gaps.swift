@@ -6,7 +6,7 @@ import ProgressGraph
 struct Gap {
   /// Of several copies of one record, the lowest state counts.
   enum State: Comparable {
-    case parked, expired, stuck, skipped, lost, handled, told, unanswered, gaveUp, cancelled, superseded
+    case parked, expired, stuck, skipped, lost, handled, ignored, told, unanswered, gaveUp, cancelled, superseded
   }
 
   var state: State

@@ -17,7 +17,8 @@ extension Evidence {
     guard work.isFinished else { return nil }
     if hasHandledFailure(at: step, in: position) {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
-      return meetsOwnClaim(at: step, in: position, of: position) ? .lost : .handled
+      if meetsOwnClaim(at: step, in: position, of: position) { return .lost }
+      return hasFallenBack(from: step, work.begun) ? .handled : .ignored
     }
     if graph[step].verb.output != nil, work.ended.contains(step) {
       let hasOutbox = catalogue.index[step].transaction != nil || graph[work.unit.node].work == .transactional
@@ -25,7 +26,9 @@ extension Evidence {
     }
     if case .call(let call) = graph[step].verb, call.cache != nil, work.begun.contains(step),
       failedCalls(at: step, in: position).isEmpty
-    { return .skipped }
+    {
+      return .skipped
+    }
     return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
   }
 
@@ -33,13 +36,16 @@ extension Evidence {
   private func hasHandledFailure(at step: StepID, in position: Int) -> Bool {
     guard case .call(let call) = graph[step].verb, call.onError != .fail else { return false }
     let begun = ledger.works[position].begun
-    if case .steps(let steps) = call.onError, !steps.isEmpty, !call.catches.contains(where: \.steps.isEmpty) {
-      guard steps.contains(where: { begun.contains($0) || graph[$0].when != nil || !catalogue.isLeaf($0) }) else {
-        return false
-      }
-    }
+    // An `on_error` map may not have caught this error.
+    guard call.catches.isEmpty || call.catches.contains(where: \.steps.isEmpty) || hasFallenBack(from: step, begun)
+    else { return false }
     // A poisoned call fails before it is made.
     return !failedCalls(at: step, in: position).isEmpty || facts.neverHeals && begun.contains(step)
+  }
+
+  private func hasFallenBack(from step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
+    guard case .call(let call) = graph[step].verb, case .steps(let steps) = call.onError else { return false }
+    return steps.contains { catalogue.hasBegun($0, begun) }
   }
 
   /// True for a client or an external system, whose own failures the design cannot fix.
@@ -55,7 +61,9 @@ extension Evidence {
       guard let parent = graph[inner].parent else { return false }
       guard let branch = catalogue.index[inner].branch else { return catalogue.index[inner].role != .forward }
       if graph[parent].writesRow { return !work.outdated.contains(parent) }
-      guard graph[parent].readsRow else { return work.decisions.contains { $0.choose == parent && $0.option != branch } }
+      guard graph[parent].readsRow else {
+        return work.decisions.contains { $0.choose == parent && $0.option != branch }
+      }
       let needsRow = branch == 0
       return ledger.rows.has(position, read: parent, isFound: !needsRow) && (needsRow || !misleads(parent))
     }

@@ -169,11 +169,7 @@ public struct Judgement: Equatable, Sendable {
   public var failed: Int { failures.count }
 
   /// Each code once, sorted: what a scenario's `outcome` is compared with.
-  public var outcome: [AnomalyCode] {
-    var codes: [AnomalyCode] = []
-    for anomaly in anomalies where codes.last != anomaly.code { codes.append(anomaly.code) }
-    return codes
-  }
+  public var outcome: [AnomalyCode] { anomalies.map(\.code).withoutRepeats }
 
   public var excused: [ExcusedViolation] {
     expectations.flatMap { result in

@@ -1,5 +1,5 @@
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 
 /// The specific cause of an anomaly. It selects a report's wording, and never affects a verdict.
 public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
@@ -36,6 +36,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case skipped
   /// The work is over without an effect that was on its path, as after a retry that found its own claim.
   case omitted
+  /// A call or a branch failed before an effect that `eventually` requires, and the work finished without an error.
+  case swallowed
 
   // A channel still holds an unprocessed record. This case and the next five are reasons for a STUCK anomaly.
   case recordKept
@@ -82,6 +84,10 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   init(_ code: AnomalyCode, about subject: AnomalySubject) {
     let isChannel = if case .channel = subject { true } else { false }
     let isNode = if case .node = subject { true } else { false }
+    self.init(code, isChannel: isChannel, isNode: isNode)
+  }
+
+  package init(_ code: AnomalyCode, isChannel: Bool, isNode: Bool) {
     self =
       switch code {
       case .dup: .repeated
@@ -108,33 +114,6 @@ extension Anomaly {
 }
 
 extension Evidence {
-  /// Returns the LOST anomalies, each with the specific reason that the checker's record of its work shows.
-  func explainingLosses(_ losses: [Anomaly], failures: [CleanFailure]) -> [Anomaly] {
-    guard !losses.isEmpty else { return [] }
-    let failed = Dictionary(failures.map { ($0.root, $0.reason) }) { first, _ in first }
-    return losses.map { $0.because(reason(ofLoss: $0, failure: failed[$0.root])) }
-  }
-
-  private func reason(ofLoss loss: Anomaly, failure: AnomalyReason?) -> AnomalyReason {
-    if case .channel(let channel) = loss.subject {
-      guard let handler = loss.handler, catalogue.isStream[graph[handler].node.index] else { return .recordGone }
-      return graph[handler].channels.contains(channel) ? .recordGone : .outputLost
-    }
-    guard loss.reason == .unfinished else { return loss.reason }
-    let (root, position) = (ledger.root(loss.root), loss.unit.flatMap(ledger.position))
-    if position == root?.work {
-      if let failure, graph.workflow.mustComplete { return failure }
-      if root?.timer != nil, position.map({ ledger.works[$0].acceptedAt < 0 }) ?? true { return .timerLost }
-    }
-    guard let work = position.map({ ledger.works[$0] }) else { return .notAwaited }
-    if work.acceptedAt >= 0 { return isUnfinishedRun(work) ? .journalLost : .unfinished }
-    if work.hasAnswered { return .repliedEarly }
-    guard let step = work.parentCall.map({ ledger.calls[$0].step }), case .call(let call) = graph[step].verb,
-      !call.isAwaited
-    else { return .unfinished }
-    return .notAwaited
-  }
-
   /// The distinct names of these effects.
   func names(ofEffects effects: [Int]) -> [NameID] { effects.map { ledger.effects[$0].identity.name }.withoutRepeats }
 }

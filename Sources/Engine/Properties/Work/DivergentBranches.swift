@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// DIVERGE: one work decided twice and differently, and effects of both decisions stand; or effects that the file
@@ -86,6 +86,17 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
+  /// True if every two members are, or lie in, different branches of one `choose`: then its turns decide.
+  package func isDecidedByTurns(_ group: [NameID]) -> Bool {
+    guard !graph.expectations.impliesExclusive else { return true }
+    let places = group.map { name in decisions.joined().filter { isNamed(name, branch: $0.option, of: $0.choose) } }
+    return places.indices.allSatisfy { first in
+      places[..<first].allSatisfy { others in
+        others.contains { other in places[first].contains { $0.choose == other.choose && $0.option != other.option } }
+      }
+    }
+  }
+
   /// True for a branch of this name, or with an effect that an expectation calls by it.
   func isNamed(_ name: NameID, branch option: Int, of choose: StepID) -> Bool {
     guard case .choose(let choice) = graph[choose].verb else { return false }

@@ -37,8 +37,6 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var orderFields: [[NameID]] = []
   /// Fields that have one value for all triggers of the load.
   let shared: [NameID]
-  /// Indexed by `exclusive` group: its members are branches of one decision, and a turn of it takes one of them.
-  package private(set) var isDecidedByTurns: [Bool] = []
   /// Names that stand on the right of `compensated_by`.
   private(set) var compensatingNames = IdentifierSet<NameID>()
   /// The steps at which work can wait with no limit.
@@ -53,6 +51,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// The names under `once` and `eventually` that any trigger may apply for all.
   let requiredCommonEffects: [NameID]
   let hasRows: Bool
+  /// As `effectsWithCopies` gives them.
+  private(set) var copied = IdentifierSet<NameID>()
 
   package init(graph: Graph, same shared: [NameID]) {
     let index = GraphIndex(graph)
@@ -65,18 +65,18 @@ package final class EffectCatalogue: @unchecked Sendable {
     hasRows = graph.hasRows
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
-    requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(rows.commonEffects.contains)
+    requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
+      rows.commonEffects.contains)
     indexSteps()
     indexHandlers()
     canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
     hasDecisions = decisions.contains { !$0.isEmpty }
     indexTables()
     orderFields = graph.handlerIDs.map { orderFields(of: $0) }
-    let exclusive = ExclusiveGroups(self)
-    isDecidedByTurns = graph.expectations.exclusive.map { exclusive.areBranches($0) }
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
+    copied = effectsWithCopies()
     sharing = stepsSharingAnEffect()
     expectations = Expectation.all(in: self)
   }

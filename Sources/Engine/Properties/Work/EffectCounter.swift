@@ -99,6 +99,18 @@ extension EffectCatalogue {
     return sharing
   }
 
+  /// The names under `once` that stand for several effects of one trigger: of a repeated step, or of a fan-out.
+  func effectsWithCopies() -> IdentifierSet<NameID> {
+    let once = IdentifierSet(graph.expectations.once.filter { graph.expectations.countingField(of: $0) == nil })
+    let fannedOut = graph.steps.contains(where: \.verb.forks) ? fannedOutNames() : IdentifierSet()
+    return IdentifierSet(
+      graph.stepIDs.compactMap { step in
+        guard let name = graph[step].verb.ownEffect, once.contains(name) else { return nil }
+        let isPerBranch = fannedOut.contains(name) && graph[step].verb.identity.map(graph.isFresh) ?? true
+        return isPerBranch || repeatsBefore(step) > 0 ? name : nil
+      })
+  }
+
   /// The number of earlier steps of the handler that have the same effect and can run on the path to this step.
   private func repeatsBefore(_ step: StepID) -> Int {
     guard ordinals[step.index] > 0 else { return 0 }

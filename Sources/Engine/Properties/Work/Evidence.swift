@@ -23,7 +23,7 @@ struct Evidence {
   private let outdatedWorks: [Int]
   /// By root and name, for roots with too many effects to look through them with every question.
   private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
-  /// The same over all roots; empty unless they share a row or an effect.
+  /// The same over all roots; empty unless they share a field.
   private(set) var effectsByName: [NameID: [Int]] = [:]
 
   init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
@@ -34,7 +34,7 @@ struct Evidence {
     outdatedWorks = ledger.works.indices.filter { !ledger.works[$0].outdated.isEmpty }
     reachesEffect = Self.worksAboveEffects(ledger)
     for root in ledger.roots where root.effects.count > 32 { namedEffects[root.root] = byName(root.effects) }
-    if !catalogue.rows.workFields.isEmpty || !catalogue.rows.sharedRows.isEmpty {
+    if !catalogue.shared.isEmpty {
       effectsByName = byName(Array(ledger.effects.indices))
     }
     isCompensatingWork = worksStartedByUndo()

@@ -9,9 +9,16 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
     let isCommon = group.allSatisfy(evidence.catalogue.rows.guardedEffects.contains)
     for root in evidence.ledger.roots
     where group.contains(where: { !evidence.effects(named: $0, under: root.root).isEmpty }) {
+      // Triggers that race through one handler with one key may each apply a part of the group.
+      func isDeduplicated(_ name: NameID) -> Bool {
+        evidence.catalogue.isLocalGroup[position] && !evidence.effects(named: name).isEmpty
+          && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap { evidence.ledger.works[$0].recognised }
+            .contains { evidence.catalogue.names[$0.index].contains(name) }
+      }
       let asked = group.filter { !evidence.isSuperseded($0, under: root.root) }
       let standing = asked.map { name in
-        (isCommon ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root))
+        (isCommon || isDeduplicated(name)
+          ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root))
           .filter { !evidence.isUndone[$0] }
       }
       let present = standing.filter { !$0.isEmpty }

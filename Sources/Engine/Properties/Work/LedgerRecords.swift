@@ -190,7 +190,7 @@ struct CallRecord: Sendable {
   var calledAt: EventStep = never
   /// Attempts since the caller last arrived.
   var attempts = 0
-  /// Those of them that timed out.
+  /// Those of them after the first that timed out.
   var timeouts = 0
   var failedAt: EventStep = never
   /// When the last attempt that got an answer began; `never` if none did.

@@ -54,9 +54,7 @@ private func lostOutput(of work: WorkRecord, _ evidence: Evidence) -> [Anomaly] 
     guard let channel = graph[step].verb.output, work.begun.contains(step), !work.recognised.contains(step),
       !work.effects.contains(where: { evidence.ledger.effects[$0].step == step })
     else { return nil }
-    return Anomaly(
-      code: .lost, subject: .channel(channel), key: work.unit.root, count: 1, step: work.finishedAt, unit: work.unit,
-      handler: work.unit.handler, root: work.unit.root)
+    return Anomaly(.lost, about: .channel(channel), in: work.unit, step: work.finishedAt).because(.outputLost)
   }
 }
 
@@ -66,7 +64,7 @@ private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
     guard evidence.isUnfinishedRun(work), evidence.facts.missing.contains(work.unit.trigger),
       evidence.catalogue.bearsWork[work.unit.handler.index], !evidence.hasStandingEffect(work)
     else { return nil }
-    return Anomaly(.lost, in: work.unit, step: work.acceptedAt)
+    return Anomaly(.lost, in: work.unit, step: work.acceptedAt).because(.journalLost)
   }
 }
 
@@ -78,11 +76,12 @@ private func lostTimers(_ evidence: Evidence) -> [Anomaly] {
     guard let index = root.work else {
       return Anomaly(
         code: .lost, subject: .node(timer.node), key: root.root, count: 1, step: root.startedAt, unit: nil,
-        handler: timer.handler, root: root.root)
+        handler: timer.handler, root: root.root
+      ).because(.timerLost)
     }
     let work = evidence.ledger.works[index]
     guard !work.isFinished, work.acceptedAt < 0, !evidence.hasStandingEffect(work) else { return nil }
-    return Anomaly(.lost, in: work.unit, step: work.lastSeenAt)
+    return Anomaly(.lost, in: work.unit, step: work.lastSeenAt).because(.timerLost)
   }
 }
 
@@ -98,7 +97,7 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
     if !last.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
-    return Anomaly(.lost, in: last.unit, step: last.lastSeenAt)
+    return Anomaly(.lost, in: last.unit, step: last.lastSeenAt).because(.repliedEarly)
   }
 }
 
@@ -116,7 +115,8 @@ private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
     return Anomaly(
       code: .lost, subject: .node(call.target), key: evidence.ledger.works[record.work].unit.root, count: 1,
       step: callees.map(\.lastSeenAt).max() ?? record.calledAt, unit: callees.first?.unit, handler: call.handler,
-      root: evidence.ledger.works[record.work].unit.root)
+      root: evidence.ledger.works[record.work].unit.root
+    ).because(callees.first?.hasAnswered == true ? .repliedEarly : .notAwaited)
   }
 }
 
@@ -125,7 +125,7 @@ private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) ->
   let isOutlasted = evidence.outlastedRoots()
   return failures.filter { !isOutlasted($0.root) }.compactMap { failure in
     guard let root = evidence.ledger.root(failure.root), let index = root.work else { return nil }
-    return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step)
+    return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step).because(failure.reason)
   }
 }
 

@@ -150,15 +150,10 @@ extension EffectCatalogue {
   }
 
   /// True when this step or one inside it began: branches may announce only their leaves.
-  private func hasBegun(_ id: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
-    if begun.contains(id) { return true }
-    switch graph[id].verb {
-    case .transaction(let steps, _), .each(_, let steps, _): return steps.contains { hasBegun($0, begun) }
-    case .parallel(let branches, _): return branches.contains { $0.contains { hasBegun($0, begun) } }
-    case .choose(let choose): return choose.branches.contains { $0.steps.contains { hasBegun($0, begun) } }
-    case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .signal, .reply, .fail, .stop:
-      return false
-    }
+  func hasBegun(_ id: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
+    // Nested steps follow their parent.
+    let inner = graph.steps[(id.index + 1)...].prefix { $0.parent.map { $0 >= id } ?? false }
+    return begun.contains(id) || inner.indices.contains { begun.contains(StepID($0)) }
   }
 }
 

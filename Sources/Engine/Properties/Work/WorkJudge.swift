@@ -74,7 +74,7 @@ public struct WorkJudge: Sendable {
     var anomalies = outcome.repeats + outOfOrderEffects(evidence) + parkedWork(evidence)
     anomalies += staleReads(evidence) + staleWrites(evidence) + facts.overloads
     if settled {
-      anomalies += evidence.explainingLosses(lostWork(evidence, failures: outcome.failures), failures: outcome.failures)
+      anomalies += lostWork(evidence, failures: outcome.failures)
       anomalies += orphanedCallers(evidence) + skippedValues(evidence)
       anomalies += outcome.halfDone + outcome.sagas + outcome.conflicts
       anomalies += stuckWork(evidence) + abandonedLocks(evidence)

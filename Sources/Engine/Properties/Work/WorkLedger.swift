@@ -413,7 +413,7 @@ struct WorkLedger: Sendable {
     guard calls[index].request == request || calls[index].calledAt < 0 else { return }
     calls[index].outcome = .failed(reason)
     calls[index].failedAt = step
-    if reason == .timedOut { calls[index].timeouts += 1 }
+    if reason == .timedOut, calls[index].attempts > 1 { calls[index].timeouts += 1 }
   }
 
   private mutating func noteIgnoredReply(_ request: UInt64, step: EventStep) {
@@ -428,7 +428,7 @@ struct WorkLedger: Sendable {
     let key = MessageKey(channel: trigger.channel, message: trigger.message)
     if let known = storedIndex[key] { return known }
     // A record from outside the design is a root that no node announces.
-    if case .entry = RootNumber(trigger.root) { _ = rootRecord(of: trigger.root) }
+    _ = rootRecord(of: trigger.root)
     storedIndex[key] = stored.count
     messageIndex[trigger.message] = stored.count
     stored.append(

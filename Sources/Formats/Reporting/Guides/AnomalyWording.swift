@@ -1,4 +1,5 @@
 import ProgressGraph
+import Properties
 import Results
 
 /// What each anomaly code says in a sentence about one subject, and what cures it: the definitions of
@@ -46,6 +47,9 @@ struct AnomalyWording {
     case .dup:
       "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`. "
         + "Against a race, write a row with `if: unchanged` before the step"
+    case .lost where account?.reason == .swallowed: "pass the error on, so that the work is retried or its caller knows"
+    case .lost where account?.reason == .skipped: "do the effect on every path, or take it out of `eventually`"
+    case .lost where account?.reason == .omitted: "mark the work as done only after its effects, and give them a `key`"
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"
     case .stuck:

@@ -32,6 +32,7 @@ struct AccountWording {
     case .unfinished: "\(subject) ended\(about) without doing its work"
     case .abandoned: "\(subject) gave up\(about), so an effect that must eventually happen never does"
     case .skipped: "\(subject) finished without an error\(about), but skipped an effect that must eventually happen"
+    case .swallowed: "\(subject) went on after a failure\(about), so an effect that must eventually happen never does"
     case .omitted: "\(subject) left out an effect that must happen\(about), and nothing will retry it"
     case .lockHeld: "\(subject) never releases the lock that it took\(about), so no later work with that key can start"
     case .recordKept: "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored")

@@ -131,19 +131,10 @@ struct Damage {
   private func reason(in request: RequestTrace) -> AnomalyReason {
     if let account { return account.reason }
     let isChannel = isChannel(in: request)
-    return switch code {
-    case .dup: isChannel ? .sentTwice : .repeated
-    case .lost: isChannel ? .recordGone : .unfinished
-    case .stuck: isChannel ? .recordKept : .triggerKept
-    case .parked: isChannel ? .deadLetter : .suspended
-    case .partial: .partlyDone
-    case .saga: names.count > 1 ? .groupSplit : .runAborted
-    case .ooo: .overwritten
-    case .orphan: request.positions(of: .gaveUp, where: concerns).isEmpty ? .signalUnused : .callFailed
-    case .diverge: names.count > 1 ? .bothExclusive : .decidedTwice
-    case .stale: request.positions(of: .overwrote, where: concerns).isEmpty ? .staleRead : .staleWrite
-    case .overload: .overloaded
-    }
+    if code == .dup, isChannel { return .sentTwice }
+    if code == .orphan, request.positions(of: .gaveUp, where: concerns).isEmpty { return .signalUnused }
+    if code == .stale, !request.positions(of: .overwrote, where: concerns).isEmpty { return .staleWrite }
+    return AnomalyReason(code, isChannel: isChannel, isNode: names.count <= 1)
   }
 
   func line(at position: Int?, in request: RequestTrace) -> Story.Line {
@@ -170,7 +161,7 @@ struct Damage {
     case .timerLost, .repliedEarly, .notAwaited, .unfinished: "\(short) never does the work of \(name)"
     case .keyShared, .runShared: "\(node) skips \(name): its key was used before"
     case .requestFailed, .requestTimedOut: "\(name) fails and its work is never done"
-    case .abandoned, .skipped, .omitted: "\(short) never completes \(name)"
+    case .abandoned, .skipped, .omitted, .swallowed: "\(short) never completes \(name)"
     case .recordKept: "\(name) stays in \(short) forever"
     case .notAcknowledged: "\(consumer) never acknowledges \(name) in time"
     case .triggerKept, .waiting, .endless: account?.waits.last.map(wait) ?? "\(short) never finishes \(name)"

@@ -241,15 +241,6 @@ extension Explanation {
   }
 }
 
-extension Explanation {
-  /// The edit that removes this failure, with its place: `rides.yaml:25  + key: trip_id`.
-  public var editLine: String? {
-    guard let edit else { return nil }
-    let lines = edit.patch.hunks.map { String($0.line) }.joined(separator: ",")
-    return "\(edit.patch.file.split(separator: "/").last ?? ""):\(lines)  \(edit.summary.joined(separator: ", "))"
-  }
-}
-
 extension Fact {
   public var value: String { event?.text ?? reading }
   /// The watched value as releases 0.1.0 and 0.2.0 worded it, but with current machine names.

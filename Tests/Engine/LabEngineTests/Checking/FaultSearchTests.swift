@@ -72,6 +72,8 @@ import Testing
 
   /// A short fault is told rather than a long one, whatever their steps.
   private static let longPenalty = 1 << 30
+  /// The mildest cause goes before all else.
+  private static func penalty(_ cause: Cause) -> Int { Cause.allCases.count { $0 < cause } << 40 }
   private static let implausibilityPenalty = 1 << 20
 
   /// Every fault is run to its end; the shortest run for each thing found is kept.
@@ -92,7 +94,7 @@ import Testing
         let implausibility = thing.code.map(offer.fault.kind.implausibility) ?? 0
         let cost =
           run.simulator.steps + (offer.rank.variant > 0 ? Self.longPenalty : 0)
-          + implausibility * Self.implausibilityPenalty
+          + implausibility * Self.implausibilityPenalty + Self.penalty(Cause(offer.fault.kind))
         things[thing] = min(things[thing] ?? .max, cost)
       }
     }
@@ -125,7 +127,7 @@ import Testing
     for finding in search.findings {
       found[Thing(code: finding.anomaly?.code, subject: finding.anomaly?.subject)] =
         finding.steps + (finding.standing.place.isLong ? Self.longPenalty : 0)
-        + finding.standing.implausibility * Self.implausibilityPenalty
+        + finding.standing.implausibility * Self.implausibilityPenalty + Self.penalty(finding.standing.cause)
     }
     #expect(found == reference.things)
     #expect(Set(search.tally.observed.keys) == reference.observed)

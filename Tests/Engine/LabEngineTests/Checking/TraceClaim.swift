@@ -27,7 +27,8 @@ struct TraceClaim {
       graph.channels.contains { $0.name == subject }
     case .calledTwice, .journalLost, .timerLost, .repliedEarly, .notAwaited, .runShared, .requestFailed,
       .requestTimedOut, .unfinished, .abandoned, .triggerKept, .waiting, .suspended, .partlyDone, .runAborted,
-      .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted:
+      .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted,
+      .swallowed:
       graph.nodes.contains { $0.name == subject }
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
     }
@@ -59,6 +60,7 @@ struct TraceClaim {
     case .requestFailed: !hasTimedOut && (has(.failed, by: subject) || has(.gaveUp, by: subject))
     case .requestTimedOut: hasTimedOut
     case .unfinished: has(.aborted, by: subject) || has(.failed, by: subject)
+    case .swallowed: trace.contains { $0.kind == .failure || $0.kind == .fault }
     case .abandoned: has(.aborted, by: subject) || has(.gaveUp, by: subject)
     case .recordKept: !own.contains { $0.verb == .acknowledged && $0.isBy(worker) && $0.subject == .name(subject) }
     case .notAcknowledged: has(.leaseExpired)

@@ -92,7 +92,8 @@ import Testing
     #expect(Story(explanation).lines.filter { $0.kind == .fault }.map(\.text) == ["notifier crashes"])
     #expect(explanation.edit == nil)
     session.advise(on: &explanation, of: loaded)
-    #expect(explanation.editLine?.hasPrefix("rides.yaml:6  + key: ") == true)
+    #expect(explanation.edit?.patch.hunks.map(\.line) == [6])
+    #expect(explanation.edit?.summary.first?.hasPrefix("+ key: ") == true)
     let edited = try self.session(try #require(explanation.edit).design, faults)
     #expect(edited.explain(.property("once push")).question == .holds("once push"))
   }

@@ -112,11 +112,14 @@ import Testing
   @Test func `two hundred branches that exclude each other are known as branches of one choice`() throws {
     let branches = (0..<200).map { "b\($0): [{write: w\($0)}]" }.joined(separator: ", ")
     let text = "name: wide\nnodes: {a: {do: [{choose: {\(branches)}}]}, web: {kind: client, do: [{call: a}]}}"
-    let catalogue = EffectCatalogue(graph: try graph(text).graph, same: [])
-    #expect(catalogue.isDecidedByTurns == [true])
+    func areDecidedByTurns(_ text: String) throws -> [Bool] {
+      let design = try graph(text).graph
+      return design.expectations.exclusive.map(EffectCatalogue(graph: design, same: []).isDecidedByTurns)
+    }
+    #expect(try areDecidedByTurns(text) == [true])
     let pairs = "expect: {exclusive: [[w1, w2], [w1, other]]}"
     let more = text.replacing("web: {", with: "c: {do: [{write: other}]}, web: {")
       .replacing("[{call: a}]", with: "[{call: a}, {call: c}]")
-    #expect(EffectCatalogue(graph: try graph("\(more)\n\(pairs)").graph, same: []).isDecidedByTurns == [true, false])
+    #expect(try areDecidedByTurns("\(more)\n\(pairs)") == [true, false])
   }
 }

@@ -84,6 +84,14 @@ import Testing
       try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
   }
 
+  @Test func `a second sender to one queue has not lost its message`() throws {
+    let nodes = """
+      relay: {do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{read: order, row: id, found: [{effect: mail}]}]}
+      """
+    #expect(try violated("{call: relay}, {send: jobs}", beside: nodes, expect: "once: [mail]") == [])
+  }
+
   @Test func `a group within one handler is judged although the work finishes`() throws {
     let steps = "{effect: charge}, {read: order, row: id, found: [{effect: parcel}]}"
     #expect(try violated(steps, expect: "all_or_none: [[charge, parcel]]") == ["all_or_none charge, parcel"])

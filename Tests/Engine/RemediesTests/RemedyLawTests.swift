@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import LabEngine
 import LabTesting

@@ -99,7 +99,7 @@ extension EffectCatalogue {
     return index.isCore(graph[handler].node) || graph.workflow.startNodes.contains(graph[handler].node)
   }
 
-  private func does(_ handler: HandlerID, _ name: NameID) -> Bool {
+  func does(_ handler: HandlerID, _ name: NameID) -> Bool {
     effectSteps[handler.index].contains { names[$0.index].contains(name) }
   }
 }

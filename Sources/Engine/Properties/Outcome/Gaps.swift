@@ -149,7 +149,7 @@ struct Gaps {
     }
     let event = records[position].first.flatMap(event)
     var done = IdentifierSet<StepID>()
-    for effect in work.effects { done.insert(ledger.effects[effect].step) }
+    for effect in work.effects { done.insert(catalogue.step(in: work, applying: ledger.effects[effect])) }
     for call in work.calls {
       let step = ledger.calls[call].step
       done.insert(step)
@@ -203,7 +203,13 @@ struct Gaps {
       if evidence.facts.missing.contains(work.unit.trigger) { return gap(.lost, in: position) }
       return gap(work.suspendedAt >= 0 ? .parked : .stuck, in: position)
     }
-    if work.isAborted, records[position].isEmpty || evidence.isTakenOver(work) { return gap(.gaveUp, in: position) }
+    if work.isAborted, records[position].isEmpty || evidence.isTakenOver(work) {
+      // A caller that retries forever has not given up.
+      guard let call = work.parentCall.map({ ledger.calls[$0] }),
+        evidence.endlessWaits(of: call.work).contains(where: { $0.step == call.step })
+      else { return gap(.gaveUp, in: position) }
+      return gap(.stuck, in: call.work)
+    }
     if !evidence.endlessWaits(of: position).isEmpty { return gap(.stuck, in: position) }
     if let state = records[position].map({ state(ofRecord: $0, for: work.unit.handler) }).min() {
       return gap(state, in: position)

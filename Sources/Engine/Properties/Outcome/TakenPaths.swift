@@ -101,8 +101,6 @@ extension Evidence {
   }
 
   private func failedCalls(at step: StepID, in work: Int) -> [Int] {
-    ledger.works[work].calls.filter { call in
-      if case .failed = ledger.calls[call].outcome { ledger.calls[call].step == step } else { false }
-    }
+    ledger.works[work].calls.filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
   }
 }

@@ -38,10 +38,6 @@ extension Evidence {
 
   /// A client may announce nothing but its calls: then the last failed one, tried as often as it may be, tells.
   private func lastFailedCall(of start: WorkRecord) -> EventStep? {
-    let failed = start.calls.filter { index in
-      guard case .failed = ledger.calls[index].outcome else { return false }
-      return uncertainty(of: ledger.calls[index]) != nil
-    }
-    return failed.map { ledger.calls[$0].failedAt }.max()
+    start.calls.map { ledger.calls[$0] }.filter { $0.hasFailed && uncertainty(of: $0) != nil }.map(\.failedAt).max()
   }
 }

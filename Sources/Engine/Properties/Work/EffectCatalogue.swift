@@ -113,11 +113,6 @@ package final class EffectCatalogue: @unchecked Sendable {
     return [all.first { graph[$0].node == record.consumers.last?.node } ?? first]
   }
 
-  /// The handlers that have an effect of this name on the way forward.
-  func handlers(doing name: NameID) -> [HandlerID] {
-    graph.stepIDs.filter { names[$0.index].contains(name) && index[$0].role == .forward }.map { graph[$0].handler }
-  }
-
   /// The names of the effects of a step and of the work that it starts, without those of the steps inside it.
   func reach(of step: StepID) -> IdentifierSet<NameID> {
     var all = IdentifierSet<NameID>()

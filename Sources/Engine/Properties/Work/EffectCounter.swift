@@ -49,6 +49,15 @@ extension EffectCatalogue {
       ordinal: ordinals[effect.step.index])
   }
 
+  /// An effect's record has the step that applied it first, which may be of another handler.
+  func step(in work: WorkRecord, applying effect: EffectRecord) -> StepID {
+    guard graph[effect.step].handler != work.unit.handler else { return effect.step }
+    return index.steps(of: work.unit.handler).first {
+      work.begun.contains($0) && ordinals[$0.index] == effect.identity.ordinal
+        && names[$0.index].contains(effect.identity.name)
+    } ?? effect.step
+  }
+
   /// The key-independent identity of the step's effect; nil if the effect's own key already identifies it.
   func sharedEffect(_ step: StepID, root: UInt64, strand: StrandPath) -> SharedEffect? {
     guard hasSharedEffects, let shared = sharing[step.index] else { return nil }

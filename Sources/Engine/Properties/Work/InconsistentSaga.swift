@@ -100,7 +100,7 @@ extension EffectCatalogue {
 
   /// True where PARTIAL cannot speak for a group: its members lie in several nodes, or no handler has them all.
   package func isSpread(_ group: [NameID]) -> Bool {
-    let handlers = group.map(handlers(doing:)).filter { !$0.isEmpty }
+    let handlers = group.map { name in graph.handlerIDs.filter { does($0, name) } }.filter { !$0.isEmpty }
     guard let first = handlers.first else { return false }
     return handlers.joined().contains { graph[$0].node != graph[first[0]].node }
       || !first.contains { handler in handlers.allSatisfy { $0.contains(handler) } }

@@ -202,6 +202,8 @@ struct CallRecord: Sendable {
   var sharesRun = false
   /// The works its requests started, each once, in order.
   var callees: [Int] = []
+
+  var hasFailed: Bool { if case .failed = outcome { true } else { false } }
 }
 
 struct RequestRecord: Sendable {

@@ -26,10 +26,10 @@ struct WorkLedger: Sendable {
   private var workIndex = LookupTable<WorkKey, Int>()
   private var effectIndex = LookupTable<EffectKey, Int>()
   private var requests = LookupTable<UInt64, RequestRecord>()
-  private var storedIndex = LookupTable<MessageKey, Int>()
+  private var storedIndex = LookupTable<LocalKey<ChannelID>, Int>()
   private var messageIndex = LookupTable<UInt64, Int>()
   private var rootIndex = LookupTable<UInt64, Int>()
-  private var signalIndex = LookupTable<SignalKey, Int>()
+  private var signalIndex = LookupTable<LocalKey<NodeID>, Int>()
   /// Records in channels that were counted as effects: a broker that comes up again announces them once more.
   private var announced: Set<UInt64> = []
   /// Who put a record into its channel, by the record.
@@ -39,7 +39,7 @@ struct WorkLedger: Sendable {
   /// What `announced` and `triggered` hold, as a sum of fingerprints: their order decides nothing.
   private(set) var lookUps: UInt64 = 0
   /// Work by the trigger that started it.
-  private var triggered = LookupTable<TriggerKey, Int>()
+  private var triggered = LookupTable<LocalKey<NodeID>, Int>()
   /// The work of the last observation: most observations come in runs of one unit.
   private var freshness: TableFreshness
   private var latest: (unit: WorkUnit, work: Int)?
@@ -157,7 +157,7 @@ struct WorkLedger: Sendable {
   }
 
   func workPosition(of record: StoredRecord, at node: NodeID, handler: HandlerID) -> Int? {
-    let byTrigger = triggered[TriggerKey(node: node, trigger: record.message)]
+    let byTrigger = triggered[LocalKey(place: node, id: record.message)]
     return byTrigger ?? workIndex[WorkKey(node: node, handler: handler, root: record.root, path: record.path)]
   }
 
@@ -188,7 +188,7 @@ struct WorkLedger: Sendable {
 
   func root(_ id: UInt64) -> RootRecord? { rootIndex[id].map { roots[$0] } }
 
-  func knows(signal: UInt64, at node: NodeID) -> Bool { signalIndex[SignalKey(node: node, signal: signal)] != nil }
+  func knows(signal: UInt64, at node: NodeID) -> Bool { signalIndex[LocalKey(place: node, id: signal)] != nil }
 
   func request(_ id: UInt64) -> RequestRecord? { requests[id] }
 
@@ -200,14 +200,10 @@ struct WorkLedger: Sendable {
 
   private mutating func workRecord(of unit: WorkUnit) -> Int {
     if let latest, latest.unit == unit { return latest.work }
-    let key = WorkKey(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path)
-    let index: Int
-    if let known = workIndex[key] {
-      index = known
-    } else {
-      index = works.count
+    let index = position(of: unit) ?? works.count
+    if index == works.count {
       works.append(WorkRecord(unit: unit))
-      workIndex[key] = index
+      workIndex[WorkKey(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path)] = index
     }
     latest = (unit, index)
     return index
@@ -224,7 +220,7 @@ struct WorkLedger: Sendable {
     works[index].lastSeenAt = step
     works[index].arrivedAt = step
     works[index].noteArrival()
-    remember(TriggerKey(node: unit.node, trigger: unit.trigger), index)
+    remember(LocalKey(place: unit.node, id: unit.trigger), index)
     for call in works[index].calls {
       calls[call].attempts = 0
       calls[call].timeouts = 0
@@ -239,7 +235,7 @@ struct WorkLedger: Sendable {
     }
   }
 
-  private mutating func remember(_ key: TriggerKey, _ work: Int) {
+  private mutating func remember(_ key: LocalKey<NodeID>, _ work: Int) {
     let former = triggered.updateValue(work, forKey: key)
     guard former != work else { return }
     if let former { lookUps &-= key.fingerprint(with: former) }
@@ -313,11 +309,8 @@ struct WorkLedger: Sendable {
       works[work].noteUndone(effect.step, effect.unit.strand, step: step)
     }
     let key = catalogue.identity(of: effect)
-    let index: Int
-    if let known = effectIndex[key] {
-      index = known
-    } else {
-      index = effects.count
+    let index = effectIndex[key] ?? effects.count
+    if index == effects.count {
       effects.append(EffectRecord(identity: key, step: effect.step, isCompensation: effect.isCompensation))
       if catalogue.hasSharedEffects { effects[index].firstStrand = effect.unit.strand }
       effectIndex[key] = index
@@ -425,7 +418,7 @@ struct WorkLedger: Sendable {
   // MARK: Stored triggers
 
   private mutating func record(of trigger: StoredTrigger, step: EventStep) -> Int {
-    let key = MessageKey(channel: trigger.channel, message: trigger.message)
+    let key = LocalKey(place: trigger.channel, id: trigger.message)
     if let known = storedIndex[key] { return known }
     // A record from outside the design is a root that no node announces.
     _ = rootRecord(of: trigger.root)
@@ -456,7 +449,7 @@ struct WorkLedger: Sendable {
 
   /// Told again where a journal is read again.
   private mutating func noteSignal(_ signal: ReceivedSignal, step: EventStep) {
-    let key = SignalKey(node: signal.node, signal: signal.id)
+    let key = LocalKey(place: signal.node, id: signal.id)
     guard signalIndex[key] == nil else { return }
     signalIndex[key] = signals.count
     signals.append(SignalRecord(signal: signal, arrivedAt: step))
@@ -464,7 +457,7 @@ struct WorkLedger: Sendable {
 
   private mutating func noteTaken(_ signal: UInt64, by unit: WorkUnit, step: EventStep) {
     note(unit, step) { _ in }
-    if let index = signalIndex[SignalKey(node: unit.node, signal: signal)] { signals[index].isTaken = true }
+    if let index = signalIndex[LocalKey(place: unit.node, id: signal)] { signals[index].isTaken = true }
   }
 
   // MARK: Roots
@@ -507,13 +500,14 @@ private struct WorkKey: Equatable, Fingerprintable, Sendable {
   }
 }
 
-private struct TriggerKey: Equatable, Fingerprintable, Sendable {
-  var node: NodeID
-  var trigger: UInt64
+/// The id of a trigger, signal or message at a node or channel.
+private struct LocalKey<Place: Equatable & Fingerprintable & Sendable>: Equatable, Fingerprintable, Sendable {
+  var place: Place
+  var id: UInt64
 
   func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(node)
-    fingerprinter.feed(trigger)
+    fingerprinter.feed(place)
+    fingerprinter.feed(id)
   }
 
   func fingerprint(with work: Int) -> UInt64 {
@@ -521,25 +515,5 @@ private struct TriggerKey: Equatable, Fingerprintable, Sendable {
     fingerprinter.feed(self)
     fingerprinter.feed(work)
     return fingerprinter.value
-  }
-}
-
-private struct SignalKey: Equatable, Fingerprintable, Sendable {
-  var node: NodeID
-  var signal: UInt64
-
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(node)
-    fingerprinter.feed(signal)
-  }
-}
-
-private struct MessageKey: Equatable, Fingerprintable, Sendable {
-  var channel: ChannelID
-  var message: UInt64
-
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(channel)
-    fingerprinter.feed(message)
   }
 }

@@ -20,6 +20,7 @@ import Testing
   @Test(arguments: [true, false]) func `only a clean failure stays known under another subject`(isClean: Bool) {
     var before = report([["a"]])
     before.graphs[0].search?.violations[0].isCleanFailure = isClean
+    before.graphs[0].search?.violations[0].expectations = ["eventually mail"]
     var after = before
     after.graphs[0].search?.violations[0].subject = "b"
     Baseline(of: before, file: "known.json").apply(to: &after)

@@ -57,7 +57,7 @@ import Testing
       run.faults = ["{down: pay, at: 0s, for: 1s}", "{crash: shop, at: 2s}"]
       run.anomalies = ["order-1", "order-2", "order-3", "order-4"].map { anomaly(.lost, "email", $0) }
     }
-    #expect(text.contains("`email` never happened for order-1, order-2 and 2 more, and nothing"))
+    #expect(text.contains("`email` ended for order-1, order-2 and 2 more without doing its work"))
     #expect(
       text.contains("The faults involved: {down: pay, at: 0s, for: 1s} and {crash: shop, at: 2s}."))
   }

@@ -71,12 +71,13 @@ import Testing
         """
 
         One request failed or timed out, and left no effect (FAIL).
-        `charge` happened twice for order-1 (DUP, step 9). The
-        caller of `shop` saw an error or no answer for order-1,
-        although its effects exist (ORPHAN, step 6). Caused by one
-        fault: {crash: pay, after: work} (pay at step 4, 0.012s).
-        The file declares exactly this outcome. What would help:
-        make repeats harmless (a `key` on step `charge` of `pay`).
+        `charge` happened twice for order-1 (DUP, step 9). `shop`
+        got an error or no answer from another node for order-1,
+        although effects of the call exist (ORPHAN, step 6). Caused
+        by one fault: {crash: pay, after: work} (pay at step 4,
+        0.012s). The file declares exactly this outcome. What would
+        help: make repeats harmless (a `key` on step `charge` of
+        `pay`).
 
         AS DECLARED: 2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
 

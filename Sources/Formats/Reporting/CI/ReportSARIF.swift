@@ -49,10 +49,9 @@ public enum ReportSARIF {
     /// The anomalies, which any run may show, then whatever else was found.
     static func all(of problems: [Problem]) -> [Rule] {
       var rules = AnomalyCode.allCases.sorted().map { code in
-        let wording = AnomalyWording(code: code)
-        return Rule(
-          id: code.rawValue, severity: .error, summary: wording.clause(subject: "an effect", key: "", count: 2),
-          help: wording.remedy)
+        Rule(
+          id: code.rawValue, severity: .error, summary: AnomalyGuide.definition(of: code.rawValue),
+          help: AnomalyWording(code: code).remedy)
       }
       var known = Set(rules.map(\.id))
       for problem in problems where known.insert(problem.code).inserted {

@@ -14,31 +14,8 @@ struct AnomalyWording {
   /// - Parameter key: the keys it is about, already joined; may be empty.
   func clause(subject: String, key: String, count: Int) -> String {
     let about = key.isEmpty ? "" : " for \(key)"
-    if let account { return AccountWording(account: account, subject: subject, about: about, count: count).clause }
-    switch code {
-    case .dup:
-      return "\(subject) happened \(count == 2 ? "twice" : "\(count) times")\(about)"
-    case .lost:
-      return "\(subject) never happened\(about), and nothing will retry it"
-    case .stuck:
-      return "\(subject) is stuck\(about): its work never finishes"
-    case .parked:
-      return "\(subject) was abandoned\(about): its trigger waits in a dead-letter queue for a redrive"
-    case .partial:
-      return "\(subject) was done in part\(about), and nothing is left that would finish it"
-    case .saga:
-      return "\(subject) ended half done\(about): only some effects happened, and nothing compensated them"
-    case .ooo:
-      return "\(subject) was overwritten\(about) by the effect of an older trigger"
-    case .orphan:
-      return "the caller of \(subject) saw an error or no answer\(about), although its effects exist"
-    case .overload:
-      return "\(subject) does not keep up\(about), although no fault is active"
-    case .diverge:
-      return "\(subject) took two branches that exclude each other\(about)"
-    case .stale:
-      return "\(subject) decided\(about) on data older than the design allows"
-    }
+    let account = account ?? AnomalyAccount(AnomalyReason(code, isChannel: false, isNode: true))
+    return AccountWording(account: account, subject: subject, about: about, count: count).clause
   }
 
   /// The smallest change of the file that usually ends it: for guides. A finding has its own `Advice`.

@@ -63,7 +63,7 @@ struct AccountWording {
 
   private func code(_ name: String) -> String { "`\(clipped(name))`" }
   private var worker: String { account.worker.map(code) ?? "its consumer" }
-  private var other: String { account.other.map(code) ?? subject }
+  private var other: String { account.other.map(code) ?? "another node" }
 
   private var effects: String? { account.effects.isEmpty ? nil : enumerated(account.effects.map(code), limit: 5) }
 

@@ -140,7 +140,8 @@ struct ProblemEntry {
       return lead.scenario?.expected == nil ? nil : "set the scenario's `outcome` to what it shows"
     }
     let hasNoReason = [.budget, .unrepeatable, nil].contains(lead.advice?.obstacle)
-    return hasNoReason && lead.advice?.remedies.isEmpty != false ? AnomalyWording(code: code).remedy : lead.help
+    let wording = AnomalyWording(code: code, account: lead.witness?.violation.account)
+    return hasNoReason && lead.advice?.remedies.isEmpty != false ? wording.remedy : lead.help
   }
 }
 

@@ -131,7 +131,8 @@ extension Problem {
   }
 
   /// The identities that a violation may have had with another witness. It is located by its run, in any file of an
-  /// imported design. A clean failure is named after the node that gave up in that run, so its expectations identify it.
+  /// imported design. A clean failure is named after the node that gave up in that run, so its expectations
+  /// identify it.
   fileprivate func formerIdentities(among files: [String], _ entries: [Baseline.Entry]) -> [Problem] {
     guard let violation else { return [] }
     let alike = entries.filter { entry in

@@ -298,7 +298,12 @@ extension SearchTally.Finding {
     guard anomaly.reason == .recordGone, case .channel(let channel) = anomaly.subject else { return .usual }
     guard let settings = channels.dropFirst(channel.index).first else { return .usual }
     for fault in faults {
-      if case .crash(.logReplica(channel, _), _, let disk) = fault.kind, disk != .keep { return .lostWrites }
+      // A log in memory loses its writes in any crash.
+      if case .crash(.logReplica(channel, _), let restart, let disk) = fault.kind,
+        disk != .keep || restart ?? .zero < settings.retention ?? .forever
+      {
+        return .lostWrites
+      }
       guard let retention = settings.retention, retention < Channel.longRetention else { continue }
       // Poison delays a record without end, and another fault until the lease after it has expired.
       if case .poison = fault.kind { return .shortRetention }

@@ -139,6 +139,9 @@ struct ProblemEntry {
     guard let code = lead.witness?.violation.code ?? undeclared?.code else {
       return lead.scenario?.expected == nil ? nil : "set the scenario's `outcome` to what it shows"
     }
+    if lead.witness?.violation.mechanism == .lostWrites, lead.advice?.remedies.isEmpty != false {
+      return "make the channel's `log` sync each write, or replicate it"
+    }
     let hasNoReason = [.budget, .unrepeatable, nil].contains(lead.advice?.obstacle)
     let wording = AnomalyWording(code: code, account: lead.witness?.violation.account)
     return hasNoReason && lead.advice?.remedies.isEmpty != false ? wording.remedy : lead.help

@@ -132,6 +132,7 @@ import Testing
       expect: {eventually: [reminder]}
       """
     let lost = try violation(.lost, in: check(text, logs: .replicated))
+    #expect(lost?.mechanism == (loses ? .lostWrites : nil))
     #expect(lost?.faults.texts.map { $0.hasPrefix("{crash: jobs/log/1,") } == (loses ? [true] : nil))
   }
 

@@ -150,7 +150,7 @@ import Testing
 
   @Test(.enabled(if: Sweep.isComplete)) func `more things than identifiers can count are refused`() {
     let nodes = (0..<66_000).map { "n\($0): {do: []}\n" }.map { "  " + $0 }.joined()
-    #expect(Self.codes("nodes:\n" + nodes) == ["HW036"])
+    #expect(Self.codes("nodes:\n  web: {kind: client, do: []}\n" + nodes) == ["HW036"])
     let steps = Self.repeated("{write: a},", 66_000)
     #expect(Self.codes("nodes: {a: {do: [" + steps + "]}}\n") == ["HW036"])
     let calls = (0..<66_000).map { "{call: n\($0)}" }.joined(separator: ",")

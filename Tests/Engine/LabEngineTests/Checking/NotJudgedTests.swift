@@ -130,7 +130,8 @@ import Testing
   ])
   func `a subject that no run reached is not judged`(written: String, name: String) throws {
     let design = Self.unheard.replacing("EXPECT", with: written)
-    #expect(try state(of: name, in: calmCheck(design)) == "never reached")
+    let reason = name.hasPrefix("exclusive") ? "never reached by one trigger" : "never reached"
+    #expect(try state(of: name, in: calmCheck(design)) == reason)
     #expect(try ["held", "broken"].contains(state(of: name, in: calmCheck(design.replacing("Placed", with: "Paid")))))
   }
 

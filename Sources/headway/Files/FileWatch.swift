@@ -40,6 +40,7 @@ struct FileWatch {
   /// - Returns: the files that changed, came or went, in the order of the arguments; nil once a signal came or nobody
   ///   reads the output any more.
   mutating func next() -> [String]? {
+    let before = stamps
     var changed = changes()
     while true {
       guard pauses() else { return nil }
@@ -47,6 +48,8 @@ struct FileWatch {
       // An editor may write in several goes: it has come to its end when a look finds nothing new.
       if more.isEmpty, !changed.isEmpty { return changed }
       changed += more.filter { !changed.contains($0) }
+      // While its only design is truncated, a folder stands in for it. What came and went again is no change.
+      changed.removeAll { before[$0] == nil && stamps[$0] == nil }
     }
   }
 

@@ -97,8 +97,10 @@ private final class StormBench {
     expectRestored(terminal)
   }
 
-  /// File, branch, step and verdict; the speed belongs to the settings.
-  private var title: String { terminal.screen.lines[0].replacing(/\s\s\d+ steps\/s/, with: "") }
+  /// File, branch, step and verdict. The speed belongs to the settings, and the padding depends on its width.
+  private var title: String {
+    terminal.screen.lines[0].replacing(/\d+ steps\/s/, with: "").split(separator: " ").joined(separator: " ")
+  }
 
   /// Closes what is open and lets time stand, on a screen that has room to say so.
   private func calm() throws {

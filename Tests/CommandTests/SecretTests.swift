@@ -42,6 +42,9 @@ struct SecretTests {
     Resources:
       U: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref T, Protocol: https, Endpoint: !Sub "${Base}/${K}"}}
       V: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref T, Protocol: http, Endpoint: "http://canary:a/b@v"}}
+      W:
+        Type: AWS::SNS::Subscription
+        Properties: {TopicArn: !Ref T, Protocol: https, Endpoint: !Sub "${Base}/notify?token=canary"}
       T: {Type: AWS::SNS::Topic}
       S:
         Type: AWS::SNS::Subscription
@@ -57,6 +60,15 @@ struct SecretTests {
       topic_arn = aws_sns_topic.t.arn
       protocol = "https"
       endpoint = "${data.x.y.url}/${var.a}"
+    }
+    variable "b" {
+      sensitive = true
+      default = {tokens = ["canary"]}
+    }
+    resource "aws_sns_topic_subscription" "nested" {
+      topic_arn = aws_sns_topic.t.arn
+      protocol = "https"
+      endpoint = "${data.x.y.url}/${var.b.tokens[0]}"
     }
     """,
     "sls/serverless.yml": """
@@ -113,6 +125,14 @@ struct SecretTests {
     #expect(try run("merge part.json --format json").output == run("check \(path) --format json").output)
     try run("record \(path) --check --output page.html")
     for name in ["run.json", "part.json", "page.html"] { #expect(try !folder.text(name).contains("canary"), "\(name)") }
+  }
+
+  @Test func `the shard of an invalid design does not quote the file with the mistake`() throws {
+    try folder.write("sls/secrets.json", #"{"seconds": 20 "a": "canary"}"#)
+    #expect(try run("check sls/serverless.yml --shard 1/1 --output part.json").status == 2)
+    #expect(try !folder.text("part.json").contains("canary"))
+    let merged = try run("merge part.json")
+    #expect(merged.status == 2 && merged.output.contains("secrets.json"))
   }
 
   @Test(arguments: [true, false])

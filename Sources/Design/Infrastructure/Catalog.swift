@@ -129,11 +129,10 @@ struct Catalog {
     if whole.hasPrefix("${"), whole.firstIndex(of: "}") == whole.indices.last {
       return (String(whole.dropFirst(2).dropLast()).removing(suffix: "Arn"), nil)
     }
-    let text = whole.after("/functions/") ?? whole
-    if let rest = text.after("://") {
-      // Credentials before the host, or in the query, must not become a name.
-      let address = String(rest.prefix { $0 != "?" })
-      if rest.hasPrefix("sqs.") { return (address.pieces("/").last ?? address, .queue) }
+    // Credentials in the query, or before the host, must not become a name.
+    let text = String((whole.after("/functions/") ?? whole).prefix { $0 != "?" })
+    if let address = text.after("://") {
+      if address.hasPrefix("sqs.") { return (address.pieces("/").last ?? address, .queue) }
       // A password may contain a slash that nobody escaped.
       let authority = address.pieces("/").first ?? ""
       return ((authority.contains(":") ? address : authority).pieces("@").last?.pieces("./:").first ?? "", nil)

@@ -167,7 +167,8 @@ struct CheckCommand: ParsableCommand {
         }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
-        let text = loaded.graph == nil ? nil : String(decoding: bytes, as: UTF8.self)
+        let isInvalidGraphFile = loaded.graph == nil && Lab.files(inBundle: bytes).isEmpty
+        let text = isInvalidGraphFile ? nil : String(decoding: bytes, as: UTF8.self)
         return Checked(report: report, text: text, part: part)
       }
     }

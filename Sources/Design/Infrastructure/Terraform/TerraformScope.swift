@@ -62,7 +62,7 @@ final class TerraformScope {
   private func variable(_ name: String) -> HCLValue {
     let declared = folder.variables[name]
     var usual = declared?["default"].map(evaluator.value)
-    if declared?.isSensitive == true, usual?.text?.couldBeSecret == true { usual = nil }
+    if declared?.isSensitive == true { usual = usual?.withoutSecrets }
     var value: HCLValue
     if let call, let given = call.block[name] {
       value = call.evaluator.value(of: given).eachAlternative { passed in

@@ -85,8 +85,9 @@ public struct PartDesign: Equatable, Codable, Sendable {
       result.content = .map(pairs)
       return result
     }
+    let loaded = Lab.load(bytes, file: "")
     return PartDesign(
-      text: Lab.load(bytes, file: "").storedText,
+      text: loaded.graph == nil ? nil : loaded.storedText,
       part: try JSONDecoding.read(GraphPart.self, from: cleared(JSONReader.read(JSONEncoding.bytes(of: part)))))
   }
 }

@@ -119,15 +119,16 @@ struct FaultSearch {
       // Only a search that has found a violation takes the shortcut, so a search without any never depends on it.
       runner.skipsLoops = options.skipsLoops && !tally.found.isEmpty
       let results = runner.run(sites[done...].prefix(Self.batch), visited: visited, crew: crew) { progress(begun) }
-      for result in results {
+      for (site, result) in zip(sites[done...], results) {
         if tally.states.count >= options.stateLimit ?? .max { tally.isComplete = false }
         if progress(status(after: done, of: sites.count)) == .stop { tally.isComplete = false }
-        guard tally.isComplete else { break }
+        // A bound on states is exact. Any other stop keeps what the batch found: with pairs, that is minutes of work.
+        guard tally.isComplete || options.stateLimit == nil else { break }
         tally.merge(result.tally)
         visited.formUnion(result.visited)
-        selector.record(result.outcomes, of: sites[done])
+        selector.record(result.outcomes, of: site)
         for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile) }
-        done += 1
+        if result.tally.isComplete { done += 1 }
       }
       reportFindings()
     }

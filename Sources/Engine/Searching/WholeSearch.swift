@@ -142,7 +142,9 @@ package struct WholeSearch {
         report.bound = report.bound ?? earlier.bound
       }
       result.interleavings = report
-      if report.bound != nil { result.tally.isComplete = false }
+      guard report.bound != nil else { return }
+      result.tally.isComplete = false
+      result.tally.omissions.add(.bound)
     }
     run()
     guard deployment.hasRows else { return }

@@ -92,10 +92,11 @@ struct RaceSearch: Sendable {
         let batch = level
         let trials = crew.map(batch.count) { attempt(batch[$0].holds, on: base, from: snapshots, pace: pace) }
         level = []
-        for (schedule, trial) in zip(batch, trials) {
+        for (position, (schedule, trial)) in zip(batch, trials).enumerated() {
           runs += 1
           guard trial.isComplete, var run = trial.run else {
             result.tally.isComplete = false
+            result.tally.omissions.add(.bound, count: batch.count - position + level.count + next.count)
             return result
           }
           run.ranks.append(FaultMenu.Rank(.hold, depth, nth: runs))

@@ -232,7 +232,7 @@ import Testing
     let graph = try graph(Self.mixed).graph
     var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
     search.run { $0.runs >= 3 ? .stop : .goOn }
-    #expect(!search.isComplete && search.runs > 1 && search.runs <= 4, "\(search.runs)")
+    #expect(!search.isComplete && search.runs > 1 && search.tally.omissions[.bound] > 0, "\(search.runs)")
     var options = SearchOptions(seed: 1)
     options.stateLimit = 5
     var bounded = FaultSearch(Deployment(graph, logs: .ideal), options)

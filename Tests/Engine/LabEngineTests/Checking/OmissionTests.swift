@@ -42,6 +42,25 @@ struct OmissionTests {
     }
   }
 
+  @Test func `a stop in the middle of a batch keeps what the batch has found`() throws {
+    let text = Self.calls.replacing("{call: shop}", with: "{call: shop, retry: 1}") + "\nexpect: {once: [order]}"
+    let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    var search = FaultSearch(Deployment(design, logs: .ideal), SearchOptions(seed: 1))
+    search.run { $0.runs > 0 ? .stop : .goOn }
+    #expect(!search.isComplete && search.runs > 2 && !search.findings.isEmpty)
+    #expect(search.tally.omissions[.bound] > 0)
+  }
+
+  @Test func `an unfinished search of interleavings is counted`() throws {
+    var options = SearchOptions(seed: 1)
+    options.faults = 0
+    options.isExhaustive = true
+    options.stateLimit = 5
+    let design = try #require(Lab.load(Array(Self.calls.utf8), file: "design.yaml").graph)
+    let tally = WholeSearch(Deployment(design, logs: .ideal), options, crew: OneByOne()).run { _ in .goOn }.tally
+    #expect(!tally.isComplete && tally.omissions[.bound] == 1)
+  }
+
   @Test func `faults that nobody asked for are counted`() throws {
     #expect(try search { $0.onlySites = [] }.tally.omissions[.notRequested] == search().runs - 1)
   }

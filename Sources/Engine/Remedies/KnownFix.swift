@@ -44,7 +44,9 @@ extension GraphReport {
     let (repeated, ordinary) = (lengths.reduce(0, +), 1 + min(lengths.min() ?? 0, 8))
     var request = FixRequest(run: options.run, rules: rules)
     (request.failOn, request.isThorough) = (failOn, false)
-    request.mostDrafts = Self.mostReading / max(1, graph.steps.count * graph.steps.count)
+    // Reading an edited design costs about one short run for each of its steps.
+    let steps = max(1, graph.steps.count)
+    request.mostDrafts = min((400 + 2 * runs) / steps, Self.mostReading / (steps * steps))
     request.mostWorkOfDraft = (64 + runs / 2) * ordinary + 2 * repeated
     let most = (800 + 6 * runs) * ordinary + 5 * repeated
     let asked = Atomic(0)

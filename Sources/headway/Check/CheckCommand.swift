@@ -80,7 +80,7 @@ struct CheckCommand: ParsableCommand {
     var saving = try SavedRuns(folder: save, sparing: files)
     let line = ProgressLine(isSilent: output.quiet)
     let limit = WorkLimit(budget)
-    let checked = helped(check(designs, for: delivery.form, limit, line, kept), for: delivery.form, limit)
+    let checked = helped(check(designs, for: delivery.form, limit, line, kept), for: delivery.form, limit, line)
     if watching.watch, !limit.hasStopped, !limit.hasCutHelp {
       for (path, design) in zip(designs, checked) { kept[path.path] = design }
     }
@@ -163,7 +163,7 @@ struct CheckCommand: ParsableCommand {
         limit.finish(states: report.search?.states ?? 0)
         if shard == nil {
           guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
-          explain(&report, of: loaded, for: form, limit)
+          explain(&report, of: loaded, for: form, limit, line)
         }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
@@ -196,18 +196,30 @@ struct CheckCommand: ParsableCommand {
   /// A template's violations are located by their traces, and a baseline changes which failures are printed.
   private func needsAllTraces(_ loaded: LoadedGraph) -> Bool { loaded.isImported || baseline.isInUse }
 
-  private func explain(_ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit)
-  {
-    if !needsAllTraces(loaded) { report.addTraces(for: form, of: loaded, engine.run, pace: limit.paceOfTraces) }
+  private func explain(
+    _ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit,
+    _ line: ProgressLine
+  ) {
+    if !needsAllTraces(loaded) {
+      report.addTraces(for: form, of: loaded, engine.run) {
+        line.update("\(loaded.file): tracing failures")
+        return limit.paceOfTraces()
+      }
+    }
     guard report.verdict(failOn: verdict.failOn) == .fail else { return }
-    report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
+    report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn) { [file = loaded.file] in
+      line.update("\(file): looking for a fix")
+      return limit.paceOfHelp()
+    }
   }
 
   /// Under a budget, traces and advice wait until every design is checked, so that no format changes the verdict.
-  private func helped(_ all: [Checked?], for form: Delivery.Form, _ limit: WorkLimit) -> [Checked?] {
+  private func helped(_ all: [Checked?], for form: Delivery.Form, _ limit: WorkLimit, _ line: ProgressLine)
+    -> [Checked?]
+  {
     crews(graphs: all.count).graphs.map(all.count) { position in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
-      explain(&design.report, of: loaded, for: form, limit)
+      explain(&design.report, of: loaded, for: form, limit, line)
       design.awaitsHelp = false
       return design
     }

@@ -21,9 +21,8 @@ extension GraphReport {
   /// Advice and a fix cost further runs, so they are looked for only where the report prints them.
   mutating func addHelp(
     for delivery: Delivery.Form, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,
-    within limit: WorkLimit
+    pace: @escaping @Sendable () -> Pace
   ) {
-    let pace: @Sendable () -> Pace = { limit.paceOfHelp() }
     switch (delivery.format, delivery.detail) {
     case (.json, _), (.text, .verdict): return
     case (.text, .short): adviseOnEntries(of: loaded, options.run, pace: pace)

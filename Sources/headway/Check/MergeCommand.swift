@@ -58,7 +58,8 @@ struct MergeCommand: ParsableCommand {
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
       if let loaded {
-        graph.addHelp(for: delivery.form, of: loaded, options, failOn: parts.order.failOn, within: WorkLimit(nil))
+        graph.addHelp(
+          for: delivery.form, of: loaded, options, failOn: parts.order.failOn, pace: WorkLimit(nil).paceOfHelp)
         saving.save(failuresIn: &graph, of: loaded, parts.order.options.run)
       }
       report.graphs.append(graph)

@@ -44,10 +44,13 @@ struct FindingRefutation {
   // MARK: Coverage
 
   private var isSearchWhole: Bool {
-    // These heuristics skip single faults or paths. The others only bound repetitions and combinations of faults.
-    let gaps: [Omission] = [.symmetry, .notRequested, .branchCombination, .raceOrder]
-    return search.faults > 0 && !report.isOpen && gaps.allSatisfy { search.omissions[$0] == 0 }
-      && missing("nodes") == [] && missing("steps") == []
+    // These only bound repetitions and combinations of faults. Any other heuristic skips single faults or paths.
+    let harmless: [Omission] = [
+      .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered,
+    ]
+    return search.faults > 0 && !report.isOpen
+      && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }
+      && ["nodes", "edges", "steps"].allSatisfy { missing($0) == [] }
   }
 
   private func missing(_ part: String) -> [String]? { report.coverage?.parts.first { $0.name == part }?.missing }

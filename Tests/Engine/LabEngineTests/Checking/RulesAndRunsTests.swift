@@ -52,6 +52,25 @@ import Testing
     #expect(try finding("HW201", in: check(Self.harmless.replacing(old, with: new))).severity == .error)
   }
 
+  @Test func `an input that no run used keeps the error`() throws {
+    let text = """
+      workflow: {start: web}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: worker}]}
+        worker: {trigger: [rpc, jobs], ack: before, do: [{effect: mail, key: id}]}
+      expect: {once: [mail]}
+      """
+    #expect(try finding("HW102", in: check(text)).severity == .error)
+  }
+
+  @Test func `a combination of branches that got no faults keeps the error`() throws {
+    let branches = (1...2).map { "{choose: {a\($0): [{compute: 1ms}], b\($0): [{compute: 2ms}]}}, " }.joined()
+    let report = check(Self.harmless.replacing("{send: done}", with: branches + "{send: done}"))
+    #expect(report.search?.omissions[.combinationWithoutFaults] == 1)
+    #expect(try finding("HW201", in: report).severity == .error)
+  }
+
   /// No single fault shows HW105, HW113, HW209 or HW404: they need a lost disk, a load or two faults.
   @Test(arguments: RuleBook.guides.filter(\.isRefutable).map(\.code) + ["HW105", "HW113", "HW209", "HW404"])
   func `the failing example of a rule keeps its error`(_ code: String) throws {

@@ -5,6 +5,7 @@ import ProgressGraph
 struct Tolerances {
   private let design: Design
   private let flow: Arcs
+  private let sources: Arcs
   private var graph: Graph { design.graph }
   private var index: GraphIndex { design.index }
 
@@ -13,6 +14,7 @@ struct Tolerances {
     guard !design.graph.expectations.tolerate.isEmpty else { return nil }
     self.design = design
     flow = design.index.flow()
+    sources = flow.reversed
   }
 
   /// The reason of a tolerance, if every anomaly that the finding predicts is tolerated wherever it can occur.
@@ -44,10 +46,16 @@ struct Tolerances {
   private func covers(_ name: String, _ handler: HandlerID) -> Bool {
     if design.node(of: handler).name == name { return true }
     guard let channel = index.channel(named: name) else { return false }
-    let downstream = flow.reached(from: [index.vertex(of: channel)])
-    let inputs =
-      graph[handler].channels.map(index.vertex(of:)) + index.callers(of: handler).map { graph[$0].handler.index }
-    return !inputs.isEmpty && inputs.allSatisfy(downstream.contains) && !graph[handler].startsItself
+    let downstream = Set(flow.reached(from: [index.vertex(of: channel)]))
+    var waiting = [handler.index]
+    var seen: Set = [handler.index, index.vertex(of: channel)]
+    // Walk back from the handler: every way has to end at the channel.
+    while let vertex = waiting.popLast() {
+      let startsItself = vertex < graph.handlers.count && graph.handlers[vertex].startsItself
+      guard downstream.contains(vertex), !startsItself else { return false }
+      waiting += sources[vertex].filter { seen.insert($0).inserted }
+    }
+    return true
   }
 
   /// The handlers of the finding's subject whose work is at risk.

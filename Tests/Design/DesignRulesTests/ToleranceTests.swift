@@ -33,6 +33,21 @@ import Testing
     #expect(found.map(\.because) == [reason])
   }
 
+  @Test(arguments: [("metrics", "harmless"), ("mail", nil)])
+  func `a channel's tolerance covers only work that all comes from it`(_ target: String, _ reason: String?) throws {
+    let text = """
+      channels: {metrics: queue, mail: queue}
+      nodes:
+        probe: {kind: client, do: [{send: metrics}]}
+        web: {kind: client, do: [{send: \(target)}]}
+        alerts: {trigger: metrics, do: [{send: mail}]}
+        mailer: {trigger: mail, do: [{effect: receipt}]}
+      expect: {tolerate: [{anomaly: DUP, of: metrics, because: harmless}]}
+      """
+    let found = RuleBook.judge(try #require(GraphReader.decode(text, file: "a.yaml").graph))
+    #expect(found.filter { $0.code == "HW202" }.map(\.because) == [reason])
+  }
+
   @Test func `a tolerated symptom does not accept a structural problem`() throws {
     let example = try #require(RuleBook.guide(to: "HW301")).failing
     let text = example.replacing(/expect:.*/, with: "") + "\nexpect: {tolerate: [{anomaly: ORPHAN, because: rare}]}"

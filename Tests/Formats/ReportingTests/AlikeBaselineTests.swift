@@ -16,15 +16,19 @@ import Testing
     return report
   }
 
-  /// A clean failure is named after the node that gave up in its witness.
-  @Test(arguments: [true, false]) func `only a clean failure stays known under another subject`(isClean: Bool) {
+  /// Version 0.3.0 named all clean failures after the node that gave up in one witness.
+  @Test(arguments: [true, false], ["0.3.0", "0.4.0"])
+  func `only an older baseline knows a clean failure under another subject`(isClean: Bool, engine: String) throws {
     var before = report([["a"]])
     before.graphs[0].search?.violations[0].isCleanFailure = isClean
     before.graphs[0].search?.violations[0].expectations = ["eventually mail"]
     var after = before
     after.graphs[0].search?.violations[0].subject = "b"
-    Baseline(of: before, file: "known.json").apply(to: &after)
-    #expect(after.graphs[0].search?.violations[0].isKnown == isClean && after.graphs[0].findings.isEmpty == isClean)
+    let text = String(decoding: Baseline(of: before, file: "known.json").bytes, as: UTF8.self)
+    try Baseline.read(Array(text.replacing(RunFile.engineVersion, with: engine).utf8), file: "known.json")
+      .apply(to: &after)
+    let isKnown = isClean && engine == "0.3.0"
+    #expect(after.graphs[0].search?.violations[0].isKnown == isKnown && after.graphs[0].findings.isEmpty == isKnown)
   }
 
   @Test(arguments: [(["a", "b"], true, 0), (["b"], true, 1), (["a", "b", "c"], false, 0)])

@@ -67,9 +67,7 @@ package struct FailureTracer {
     violation.trace = places.located(run.trace)
     // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
     let shown = SearchTally.findings(in: judgement).first { finding in
-      if case .silentLoss(let node) = finding.thing { return found.isCleanFailure && graph[node].name == found.subject }
-      guard let anomaly = finding.anomaly else { return found.isCleanFailure }
-      return !found.isCleanFailure && anomaly.code == found.code && anomaly.subject.name(in: graph) == found.subject
+      finding.anomaly?.code == (found.isCleanFailure ? nil : found.code) && finding.subject(in: graph) == found.subject
     }
     guard let shown, found.isEvidence != true else { return violation }
     violation.describe(shown, in: graph)

@@ -173,8 +173,7 @@ struct SearchSummary {
     // A caller told "failed" where the work must complete is lost work
     // (docs/pass.md#expectations).
     let code = finding.anomaly?.code ?? .lost
-    let node = finding.failure?.abandonedBy ?? finding.failure.flatMap { graph.startNode(ofRoot: $0.root) }
-    let subject = finding.anomaly?.subject.name(in: graph) ?? node.map { graph[$0].name } ?? graph.name
+    let subject = finding.subject(in: graph)
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
       steps: finding.steps,
@@ -259,7 +258,7 @@ extension SearchTally.Thing {
   /// Tells it from every other thing of the same design.
   fileprivate var text: String {
     switch self {
-    case .failure: "failure"
+    case .failure(let node): "failure \(node?.index ?? -1)"
     case .silentLoss(let node): "silent loss \(node.index)"
     case .anomaly(let code, .effect(let name)): "\(code.rawValue) effect \(name.index)"
     case .anomaly(let code, .group(let position)): "\(code.rawValue) group \(position)"

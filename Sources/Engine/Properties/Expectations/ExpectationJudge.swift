@@ -99,7 +99,10 @@ struct ExpectationJudge {
 
   /// The cause of a missing effect that no anomaly explains.
   private func failure(at gap: Gap?, under root: UInt64) -> CleanFailure {
-    if let told = excuses.failures[root] { return told }
+    let start = evidence.graph.startNode(ofRoot: root)
+    if let told = excuses.failures[root] {
+      return CleanFailure(root: root, step: told.step, reason: told.reason, subject: start)
+    }
     let reason: AnomalyReason =
       switch gap?.state {
       case .skipped: .skipped
@@ -108,6 +111,6 @@ struct ExpectationJudge {
       case .lost, .stuck, .parked, .expired, .cancelled, .superseded, nil: .omitted
       }
     let node = gap.map { evidence.graph[$0.handler].node } ?? evidence.ledger.root(root)?.node
-    return CleanFailure(root: root, step: gap?.step ?? 0, reason: reason, abandonedBy: node)
+    return CleanFailure(root: root, step: gap?.step ?? 0, reason: reason, abandonedBy: node, subject: node ?? start)
   }
 }

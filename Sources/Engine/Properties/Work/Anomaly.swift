@@ -126,6 +126,8 @@ public struct CleanFailure: Equatable, Sendable {
   public var reason = AnomalyReason.requestFailed
   /// Set where no caller was told: this node left out an effect that must happen.
   public var abandonedBy: NodeID?
+  /// The node that a violation is named after: that one, or else the entry point.
+  public var subject: NodeID?
 }
 
 /// What the judge knows of a run from outside the stream of observations.

@@ -47,9 +47,10 @@ struct RunTrial: Trial {
       anomalies[symptom, default: []].append(anomaly)
     }
     // Under `must_complete`, a trigger that ends in an error reply is a violation, so list it as LOST work.
-    let refusal = Advice.Symptom(.lost, graph.workflow.start.map { graph[$0].name } ?? graph.name)
-    let isRefused = judgement.violations.contains { if case .failure = $0.cause { true } else { false } }
-    if isRefused, !symptoms.contains(refusal) { symptoms.append(refusal) }
+    for failure in judgement.violations.compactMap(\.cause.failure) {
+      let refusal = Advice.Symptom(.lost, failure.subject.map { graph[$0].name } ?? graph.name)
+      if !symptoms.contains(refusal) { symptoms.append(refusal) }
+    }
   }
 
   var trace: [TraceEvent] { traces.flatMap(\.events) }

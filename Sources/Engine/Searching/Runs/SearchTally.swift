@@ -11,7 +11,7 @@ package struct SearchTally: Sendable {
   /// What goes wrong: an anomaly by code and subject, or a caller that was told "failed".
   package enum Thing: Hashable, Sendable {
     case anomaly(AnomalyCode, AnomalySubject)
-    case failure
+    case failure(NodeID?)
     /// An effect that this node left out, with no anomaly and no error.
     case silentLoss(NodeID)
   }
@@ -219,7 +219,8 @@ package struct SearchTally: Sendable {
     for violation in run.judgement.violations {
       let anomaly = violation.cause.anomaly
       let silent = violation.cause.failure.flatMap { $0.reason == .abandoned ? nil : $0.abandonedBy }
-      let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? silent.map(Thing.silentLoss) ?? .failure
+      let failure = silent.map(Thing.silentLoss) ?? .failure(violation.cause.failure?.subject)
+      let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? failure
       if anomaly?.code == .ooo, run.hasNoOrder { continue }
       if let known = findings.firstIndex(where: { $0.thing == thing }) {
         if !findings[known].expectations.contains(violation.expectation) {
@@ -288,6 +289,10 @@ package struct SearchTally: Sendable {
 }
 
 extension SearchTally.Finding {
+  package func subject(in graph: Graph) -> String {
+    anomaly?.subject.name(in: graph) ?? failure?.subject.map { graph[$0].name } ?? graph.name
+  }
+
   package func mechanism(among channels: [Channel]) -> Mechanism {
     guard let anomaly else { return .usual }
     if anomaly.isForgotten { return .forgottenKey }

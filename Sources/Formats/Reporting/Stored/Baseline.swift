@@ -26,6 +26,8 @@ public struct Baseline: Equatable, Codable, Sendable {
   private(set) var entries: [Entry]
   /// The designs that the list names and that are not there any more.
   private var missing: [String] = []
+  /// Before 0.4.0, one entry stood for all losses without an anomaly, and was named after a node of its witness.
+  var hasMergedLosses = false
 
   init(file: String, entries: [Entry]) {
     self.file = file
@@ -73,8 +75,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     var moved = ProblemFingerprints()
     func isListed(_ problem: Problem, among files: [String] = []) -> Bool {
       let listed = problem.forEachSubject.map { own in
-        let former = own.formerIdentities(among: files, entries).compactMap { identity in
-          // One entry of version 0.3.0 can stand for several of today's losses.
+        let former = own.formerIdentities(among: files, hasMergedLosses ? entries : []).compactMap { identity in
           var first = ProblemFingerprints()
           return positions[identity.subject == own.subject ? moved.next(of: identity) : first.next(of: identity)]
         }
@@ -131,8 +132,7 @@ extension Problem {
   }
 
   /// The identities that a violation may have had with another witness. It is located by its run, in any file of an
-  /// imported design. A clean failure is named after the node that gave up in that run, so its expectations
-  /// identify it.
+  /// imported design. Among `entries` that merge losses, its expectations identify it.
   fileprivate func formerIdentities(among files: [String], _ entries: [Baseline.Entry]) -> [Problem] {
     guard let violation else { return [] }
     let alike = entries.filter { entry in

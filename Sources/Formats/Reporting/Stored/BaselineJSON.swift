@@ -25,13 +25,15 @@ extension Baseline {
   /// - Parameter file: its own name, as it is to be printed.
   public static func read(_ bytes: [UInt8], file: String) throws(JSONError) -> Baseline {
     var fields = try JSONFields(bytes, schema: schema)
-    // Other fields, `engine` among them, are passed over: a team shares this file across versions.
+    // Other fields are passed over: a team shares this file across versions.
     let lines = bytes.replacing([0x0D, 0x0A], with: [0x0A]).split(omittingEmptySubsequences: false) {
       $0 == 0x0A || $0 == 0x0D
     }
     var entries: [Entry] = []
     for value in try fields.list("known") { entries.append(try entry(value, lines)) }
-    return Baseline(file: file, entries: entries)
+    var baseline = Baseline(file: file, entries: entries)
+    baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(fields.optional("engine")?.text ?? "0.1.0")
+    return baseline
   }
 
   private static func entry(_ value: Item, _ lines: [ArraySlice<UInt8>]) throws(JSONError) -> Entry {

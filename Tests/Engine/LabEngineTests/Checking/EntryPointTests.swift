@@ -53,6 +53,12 @@ import Testing
     #expect(try violation(.dup, in: check(Self.twoClients + "\nworkflow: {start: web}")) == nil)
   }
 
+  @Test func `each entry point whose caller gives up is a problem of its own`() throws {
+    let text = Self.twoClients.replacing("read: price", with: "effect: charge").replacing(", retry: 1", with: "")
+    let report = try check(text + "\nexpect: {eventually: [charge]}")
+    #expect(report.search?.violations.filter(\.isCleanFailure).map(\.subject).sorted() == ["kiosk", "web"])
+  }
+
   @Test func `entry points run together only if they share something`() throws {
     #expect(try groups(Self.twoClients) == ["", "kiosk"])
     let shared = Self.twoClients.replacing("read: price", with: "effect: charge")

@@ -52,15 +52,20 @@ extension GraphAssembly {
   /// True if no other part of the design triggers the node, and its own timers do not start all its handlers.
   func needsLoad(_ node: NodeID, _ design: GraphIndex) -> Bool {
     let handlers = graph[node].handlers.filter { !graph[$0].isFiredByTimer }
-    let isPassive = graph[node].kind == .external && handlers.allSatisfy { graph[$0].steps.isEmpty }
-    return !isPassive && !handlers.isEmpty && !handlers.contains(where: design.isTriggered)
+    return !isPassive(node) && !handlers.isEmpty && !handlers.contains(where: design.isTriggered)
   }
 
-  /// Clients and webhooks. Beside a client, any other node that nobody calls is taken for a mistake.
+  /// True for an external that only answers.
+  func isPassive(_ node: NodeID) -> Bool {
+    graph[node].kind == .external
+      && graph[node].handlers.allSatisfy { graph[$0].steps.isEmpty || graph[$0].isFiredByTimer }
+  }
+
+  /// Clients and webhooks. Beside a client, any other handler that nobody calls is taken for a mistake.
   private func outsideHandlers(_ design: GraphIndex) -> [HandlerID] {
     let hasClient = graph.nodes.contains { $0.kind == .client }
     return graph.nodeIDs.flatMap { node in
-      let isOutside = graph[node].kind == .client || !hasClient && needsLoad(node, design)
+      let isOutside = graph[node].kind == .client || !hasClient && !isPassive(node)
       return graph[node].handlers.filter { handler in
         graph[handler].triggers.contains(.start)
           || isOutside && graph[handler].triggers.contains(.rpc) && !design.isTriggered(handler)

@@ -64,9 +64,8 @@ extension GraphAssembly {
     if let client = declared.first(where: { graph.nodes[$0].kind == .client }) { return NodeID(client) }
     let untriggered = declared.first { index in
       let node = graph.nodes[index]
-      let isPassive = node.kind == .external && node.handlers.allSatisfy { graph[$0].steps.isEmpty }
       let starts = node.kind == .external && node.handlers.contains { graph[$0].triggers == [.start] }
-      return !isPassive && (starts || needsLoad(NodeID(index), design))
+      return !isPassive(NodeID(index)) && (starts || needsLoad(NodeID(index), design))
     }
     return (untriggered ?? declared.first).map { NodeID($0) }
   }

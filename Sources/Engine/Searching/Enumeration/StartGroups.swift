@@ -5,11 +5,13 @@ import ProgressGraph
 struct StartGroups {
   /// Each is the `starts` of a load. An empty one is the design's default start, and comes first.
   private(set) var all: [[Int]] = [[]]
-  /// The groups of three or more that share rows, and are not started together.
+  /// The groups that share something, and are not started together.
   private(set) var omitted = 0
 
   /// Each costs a search of the races between three triggers, and their number is cubic in the entry points.
   static let mostTriples = 10
+  /// Bounds the pairs that share only an effect or an external, and so cannot race. Eight entry points have this many.
+  static let mostLoosePairs = 28
 
   /// Something through which the work of two entry points can interact.
   private enum Resource: Hashable {
@@ -18,6 +20,13 @@ struct StartGroups {
     case exclusion(Int)
     case lock(NodeID)
     case external(HandlerID)
+
+    var allowsRace: Bool {
+      switch self {
+      case .row, .exclusion, .lock: true
+      case .effect, .external: false
+      }
+    }
   }
 
   init(_ graph: Graph) {
@@ -33,9 +42,23 @@ struct StartGroups {
     all = (others.count < entries.count ? [[]] : []) + others.map { [$0] }
     guard entries.count > 1 else { return }
     let resources = Self.resources(ofEntryPointsIn: graph)
-    // Both orders, because only some of the runs with a fault are reordered.
-    for (first, partners) in Self.partners(sharing: resources).enumerated() { all += partners.map { [first, $0] } }
+    addPairs(sharing: resources)
     addTriples(Self.partners(sharing: resources.map { $0.filter { if case .row = $0 { true } else { false } } }))
+  }
+
+  private mutating func addPairs(sharing resources: [Set<Resource>]) {
+    var loose = 0
+    for (first, partners) in Self.partners(sharing: resources).enumerated() {
+      for second in partners where first < second {
+        if !resources[first].intersection(resources[second]).contains(where: \.allowsRace) {
+          loose += 1
+          guard loose <= Self.mostLoosePairs else { continue }
+        }
+        // Both orders, because only some of the runs with a fault are reordered.
+        all += [[first, second], [second, first]]
+      }
+    }
+    omitted += max(0, loose - Self.mostLoosePairs)
   }
 
   /// Two entry points may race only for a row that a third one creates.
@@ -52,7 +75,7 @@ struct StartGroups {
     }
     let components = Components(Arcs(partners))
     let larger = (0..<components.count).count { component in components.number.count { $0 == component } > 3 }
-    omitted = max(0, triples - Self.mostTriples) + larger
+    omitted += max(0, triples - Self.mostTriples) + larger
   }
 
   private static func partners(sharing resources: [Set<Resource>]) -> [[Int]] {

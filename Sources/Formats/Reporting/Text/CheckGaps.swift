@@ -40,7 +40,7 @@ extension GraphReport {
     }
     add(.branchCombination) { "\(counted($0, "combination")) of branches" }
     add(.combinationWithoutFaults) { "faults in \(counted($0, "combination")) of branches" }
-    add(.startCombination) { "\(counted($0, "group")) of three or more entry points" }
+    add(.startCombination) { "\(counted($0, "group")) of entry points started together" }
     if search.represented > 0 {
       gaps.append("\(counted(search.represented, "fault")) at equivalent points (--every-fault)")
     }

@@ -11,7 +11,7 @@ extension Omissions.Entry {
       case .otherSection: ("fault", "left to another section")
       case .branchCombination: ("combination", "of branches that were each taken on another path")
       case .combinationWithoutFaults: ("combination", "of branches run only without faults")
-      case .startCombination: ("group", "of three or more entry points not started together")
+      case .startCombination: ("group", "of entry points not started together")
       case .repeatedKill: ("outage length", "between the first and last kill at `max_runtime`")
       case .unpaired: ("long outage", "not combined with a second fault")
       case .notReordered: ("run", "with two faults or without an end, not reordered")

@@ -66,6 +66,29 @@ import Testing
     #expect(try groups("nodes: {web: {kind: client, do: [{write: order}]}}") == [""])
   }
 
+  @Test(arguments: ["", "sweeper: {trigger: every 1h, do: [{compute: 1ms}]}"])
+  func `a service that also takes a callback is an entry point`(timer: String) throws {
+    let nodes = [
+      "worker: {trigger: jobs, do: [{call: api.finished}]}", timer,
+      "api: {handlers: {finished: [{write: status, key: id}], submit: [{send: jobs}]}}",
+    ]
+    for order in [nodes, nodes.reversed()] {
+      let text = "channels: {jobs: queue}\nnodes:\n  " + order.joined(separator: "\n  ")
+      #expect(try groups(text) == ["api.submit"])
+    }
+  }
+
+  @Test func `pairs that share only an effect are bounded, and the rest are counted`() throws {
+    func groups(step: String) throws -> StartGroups {
+      let clients = (1...10).map { "  c\($0): {kind: client, do: [{call: shop}]}\n" }.joined()
+      return StartGroups(try #require(try load("nodes:\n\(clients)  shop: {do: [{\(step)}]}").graph))
+    }
+    let sharingEffect = try groups(step: "effect: mail")
+    #expect(sharingEffect.all.count == 10 + 2 * StartGroups.mostLoosePairs)
+    #expect(sharingEffect.omitted == 45 - StartGroups.mostLoosePairs)
+    #expect(try groups(step: "write: stock, row: id").all.count { $0.count == 2 } == 90)
+  }
+
   @Test func `a design of stream jobs alone starts at its topic`() throws {
     let text = "channels: {clicks: {kind: topic}}\nnodes: {job: {kind: stream, trigger: clicks, do: [{effect: bill}]}}"
     #expect(try violation(.dup, in: check(text + "\nmax_outage: 10s\nhorizon: 5m"))?.starts == ["clicks"])

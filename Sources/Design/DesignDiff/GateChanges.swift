@@ -30,6 +30,7 @@ extension DesignDiff {
           .risky("starts at \(start)", because: "runs from \(starts.0 ?? "the old start") are no longer checked"),
           at: .path(["workflow", "start"])))
     }
+    changes += entryPointChanges()
     // Where no version names its core it follows from the calls, and their change is told.
     guard before.namesCore || after.namesCore else { return changes }
     let cores = (Set(before.core), Set(after.core))
@@ -43,6 +44,19 @@ extension DesignDiff {
       if let remark { changes.append(DesignChange(name, remark, at: .node(other))) }
     }
     return changes
+  }
+
+  /// A stated `start` turns the search of all other entry points off.
+  private func entryPointChanges() -> [DesignChange] {
+    let stated = old.startsEverywhere ? new : old
+    let start = stated.workflow.start.flatMap(stated.startHandler).map(EntryPoint.Source.handler)
+    let others = stated.workflow.entryPoints.filter { $0.source != start }.map(\.name)
+    guard old.startsEverywhere != new.startsEverywhere, stated.workflow.namesStart, !others.isEmpty else { return [] }
+    let remark: Remark =
+      new.startsEverywhere
+      ? .safe("no longer states its start", because: "the check is stricter: it also starts \(listed(others))")
+      : .risky("states its start", because: "the check is weaker: it no longer starts \(listed(others))")
+    return [DesignChange("the workflow", remark, at: .path(["workflow", "start"]), inOld: new.startsEverywhere)]
   }
 
   // MARK: Budgets and waivers

@@ -80,6 +80,16 @@ import Testing
     #expect(back.contains { $0.change == "violates HW101, revealed by stricter expectations" && $0.basis == "HW101" })
   }
 
+  @Test func `a stated start that leaves other entry points out is a risk`() throws {
+    let one = "nodes:\n  web: {kind: client, do: [{write: order}]}\n"
+    let two = one + "  kiosk: {kind: client, do: [{write: sale}]}\n"
+    let start = "workflow: {start: web}"
+    let found = try ShopVersions.changes(two, two + start)
+    #expect(found.map(\.weight) == [.risky] && found.first?.reason.contains("kiosk") == true)
+    #expect(try ShopVersions.changes(two + start, two).map(\.weight) == [.safe])
+    #expect(try ShopVersions.changes(one, one + start).isEmpty)
+  }
+
   /// Method: an effect goes, and with it all that was demanded of it.
   @Test func whatIsGoneCannotBeDemanded() throws {
     let new = ShopVersions.base.replacing(", {effect: invoice, key: order_id}", with: "")

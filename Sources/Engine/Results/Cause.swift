@@ -8,7 +8,7 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
   case shortFault
   case longOutage
   /// Poison or a lost disk.
-  case permanentFault
+  case poisonOrLostDisk
 
   /// Fixed rather than derived from a design's timeouts, so that causes can be compared before and after an edit.
   private static let longestShortFault = SimDuration.seconds(5)
@@ -16,7 +16,7 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
   package init(_ fault: FaultKind) {
     switch fault {
     case .hold: self = .race
-    case .poison, .crash(_, _, .wipe): self = .permanentFault
+    case .poison, .crash(_, _, .wipe): self = .poisonOrLostDisk
     case .crash(_, nil, _): self = .longOutage
     case .crash(_, let length?, _), .pause(_, let length), .down(_, let length), .slow(_, let length, _),
       .partition(_, _, _, let length), .message(.delay(let length), _):
@@ -33,7 +33,7 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
     case .race: 1
     case .shortFault: 2
     case .longOutage: 3
-    case .permanentFault: 4
+    case .poisonOrLostDisk: 4
     }
   }
 }

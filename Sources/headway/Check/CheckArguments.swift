@@ -39,7 +39,7 @@ struct SearchArguments: ParsableArguments {
 struct WorkArguments: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Save the shortest run of each failure in this folder. Outcomes that the file declares are not failures.",
+      "Save the mildest run of each failure in this folder. Outcomes that the file declares are not failures.",
       valueName: "folder"), completion: .directory)
   var save: String?
 

@@ -26,7 +26,7 @@ struct CheckCommand: ParsableCommand {
         headway check checkout.yaml --faults 2              also every pair of faults
         headway check checkout.yaml --seeds 500             also random schedules of faults
         headway check small.yaml --exhaustive --logs ideal  also every interleaving, within bounds
-        headway check Graphs --budget 30s --save failures   bounded, keeps each shortest failure
+        headway check Graphs --budget 30s --save failures   bounded, keeps each mildest failure
         headway check Graphs --write-baseline known.json    accept today's problems,
         headway check Graphs --baseline known.json          and fail only on new ones
         headway check Graphs --shard 2/4 --output part2.json    a quarter of it, for `headway merge`

@@ -29,7 +29,7 @@ struct MergeCommand: ParsableCommand {
   var paths: [String]
 
   @Option(
-    help: ArgumentHelp("Save the shortest run of each failure in this folder.", valueName: "folder"),
+    help: ArgumentHelp("Save the mildest run of each failure in this folder.", valueName: "folder"),
     completion: .directory)
   var save: String?
 

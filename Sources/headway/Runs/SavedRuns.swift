@@ -66,7 +66,7 @@ struct SavedRuns {
     }
   }
 
-  /// Saves the shortest run of every violation that is a failure, and notes in the report where it is. What cannot be
+  /// Saves the mildest run of every violation that is a failure, and notes in the report where it is. What cannot be
   /// saved is kept as `trouble`.
   mutating func save(failuresIn report: inout GraphReport, of graph: LoadedGraph, _ options: RunOptions) {
     guard case .folder(let folder) = place, var search = report.search else { return }

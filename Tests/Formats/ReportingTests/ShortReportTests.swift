@@ -135,7 +135,7 @@ import Testing
       return ViolationReport(code: .dup, subject: cause.rawValue, faults: [fault], steps: 1, isDeclared: false)
     }
     graph.search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: true, violations: violations)
-    #expect(graph.problems.map(\.cause) == [.noFault, .race, .shortFault, .longOutage, .permanentFault])
+    #expect(graph.problems.map(\.cause) == [.noFault, .race, .shortFault, .longOutage, .poisonOrLostDisk])
   }
 
   @Test func `a scenario that fails in its own way has its own entry`() {

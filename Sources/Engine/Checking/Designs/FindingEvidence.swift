@@ -21,8 +21,8 @@ struct FindingEvidence {
     }
   }
 
-  /// The index of the shortest violation that demonstrates the finding. Ties go to the first, for determinism.
-  func shortest(for finding: Diagnostic, among violations: [ViolationReport]) -> Int? {
+  /// The index of the mildest violation that demonstrates the finding. Ties go to the first, for determinism.
+  func mildest(for finding: Diagnostic, among violations: [ViolationReport]) -> Int? {
     let codes = RuleBook.guide(to: finding.code)?.anomalies ?? [AnomalyCode(rawValue: finding.code)].compactMap { $0 }
     let names = [finding.subject] + finding.names
     let shown = violations.indices.filter { position in

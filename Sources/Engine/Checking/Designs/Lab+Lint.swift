@@ -26,12 +26,12 @@ extension Lab {
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
   }
 
-  /// Gives each finding the shortest run of the search that does what the finding says could happen.
+  /// Gives each finding the mildest run of the search that does what the finding says could happen.
   static func attachEvidence(to report: inout GraphReport, about graph: Graph) {
     guard let violations = report.search?.violations, !violations.isEmpty else { return }
     let evidence = FindingEvidence(graph)
     for index in report.findings.indices {
-      report.findings[index].shownBy = evidence.shortest(for: report.findings[index], among: violations)
+      report.findings[index].shownBy = evidence.mildest(for: report.findings[index], among: violations)
     }
   }
 }

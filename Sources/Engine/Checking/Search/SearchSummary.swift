@@ -137,8 +137,8 @@ struct SearchSummary {
   private func addEvidence(_ runs: [ViolationReport], for findings: [Diagnostic], to summary: inout SearchReport) {
     guard !runs.isEmpty else { return }
     let evidence = FindingEvidence(graph)
-    for finding in findings where evidence.shortest(for: finding, among: summary.violations) == nil {
-      if let run = evidence.shortest(for: finding, among: runs) { summary.violations.append(runs[run]) }
+    for finding in findings where evidence.mildest(for: finding, among: summary.violations) == nil {
+      if let run = evidence.mildest(for: finding, among: runs) { summary.violations.append(runs[run]) }
     }
   }
 

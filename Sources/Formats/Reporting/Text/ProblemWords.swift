@@ -47,7 +47,7 @@ extension Problem {
     case .race: "a race"
     case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
     case .longOutage: "a long outage" + others
-    case .permanentFault: "poison or a lost disk" + others
+    case .poisonOrLostDisk: "poison or a lost disk" + others
     }
   }
 

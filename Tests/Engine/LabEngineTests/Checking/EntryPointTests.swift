@@ -186,11 +186,24 @@ import Testing
       "expect: {exclusive: [[a_done, b_done]]}")
     let head = "max_outage: 10s\n\(goal)\nchannels: {\(channels.joined(separator: ", "))}\nnodes:\n  "
     let texts = [nodes, nodes.reversed()].map { head + $0.joined(separator: "\n  ") }
-    let results = try texts.map { text in
-      let report = try check(text)
-      return report.expectations.map { "\($0.name) \(String(describing: $0.holds))" }.sorted()
-        + (report.findings + report.diagnostics).map { "\($0.code) \($0.severity)" }.sorted()
-    }
+    #expect(try verdicts(check(texts[0])) == verdicts(check(texts[1])), "\(texts[0])")
+  }
+
+  @Test(arguments: 0..<UInt64(Sweep.count(100)))
+  func `the order of the nodes changes no verdict of a branching workflow`(seed: UInt64) throws {
+    let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
+    let first = try #require(lines.firstIndex(of: "nodes:")) + 1
+    let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })
+    var reversed = lines
+    reversed[first..<end].reverse()
+    let texts = [lines, reversed].map { $0.joined(separator: "\n") }
+    let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
+    let results = try texts.map { verdicts(Lab.check(try load($0), options)) }
     #expect(results[0] == results[1], "\(texts[0])")
+  }
+
+  private func verdicts(_ report: GraphReport) -> [String] {
+    report.expectations.map { "\($0.name) \($0.holds)" }.sorted()
+      + (report.findings + report.diagnostics).map { "\($0.code) \($0.severity)" }.sorted()
   }
 }

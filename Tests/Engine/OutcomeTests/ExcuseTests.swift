@@ -8,13 +8,17 @@ import Testing
   private func violated(
     _ steps: String, beside node: String = "", expect: String, under faults: String...
   ) throws -> [String] {
-    let design = """
-      nodes:
-        web: {kind: client, do: [{call: shop, timeout: 5s, retry: 3}]}
-        shop: {do: [\(steps)]}
-        \(node)
-      expect: {\(expect)}
-      """
+    try violated(
+      in: """
+        nodes:
+          web: {kind: client, do: [{call: shop, timeout: 5s, retry: 3}]}
+          shop: {do: [\(steps)]}
+          \(node)
+        expect: {\(expect)}
+        """, under: faults)
+  }
+
+  private func violated(in design: String, under faults: [String]) throws -> [String] {
     let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
     guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else {
       return ["\(faults) do not fit: \(loaded.diagnostics.map(\.message))"]
@@ -82,6 +86,35 @@ import Testing
     #expect(try violated(steps, beside: mailer, expect: "once: [mail]") == [])
     #expect(
       try violated(steps, beside: mailer, expect: "once: [mail]", under: "{drop: shop -> mailer}") == ["once mail"])
+  }
+
+  @Test(arguments: [
+    ("{send: cancels}", "trigger: cancels, ack: before, do: [{effect: unroom}]"),
+    ("{call: hotel}", "do: [{reply: accepted}, {effect: unroom}]"),
+    ("{call: hotel}", "do: [{write: note}, {reply: accepted}, {effect: unroom}]"),
+  ])
+  func `an undo whose effect is lost has undone nothing`(undo: String, hotel: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: trip}]}
+        trip: {work: durable, do: [{effect: room, undo: \(undo)}, {fail: full}, {effect: seat}]}
+        hotel: {\(hotel)}
+      expect: {once: [], all_or_none: [[room, seat]]}
+      """
+    #expect(try violated(in: design, under: []) == [])
+    #expect(try violated(in: design, under: ["{crash: hotel, before: unroom}"]).contains("all_or_none room, seat"))
+  }
+
+  @Test func `an undo that poison has parked can still be finished`() throws {
+    let design = """
+      channels: {cancels: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: trip}]}
+        trip: {work: durable, do: [{effect: room, undo: {send: cancels}}, {fail: full}, {effect: seat}]}
+        hotel: {trigger: cancels, do: [{effect: unroom}]}
+      expect: {once: [], all_or_none: [[room, seat]]}
+      """
+    #expect(try violated(in: design, under: ["{poison: hotel, at: unroom}"]) == [])
   }
 
   @Test func `a second sender to one queue has not lost its message`() throws {

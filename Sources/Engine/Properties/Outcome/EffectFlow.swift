@@ -9,11 +9,19 @@ struct EffectFlow: Sendable {
   /// Indexed by step: what it leads to if it runs, without the steps inside it.
   private var ofRunning: [IdentifierSet<NameID>]
   private var listed = IdentifierSet<NameID>()
+  /// By `undo` step, the effects and writes that it leads to on every path. For lookup only.
+  private(set) var ofUndo: [StepID: [NameID]] = [:]
 
   /// - Parameter names: indexed by step, those of its own effect.
   init(_ index: GraphIndex, names: [[NameID]]) {
     self.index = index
     ofRunning = Self.closure(of: names, in: index) { index[$0].role == .forward }
+    let undos = index.graph.steps.compactMap(\.undo).filter { index.vertex(after: $0) != nil }
+    if !undos.isEmpty {
+      let own = index.graph.steps.map { [$0.verb.ownEffect].compactMap(\.self) }
+      let certain = Self.closure(of: own, in: index) { index[$0].isCertain && !index[$0].isSkippable }
+      for undo in undos { ofUndo[undo] = eachOnce(own.joined().filter(certain[undo.index].contains)) }
+    }
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
     listed = IdentifierSet(expected.eventually)

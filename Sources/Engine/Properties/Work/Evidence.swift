@@ -201,11 +201,14 @@ struct Evidence {
     return false
   }
 
-  /// When this work's undo step took effect: for a call, when the last effect below it did.
+  /// When this work's undo step took effect: for a call, when the last effect below it did. To be sent or answered
+  /// is not enough, if the design says what the undo then does.
   ///
   /// - Parameter strand: the one that registered it; nil for any.
   private func undoneAt(_ work: Int, _ undo: StepID, _ strand: StrandPath?) -> EventStep {
     let record = ledger.works[work]
+    let owed = catalogue.flow.ofUndo[undo] ?? []
+    guard owed.allSatisfy({ !effects(named: $0, for: record.unit.root).isEmpty }) else { return never }
     let calls = record.calls.filter {
       ledger.calls[$0].step == undo && (strand == nil || ledger.calls[$0].strand == strand)
     }

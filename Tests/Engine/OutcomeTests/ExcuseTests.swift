@@ -117,6 +117,37 @@ import Testing
     #expect(try violated(in: design, under: ["{poison: hotel, at: unroom}"]) == [])
   }
 
+  @Test(arguments: ["{call: claimer}", "{send: later}"])
+  func `a retry by another call or record finds its own claim`(retry: String) throws {
+    let nodes = """
+      again: {trigger: later, do: [{call: claimer}]}
+        claimer: {do: [{read: claim, row: id, found: [{stop: seen}]}, {write: claim, row: id}, {call: mailer}]}
+        \(mailer)
+      """
+    let steps = "{call: claimer, timeout: 3s, on_error: [\(retry)]}"
+    let expect = "once: [mail], all_or_none: []"
+    #expect(try violated(steps, beside: nodes, expect: expect, under: "{drop: claimer -> mailer}") == ["once mail"])
+    #expect(try violated(steps, beside: nodes, expect: expect, under: "{drop: claimer -> shop}") == [])
+  }
+
+  @Test(arguments: [
+    "{call: store.missing, on_error: {absent: [{call: store.set}, {effect: mail, key: id}]}}",
+    "{call: store.found, on_error: {taken: [{stop: seen}]}}, {send: marks}, {effect: mail, key: id}",
+  ])
+  func `a claim counts however it is tested and written`(steps: String) throws {
+    let store = """
+      store:
+          handlers:
+            missing: [{read: claim, row: id, missing: [{fail: absent}]}]
+            found: [{read: claim, row: id, found: [{fail: taken}]}]
+            set: [{write: claim, row: id}]
+        marker: {trigger: marks, do: [{call: store.set}]}
+      """
+    let expect = "once: [mail], all_or_none: []"
+    #expect(try violated(steps, beside: store, expect: expect, under: "{crash: shop, before: mail}") == ["once mail"])
+    #expect(try violated(steps, beside: store, expect: expect, under: "{crash: shop, after: mail}") == [])
+  }
+
   @Test func `a second sender to one queue has not lost its message`() throws {
     let nodes = """
       relay: {do: [{send: jobs}]}

@@ -163,7 +163,8 @@ struct Gaps {
       add(gap(atCall: call, callee: nil), catalogue.flow.effects(of: step, hasBegun: true), to: work.unit.root)
     }
     for step in catalogue.index.steps(of: work.unit.handler) where !done.contains(step) {
-      let effects = catalogue.flow.effects(of: step, hasBegun: work.begun.contains(step))
+      let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position)
+      let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
       guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { continue }
       if work.recognised.contains(step), !work.outdated.contains(step), evidence.isKnown(step, in: work) { continue }
       add(gap(at: step, in: position), effects, to: work.unit.root)

@@ -59,7 +59,9 @@ extension Evidence {
     }
     let isDeclined = graph.nesting(of: step).contains { inner in
       guard let parent = graph[inner].parent else { return false }
-      guard let branch = catalogue.index[inner].branch else { return catalogue.index[inner].role != .forward }
+      guard let branch = catalogue.index[inner].branch else {
+        return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position)
+      }
       if graph[parent].writesRow { return !work.outdated.contains(parent) }
       guard graph[parent].readsRow else {
         return work.decisions.contains { $0.choose == parent && $0.option != branch }
@@ -77,21 +79,48 @@ extension Evidence {
       }
   }
 
-  /// True if this read, conditional write or failed call met a row that an earlier attempt of `owner` had written.
+  /// True if an attempt began the `on_error` around this step, and its own claim then let the call succeed.
+  func hasLeftFallback(at step: StepID, in position: Int) -> Bool {
+    catalogue.hasRows
+      && graph.nesting(of: step).contains { inner in
+        guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
+        return hasFallenBack(from: call, ledger.works[position].begun) && failedCalls(at: call, in: position).isEmpty
+          && meetsOwnClaim(at: call, in: position, of: position)
+      }
+  }
+
+  /// True if this read, conditional write or call met a row that an earlier attempt of `owner` had written.
   private func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
+    let work = ledger.works[position]
     guard let row = graph[step].rowName else {
-      return failedCalls(at: step, in: position).flatMap { ledger.calls[$0].callees }.contains { callee in
+      return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : [] }.contains { callee in
         callee > position && catalogue.hasRows
           && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
             meetsOwnClaim(at: $0, in: callee, of: owner)
           }
       }
     }
-    let hasChanged =
-      graph[step].readsRow
-      ? [true, false].allSatisfy { ledger.rows.has(position, read: step, isFound: $0) }
-      : ledger.works[position].outdated.contains(step)
-    return hasChanged && effects(below: owner).contains { graph[ledger.effects[$0].step].rowName == row }
+    let isRead = graph[step].readsRow
+    guard isRead ? ledger.rows.has(position, read: step, isFound: true) : work.outdated.contains(step) else {
+      return false
+    }
+    let handler = ledger.works[owner].unit.handler
+    let claims = effects(named: row, under: work.unit.root).filter { graph[ledger.effects[$0].step].rowName == row }
+    // A retry that another call or record carries is new work, and the attempt that it replaces never finishes.
+    let isRetry = claims.flatMap { ledger.effects[$0].works }.flatMap(callers).contains { other in
+      let earlier = ledger.works[other]
+      return other != owner && earlier.unit.handler == handler && !earlier.isFinished && !isUnfinishedRun(earlier)
+    }
+    guard !isRead || ledger.rows.has(position, read: step, isFound: false) else { return isRetry }
+    // A message may have carried the claim.
+    return isRetry || isRead && !claims.isEmpty && catalogue.reaches(handler, row)
+      || effects(below: owner).contains(where: claims.contains)
+  }
+
+  /// The work, and those whose calls led to it.
+  private func callers(of work: Int) -> some Sequence<Int> {
+    sequence(first: work) { ledger.works[$0].parentCall.map { ledger.calls[$0].work } }
+      .prefix(ledger.works[work].depth + 1)
   }
 
   /// True if the read skips the step as done, although `once` counts its effect by another field than the row's.

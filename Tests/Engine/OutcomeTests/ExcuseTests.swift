@@ -148,6 +148,21 @@ import Testing
     #expect(try violated(steps, beside: store, expect: expect, under: "{crash: shop, after: mail}") == [])
   }
 
+  @Test(arguments: [true, false])
+  func `a refused write is a missing member of its group`(isChargedFirst: Bool) throws {
+    let steps = ["{effect: charge}", "{write: seat, row: seat_no, if: unchanged, else: [{stop: taken}]}"]
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop:
+          concurrency: 2
+          do: [{read: seat, row: seat_no}, \((isChargedFirst ? steps : steps.reversed()).joined(separator: ", "))]
+      expect: {once: [], all_or_none: [[charge, seat]]}
+      """
+    let broken = try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"])
+    #expect(broken == (isChargedFirst ? ["all_or_none charge, seat"] : []))
+  }
+
   @Test func `a second sender to one queue has not lost its message`() throws {
     let nodes = """
       relay: {do: [{send: jobs}]}

@@ -125,7 +125,7 @@ struct ReferenceJudge {
     let steps = group.compactMap(step)
     let codes: [AnomalyCode] = Set(steps.map { graph[$0].handler }).count == 1 ? [.saga, .partial] : [.saga]
     let members = steps.filter { step in
-      ![.outdated, .refused].contains(table[Key(root: root, handler: graph[step].handler)].results[step])
+      table[Key(root: root, handler: graph[step].handler)].results[step] != .outdated
         && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
     }
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }

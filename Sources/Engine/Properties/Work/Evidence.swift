@@ -60,10 +60,12 @@ struct Evidence {
 
   /// True when a write of this name was turned away because a newer one stands in its row: nobody owes it any more.
   func isSuperseded(_ name: NameID, under root: UInt64) -> Bool {
-    outdatedWorks.contains { position in
-      let work = ledger.works[position]
-      return work.unit.root == root && work.outdated.contains { catalogue.names[$0.index].contains(name) }
-    }
+    rejectedWrites(of: name, under: root).contains { graph[$0].row?.otherwise == nil }
+  }
+
+  func rejectedWrites(of name: NameID, under root: UInt64) -> [StepID] {
+    outdatedWorks.flatMap { ledger.works[$0].unit.root == root ? ledger.works[$0].outdated : [] }
+      .filter { catalogue.names[$0.index].contains(name) }
   }
 
   /// True for work that was refused because its own trigger was cancelled, so that it is no longer owed. Where another

@@ -53,7 +53,7 @@ extension Evidence {
     let own = catalogue.recognisedEffects(of: step)
     let steps = own.isEmpty ? [step] : own
     let names = steps.flatMap { catalogue.names[$0.index] }
-    if names.contains(where: { isSuperseded($0, under: work.unit.root) }) { return true }
+    if names.contains(where: { !rejectedWrites(of: $0, under: work.unit.root).isEmpty }) { return true }
     func isSame(_ effect: Int) -> Bool {
       let record = ledger.effects[effect]
       return steps.contains { candidate in

@@ -1,3 +1,4 @@
+import Checking
 import LabEngine
 import Results
 import Testing
@@ -161,6 +162,17 @@ import Testing
       """
     let broken = try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"])
     #expect(broken == (isChargedFirst ? ["all_or_none charge, seat"] : []))
+  }
+
+  @Test func `a retry by another call must not decide differently`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: agent, on_error: [{call: agent}]}]}
+        agent: {work: durable, do: [{choose: {a: [{effect: refund, key: id}], b: [{effect: parcel, key: id}]}}]}
+      expect: {exclusive: [[refund, parcel]]}
+      """
+    let report = Lab.check(Lab.load(Array(design.utf8), file: "a.yaml"), CheckOptions(run: RunOptions(logs: .ideal)))
+    #expect(report.search?.violations.contains { $0.expectations == ["exclusive refund, parcel"] } == true)
   }
 
   @Test func `a second sender to one queue has not lost its message`() throws {

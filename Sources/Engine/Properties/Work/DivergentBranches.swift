@@ -44,8 +44,16 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
   for work in evidence.ledger.works(where: { !$0.branchEffects.isEmpty }) {
     for taken in work.branchEffects { decisions[taken.effect].append(taken.decision) }
   }
+  let index = evidence.catalogue.index
+  // Other work that an `on_error` may have started is a retry, not a new turn.
+  lazy var retried = index.flow().reached(
+    from: evidence.graph.stepIDs.filter { index[$0].role == .fallback }.compactMap(index.vertex(after:)))
   func areDecidedApart(_ left: Int, _ right: Int) -> Bool {
-    decisions[left].contains { one in decisions[right].contains { $0.choose == one.choose && $0.option != one.option } }
+    let isSameWork = evidence.ledger.effects[left].works == evidence.ledger.effects[right].works
+    return decisions[left].contains { one in
+      decisions[right].contains { $0.choose == one.choose && $0.option != one.option }
+        && (isSameWork || !retried.contains(evidence.graph[one.choose].handler.index))
+    }
   }
   return expected.exclusive.enumerated().flatMap { position, group in
     let isCommon = group.allSatisfy { rows.sharedRows.contains($0) || rows.commonEffects.contains($0) }

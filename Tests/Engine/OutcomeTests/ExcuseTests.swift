@@ -175,6 +175,15 @@ import Testing
     #expect(report.search?.violations.contains { $0.expectations == ["exclusive refund, parcel"] } == true)
   }
 
+  @Test(arguments: [("stats", ["all_or_none order, parcel, metric"]), ("parcel", [])])
+  func `a tolerance of one node does not hide another node's member`(name: String, broken: [String]) throws {
+    let nodes = "ship: {do: [{effect: parcel}]}\n  stats: {do: [{effect: metric}]}"
+    let steps = "{write: order}, {call: ship, on_error: ignore}, {call: stats}"
+    let tolerance = "tolerate: [{anomaly: SAGA, of: \(name), because: accepted}]"
+    let expect = "once: [], all_or_none: [[order, parcel, metric]], \(tolerance)"
+    #expect(try violated(steps, beside: nodes, expect: expect, under: "{drop: shop -> ship}") == broken)
+  }
+
   @Test func `a second sender to one queue has not lost its message`() throws {
     let nodes = """
       relay: {do: [{send: jobs}]}

@@ -138,7 +138,8 @@ struct ReferenceJudge {
     guard let last = done.last, !lacking.isEmpty else { return nil }
     return Violation(
       reason: "lacks \(lacking.map { graph[$0].label })",
-      excuse: groupExcuse(lacking: lacking, done: done, root) ?? tolerance(codes, nil, last.unit.handler))
+      excuse: groupExcuse(lacking: lacking, done: done, root)
+        ?? [done.map(\.step), lacking].compactMap { tolerance(codes, nil, last.unit.handler, leadingTo: $0) }.first)
   }
 
   func groupExcuse(lacking: [StepID], done: [AppliedEffect], _ root: UInt64) -> Excuse? {
@@ -177,11 +178,23 @@ struct ReferenceJudge {
   // MARK: Facts
 
   /// Looks for an entry that names nothing, the effect, the handler's node or a channel that leads to the handler.
-  func tolerance(_ codes: [AnomalyCode], _ effect: NameID?, _ handler: HandlerID?) -> Excuse? {
+  ///
+  /// - Parameter steps: the node or channel has to lead to each of them too.
+  func tolerance(_ codes: [AnomalyCode], _ effect: NameID?, _ handler: HandlerID?, leadingTo steps: [StepID] = [])
+    -> Excuse?
+  {
     var names = effect.map { [graph[$0]] } ?? []
     if let handler {
-      let channels = lineage(graph[handler].steps[0]).flatMap { graph[graph[$0].handler].channels }
-      names += [graph[graph[handler].node].name] + channels.map { graph[$0].name }
+      func channels(above step: StepID) -> [String] {
+        lineage(step).flatMap { graph[graph[$0].handler].channels }.map { graph[$0].name }
+      }
+      let node = graph[handler].node
+      if steps.allSatisfy({ lineage($0).contains { graph[graph[$0].handler].node == node } }) {
+        names.append(graph[node].name)
+      }
+      names += channels(above: graph[handler].steps[0]).filter { name in
+        steps.allSatisfy { channels(above: $0).contains(name) }
+      }
     }
     let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
     return entries.contains { $0.subject.map { names.contains(graph[$0]) } ?? true } ? .tolerated : nil

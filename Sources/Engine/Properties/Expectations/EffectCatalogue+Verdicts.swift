@@ -42,10 +42,25 @@ extension EffectCatalogue {
     var codes = [anomaly.code]
     if case .group(let position) = anomaly.subject, isLocalGroup[position] { codes.append(.partial) }
     let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
-    var places = channels.map { graph[$0].name } + [anomaly.subject.name(in: graph)]
-    if let handler = anomaly.handler { places.append(graph[graph[handler].node].name) }
-    if let entry = entries.first(where: { $0.subject.map { places.contains(graph[$0]) } ?? true }) { return entry }
     func entry(_ name: NameID) -> Expectations.Tolerance? { entries.first { $0.subject == name } }
+    var absent: [NameID]?
+    if case .group(let position) = anomaly.subject, !anomaly.standing.isEmpty {
+      absent = graph.expectations.allOrNone[position].filter { !anomaly.standing.contains($0) && isMissing($0) }
+    }
+    // A node or channel accepts a split group only if one side of the split is its own work.
+    func isAnswerable(_ handlers: [HandlerID]) -> Bool {
+      guard let absent else { return true }
+      func isOwn(_ name: NameID) -> Bool {
+        handlers.flatMap(index.steps(of:)).contains { flow.effects(of: $0, hasBegun: true).contains(name) }
+      }
+      return [anomaly.standing, absent].contains { $0.allSatisfy { entry($0) != nil || isOwn($0) } }
+    }
+    var places = channels.filter { isAnswerable(index.recipients(of: $0)) }.map { graph[$0].name }
+    places.append(anomaly.subject.name(in: graph))
+    if let node = anomaly.handler.map({ graph[graph[$0].node] }), isAnswerable(node.handlers) {
+      places.append(node.name)
+    }
+    if let entry = entries.first(where: { $0.subject.map { places.contains(graph[$0]) } ?? true }) { return entry }
     func entry(forAll names: [NameID], but spared: Int = 0) -> Expectations.Tolerance? {
       names.count { entry($0) == nil } <= spared ? names.compactMap(entry).first : nil
     }
@@ -54,10 +69,8 @@ extension EffectCatalogue {
     case .exclusion(let position):
       return entry(forAll: anomaly.standing.isEmpty ? graph.expectations.exclusive[position] : anomaly.standing, but: 1)
     case .group(let position):
-      let group = graph.expectations.allOrNone[position]
       // Spans do not tell which members remain.
-      guard !anomaly.standing.isEmpty else { return entry(forAll: group, but: 1) }
-      let absent = group.filter { !anomaly.standing.contains($0) && isMissing($0) }
+      guard let absent else { return entry(forAll: graph.expectations.allOrNone[position], but: 1) }
       return entry(forAll: anomaly.standing) ?? entry(forAll: absent)
     case .node, .channel:
       var own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }

@@ -8,7 +8,8 @@ extension GraphAssembly {
   mutating func readEntryPoints() {
     let design = GraphIndex(graph)
     var entries = outsideHandlers(design).map { EntryPoint(name: title(of: $0), source: .handler($0)) }
-    entries += graph.channelIDs.flatMap { entryPoints(of: $0, design) }
+    entries += graph.channelIDs.filter { design.publishers(to: $0).isEmpty }.flatMap { entryPoints(of: $0, design) }
+    entries += selfFedChannels(beside: entries, design).flatMap { entryPoints(of: $0, design) }
     if entries.isEmpty {
       let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
       entries = timers.map { EntryPoint(name: title(of: $0), source: .timer($0)) }
@@ -74,13 +75,29 @@ extension GraphAssembly {
     }
   }
 
-  /// For a channel that is consumed and has no sender: one entry point for each event that its consumers tell apart.
+  /// The channels that only their own work sends to, such as a retry or a redrive. No other entry point reaches them.
+  private func selfFedChannels(beside entries: [EntryPoint], _ design: GraphIndex) -> [ChannelID] {
+    let starts = entries.flatMap(design.handlers) + graph.handlerIDs.filter { graph[$0].isFiredByTimer }
+    // Without any, the design starts at its first node.
+    guard !starts.isEmpty else { return [] }
+    let flow = design.flow()
+    var targets = (0..<flow.count).map { Array(flow[$0]) }
+    for id in graph.channelIDs { targets[design.vertex(of: id)] += design.deadLetters(of: id).map(design.vertex(of:)) }
+    let arcs = Arcs(targets)
+    let reached = Set(arcs.reached(from: starts.map(\.index)))
+    let component = Components(arcs).number
+    return graph.channelIDs.filter { id in
+      let vertex = design.vertex(of: id)
+      return !reached.contains(vertex)
+        && design.publishers(to: id).contains { component[graph[$0].handler.index] == component[vertex] }
+    }
+  }
+
+  /// For a channel that is consumed: one entry point for each event that its consumers tell apart.
   private func entryPoints(of id: ChannelID, _ design: GraphIndex) -> [EntryPoint] {
     let channel = graph[id]
     let recipients = design.recipients(of: id)
-    guard !recipients.isEmpty, channel.subscriptions.isEmpty, design.publishers(to: id).isEmpty,
-      design.channels(parkingIn: id).isEmpty
-    else { return [] }
+    guard !recipients.isEmpty, channel.subscriptions.isEmpty, design.channels(parkingIn: id).isEmpty else { return [] }
     let events = eachOnce(recipients.flatMap(design.steps(of:)).compactMap { graph[$0].when })
     guard channel.kind == .topic, !events.isEmpty else {
       return [EntryPoint(name: channel.name, source: .channel(id, event: nil))]

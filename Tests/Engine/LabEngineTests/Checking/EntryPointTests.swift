@@ -78,6 +78,16 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    "worker: {trigger: jobs, do: [{call: pay.look, on_error: [{send: jobs, delay: 1m}]}]}",
+    "worker: {trigger: jobs, do: [{call: pay.look}]}\n  redrive: {trigger: jobs.dlq, do: [{send: jobs, delay: 1h}]}",
+  ])
+  func `a channel that only its own retries send to is an entry point`(nodes: String) throws {
+    let text = Self.twoClients + "\n  \(nodes)\nchannels: {jobs: {kind: queue, dlq: true}}"
+    #expect(try groups(text) == ["", "jobs", "kiosk"])
+    #expect(try groups(text.replacing("call: pay.take, retry: 1", with: "send: jobs")) == ["", "kiosk"])
+  }
+
   @Test func `pairs that share only an effect are bounded, and the rest are counted`() throws {
     func groups(step: String) throws -> StartGroups {
       let clients = (1...10).map { "  c\($0): {kind: client, do: [{call: shop}]}\n" }.joined()

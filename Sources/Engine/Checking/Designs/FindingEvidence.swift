@@ -37,6 +37,8 @@ struct FindingEvidence {
   private func hasCause(of finding: Diagnostic, in violation: ViolationReport) -> Bool {
     let faults = violation.faults.withoutHolds.compactMap { try? $0.bound(in: graph).get().kind }
     let reason = violation.account?.reason
+    // A path without the effect is no rule's cause.
+    guard reason != .skipped else { return false }
     switch RuleBook.guide(to: finding.code)?.cause {
     case .failure, nil:
       // A log that loses a record is HW105, whatever its consumer does.
@@ -44,7 +46,8 @@ struct FindingEvidence {
     case .logLoss:
       return faults.contains { $0.logTargets.contains { owner(of: $0) == finding.subject } }
     case .splitWork:
-      return reason != .recordGone && (violation.account?.worker ?? finding.subject) == finding.subject
+      return !faults.isEmpty && reason != .recordGone
+        && (violation.account?.worker ?? finding.subject) == finding.subject
     case .repetition:
       return reason != .repeatedForValue || !faults.isEmpty
     case .race:

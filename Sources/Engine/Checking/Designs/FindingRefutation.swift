@@ -46,9 +46,9 @@ struct FindingRefutation {
   private var isSearchWhole: Bool {
     // These only bound repetitions and combinations of faults. Any other heuristic skips single faults or paths.
     let harmless: [Omission] = [
-      .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered,
+      .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
     ]
-    return search.faults > 0 && !report.isOpen
+    return search.faults > 0 && !report.isOpen && search.races?.holds == nil
       && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }
       && ["nodes", "edges", "steps"].allSatisfy { missing($0) == [] }
   }
@@ -63,7 +63,7 @@ struct FindingRefutation {
     // An outage beyond `max_outage` may be what uses up the retries.
     case .failure, .splitWork: struck(.crash, .poison) && graph.maxOutage == nil
     case .repetition: struck(.crash, .drop, .duplicate)
-    case .race: search.races.map { $0.orders > 1 && $0.holds == nil } ?? false
+    case .race: search.races?.orders ?? 0 > 1
     case .slowWork, .logLoss, .batchFailure, .sharedKey, .reordering, .lag: false
     }
   }

@@ -93,6 +93,35 @@ import Testing
     #expect(try finding("HW201", in: report).shownBy.map { violations[$0].code.rawValue } == "PARTIAL")
   }
 
+  @Test func `a keyed effect in a callee makes the race on a flag harmless`() throws {
+    let report = check(
+      """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker:
+          trigger: jobs
+          concurrency: 2
+          do: [{read: paid, row: id, found: [{stop: done}]}, {call: bank}, {write: paid, row: id, key: id}]
+        bank: {do: [{effect: charge, key: id}]}
+      expect: {once: [{charge: id}]}
+      """)
+    #expect(report.verdict(failOn: .error) == .pass)
+  }
+
+  @Test(arguments: [
+    ("HW102", "ack: before, do: [{choose: {a: [{effect: mail, key: id}], b: [{stop: unknown}]}}]"),
+    ("HW201", "ack: before, do: [{write: order}, {send: done}, {fail: declined}, {effect: mail}]"),
+  ])
+  func `a rule about a crash cites no run without a fault`(_ code: String, _ worker: String) throws {
+    let steps = "do: [{send: done}, {write: invoice, key: id}]"
+    let text = Self.harmless.replacing(steps, with: worker).replacing("once: [invoice]", with: "eventually: [mail]")
+    let report = check(text)
+    let violations = try #require(report.search).violations
+    #expect(violations.contains { $0.faults.isEmpty })
+    #expect(try finding(code, in: report).shownBy.map { violations[$0].faults.isEmpty } != true)
+  }
+
   @Test func `the baseline entry of an exempt finding is not stale`() {
     func lint(steps: String) -> Report {
       let text = Self.harmless.replacing("{send: done}, {write: invoice, key: id}", with: steps)

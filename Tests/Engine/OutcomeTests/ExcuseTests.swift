@@ -1,5 +1,5 @@
-import Checking
 import LabEngine
+import Primitives
 import Results
 import Testing
 
@@ -19,11 +19,12 @@ import Testing
         """, under: faults)
   }
 
-  private func violated(in design: String, under faults: [String]) throws -> [String] {
+  private func violated(in design: String, under faults: [String], choosing choices: String = "") throws -> [String] {
     let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
-    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else {
+    guard case .plan(var plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else {
       return ["\(faults) do not fit: \(loaded.diagnostics.map(\.message))"]
     }
+    plan.choices = ForcedChoices(choices) ?? .none
     return try #require(Lab.run(loaded, plan, RunOptions()).scenarios.first).violated
   }
 
@@ -115,7 +116,7 @@ import Testing
         hotel: {trigger: cancels, do: [{effect: unroom}]}
       expect: {once: [], all_or_none: [[room, seat]]}
       """
-    #expect(try violated(in: design, under: ["{poison: hotel, at: unroom}"]) == [])
+    #expect(try violated(in: design, under: ["{poison: hotel/unroom}"]) == [])
   }
 
   @Test(arguments: ["{call: claimer}", "{send: later}"])
@@ -124,6 +125,7 @@ import Testing
       again: {trigger: later, do: [{call: claimer}]}
         claimer: {do: [{read: claim, row: id, found: [{stop: seen}]}, {write: claim, row: id}, {call: mailer}]}
         \(mailer)
+      channels: {later: queue}
       """
     let steps = "{call: claimer, timeout: 3s, on_error: [\(retry)]}"
     let expect = "once: [mail], all_or_none: []"
@@ -143,6 +145,7 @@ import Testing
             found: [{read: claim, row: id, found: [{fail: taken}]}]
             set: [{write: claim, row: id}]
         marker: {trigger: marks, do: [{call: store.set}]}
+      channels: {marks: queue}
       """
     let expect = "once: [mail], all_or_none: []"
     #expect(try violated(steps, beside: store, expect: expect, under: "{crash: shop, before: mail}") == ["once mail"])
@@ -171,8 +174,9 @@ import Testing
         agent: {work: durable, do: [{choose: {a: [{effect: refund, key: id}], b: [{effect: parcel, key: id}]}}]}
       expect: {exclusive: [[refund, parcel]]}
       """
-    let report = Lab.check(Lab.load(Array(design.utf8), file: "a.yaml"), CheckOptions(run: RunOptions(logs: .ideal)))
-    #expect(report.search?.violations.contains { $0.expectations == ["exclusive refund, parcel"] } == true)
+    let fault = ["{drop: agent -> web}"]
+    #expect(try violated(in: design, under: fault, choosing: "1=1,2=2").contains("exclusive refund, parcel"))
+    #expect(try !violated(in: design, under: fault, choosing: "1=1,2=1").contains("exclusive refund, parcel"))
   }
 
   @Test(arguments: [("stats", ["all_or_none order, parcel, metric"]), ("parcel", [])])

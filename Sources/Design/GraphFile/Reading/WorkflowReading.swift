@@ -67,7 +67,11 @@ extension GraphAssembly {
       let starts = node.kind == .external && node.handlers.contains { graph[$0].triggers == [.start] }
       return !isPassive(NodeID(index)) && (starts || needsLoad(NodeID(index), design))
     }
-    return (untriggered ?? declared.first).map { NodeID($0) }
+    if let untriggered { return NodeID(untriggered) }
+    // Scenarios were written for the first node. Without them, an entry point keeps the rules independent of the order.
+    let entered = graph.workflow.entryPoints.flatMap(design.handlers).map { graph[$0].node.index }
+    let entry = root["scenarios"] == nil ? declared.first(where: entered.contains) : nil
+    return (entry ?? declared.first).map { NodeID($0) }
   }
 
   /// The nodes that the goal needs where the file does not say: those reached from the starts over awaited calls, and

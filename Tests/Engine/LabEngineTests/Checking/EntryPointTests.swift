@@ -201,7 +201,9 @@ import Testing
 
   @Test(arguments: 0..<UInt64(Sweep.count(100)))
   func `the order of the nodes changes no verdict of a branching workflow`(seed: UInt64) throws {
+    // A scenario keeps its single start, which can be the first node.
     let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
+      .filter { !$0.hasPrefix("scenarios:") }
     let first = try #require(lines.firstIndex(of: "nodes:")) + 1
     let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })
     var reversed = lines

@@ -107,6 +107,23 @@ import Testing
     #expect(try violated(in: design, under: ["{crash: hotel, before: unroom}"]).contains("all_or_none room, seat"))
   }
 
+  @Test(arguments: [
+    ("{effect: unroom}, {call: mailer, on_error: ignore}", []),
+    ("{call: mailer, on_error: [{effect: unroom}]}", []),
+    ("{call: mailer, on_error: ignore}", ["all_or_none room, seat"]),
+  ])
+  func `an undo needs no optional effect, but some effect`(hotel: String, broken: [String]) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: trip}]}
+        trip: {work: durable, do: [{effect: room, undo: {call: hotel, timeout: 5s}}, {fail: full}, {effect: seat}]}
+        hotel: {do: [\(hotel)]}
+        \(mailer)
+      expect: {once: [], all_or_none: [[room, seat]]}
+      """
+    #expect(try violated(in: design, under: ["{down: mailer, for: 1h}"]).filter { $0.contains("room") } == broken)
+  }
+
   @Test func `an undo that poison has parked can still be finished`() throws {
     let design = """
       channels: {cancels: {kind: queue, dlq: true, redrive: ops}}
@@ -165,6 +182,20 @@ import Testing
       """
     let broken = try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"])
     #expect(broken == (isChargedFirst ? ["all_or_none charge, seat"] : []))
+  }
+
+  @Test(arguments: [
+    "{write: seat, row: seat_no, if: unchanged, else: [{compute: reuse}]}, {effect: charge}",
+    "{effect: charge, key: seat_no}, {write: seat, row: seat_no, if: unchanged, else: [{stop: taken}]}",
+  ])
+  func `the row that refused a write can serve its group`(steps: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {concurrency: 2, do: [{read: seat, row: seat_no}, \(steps)]}
+      expect: {once: [], all_or_none: [[charge, seat]]}
+      """
+    #expect(try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"]) == [])
   }
 
   @Test func `a retry by another call must not decide differently`() throws {

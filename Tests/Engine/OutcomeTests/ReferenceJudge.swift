@@ -125,7 +125,10 @@ struct ReferenceJudge {
     let steps = group.compactMap(step)
     let codes: [AnomalyCode] = Set(steps.map { graph[$0].handler }).count == 1 ? [.saga, .partial] : [.saga]
     let members = steps.filter { step in
-      table[Key(root: root, handler: graph[step].handler)].results[step] != .outdated
+      let result = table[Key(root: root, handler: graph[step].handler)].results[step]
+      // The `else` of a random design always stops.
+      let isServed = steps.allSatisfy { $0 == step || graph[$0].verb.key == graph[step].row?.field }
+      return result != .outdated && !(result == .refused && isServed)
         && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
     }
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }

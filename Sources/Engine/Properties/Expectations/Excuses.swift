@@ -143,7 +143,9 @@ final class Excuses {
     let work = anomaly.unit.flatMap(evidence.ledger.position)
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
     let tolerance = catalogue.tolerance(of: anomaly, after: channels) { name in
-      if case .group = anomaly.subject { return !evidence.isSuperseded(name, under: anomaly.root) }
+      if case .group(let position) = anomaly.subject {
+        return !evidence.isSuperseded(name, in: graph.expectations.allOrNone[position], under: anomaly.root)
+      }
       let own = gaps[anomaly.root].filter { $0.effects.contains(name) }
       return own.isEmpty ? !evidence.exists(name, under: anomaly.root) : own.contains { $0.state != .skipped }
     }

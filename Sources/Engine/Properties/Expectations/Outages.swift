@@ -84,7 +84,7 @@ extension Evidence {
     func canUndo(_ name: NameID) -> Bool {
       graph.expectations.compensatedBy.contains { $0.effect == name && reach.contains($0.undoneBy) }
         || catalogue.flow.ofUndo.contains { undo, owed in
-          owed.contains(where: reach.contains)
+          owed.joined().contains(where: reach.contains)
             && graph.stepIDs.contains { catalogue.undos[$0.index] == undo && catalogue.reach(of: $0).contains(name) }
         }
         || handlers.contains { handler in

@@ -9,8 +9,8 @@ struct EffectFlow: Sendable {
   /// Indexed by step: what it leads to if it runs, without the steps inside it.
   private var ofRunning: [IdentifierSet<NameID>]
   private var listed = IdentifierSet<NameID>()
-  /// By `undo` step, the effects and writes that it leads to on every path. For lookup only.
-  private(set) var ofUndo: [StepID: [NameID]] = [:]
+  /// By `undo` step, what shows that it is done: one effect or write of each list. For lookup only.
+  private(set) var ofUndo: [StepID: [[NameID]]] = [:]
 
   /// - Parameter names: indexed by step, those of its own effect.
   init(_ index: GraphIndex, names: [[NameID]]) {
@@ -19,8 +19,15 @@ struct EffectFlow: Sendable {
     let undos = index.graph.steps.compactMap(\.undo).filter { index.vertex(after: $0) != nil }
     if !undos.isEmpty {
       let own = index.graph.steps.map { [$0.verb.ownEffect].compactMap(\.self) }
-      let certain = Self.closure(of: own, in: index) { index[$0].isCertain && !index[$0].isSkippable }
-      for undo in undos { ofUndo[undo] = eachOnce(own.joined().filter(certain[undo.index].contains)) }
+      let possible = Self.closure(of: own, in: index) { _ in true }
+      let certain = Self.closure(of: own, in: index) { step in
+        if case .call(let call) = index.graph[step].verb, call.onError != .fail { return false }
+        return index[step].isCertain && !index[step].isSkippable
+      }
+      for undo in undos where !possible[undo.index].isEmpty {
+        let all = eachOnce(own.joined().filter(possible[undo.index].contains))
+        ofUndo[undo] = certain[undo.index].isEmpty ? [all] : all.filter(certain[undo.index].contains).map { [$0] }
+      }
     }
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }

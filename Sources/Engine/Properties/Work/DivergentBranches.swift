@@ -44,10 +44,7 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
   for work in evidence.ledger.works(where: { !$0.branchEffects.isEmpty }) {
     for taken in work.branchEffects { decisions[taken.effect].append(taken.decision) }
   }
-  let index = evidence.catalogue.index
-  // Other work that an `on_error` may have started is a retry, not a new turn.
-  lazy var retried = index.flow().reached(
-    from: evidence.graph.stepIDs.filter { index[$0].role == .fallback }.compactMap(index.vertex(after:)))
+  lazy var retried = evidence.retriedHandlers()
   func areDecidedApart(_ left: Int, _ right: Int) -> Bool {
     let isSameWork = evidence.ledger.effects[left].works == evidence.ledger.effects[right].works
     return decisions[left].contains { one in
@@ -75,6 +72,20 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// The handlers behind an `on_error` that ran. Unless they are in a loop, their further work is a retry, not a turn.
+  fileprivate func retriedHandlers() -> [Int] {
+    let index = catalogue.index
+    var begun = IdentifierSet<StepID>()
+    for work in ledger.works.indices { begun.formUnion(ledger.works[work].begun) }
+    let fallbacks = graph.stepIDs.filter { index[$0].role == .fallback && begun.contains($0) }
+    guard !fallbacks.isEmpty else { return [] }
+    let forward = index.flow { index[$0].role == .forward }
+    let loops = Components(forward).number
+    return index.flow().reached(from: fallbacks.compactMap(index.vertex(after:))).filter { vertex in
+      !forward[vertex].contains { loops[$0] == loops[vertex] }
+    }
+  }
+
   /// The effects that remain and have a name of the group, or lie in a branch that has. Of those with the same step
   /// and branches, only the first.
   fileprivate func members(

@@ -19,8 +19,8 @@ struct Evidence {
   private(set) var isUndone: [Bool] = []
   /// The works that no attempt has finished: nearly all that can go wrong is among these few.
   let unfinished: [WorkRecord]
-  /// The works of which a write was turned away: few, and asked for with every expectation.
-  private let outdatedWorks: [Int]
+  /// By root, the writes that were rejected. For lookup only.
+  private var outdatedSteps: [UInt64: [StepID]] = [:]
   /// By root and name, for roots with too many effects to look through them with every question.
   private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
   /// The same over all roots; empty unless they share a field.
@@ -31,8 +31,10 @@ struct Evidence {
     self.catalogue = catalogue
     self.facts = facts
     unfinished = ledger.works { !$0.isFinished }
-    outdatedWorks = ledger.works.indices.filter { !ledger.works[$0].outdated.isEmpty }
     reachesEffect = Self.worksAboveEffects(ledger)
+    for work in ledger.works(where: { !$0.outdated.isEmpty }) {
+      outdatedSteps[work.unit.root, default: []] += work.outdated
+    }
     for root in ledger.roots where root.effects.count > 32 { namedEffects[root.root] = byName(root.effects) }
     if !catalogue.shared.isEmpty {
       effectsByName = byName(Array(ledger.effects.indices))
@@ -58,14 +60,20 @@ struct Evidence {
     effects(named: name, for: root).contains { !isUndone[$0] }
   }
 
-  /// True when a write of this name was turned away because a newer one stands in its row: nobody owes it any more.
-  func isSuperseded(_ name: NameID, under root: UInt64) -> Bool {
-    rejectedWrites(of: name, under: root).contains { graph[$0].row?.otherwise == nil }
+  /// True if a write of this member was rejected, and the row that exists serves the group as well: it is newer, the
+  /// other members have its key, or they follow in work that goes on with it.
+  func isSuperseded(_ name: NameID, in group: [NameID], under root: UInt64) -> Bool {
+    rejectedWrites(of: name, under: root).contains { write in
+      guard let row = graph[write].row, let otherwise = row.otherwise else { return true }
+      let others = graph.stepIDs.filter { catalogue.names[$0.index].contains { $0 != name && group.contains($0) } }
+      return others.allSatisfy { graph[$0].verb.key == row.field }
+        || !otherwise.contains { graph[$0].verb.endsHandler }
+          && others.allSatisfy { $0 > write && graph[$0].handler == graph[write].handler }
+    }
   }
 
   func rejectedWrites(of name: NameID, under root: UInt64) -> [StepID] {
-    outdatedWorks.flatMap { ledger.works[$0].unit.root == root ? ledger.works[$0].outdated : [] }
-      .filter { catalogue.names[$0.index].contains(name) }
+    outdatedSteps[root, default: []].filter { catalogue.names[$0.index].contains(name) }
   }
 
   /// True for work that was refused because its own trigger was cancelled, so that it is no longer owed. Where another
@@ -210,7 +218,8 @@ struct Evidence {
   private func undoneAt(_ work: Int, _ undo: StepID, _ strand: StrandPath?) -> EventStep {
     let record = ledger.works[work]
     let owed = catalogue.flow.ofUndo[undo] ?? []
-    guard owed.allSatisfy({ !effects(named: $0, for: record.unit.root).isEmpty }) else { return never }
+    func hasHappened(_ name: NameID) -> Bool { !effects(named: name, for: record.unit.root).isEmpty }
+    guard owed.allSatisfy({ $0.contains(where: hasHappened) }) else { return never }
     let calls = record.calls.filter {
       ledger.calls[$0].step == undo && (strand == nil || ledger.calls[$0].strand == strand)
     }

@@ -15,7 +15,7 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
           && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap { evidence.ledger.works[$0].recognised }
             .contains { evidence.catalogue.names[$0.index].contains(name) }
       }
-      let asked = group.filter { !evidence.isSuperseded($0, under: root.root) }
+      let asked = group.filter { !evidence.isSuperseded($0, in: group, under: root.root) }
       let standing = asked.map { name in
         (isCommon || isDeduplicated(name)
           ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root))

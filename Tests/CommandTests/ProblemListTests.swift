@@ -69,6 +69,19 @@ import Testing
     #expect(try run("fix", Self.shop).output.hasPrefix("a.yaml has 2 problems"))
   }
 
+  @Test func `fix counts declared failures apart`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{write: order}, {write: stock, key: id}]}
+      expect: {once: [order]}
+      scenarios: {half: {faults: [{crash: shop, after: order}], outcome: [PARTIAL]}}
+      """
+    let count = try causes(of: design).count
+    let page = try run("fix", design).output
+    #expect(page.hasPrefix("a.yaml has \(count) problem") && page.contains("declared failure"), "\(page)")
+  }
+
   @Test func `two causes that need different edits are two problems, the milder first`() throws {
     #expect(try causes(of: Self.jobs) == ["shortFault", "longOutage"])
     #expect(try causes(of: Self.jobs.replacing("ack: before, ", with: "")) == ["longOutage"])

@@ -39,6 +39,8 @@ public struct Defect: Sendable {
   /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
   var same: [String]?
   var starts: [String]?
+  /// True if a scenario's `outcome` declares it, so that `check` does not count it.
+  public internal(set) var isDeclared = false
   /// False if another defect stands for the same problem in reports.
   var isListed = true
 
@@ -89,6 +91,7 @@ struct Standard: Sendable {
       var parts = ([problem] + problem.merged).flatMap { part in
         defects(of: part, in: report, isWhole: isWhole).map { (rank: (part.repairRank, part.index), defect: $0) }
       }
+      for index in parts.indices { parts[index].defect.isDeclared = problem.suppression == .declared }
       for index in parts.indices.dropFirst() {
         parts[index].defect.isListed = false
         parts[0].defect.expectations = (parts[0].defect.expectations + parts[index].defect.expectations).withoutRepeats

@@ -49,6 +49,7 @@ public enum FixJSON {
     writer.words("expectations", defect.expectations)
     writer.words("faults", defect.faults.texts)
     writer.field("message", defect.words)
+    writer.field("declared", defect.isDeclared)
   }
 
   private static func write(_ fix: Fix, to writer: inout JSONWriter) {

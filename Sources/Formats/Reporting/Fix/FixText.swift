@@ -63,7 +63,10 @@ public struct FixText {
     }
     let broken = plan.problems.flatMap(\.expectations).withoutRepeats.map { "`\($0)`" }
     let codes = plan.problems.map(\.code).filter { !$0.isEmpty }.withoutRepeats
-    let found = "has \(counted(plan.problems.count, "problem"))" + (codes.isEmpty ? "" : " (\(few(codes)))")
+    let known = plan.verdict == .pass ? 0 : plan.problems.count(where: \.isDeclared)
+    let more = known == 0 ? "" : " and \(counted(known, "declared failure"))"
+    let found =
+      "has \(counted(plan.problems.count - known, "problem"))\(more)" + (codes.isEmpty ? "" : " (\(few(codes)))")
     let what = found + (broken.isEmpty ? "" : ", and breaks \(few(broken))")
     let declared = plan.verdict == .pass ? ", as its scenarios declare" : ""
     let none = plan.partial == nil ? "No remedy was found." : "No complete remedy was found. The best partial one:"

@@ -85,7 +85,7 @@ import Testing
     - in `lint`, in infrastructure files, and if you have configured the rule's severity;
     - if the search is incomplete, tried only representatives, or left out a step, an edge, a group of entry points, a \
     combination of branches, an order of a race without faults, or a kind of fault that the rule needs;
-    - under `max_outage`, for the rules about lost or half-done work;
+    - under `max_outage`, for the rules about work that runs out of retries;
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
 
     A finding needs no waiver if [`tolerate`](graph-file.md#expectations) covers every anomaly that it predicts, for \

@@ -61,7 +61,8 @@ struct FindingRefutation {
     }
     return switch cause {
     // An outage beyond `max_outage` may be what uses up the retries.
-    case .failure, .splitWork: struck(.crash, .poison) && graph.maxOutage == nil
+    case .failure: struck(.crash, .poison) && graph.maxOutage == nil
+    case .splitWork: struck(.crash, .poison)
     case .repetition: struck(.crash, .drop, .duplicate)
     case .race: search.races?.orders ?? 0 > 1
     case .slowWork, .logLoss, .batchFailure, .sharedKey, .reordering, .lag: false

@@ -27,8 +27,9 @@ import Testing
     try #require(report.findings.first { $0.code == code }, "\(report.diagnostics)")
   }
 
-  @Test func `a refuted error is a warning that says why`() throws {
-    let report = check(Self.harmless)
+  @Test(arguments: ["", "max_outage: 1s\n"])
+  func `a refuted error is a warning that says why`(bound: String) throws {
+    let report = check(bound + Self.harmless)
     let found = try finding("HW201", in: report)
     #expect(found.severity == .warning && found.message.contains("the search tried this"))
     #expect(report.verdict(failOn: .error) == .pass)
@@ -44,7 +45,6 @@ import Testing
 
   @Test(arguments: [
     ("trigger: jobs", "trigger: jobs, ack: before"), ("trigger: jobs", "trigger: jobs, managed: true"),
-    ("expect:", "max_outage: 1s\nexpect:"),
     ("{send: done}", "{read: blocked, row: id, found: [{compute: unreached}]}, {send: done}"),
     ("worker: {trigger: jobs", "first: {trigger: jobs, do: [{effect: a, key: id}]}\n  worker: {trigger: jobs.dlq"),
   ])

@@ -129,8 +129,7 @@ struct TriggerPaths: Sendable {
   /// Breadth first from the outside, nearer handlers before farther ones: a call costs a hop as long as nothing has
   /// stored the work.
   private mutating func measure() {
-    var level = graph.handlerIDs.filter { graph[$0].startsItself }
-    if graph.startsEverywhere { level += graph.workflow.entryPoints.flatMap(wiring.index.handlers) }
+    var level = graph.handlerIDs.filter { graph[$0].startsItself } + wiring.index.entryHandlers
     var distance = 0
     let forwarding = wiring.index.forwarding()
     var filled: Set<Int> = []

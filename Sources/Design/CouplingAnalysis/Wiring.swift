@@ -45,6 +45,8 @@ public struct Wiring: Sendable {
   let waits: Arcs
   /// The same against the arrow.
   let waiters: Arcs
+  /// `Workflow.startNodes`, for lookup.
+  let starts: Set<NodeID>
 
   public init(_ graph: Graph) {
     self.graph = graph
@@ -58,13 +60,14 @@ public struct Wiring: Sendable {
     let waiting = calls.filter(\.isBeforeAnswer).map { ($0.from.index, $0.to.index) }
     waits = Arcs(vertices: graph.nodes.count, waiting)
     waiters = waits.reversed
+    starts = Set(graph.workflow.startNodes)
   }
 
   /// True on the way to the goal: between core nodes, or from where the workflow starts into them.
   public func isDirect(from: NodeID, to: NodeID) -> Bool { index.isCore(to) && isSourceOfPath(from) }
 
   func isSourceOfPath(_ node: NodeID) -> Bool {
-    index.isCore(node) || graph.workflow.start == node || graph[node].kind == .client
+    index.isCore(node) || starts.contains(node) || graph[node].kind == .client
   }
 
   /// The producers that address the channel itself, and not a topic that feeds it.
@@ -102,7 +105,7 @@ public struct Wiring: Sendable {
   /// The nodes that take triggers from outside: what a client or a foreign system addresses, and what a timer fires.
   var entries: [NodeID] {
     let isOutside = graph.nodes.map { $0.kind == .client || $0.kind == .external }
-    let started = graph.handlers.filter(\.startsItself).map(\.node)
+    let started = graph.handlers.filter(\.startsItself).map(\.node) + graph.workflow.startNodes
     let called = calls.filter { isOutside[$0.from.index] }.map(\.to)
     let fed = graph.channelIDs.filter { producers[$0.index].contains { isOutside[$0.index] } }
     return eachOnce((started + called).filter { !isOutside[$0.index] } + fed.flatMap { consumers[$0.index] })

@@ -29,14 +29,14 @@ struct ForwardRecovery {
 extension Design {
   /// Assumes that the handler's callers are retried until they are done.
   fileprivate func isRetriedUntilDone(_ handler: HandlerID) -> Bool {
-    guard index.isTriggered(handler), !index.steps(of: handler).contains(where: canLeaveWorkUndone) else {
-      return false
-    }
+    guard index.isTriggered(handler) || !graph[handler].channels.isEmpty,
+      !index.steps(of: handler).contains(where: canLeaveWorkUndone)
+    else { return false }
     return index.callers(of: handler).allSatisfy { !canLeaveWorkUndone($0) }
       && graph[handler].triggers.allSatisfy { trigger in
         switch trigger {
         case .channel(let channel): isRedriven(Consumption(of: channel, by: handler, in: graph))
-        case .rpc: graph.workflow.start != graph[handler].node
+        case .rpc: graph.startsEverywhere || graph.workflow.start != graph[handler].node
         case .every, .cron, .start: false
         }
       }

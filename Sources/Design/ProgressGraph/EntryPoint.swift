@@ -27,7 +27,8 @@ extension Graph {
 
   /// The handler that a trigger of the load starts at this node.
   public func startHandler(of node: NodeID) -> HandlerID? {
-    self[node].handlers.first { self[$0].triggers.contains(.start) } ?? self[node].handlers.first
+    if node == workflow.start, let handler = workflow.loadHandler { return handler }
+    return self[node].handlers.first { self[$0].triggers.contains(.start) } ?? self[node].handlers.first
   }
 
   /// Nil for a timer's firing, and for a trigger of a load without `starts`.
@@ -50,6 +51,9 @@ extension Graph {
 }
 
 extension GraphIndex {
+  /// The handlers of all entry points, if a check starts them.
+  public var entryHandlers: [HandlerID] { graph.startsEverywhere ? graph.workflow.entryPoints.flatMap(handlers) : [] }
+
   /// The handlers that a trigger of the entry point reaches first.
   public func handlers(of entry: EntryPoint) -> [HandlerID] {
     switch entry.source {

@@ -48,8 +48,7 @@ public struct Graph: Equatable, Sendable {
 
   /// False for a node whose own timer triggers it: its firings are the roots, and a load adds nothing.
   public func isStartedByLoad(_ node: NodeID) -> Bool {
-    self[node].handlers.contains { self[$0].triggers.contains(.start) }
-      || !self[node].handlers.contains { self[$0].isFiredByTimer }
+    node == workflow.start && workflow.loadHandler != nil || !self[node].handlers.contains { self[$0].isFiredByTimer }
   }
 
   public func node(named name: String) -> NodeID? {
@@ -97,6 +96,8 @@ public struct Waiver: Equatable, Sendable {
 public struct Workflow: Equatable, Sendable {
   /// The node whose start is a root trigger; nil only in a graph without nodes.
   public var start: NodeID?
+  /// The handler of `start` that a load triggers; nil if its timers start it.
+  public var loadHandler: HandlerID?
   /// True if the file states `start`.
   public var namesStart = false
   /// Sorted by name.

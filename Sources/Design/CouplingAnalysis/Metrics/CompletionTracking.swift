@@ -39,8 +39,9 @@ public struct CompletionTracking: CouplingMetric {
       return learns
     }
     let starts = Self.starts(wiring)
+    let lookup = Set(starts)
     let announced = graph.channelIDs.filter { channel in
-      wiring.producers[channel.index].contains(where: starts.contains)
+      wiring.producers[channel.index].contains(where: lookup.contains)
     }
     var learns = [observes(starts, announced)]
     if ends.isEmpty {
@@ -53,12 +54,12 @@ public struct CompletionTracking: CouplingMetric {
     }
   }
 
-  /// The first nodes of the system that the workflow's start leads to.
+  /// The first nodes of the system that the workflow's starts lead to.
   private static func starts(_ wiring: Wiring) -> [NodeID] {
     let graph = wiring.graph
-    guard let start = graph.workflow.start else { return [] }
-    if graph[start].kind != .client && graph[start].kind != .external { return [start] }
-    return wiring.targets(of: start)
+    return graph.workflow.startNodes.flatMap {
+      [.client, .external].contains(graph[$0].kind) ? wiring.targets(of: $0) : [$0]
+    }
   }
 
   public func value(in graph: Graph) -> MetricValue {
@@ -82,10 +83,9 @@ private struct MainPath {
   /// Calls are gone into where they stand; what a channel triggers comes after the work that published it.
   init(_ wiring: Wiring) {
     let graph = wiring.graph
-    guard let start = graph.workflow.start else { return }
     let steps = graph.handlerIDs.map(wiring.index.forwardSteps)
     var isSeen = Array(repeating: false, count: graph.handlers.count)
-    var later = graph[start].handlers
+    var later = graph.workflow.startNodes.flatMap { graph[$0].handlers }
     var next = 0
     while next < later.count {
       var path = [(handler: later[next], step: 0)]

@@ -14,18 +14,17 @@ public struct SinglePoints: CouplingMetric {
     advice: "Start with these when you add instances, replicas or alerts.",
     source: "dominators as in K. Cooper, T. Harvey and K. Kennedy, *A simple, fast dominance algorithm* (2001)")
 
-  /// Nodes, then channels, each in the order of the file, without the start and without clients.
+  /// Nodes, then channels, each in the order of the file, without the starts and without clients.
   public let needed: [Edge.End]
   /// Those with one instance, or with a log on one machine.
   public let single: [Edge.End]
 
   init(_ wiring: Wiring) {
     let graph = wiring.graph
-    guard let start = graph.workflow.start else {
-      (needed, single) = ([], [])
-      return
-    }
-    let dominators = Dominators(wiring.paths(over: wiring.calls), from: start.index)
+    let paths = wiring.paths(over: wiring.calls)
+    // One more vertex stands for the outside, and leads to every start.
+    let arcs = Arcs((0..<paths.count).map { Array(paths[$0]) } + [graph.workflow.startNodes.map(\.index)])
+    let dominators = Dominators(arcs, from: paths.count)
     var isNeeded = Array(repeating: false, count: dominators.parents.count)
     let expected = graph.expectations
     let effects = graph.steps(withEffects: expected.once + expected.eventually + expected.allOrNone.joined())
@@ -36,7 +35,7 @@ public struct SinglePoints: CouplingMetric {
         place = dominators.parents[current]
       }
     }
-    let nodes = graph.nodeIDs.filter { isNeeded[$0.index] && $0 != start && graph[$0].kind != .client }
+    let nodes = graph.nodeIDs.filter { isNeeded[$0.index] && !wiring.starts.contains($0) && graph[$0].kind != .client }
     let channels = graph.channelIDs.filter { isNeeded[wiring.place(of: $0)] }
     needed = nodes.map(Edge.End.node) + channels.map(Edge.End.channel)
     single = needed.filter(graph.isSingle)

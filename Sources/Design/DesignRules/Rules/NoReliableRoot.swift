@@ -41,7 +41,7 @@ enum NoReliableRoot: Rule {
   static func findings(in design: Design) -> [Finding] {
     guard design.graph.workflow.mustComplete else { return [] }
     let uncovered = design.coupling.roots.uncovered
-    guard let first = uncovered.first else { return [] }
+    guard let first = uncovered.first else { return formerFindings(in: design) }
     let nodes = uncovered.map { design.node(of: $0.step).name }
     let forgetful = design.index.consumptions().first { !$0.returnsAfterCrash && nodes.contains($0.node.name) }
     let fix = forgetful.map {
@@ -52,6 +52,18 @@ enum NoReliableRoot: Rule {
         nodes[0], "\(listed(uncovered.map(\.name))) must happen, but nothing retries the work after a crash",
         at: .step(first.step), names: nodes + uncovered.map(\.name),
         related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "also this step") }, fix: fix)
+    ]
+  }
+
+  /// Up to 0.3.0, a design that only channels or timers start had this finding. Its waiver must not become one.
+  private static func formerFindings(in design: Design) -> [Finding] {
+    let graph = design.graph
+    guard let start = graph.workflow.start, !graph.handlers.contains(where: { $0.triggers.contains(.start) }) else {
+      return []
+    }
+    let names = graph.nodes.map(\.name) + graph.names
+    return [
+      Finding(graph[start].name, "all work has a reliable trigger", at: .node(start), names: names).exempt(if: true)
     ]
   }
 }

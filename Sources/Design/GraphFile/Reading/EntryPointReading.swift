@@ -4,7 +4,6 @@ import ProgressGraph
 
 /// Finds where work can enter the design. The result does not depend on the order of the nodes.
 extension GraphAssembly {
-  /// Must run before the default start gets its `start` trigger, because that choice depends on the order.
   mutating func readEntryPoints() {
     let design = GraphIndex(graph)
     var entries = outsideHandlers(design).map { EntryPoint(name: title(of: $0), source: .handler($0)) }
@@ -25,10 +24,10 @@ extension GraphAssembly {
 
   /// Warns about each node that never runs, and about each handler of the other nodes that never does.
   mutating func warnAboutUntriggered(_ design: GraphIndex) {
-    let started = Set(graph.startsEverywhere ? graph.workflow.entryPoints.flatMap(design.handlers) : [])
+    let started = Set(design.entryHandlers)
     for (id, node) in zip(graph.nodeIDs, graph.nodes) where !node.isImplied {
       let idle = node.handlers.filter { !design.isTriggered($0) && !started.contains($0) }
-      if idle.count == node.handlers.count, graph.workflow.start != id {
+      if idle.count == node.handlers.count, !graph.workflow.startNodes.contains(id) {
         findings.warning(
           .untriggeredNode, at: sources.nodes[id.index].key, "nothing triggers `\(shortened(node.name))`",
           hint: "call it, or give it a `trigger`")

@@ -136,7 +136,7 @@ extension GraphAssembly {
   }
 
   private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
-    let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) }
+    let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) } + design.entryHandlers
     let compensations = Set(graph.expectations.compensatedBy.map(\.undoneBy))
     if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), compensations) }
     countGuardedEffects(design)

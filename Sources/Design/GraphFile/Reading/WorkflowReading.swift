@@ -23,10 +23,7 @@ extension GraphAssembly {
     graph.workflow.namesStart = item?["start"] != nil
     let entered = graph.workflow.entryPoints.flatMap(design.handlers).map { graph[$0].node }
     graph.workflow.startNodes = graph.startsEverywhere ? eachOnce(entered) : [start].compactMap(\.self)
-    // A node that its own timer triggers needs no load: each firing is a root trigger.
-    if let start, let handler = handlerForLoad(at: start, design), !graph[handler].triggers.contains(.start) {
-      graph.handlers[handler.index].triggers.append(.start)
-    }
+    addStartTriggers(design)
     graph.workflow.namesCore = item?["core"] != nil
     var seen: Set<NodeID> = []
     for element in item?["core"]?.elements ?? [] {
@@ -58,6 +55,20 @@ extension GraphAssembly {
     }
   }
 
+  /// Rules and implied expectations read these triggers, so they follow the entry points, not the default start.
+  private mutating func addStartTriggers(_ design: GraphIndex) {
+    guard let start = graph.workflow.start else { return }
+    let loaded = handlerForLoad(at: start, design)
+    graph.workflow.loadHandler = graph[start].handlers.first { $0 == loaded || graph[$0].triggers.contains(.start) }
+    let entered = graph.workflow.entryPoints.map { entry -> HandlerID? in
+      if case .handler(let handler) = entry.source { handler } else { nil }
+    }
+    for case let handler? in graph.startsEverywhere ? entered : [loaded] where !graph[handler].triggers.contains(.start)
+    {
+      graph.handlers[handler.index].triggers.append(.start)
+    }
+  }
+
   private func defaultStart(_ design: GraphIndex) -> NodeID? {
     // Nil where there are stream jobs alone: a load cannot start one.
     let declared = graph.nodes.indices.filter { !graph.nodes[$0].isImplied && graph.nodes[$0].kind != .stream }
@@ -68,7 +79,7 @@ extension GraphAssembly {
       return !isPassive(NodeID(index)) && (starts || needsLoad(NodeID(index), design))
     }
     if let untriggered { return NodeID(untriggered) }
-    // Scenarios were written for the first node. Without them, an entry point keeps the rules independent of the order.
+    // Scenarios were written for the first node. Without them, a run should begin at an entry point.
     let entered = graph.workflow.entryPoints.flatMap(design.handlers).map { graph[$0].node.index }
     let entry = root["scenarios"] == nil ? declared.first(where: entered.contains) : nil
     return (entry ?? declared.first).map { NodeID($0) }

@@ -92,7 +92,7 @@ extension Lab {
     let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
     if isUpgrade { words = "was \(file.outcome.words), and runs differently in this version" }
     let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
-    var repeated = isUpgrade || hasCause ? rerun(file, on: loaded, pace: pace) : nil
+    var repeated = isUpgrade || hasCause || !file.load.starts.isEmpty ? rerun(file, on: loaded, pace: pace) : nil
     var cause = "its faults"
     var isUndecided = false
     if file.isInterleaving(of: loaded) {

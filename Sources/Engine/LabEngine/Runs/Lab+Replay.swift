@@ -124,7 +124,10 @@ extension Lab {
     let isMet = file.expected.isMet(outcome: judgement.outcome, failed: judgement.failed)
     // A file does not say which faults were injected when it was saved, so this only explains another outcome.
     let unstruck = file.byHand == nil && !isMet ? report.unstruck : []
-    let obstacles = recipe.obstacles + unstruck.map { "the fault \($0) is never injected" }
+    let gone = file.load.starts.filter { loaded.graph?.starts(named: [$0]) == [] }
+    let obstacles =
+      gone.map { "`\($0)` is no longer an entry point" } + recipe.obstacles
+      + unstruck.map { "the fault \($0) is never injected" }
     report.passed = obstacles.isEmpty && isMet
     report.expected = file.expected.outcome
     return (report, obstacles)

@@ -17,10 +17,13 @@ public enum Sometimes: Hashable, Sendable {
     }
   }
 
-  /// What `once` and `eventually` name, in that order and each once; last the workflow.
+  /// What `once` and `eventually` name, in that order and each once; last the starts of the workflow.
   public static func all(in graph: Graph) -> [Sometimes] {
     let names = (graph.expectations.once + graph.expectations.eventually).withoutRepeats
-    return names.map { .happens($0) } + (graph.workflow.start.map { [.completes($0)] } ?? [])
+    // Of several consumers of a queue, one may never get a record.
+    let all = graph.workflow.startNodes
+    let starts = all.filter { all.count == 1 || graph[$0].handlers.contains { graph[$0].startsItself } }
+    return names.map { .happens($0) } + starts.map { .completes($0) }
   }
 }
 

@@ -42,7 +42,7 @@ extension Evidence {
   func entryPoint(of root: RootRecord) -> HandlerID? {
     if case .handler(let handler) = graph.entryPoint(ofRoot: root.root)?.source { return handler }
     return root.work.map { ledger.works[$0].unit.handler } ?? root.timer?.handler
-      ?? root.node.flatMap(catalogue.startHandler)
+      ?? root.node.flatMap(graph.startHandler)
   }
 
   fileprivate func row(of root: RootRecord) -> Outcome.Row {

@@ -151,11 +151,7 @@ extension EffectCatalogue {
     guard root.work == nil, root.timer == nil, !root.isLost, let node = root.node.map({ graph[$0] }),
       node.admission.maxWaiting == nil, node.admission.maxWait == nil, node.admission.rate == nil
     else { return nil }
-    return root.node.flatMap(startHandler)
-  }
-
-  func startHandler(of node: NodeID) -> HandlerID? {
-    graph[node].handlers.first { graph[$0].triggers.contains(.start) } ?? graph[node].handlers.first
+    return root.node.flatMap(graph.startHandler)
   }
 }
 

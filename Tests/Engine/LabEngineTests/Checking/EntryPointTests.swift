@@ -53,6 +53,26 @@ import Testing
     #expect(try violation(.dup, in: check(Self.twoClients + "\nworkflow: {start: web}")) == nil)
   }
 
+  @Test(arguments: ["", "allow: [{rule: HW101, on: worker, because: the queue is reliable}]"])
+  func `a consumer is not started from outside because it is the first node`(waiver: String) throws {
+    let report = try check(
+      """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes: {worker: {trigger: jobs, do: [{effect: mail, key: id}]}}
+      workflow: {must_complete: true}
+      \(waiver)
+      """)
+    #expect(report.findings.map(\.code) == [])
+  }
+
+  @Test func `a saved run names the entry point that was removed`() throws {
+    let loaded = try load(Self.twoClients)
+    let found = try #require(violation(.dup, in: try check(Self.twoClients)))
+    let file = try #require(Lab.record(found, of: loaded, RunOptions(logs: .ideal)))
+    let edited = try load(Self.twoClients.replacing("kiosk: {kind: client,", with: "kiosk: {"))
+    #expect(Lab.rerun(file, on: edited) { .goOn }?.obstacles.first == "`kiosk` is no longer an entry point")
+  }
+
   @Test func `each entry point whose caller gives up is a problem of its own`() throws {
     let text = Self.twoClients.replacing("read: price", with: "effect: charge").replacing(", retry: 1", with: "")
     let report = try check(text + "\nexpect: {eventually: [charge]}")
@@ -201,9 +221,7 @@ import Testing
 
   @Test(arguments: 0..<UInt64(Sweep.count(100)))
   func `the order of the nodes changes no verdict of a branching workflow`(seed: UInt64) throws {
-    // A scenario keeps its single start, which can be the first node.
     let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
-      .filter { !$0.hasPrefix("scenarios:") }
     let first = try #require(lines.firstIndex(of: "nodes:")) + 1
     let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })
     var reversed = lines

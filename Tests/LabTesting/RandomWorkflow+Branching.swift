@@ -161,7 +161,7 @@ extension RandomWorkflow {
     switch generator.next(below: 12) {
     case 0, 1: return choice(in: inner)
     case 2, 3: return rowAccess()
-    case 4, 5: return effect(["undo: {effect: une\(effects.count + 1), key: id}"])
+    case 4, 5: return effect(["undo: \(undo(of: effects.count + 1))"])
     case 6: return map(["tx: [{write: \(newEffect())}, {write: \(newEffect())}]"] + rarely("dedup: false"))
     case 7:
       let fanOut = one(in: 2) ? "each: 2, do: [\(effect())]" : "parallel: [[\(effect())], [\(step(in: inner))]]"
@@ -170,6 +170,20 @@ extension RandomWorkflow {
     case 9: return one(in: 2) ? tableRead() : signal()
     default: return effect(scope.isDurable ? slip("recorded: false") : [])
     }
+  }
+
+  /// Does the compensating effect itself, or leaves it to a new node that can lose it.
+  private mutating func undo(of number: Int) -> String {
+    let effect = "{effect: une\(number), key: id}"
+    guard one(in: 2) else { return effect }
+    let name = "undo\(number)"
+    if one(in: 2) {
+      nodes.append("  \(name): {do: \(list(sometimes("{reply: accepted}") + [effect]))}")
+      return "{call: \(name)}"
+    }
+    addChannel("to-\(name)", [pick(Self.queues)])
+    nodes.append("  \(name): \(map(["trigger: to-\(name)", "do: [\(effect)]"] + sometimes("ack: before")))")
+    return "{send: to-\(name)}"
   }
 
   private mutating func choice(in scope: Scope) -> String {

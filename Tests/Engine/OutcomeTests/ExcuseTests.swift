@@ -107,21 +107,63 @@ import Testing
     #expect(try violated(in: design, under: ["{crash: hotel, before: unroom}"]).contains("all_or_none room, seat"))
   }
 
-  @Test(arguments: [
-    ("{effect: unroom}, {call: mailer, on_error: ignore}", []),
-    ("{call: mailer, on_error: [{effect: unroom}]}", []),
-    ("{call: mailer, on_error: ignore}", ["all_or_none room, seat"]),
-  ])
-  func `an undo needs no optional effect, but some effect`(hotel: String, broken: [String]) throws {
+  @Test(
+    arguments: [
+      "{call: hotel, on_error: ignore}", "{call: hotel, on_error: [{write: alert}]}",
+      "{read: done, row: id, found: [{stop: seen}]}, {call: hotel, on_error: ignore}",
+      "{read: done, row: id, found: [{effect: voucher}], missing: [{call: hotel, await: false}]}",
+    ], ["do: [{effect: unroom}]", "kind: external"])
+  func `an undo that loses one of its effects has undone nothing`(desk: String, hotel: String) throws {
     let design = """
       nodes:
         web: {kind: client, do: [{call: trip}]}
-        trip: {work: durable, do: [{effect: room, undo: {call: hotel, timeout: 5s}}, {fail: full}, {effect: seat}]}
-        hotel: {do: [\(hotel)]}
-        \(mailer)
+        trip: {work: durable, do: [{effect: room, undo: {call: desk, timeout: 5s}}, {fail: full}, {effect: seat}]}
+        desk: {do: [{write: note}, \(desk)]}
+        hotel: {\(hotel)}
       expect: {once: [], all_or_none: [[room, seat]]}
       """
+    #expect(try violated(in: design, under: []) == [])
+    #expect(try violated(in: design, under: ["{drop: desk -> hotel}"]).contains("all_or_none room, seat"))
+  }
+
+  @Test(arguments: [
+    ("call: hotel.book", "", []), ("effect: room", "room: unroom", []),
+    ("effect: room", "", ["all_or_none room, seat"]),
+  ])
+  func `an undo needs only the effect that is known to count`(step: String, pair: String, broken: [String]) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: trip}]}
+        trip: {work: durable, do: [{\(step), undo: {call: hotel.cancel, timeout: 5s}}, {fail: full}, {effect: seat}]}
+        hotel: {handlers: {book: [{effect: room}], cancel: [{effect: unroom}, {call: mailer, on_error: ignore}]}}
+        \(mailer)
+      expect: {once: [], all_or_none: [[room, seat]], compensated_by: {\(pair)}}
+      """
     #expect(try violated(in: design, under: ["{down: mailer, for: 1h}"]).filter { $0.contains("room") } == broken)
+  }
+
+  @Test(arguments: [("mailer", []), ("web", ["eventually mail"])])
+  func `a node's tolerance covers its effect behind an ignored error`(node: String, broken: [String]) throws {
+    let expect = "eventually: [mail], tolerate: [{anomaly: LOST, of: \(node), because: optional}]"
+    let steps = "{call: mailer, on_error: ignore}"
+    #expect(try violated(steps, beside: mailer, expect: expect, under: "{drop: shop -> mailer}") == broken)
+  }
+
+  @Test(arguments: ["", "{seat: seat_no}"])
+  func `the loser of a race must not go on with its group`(once: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop:
+          concurrency: 2
+          do:
+            - {read: seat, row: seat_no}
+            - {write: seat, row: seat_no, if: unchanged, else: [{compute: sold_out}]}
+            - {effect: charge}
+      expect: {once: [\(once)], all_or_none: [[charge, seat]]}
+      """
+    let broken = try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"])
+    #expect(broken == ["all_or_none charge, seat"])
   }
 
   @Test func `an undo that poison has parked can still be finished`() throws {
@@ -185,7 +227,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "{write: seat, row: seat_no, if: unchanged, else: [{compute: reuse}]}, {effect: charge}",
+    "{write: seat, row: seat_no, if: unchanged, else: [{read: seat, row: seat_no}]}, {effect: charge}",
     "{effect: charge, key: seat_no}, {write: seat, row: seat_no, if: unchanged, else: [{stop: taken}]}",
   ])
   func `the row that refused a write can serve its group`(steps: String) throws {

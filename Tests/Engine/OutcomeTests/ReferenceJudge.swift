@@ -88,9 +88,11 @@ struct ReferenceJudge {
       return (all.allSatisfy { $0.state == .skipped } ? all : all.filter { $0.state != .skipped }).map { gap in
         let hasEffect = remaining(root).contains { $0.unit.handler == gap.holder.handler }
         let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
+        let owner = [.handled, .ignored].contains(gap.state) ? graph[graph[graph[step].handler].node].name : nil
         return Violation(
           reason: "\(gap.state) in \(node(gap.holder).name)",
-          excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, gap.holder.handler))
+          excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, gap.holder.handler)
+            ?? owner.flatMap { tolerance([.lost], design.name(spelled: $0), nil) })
       }
     }
   }
@@ -124,16 +126,23 @@ struct ReferenceJudge {
   func halfDone(_ group: [NameID], _ root: UInt64) -> Violation? {
     let steps = group.compactMap(step)
     let codes: [AnomalyCode] = Set(steps.map { graph[$0].handler }).count == 1 ? [.saga, .partial] : [.saga]
+    func result(of step: StepID) -> OutcomeTable.StepResult? {
+      table[Key(root: root, handler: graph[step].handler)].results[step]
+    }
+    func isOwn(_ step: StepID) -> Bool { remaining(root).contains { $0.step == step } }
     let members = steps.filter { step in
-      let result = table[Key(root: root, handler: graph[step].handler)].results[step]
       // The `else` of a random design always stops.
       let isServed = steps.allSatisfy { $0 == step || graph[$0].verb.key == graph[step].row?.field }
-      return result != .outdated && !(result == .refused && isServed)
+      return (isOwn(step) || result(of: step) != .outdated && !(result(of: step) == .refused && isServed))
         && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
+    }
+    guard steps.contains(where: { step in table.effects.contains { $0.step == step && $0.unit.root == root } }) else {
+      return nil
     }
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
     let lacking = members.filter { step in
-      let isDeduplicated = table[Key(root: root, handler: graph[step].handler)].results[step] == .deduplicated
+      if result(of: step) == .refused { return !isOwn(step) }
+      let isDeduplicated = result(of: step) == .deduplicated
       return !(isShared(step) || isDeduplicated && codes.contains(.partial) ? roots.flatMap(remaining) : done).contains
       { $0.step == step }
         && !gaps(before: step, root).contains { $0.state == .superseded }
@@ -226,7 +235,10 @@ struct ReferenceJudge {
 
   private func compensation(of name: NameID) -> NameID? {
     graph.expectations.compensatedBy.first { $0.effect == name }?.undoneBy
-      ?? step(of: name).flatMap { graph[$0].undo }.flatMap { graph[$0].verb.ownEffect }
+      ?? step(of: name).flatMap { graph[$0].undo }.flatMap { undo in
+        // The effect of an undo that calls or sends is the last step of its receiver.
+        graph[design.receivers(of: undo).first.flatMap { graph[$0].steps.last } ?? undo].verb.ownEffect
+      }
   }
 
   /// Steps that handle a failure are owed once they have begun, or if the file lists them under `eventually`.

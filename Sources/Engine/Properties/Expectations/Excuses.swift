@@ -85,7 +85,8 @@ final class Excuses {
   // MARK: Anomalies
 
   func excuse(for anomaly: Anomaly) -> Excuse? {
-    longFault(excusing: anomaly)
+    if evidence.isSuperseded(anomaly) { return Excuse(kind: .superseded, handler: anomaly.handler, step: anomaly.step) }
+    return longFault(excusing: anomaly)
       ?? (isTolerated(anomaly) ? Excuse(kind: .tolerated, handler: anomaly.handler, step: anomaly.step) : nil)
   }
 
@@ -131,10 +132,13 @@ final class Excuses {
     }
     let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
     let channels = gaps.channels(above: gap.work, record: gap.record)
-    return codes.contains { code in
-      let anomaly = Anomaly(code, about: .effect(name), in: gap.handler)
-      return catalogue.tolerance(of: anomaly, after: channels) { _ in true } != nil
+    func accepts(_ code: AnomalyCode, in handler: HandlerID) -> Bool {
+      catalogue.tolerance(of: Anomaly(code, about: .effect(name), in: handler), after: channels) { _ in true } != nil
     }
+    // Work that a caller goes on without is also lost work of the node that has the effect.
+    let owners = [.handled, .ignored].contains(gap.state) ? graph.handlerIDs.filter { catalogue.does($0, name) } : []
+    return codes.contains { accepts($0, in: gap.handler) }
+      || !owners.isEmpty && owners.allSatisfy { accepts(.lost, in: $0) }
   }
 
   private func isTolerated(_ anomaly: Anomaly) -> Bool {

@@ -83,9 +83,14 @@ extension Evidence {
     }
     func canUndo(_ name: NameID) -> Bool {
       graph.expectations.compensatedBy.contains { $0.effect == name && reach.contains($0.undoneBy) }
-        || catalogue.flow.ofUndo.contains { undo, owed in
-          owed.joined().contains(where: reach.contains)
-            && graph.stepIDs.contains { catalogue.undos[$0.index] == undo && catalogue.reach(of: $0).contains(name) }
+        || graph.stepIDs.contains { step in
+          guard let undo = catalogue.undos[step.index], catalogue.reach(of: step).contains(name) else { return false }
+          let owed = catalogue.flow.effects(of: undo, hasBegun: true)
+          return effects(named: name, for: halfDone.root).allSatisfy { effect in
+            let open = catalogue.flow.effects(of: undo, undoing: ledger.effects[effect].step)
+              .filter { reach.contains($0) || owed.contains($0) && !exists($0, under: halfDone.root) }
+            return !open.isEmpty && open.allSatisfy(reach.contains)
+          }
         }
         || handlers.contains { handler in
           catalogue.reach[handler.index].contains(name)

@@ -9,25 +9,20 @@ struct EffectFlow: Sendable {
   /// Indexed by step: what it leads to if it runs, without the steps inside it.
   private var ofRunning: [IdentifierSet<NameID>]
   private var listed = IdentifierSet<NameID>()
-  /// By `undo` step, what shows that it is done: one effect or write of each list. For lookup only.
-  private(set) var ofUndo: [StepID: [[NameID]]] = [:]
+  /// By `undo` step, the effects, writes and calls to externals that it can lead to. For lookup only.
+  private var ofUndo: [StepID: [StepID]] = [:]
+  private let names: [[NameID]]
 
   /// - Parameter names: indexed by step, those of its own effect.
   init(_ index: GraphIndex, names: [[NameID]]) {
     self.index = index
+    self.names = names
     ofRunning = Self.closure(of: names, in: index) { index[$0].role == .forward }
     let undos = index.graph.steps.compactMap(\.undo).filter { index.vertex(after: $0) != nil }
     if !undos.isEmpty {
-      let own = index.graph.steps.map { [$0.verb.ownEffect].compactMap(\.self) }
-      let possible = Self.closure(of: own, in: index) { _ in true }
-      let certain = Self.closure(of: own, in: index) { step in
-        if case .call(let call) = index.graph[step].verb, call.onError != .fail { return false }
-        return index[step].isCertain && !index[step].isSkippable
-      }
-      for undo in undos where !possible[undo.index].isEmpty {
-        let all = eachOnce(own.joined().filter(possible[undo.index].contains))
-        ofUndo[undo] = certain[undo.index].isEmpty ? [all] : all.filter(certain[undo.index].contains).map { [$0] }
-      }
+      let possible = Self.closure(of: index.graph.stepIDs.map { [$0] }, in: index) { _ in true }
+      let effects = index.graph.stepIDs.filter { !names[$0.index].isEmpty && index.graph[$0].verb.output == nil }
+      for undo in undos { ofUndo[undo] = effects.filter { $0 != undo && possible[undo.index].contains($0) } }
     }
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
@@ -50,10 +45,17 @@ struct EffectFlow: Sendable {
     return all
   }
 
+  /// What an `undo` does about the effect of `step`: its steps on the same system if it has any, or else all of them.
+  func effects(of undo: StepID, undoing step: StepID) -> [NameID] {
+    let all = ofUndo[undo] ?? []
+    let own = all.filter { index.graph.actOnSameSystem($0, step) }
+    return (own.isEmpty ? all : own).flatMap { names[$0.index] }
+  }
+
   /// Steps with the same target and event share one vertex behind them, so that the arcs stay linear in number.
-  private static func closure(
-    of names: [[NameID]], in index: GraphIndex, through counts: (StepID) -> Bool
-  ) -> [IdentifierSet<NameID>] {
+  private static func closure<Name>(
+    of names: [[Name]], in index: GraphIndex, through counts: (StepID) -> Bool
+  ) -> [IdentifierSet<Name>] {
     var vertices: [[Int?]: Int] = [:]
     var pairs: [(Int, Int)] = []
     for step in index.graph.stepIDs {
@@ -69,6 +71,16 @@ struct EffectFlow: Sendable {
   }
 }
 
+extension Graph {
+  fileprivate func actOnSameSystem(_ one: StepID, _ other: StepID) -> Bool {
+    let verbs = (self[one].verb, self[other].verb)
+    if case (.call(let left), .call(let right)) = verbs { return left.target == right.target }
+    guard self[self[one].handler].node == self[self[other].handler].node else { return false }
+    if case (.effect, .effect) = verbs { return true }
+    return if case (.write, .write) = verbs { true } else { false }
+  }
+}
+
 extension GraphIndex {
   /// False if a `when` of the step, or of a step around it, names another event.
   func runs(_ step: StepID, for event: NameID?) -> Bool {
@@ -78,10 +90,10 @@ extension GraphIndex {
 
 extension Arcs {
   /// For each of the first vertices, which have these names: the names of all vertices that it leads to, and its own.
-  func reachable(_ names: [[NameID]]) -> [IdentifierSet<NameID>] {
+  func reachable<Name>(_ names: [[Name]]) -> [IdentifierSet<Name>] {
     // All members of a cycle reach the same, and what a component leads to is known before it.
     let components = Components(self)
-    var reached = Array(repeating: IdentifierSet<NameID>(), count: components.count)
+    var reached = Array(repeating: IdentifierSet<Name>(), count: components.count)
     for (own, component) in zip(names, components.number) { reached[component].formUnion(IdentifierSet(own)) }
     for vertex in components.sourcesFirst.reversed() {
       for next in self[vertex] { reached[components.number[vertex]].formUnion(reached[components.number[next]]) }

@@ -81,7 +81,7 @@ extension Evidence {
 
   /// True if an attempt began the `on_error` around this step, and its own claim then let the call succeed.
   func hasLeftFallback(at step: StepID, in position: Int) -> Bool {
-    catalogue.hasRows
+    catalogue.hasRows && catalogue.index[step].role != .forward
       && graph.nesting(of: step).contains { inner in
         guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
         return hasFallenBack(from: call, ledger.works[position].begun) && failedCalls(at: call, in: position).isEmpty
@@ -118,7 +118,7 @@ extension Evidence {
   }
 
   /// The work, and those whose calls led to it.
-  private func callers(of work: Int) -> some Sequence<Int> {
+  func callers(of work: Int) -> some Sequence<Int> {
     sequence(first: work) { ledger.works[$0].parentCall.map { ledger.calls[$0].work } }
       .prefix(ledger.works[work].depth + 1)
   }

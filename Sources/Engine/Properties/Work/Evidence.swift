@@ -41,7 +41,8 @@ struct Evidence {
     }
     isCompensatingWork = worksStartedByUndo()
     isCompensation = ledger.effects.map { isCompensating($0) }
-    isUndone = ledger.effects.map { catalogue.canUndo && isTakenBack($0) }
+    isUndone = Array(repeating: false, count: ledger.effects.count)
+    if catalogue.canUndo { isUndone = ledger.effects.map(Compensations(self).isUndone) }
   }
 
   var graph: Graph { _read { yield catalogue.graph } }
@@ -58,18 +59,6 @@ struct Evidence {
   /// True when an effect that an expectation calls by this name stands under this root.
   func exists(_ name: NameID, under root: UInt64) -> Bool {
     effects(named: name, for: root).contains { !isUndone[$0] }
-  }
-
-  /// True if a write of this member was rejected, and the row that exists serves the group as well: it is newer, the
-  /// other members have its key, or they follow in work that goes on with it.
-  func isSuperseded(_ name: NameID, in group: [NameID], under root: UInt64) -> Bool {
-    rejectedWrites(of: name, under: root).contains { write in
-      guard let row = graph[write].row, let otherwise = row.otherwise else { return true }
-      let others = graph.stepIDs.filter { catalogue.names[$0.index].contains { $0 != name && group.contains($0) } }
-      return others.allSatisfy { graph[$0].verb.key == row.field }
-        || !otherwise.contains { graph[$0].verb.endsHandler }
-          && others.allSatisfy { $0 > write && graph[$0].handler == graph[write].handler }
-    }
   }
 
   func rejectedWrites(of name: NameID, under root: UInt64) -> [StepID] {
@@ -158,73 +147,9 @@ struct Evidence {
     return isStarted
   }
 
-  // MARK: Compensation
-
   private func isCompensating(_ effect: EffectRecord) -> Bool {
     effect.isCompensation || catalogue.index[effect.step].role == .compensating
       || catalogue.compensatingNames.contains(effect.identity.name)
       || effect.works.allSatisfy { isCompensatingWork[$0] }
-  }
-
-  /// `compensated_by` decides where it names the effect, the `undo` of a step on the way to it elsewhere.
-  ///
-  /// A compensation counts when it came after the effect's last application: an undo that races a late success
-  /// has undone nothing.
-  private func isTakenBack(_ effect: EffectRecord) -> Bool {
-    let declared = graph.expectations.compensatedBy.filter {
-      catalogue.isNamed($0.effect, effect: effect.identity.name, step: effect.step)
-    }
-    if !declared.isEmpty {
-      return declared.contains { isTakenBack(effect, by: $0) }
-    }
-    return effect.works.contains { work in undoReached(from: work, of: effect) }
-  }
-
-  private func isTakenBack(_ effect: EffectRecord, by rule: Expectations.Compensation) -> Bool {
-    for work in effect.works {
-      let root = ledger.works[work].unit.root
-      let later = effects(named: rule.undoneBy, under: root).filter { ledger.effects[$0].lastAt > effect.lastAt }
-      if later.contains(where: { ledger.effects[$0].identity.key == effect.identity.key }) { return true }
-      // The compensation may count by another key; then as many must exist as there are effects to take back.
-      if !later.isEmpty && later.count >= effects(named: rule.effect, under: root).count { return true }
-    }
-    return false
-  }
-
-  /// True when the undo of the effect's step, or of a call above its work, was done after its last application. The
-  /// undo of one strand takes nothing back of another; an effect with a key is in no strand.
-  private func undoReached(from start: Int, of effect: EffectRecord) -> Bool {
-    var work = start
-    var step = effect.step
-    var strand: StrandPath? = KeyValue(packed: effect.identity.key).field == nil ? effect.identity.strand : nil
-    for _ in 0...ledger.works.count {
-      if ledger.works[work].unit.handler == graph[step].handler, let undo = catalogue.undos[step.index],
-        undoneAt(work, undo, strand) > effect.lastAt
-      {
-        return true
-      }
-      guard let parent = ledger.works[work].parentCall else { return false }
-      step = ledger.calls[parent].step
-      strand = ledger.calls[parent].strand
-      work = ledger.calls[parent].work
-    }
-    return false
-  }
-
-  /// When this work's undo step took effect: for a call, when the last effect below it did. To be sent or answered
-  /// is not enough, if the design says what the undo then does.
-  ///
-  /// - Parameter strand: the one that registered it; nil for any.
-  private func undoneAt(_ work: Int, _ undo: StepID, _ strand: StrandPath?) -> EventStep {
-    let record = ledger.works[work]
-    let owed = catalogue.flow.ofUndo[undo] ?? []
-    func hasHappened(_ name: NameID) -> Bool { !effects(named: name, for: record.unit.root).isEmpty }
-    guard owed.allSatisfy({ $0.contains(where: hasHappened) }) else { return never }
-    let calls = record.calls.filter {
-      ledger.calls[$0].step == undo && (strand == nil || ledger.calls[$0].strand == strand)
-    }
-    let below = calls.flatMap { effects(belowCall: $0) }.map { ledger.effects[$0].lastAt }
-    if let last = below.max() { return last }
-    return record.undone.last { $0.step == undo && (strand == nil || $0.strand == strand) }?.at ?? never
   }
 }

@@ -15,21 +15,24 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
           && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap { evidence.ledger.works[$0].recognised }
             .contains { evidence.catalogue.names[$0.index].contains(name) }
       }
-      let asked = group.filter { !evidence.isSuperseded($0, in: group, under: root.root) }
-      let standing = asked.map { name in
-        (isCommon || isDeduplicated(name)
-          ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root))
-          .filter { !evidence.isUndone[$0] }
+      func applied(_ name: NameID) -> [Int] {
+        // The row of the trigger that won the race is not the loser's.
+        if !evidence.rejectedWrites(of: name, under: root.root).isEmpty {
+          return evidence.effects(named: name, under: root.root)
+        }
+        return isCommon || isDeduplicated(name)
+          ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root)
       }
+      let standing = group.map { applied($0).filter { !evidence.isUndone[$0] } }
       let present = standing.filter { !$0.isEmpty }
-      guard !present.isEmpty, present.count < asked.count else { continue }
+      guard !present.isEmpty, present.count < group.count else { continue }
       let last = present.joined().max { evidence.ledger.effects[$0].lastAt < evidence.ledger.effects[$1].lastAt }
       guard let last, let work = evidence.ledger.effects[last].works.last else { continue }
       let unit = evidence.ledger.works[work].unit
       var anomaly = Anomaly(
         .saga, about: .group(position), in: unit, count: present.count, step: evidence.ledger.effects[last].lastAt)
       (anomaly.key, anomaly.root) = (root.root, root.root)
-      anomaly.standing = zip(asked, standing).filter { !$1.isEmpty }.map(\.0)
+      anomaly.standing = zip(group, standing).filter { !$1.isEmpty }.map(\.0)
       anomalies.append(anomaly)
     }
   }
@@ -41,6 +44,7 @@ extension Outcome {
   var sagas: [Anomaly] {
     let works = splits.isEmpty ? [:] : Dictionary(grouping: halfDone, by: \.root)
     return splits.filter { split in
+      guard !evidence.isSuperseded(split) else { return false }
       guard case .group(let position) = split.subject, evidence.catalogue.isLocalGroup[position] else { return true }
       let group = Expectation.allOrNone(evidence.graph.expectations.allOrNone[position])
       return !works[split.root, default: []].contains { evidence.catalogue.concerns($0, group) }
@@ -76,6 +80,25 @@ func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// True for a split group that lacks only superseded writes.
+  func isSuperseded(_ split: Anomaly) -> Bool {
+    guard case .group(let position) = split.subject else { return false }
+    let group = graph.expectations.allOrNone[position]
+    return group.allSatisfy { split.standing.contains($0) || isSuperseded($0, in: group, under: split.root) }
+  }
+
+  /// True if a write of this member was rejected, and the row that exists serves the group as well: it is newer, the
+  /// other members have its key, or the `else` only fetches it (get-or-create).
+  func isSuperseded(_ name: NameID, in group: [NameID], under root: UInt64) -> Bool {
+    rejectedWrites(of: name, under: root).contains { write in
+      guard let row = graph[write].row, let otherwise = row.otherwise?.map({ graph[$0] }) else { return true }
+      let others = graph.stepIDs.filter { catalogue.names[$0.index].contains { $0 != name && group.contains($0) } }
+      return others.allSatisfy { graph[$0].verb.key == row.field }
+        || otherwise.count == 1 && otherwise[0].readsRow && otherwise[0].rowName == name
+          && otherwise[0].row?.branches.allSatisfy(\.isEmpty) == true
+    }
+  }
+
   /// Two runs of one trigger share a record. Where the other one finished, it accounts for one application of each
   /// effect that was there by then, and of those below the calls that it made.
   fileprivate func effects(ofAbortedRun index: Int) -> [Int] {

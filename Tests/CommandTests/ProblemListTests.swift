@@ -82,6 +82,18 @@ import Testing
     #expect(page.hasPrefix("a.yaml has \(count) problem") && page.contains("declared failure"), "\(page)")
   }
 
+  @Test func `an ignored error is reported, also as the last event of its run`() throws {
+    let nodes = """
+      nodes:
+        job: {trigger: every 1h, do: [{call: bank, on_error: ignore}]}
+        bank: {do: [{write: payout, key: hour}]}
+
+      """
+    #expect(try run("check", nodes + "expect: {eventually: [payout]}").status == 1)
+    let page = try run("run", nodes + "expect: {once: [payout]}", "--fault", "{drop: job -> bank}").output
+    #expect(page.contains("EXCUSED") && !page.contains("Nothing was lost"), "\(page)")
+  }
+
   @Test func `two causes that need different edits are two problems, the milder first`() throws {
     #expect(try causes(of: Self.jobs) == ["shortFault", "longOutage"])
     #expect(try causes(of: Self.jobs.replacing("ack: before, ", with: "")) == ["longOutage"])

@@ -49,7 +49,7 @@ extension ReferenceJudge {
     if case .call(let call) = graph[step].verb, call.onError != .fail,
       work.results[step] == .callFailed || isPoisoned && work.results[step] == nil
     {
-      let hasFallback = work.begun.contains { graph[$0].parent == step }
+      let hasFallback = work.begun.contains { graph[$0].parent == step && !graph[$0].verb.isStop }
       return gap(isOutside(key) ? .told : hasFallback ? .handled : .ignored)
     }
     let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil

@@ -9,7 +9,7 @@ struct ReferenceJudge {
   typealias Key = OutcomeTable.Key
 
   enum Excuse: CaseIterable {
-    case callerTold, parked, waiting, gaveUp, expired, compensated, superseded, notOnPath, tolerated
+    case callerTold, parked, waiting, gaveUp, expired, compensated, superseded, notOnPath, ignored, tolerated
   }
 
   /// An expectation holds if each of its violations has an excuse.
@@ -85,6 +85,7 @@ struct ReferenceJudge {
       if all.contains(where: { $0.state == .superseded }) {
         return [Violation(reason: "outdated", excuse: .superseded)]
       }
+      if all.contains(where: { $0.state == .parked }) { return [Violation(reason: "parked", excuse: .parked)] }
       return (all.allSatisfy { $0.state == .skipped } ? all : all.filter { $0.state != .skipped }).map { gap in
         let hasEffect = remaining(root).contains { $0.unit.handler == gap.holder.handler }
         let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
@@ -115,7 +116,7 @@ struct ReferenceJudge {
     case .gaveUp: isOnce || isLong(root) ? .gaveUp : nil
     case .unanswered: isOnce || isOutside(gap.holder) || remaining(root).isEmpty ? .callerTold : nil
     case .handled: isOnce || isLong(root) && (isImplied || isUndone) ? .notOnPath : nil
-    case .ignored: isOnce ? .notOnPath : nil
+    case .ignored: isOnce ? .ignored : nil
     case .skipped: isOnce || isImplied ? .notOnPath : nil
     case .lost: isOnce && failedCleanly(root) ? .callerTold : nil
     }

@@ -9,7 +9,8 @@ enum DualWrite: Rule {
       A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes, transactional \
       nodes and stream jobs are exempt. So is a handler that writes first, deduplicates the write, and is \
       retried until it is done: by a durable caller that never gives up, or by a channel with a `dlq` and a \
-      `redrive` owner. It must have no branch or condition by which a retry could skip the message.
+      `redrive` owner. It must have no branch or condition by which a retry could skip the message. A polling \
+      relay is exempt too: an `every` handler whose only write is its last step, right after its messages.
       """,
     onPlatform: .init(
       what: """
@@ -74,8 +75,16 @@ enum DualWrite: Rule {
       case .none, .idempotent: break
       }
       return finding(in: handler, of: node, design, counts)?.predicting([.partial])
-        .exempt(if: recovery.completes(handler) && isSafeToRepeat(handler, design))
+        .exempt(if: recovery.completes(handler) && isSafeToRepeat(handler, design) || isRelay(handler, design))
     }
+  }
+
+  /// True for the polling relay of an outbox: a durable timer repeats it until it has sent, and then marked, its row.
+  private static func isRelay(_ handler: HandlerID, _ design: Design) -> Bool {
+    let steps = design.index.steps(of: handler)
+    return design.graph[handler].triggers.allSatisfy { if case .every = $0 { true } else { false } }
+      && steps.drop { !design.graph[$0].isMessage }.drop { design.graph[$0].isMessage }.count == 1
+      && !steps.dropLast().contains(where: design.isWrite)
   }
 
   /// True if a retry repeats no write, and no message can reach its consumer before a write.

@@ -35,10 +35,12 @@ enum TimerInMemory: Rule {
     for handler in graph.handlerIDs where design.index.isCore(graph[handler].node) {
       let node = design.node(of: handler)
       if graph[handler].triggers.contains(where: \.isInMemory) {
+        let isAtomic = design.index.steps(of: handler).count(where: design.bearsWork) == 1
         findings.append(
           Finding(
             node.name, "`\(node.name)` has an in-memory timer: firings are skipped while it is down",
-            at: .node(graph[handler].node, key: "trigger")))
+            at: .node(graph[handler].node, key: "trigger")
+          ).predicting(isAtomic ? [.lost] : guide.anomalies))
       }
       guard node.work != .durable else { continue }
       for step in design.index.steps(of: handler) {

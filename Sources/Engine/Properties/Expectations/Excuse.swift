@@ -5,7 +5,7 @@ public import ProgressGraph
 public struct Excuse: Equatable, Sendable {
   /// The closed list of excuses. A violation that has none of them stands.
   public enum Kind: String, CaseIterable, Codable, Sendable {
-    case callerTold, parked, waiting, gaveUp, compensated, superseded, expired, notOnPath, tolerated
+    case callerTold, parked, waiting, gaveUp, compensated, superseded, expired, notOnPath, ignored, tolerated
   }
 
   public let kind: Kind
@@ -26,6 +26,7 @@ public struct Excuse: Equatable, Sendable {
     case .superseded: "a newer version or another trigger replaced the work of \(node)"
     case .expired: "the record for \(node) expired after a day or more"
     case .notOnPath: "\(node) took a path without the effect"
+    case .ignored: "\(node) ignored an error, which only `eventually` forbids"
     case .tolerated: "the file tolerates it"
     }
   }

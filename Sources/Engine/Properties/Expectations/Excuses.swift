@@ -33,16 +33,17 @@ final class Excuses {
       gap.state = .superseded
       return [gap]
     }
-    func weight(_ gap: Gap) -> Int { gap.state == .skipped ? 0 : [.handled, .ignored].contains(gap.state) ? 1 : 2 }
-    let highest = all.map(weight).max()
-    return all.filter { weight($0) == highest }
+    // One redrive is enough for one effect, whatever became of the other ways to it.
+    if !catalogue.copied.contains(name), let parked = all.first(where: { $0.state == .parked }) { return [parked] }
+    let highest = all.map(\.state.rank).max()
+    return all.filter { $0.state.rank == highest }
   }
 
   func excuse(for gap: Gap, before name: NameID, in row: Outcome.Row, isOnce: Bool) -> Excuse? {
     let isImplied = graph.expectations.impliesEventually
     var kind: Excuse.Kind? =
       switch gap.state {
-      case .parked: .parked
+      case .parked, .forwarded: .parked
       case .expired: .expired
       case .cancelled: .compensated
       case .superseded: .superseded
@@ -52,7 +53,7 @@ final class Excuses {
       case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
       case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
       case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
-      case .ignored: isOnce ? .notOnPath : nil
+      case .ignored: isOnce ? .ignored : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
       case .lost: nil
       }
@@ -109,8 +110,10 @@ final class Excuses {
   }
 
   private func pendingGaps(under root: UInt64) -> [Gap] {
-    gaps[root].filter {
+    let hasLoss = gaps[root].contains { [.lost, .ignored, .gaveUp].contains($0.state) && !$0.effects.isEmpty }
+    return gaps[root].filter {
       [.parked, .expired].contains($0.state) || $0.state == .stuck && mayWait($0.handler, under: root)
+        || $0.state == .forwarded && !hasLoss
     }
   }
 
@@ -119,7 +122,7 @@ final class Excuses {
     guard let first = pending.first, evidence.canFinish(halfDone, by: eachOnce(pending.map(\.handler))) else {
       return nil
     }
-    let kind: Excuse.Kind = first.state == .parked ? .parked : first.state == .expired ? .expired : .waiting
+    let kind: Excuse.Kind = first.state == .stuck ? .waiting : first.state == .expired ? .expired : .parked
     return Excuse(kind: kind, handler: first.handler, step: first.step)
   }
 

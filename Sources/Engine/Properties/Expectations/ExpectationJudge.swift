@@ -108,7 +108,7 @@ struct ExpectationJudge {
       case .skipped: .skipped
       case .ignored, .handled: .swallowed
       case .told, .unanswered, .gaveUp: .abandoned
-      case .lost, .stuck, .parked, .expired, .cancelled, .superseded, nil: .omitted
+      case .lost, .stuck, .parked, .forwarded, .expired, .cancelled, .superseded, nil: .omitted
       }
     let node = gap.map { evidence.graph[$0.handler].node } ?? evidence.ledger.root(root)?.node
     return CleanFailure(root: root, step: gap?.step ?? 0, reason: reason, abandonedBy: node, subject: node ?? start)

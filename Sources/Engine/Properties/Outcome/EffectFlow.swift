@@ -27,7 +27,13 @@ struct EffectFlow: Sendable {
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
     listed = IdentifierSet(expected.eventually)
-    let onAnyPath = Self.closure(of: names.map { $0.filter(listed.contains) }, in: index) { _ in true }
+    let owed = index.graph.stepIDs.map { [ofRunning] step in
+      let missed = index.steps(missedBy: step)
+      return names[step.index]
+        + (missed.isEmpty
+          ? [] : expected.eventually.filter { name in missed.contains { ofRunning[$0.index].contains(name) } })
+    }
+    let onAnyPath = Self.closure(of: owed.map { $0.filter(listed.contains) }, in: index) { _ in true }
     for step in ofRunning.indices { ofRunning[step].formUnion(onAnyPath[step]) }
   }
 
@@ -82,6 +88,13 @@ extension Graph {
 }
 
 extension GraphIndex {
+  /// The steps of the consumers, if none of them handles the event that this step publishes.
+  fileprivate func steps(missedBy step: StepID) -> [StepID] {
+    guard case .publish(let publish) = graph[step].verb else { return [] }
+    let all = receivers(of: step).lazy.flatMap(steps(of:))
+    return all.contains { runs($0, for: publish.event) } ? [] : Array(all)
+  }
+
   /// False if a `when` of the step, or of a step around it, names another event.
   func runs(_ step: StepID, for event: NameID?) -> Bool {
     self[step].event == nil || graph.nesting(of: step).allSatisfy { graph[$0].when ?? event == event }

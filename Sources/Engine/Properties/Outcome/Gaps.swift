@@ -7,6 +7,18 @@ struct Gap {
   /// Of several copies of one record, the lowest state counts.
   enum State: Comparable {
     case parked, expired, stuck, skipped, lost, handled, ignored, told, unanswered, gaveUp, cancelled, superseded
+    /// A dead letter that a node consumes.
+    case forwarded
+
+    /// Of the gaps before one effect, only those of the highest rank need an excuse.
+    var rank: Int {
+      switch self {
+      case .skipped: 0
+      case .forwarded: 1
+      case .handled, .ignored: 2
+      case .parked, .expired, .stuck, .lost, .told, .unanswered, .gaveUp, .cancelled, .superseded: 3
+      }
+    }
   }
 
   var state: State
@@ -116,7 +128,10 @@ struct Gaps {
       if let letter = copies(of: position).first(where: { $0.channel == queue && $0.expiredAt >= 0 }) {
         return evidence.outlastsRetention(of: letter) ? .expired : .lost
       }
-      return evidence.isRead(queue) || graph[queue].keepsUnread ? .parked : .lost
+      let readers = catalogue.index.recipients(of: queue)
+      guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? .parked : .lost }
+      // An infrastructure file does not say what the consumer does.
+      return graph.isOnPlatform || readers.contains { catalogue.bearsWork[$0.index] } ? .forwarded : .lost
     }
     if consumer?.acknowledgedAt ?? never < 0, evidence.outlastsRetention(of: record) { return .expired }
     if consumer?.isDone == true { return .lost }

@@ -18,7 +18,7 @@ extension Evidence {
     if hasHandledFailure(at: step, in: position) {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
       if meetsOwnClaim(at: step, in: position, of: position) { return .lost }
-      return hasFallenBack(from: step, work.begun) ? .handled : .ignored
+      return state(afterFallbackOf: step, in: work)
     }
     if graph[step].verb.output != nil, work.ended.contains(step) {
       let hasOutbox = catalogue.index[step].transaction != nil || graph[work.unit.node].work == .transactional
@@ -41,6 +41,19 @@ extension Evidence {
     else { return false }
     // A poisoned call fails before it is made.
     return !failedCalls(at: step, in: position).isEmpty || facts.neverHeals && begun.contains(step)
+  }
+
+  /// A fallback that only logs or stops leaves no trace of the failure. One that sends to an owner's queue parks it.
+  private func state(afterFallbackOf call: StepID, in work: WorkRecord) -> Gap.State {
+    let steps = catalogue.index.steps(of: work.unit.handler).filter {
+      $0 != call && work.begun.contains($0) && graph.nesting(of: $0).contains(call)
+    }
+    let queues = work.effects.map { ledger.effects[$0].step }.filter(steps.contains).compactMap {
+      graph[$0].verb.output
+    }
+    if queues.contains(where: { graph[$0].redrive != nil && graph[$0].keepsUnread && !isRead($0) }) { return .parked }
+    let acts = steps.contains { graph[$0].verb.ownEffect != nil || catalogue.index.vertex(after: $0) != nil }
+    return acts ? .handled : .ignored
   }
 
   private func hasFallenBack(from step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
@@ -106,10 +119,11 @@ extension Evidence {
     }
     let handler = ledger.works[owner].unit.handler
     let claims = effects(named: row, under: work.unit.root).filter { graph[ledger.effects[$0].step].rowName == row }
-    // A retry that another call or record carries is new work, and the attempt that it replaces never finishes.
+    // A retry that another call or record carries is new work, and the attempt that it replaces has failed.
     let isRetry = claims.flatMap { ledger.effects[$0].works }.flatMap(callers).contains { other in
       let earlier = ledger.works[other]
-      return other != owner && earlier.unit.handler == handler && !earlier.isFinished && !isUnfinishedRun(earlier)
+      return other != owner && earlier.unit.handler == handler && !isUnfinishedRun(earlier)
+        && (!earlier.isFinished || earlier.calls.contains { ledger.calls[$0].hasFailed })
     }
     guard !isRead || ledger.rows.has(position, read: step, isFound: false) else { return isRetry }
     // A message may have carried the claim.

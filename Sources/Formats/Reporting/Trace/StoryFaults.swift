@@ -30,7 +30,9 @@ struct StoryFaults {
   ///   - noticedAt: the positions of the failures and retries that the faults have to explain.
   ///   - mustExist: false if the design can do the damage by itself, so that only a direct hit counts.
   func beats(noticedAt trouble: [Int], mustExist: Bool) -> [StoryBeat] {
-    let suspects = trouble.flatMap { [request[$0].node, request.target(of: request[$0])] }
+    let suspects = trouble.filter(request.all.indices.contains).flatMap {
+      [request[$0].node, request.target(of: request[$0])]
+    }
     let scored = candidates.map { (position: $0, score: score(of: $0, suspects: suspects)) }
     let best = scored.map(\.score).max() ?? 0
     guard isDecided || mustExist || best == Self.direct else { return [] }

@@ -52,6 +52,17 @@ import Testing
     #expect(try finding("HW201", in: check(Self.harmless.replacing(old, with: new))).severity == .error)
   }
 
+  @Test(arguments: [("every", false), ("cron", true)])
+  func `a polling relay with a durable timer is no dual write`(timer: String, isFound: Bool) {
+    let text = """
+      nodes:
+        relay: {trigger: \(timer) 1m, do: [{send: jobs}, {write: sent, key: id}]}
+        worker: {trigger: jobs, do: [{effect: parcel, key: id}]}
+      expect: {once: [parcel]}
+      """
+    #expect(check(text) { $0.faults = 0 }.findings.contains { $0.code == "HW201" } == isFound)
+  }
+
   @Test func `an input that no run used keeps the error`() throws {
     let text = """
       workflow: {start: web}

@@ -22,7 +22,7 @@ public enum BenchJSON {
       writer.words("warnings", report.warnings)
       write(report.order, to: &writer)
       write(report.finding, outcome.run, to: &writer)
-      if report.finding.violation == nil, report.order.mode == .run { writer.steps("steps", report.steps) }
+      if report.finding.violation == nil, report.order.mode == .run { writer.steps(report.steps) }
       if let milliseconds = outcome.milliseconds {
         writer.field("seconds", Double(milliseconds) / 1_000)
         writer.field("statesPerSecond", outcome.statesPerSecond)
@@ -56,7 +56,7 @@ public enum BenchJSON {
       writer.field("name", violation.law.name)
       writer.field("message", violation.law.message)
       if let seed = violation.seed { writer.field("seed", seed) }
-      writer.steps("steps", violation.steps)
+      writer.steps(violation.steps)
       writer.field("run", run)
     }
     writer.field("withinTolerance", finding.violation?.isWithinTolerance ?? true)
@@ -68,8 +68,8 @@ extension JSONWriter {
   fileprivate mutating func scalar(_ key: String, _ value: String) {
     if let number = Int(value) {
       field(key, number)
-    } else if value == "true" || value == "false" {
-      field(key, value == "true")
+    } else if let flag = Bool(value) {
+      field(key, flag)
     } else {
       field(key, value)
     }
@@ -81,8 +81,8 @@ extension JSONWriter {
     }
   }
 
-  fileprivate mutating func steps(_ key: String, _ steps: [BenchStep]) {
-    list(key, Array(steps.enumerated())) { writer, numbered in
+  fileprivate mutating func steps(_ steps: [BenchStep]) {
+    list("steps", Array(steps.enumerated())) { writer, numbered in
       let step = numbered.element
       writer.field("step", numbered.offset + 1)
       switch step.shape {

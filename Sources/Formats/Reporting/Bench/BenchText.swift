@@ -55,16 +55,17 @@ public struct BenchText {
     }
     text.title(order.kind.rawValue, parts)
     let settings = order.kind.settings.map(\.name)
-    line("set", report.configuration.filter { settings.contains($0.name) }.map(\.words), " ", to: &text)
+    let chosen = report.configuration.filter { settings.contains($0.name) }.map(\.words)
+    if !chosen.isEmpty { line("set", [chosen.joined(separator: " ")], to: &text) }
     if !report.weakened.isEmpty {
       text.line("WEAKENED: " + report.weakened.map(\.words).joined(separator: " "), .bad)
     }
     var bounds = Budget.allCases.filter { order.limits[$0] > 0 }.map { "\($0.name) \(order.limits[$0])" }
     if let late = order.lateAnswers { bounds.append("late-answers \(late)") }
-    line("bounds", bounds.isEmpty ? ["nothing"] : bounds, ", ", to: &text)
-    if order.clients != 1 { line("clients", ["\(order.clients)"], ", ", to: &text) }
-    if order.mode == .exhaustive { line("without", order.reductions.turnedOff, ", ", to: &text) }
-    for warning in report.warnings { line("warning", [warning], "", ink: .warning, to: &text) }
+    line("bounds", bounds.isEmpty ? ["nothing"] : bounds, to: &text)
+    if order.clients != 1 { line("clients", ["\(order.clients)"], to: &text) }
+    if order.mode == .exhaustive { line("without", order.reductions.turnedOff, to: &text) }
+    for warning in report.warnings { line("warning", [warning], ink: .warning, to: &text) }
   }
 
   private func words(for mode: BenchOrder.Mode) -> String {
@@ -72,12 +73,10 @@ public struct BenchText {
     return mode == .run ? "the script \(script.name)" : "\(mode.words) after the script \(script.name)"
   }
 
-  private func line(
-    _ label: String, _ words: [String], _ separator: String, ink: Ink = .plain, to text: inout StyledText
-  ) {
+  private func line(_ label: String, _ words: [String], ink: Ink = .plain, to text: inout StyledText) {
     guard !words.isEmpty else { return }
     text.add(label, padded: 10, .muted)
-    text.line(benchWords(words.joined(separator: separator), text.style), ink)
+    text.line(benchWords(words.joined(separator: ", "), text.style), ink)
   }
 
   // MARK: Steps
@@ -138,24 +137,22 @@ public struct BenchText {
   private func writeSummary(to text: inout StyledText) {
     let finding = report.finding
     if let violation = finding.violation {
-      line("broken", ["\(violation.law.id) \(violation.law.name): \(violation.law.message)"], "", ink: .bad, to: &text)
-      if finding.brokenLaws.count > 1 { line("violated", finding.brokenLaws, ", ", ink: .bad, to: &text) }
+      line("broken", ["\(violation.law.id) \(violation.law.name): \(violation.law.message)"], ink: .bad, to: &text)
+      if finding.brokenLaws.count > 1 { line("violated", finding.brokenLaws, ink: .bad, to: &text) }
       if !violation.isWithinTolerance {
-        line("note", ["this took more faults than the unweakened protocol claims to tolerate"], "", to: &text)
+        line("note", ["this took more faults than the unweakened protocol claims to tolerate"], to: &text)
       }
     }
-    line("explored", lookedAt, ", ", to: &text)
+    line("explored", lookedAt, to: &text)
     if finding.acknowledging == 0, finding.violation == nil, report.order.limits[.appends] > 0 {
-      line(
-        "note", ["no append was acknowledged: the invariants were barely tested"], "", ink: .warning, to: &text
-      )
+      line("note", ["no append was acknowledged: the invariants were barely tested"], ink: .warning, to: &text)
     }
     if let milliseconds = outcome.milliseconds {
       let rate = outcome.statesPerSecond.map { ["\($0) a second"] } ?? []
-      line("time", ["\(Double(milliseconds) / 1_000) s"] + rate, ", ", to: &text)
+      line("time", ["\(Double(milliseconds) / 1_000) s"] + rate, to: &text)
     }
-    if !isReplay { line("again", [report.order.again(finding.violation).command], "", to: &text) }
-    if let run = outcome.run { line("saved", ["headway replay \(quoted(run))"], "", to: &text) }
+    if !isReplay { line("again", [report.order.again(finding.violation).command], to: &text) }
+    if let run = outcome.run { line("saved", ["headway replay \(quoted(run))"], to: &text) }
     text.add(finding.verdict.rawValue.uppercased(), finding.verdict.ink)
     text.line("  \(conclusion)")
   }
@@ -182,10 +179,8 @@ public struct BenchText {
   private var conclusion: String {
     let finding = report.finding
     guard let violation = finding.violation else {
-      switch finding.verdict {
-      case .inconclusive: return "no invariant is broken so far; it was stopped before the end"
-      case .pass, .fail, .beyond: return "no invariant is broken"
-      }
+      let isStopped = finding.verdict == .inconclusive
+      return isStopped ? "no invariant is broken so far; it was stopped before the end" : "no invariant is broken"
     }
     let steps = counted(violation.steps.count, "step")
     let seed = violation.seed.map { ", seed \($0)" } ?? ""

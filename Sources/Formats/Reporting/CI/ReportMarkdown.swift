@@ -92,7 +92,7 @@ public enum ReportMarkdown {
 
   private static func measures(of scenario: ScenarioReport) -> [String] {
     guard let load = scenario.load else { return [] }
-    let summary = LoadSummary(load)
+    let summary = LoadSummary(load: load)
     let opening = "Scenario \(markdownCode(scenario.name)) under \(markdownCode(load.load))."
     return ["", ([opening] + summary.sentences.map(markdownSentence)).joined(separator: " ")] + summary.markdownLines
   }

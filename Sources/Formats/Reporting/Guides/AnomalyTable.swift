@@ -5,7 +5,7 @@ import Text
 
 /// Designs against anomalies: which design shows what, and whether its file says so.
 struct AnomalyTable {
-  private let report: Report
+  let report: Report
 
   private enum Cell: String {
     case none = ""
@@ -26,8 +26,6 @@ struct AnomalyTable {
       }
     }
   }
-
-  init(_ report: Report) { self.report = report }
 
   /// Nothing where no design shows anything.
   func write(to text: inout StyledText) {

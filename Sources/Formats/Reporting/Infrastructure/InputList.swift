@@ -4,13 +4,11 @@ import Text
 
 /// The opening of a report on infrastructure files: what was read, and what was found but not read.
 struct InputList {
-  private let report: Report
-  private let listsAll: Bool
+  let report: Report
+  let listsAll: Bool
 
   /// Up to this many designs with something to check have a row each. Of more, only those with findings do.
   private static let mostRows = 8
-
-  init(_ report: Report, listsAll: Bool) { (self.report, self.listsAll) = (report, listsAll) }
 
   func write(to text: inout StyledText) {
     if report.graphs.count == 1, let graph = report.graphs.first, let summary = graph.imported {

@@ -7,9 +7,7 @@ struct LoadSummary {
   /// The row limit of a table; the JSON report has all rows.
   private static let mostRows = 12
 
-  private let load: LoadReport
-
-  init(_ load: LoadReport) { self.load = load }
+  let load: LoadReport
 
   func write(to text: inout StyledText) {
     writeCharts(to: &text)

@@ -37,7 +37,7 @@ enum Ink: String {
 
 /// Signs that have an ASCII form.
 enum Sign {
-  case because, struck, healed, happened, wrong, failed, ticked, gap, dash, separator
+  case because, struck, healed, happened, wrong, failed, ticked, gap, separator
 
   func text(_ glyphs: TextStyle.Glyphs) -> String {
     let isASCII = glyphs == .ascii
@@ -50,7 +50,6 @@ enum Sign {
     case .failed: return isASCII ? "-" : "–"
     case .ticked: return isASCII ? "." : "·"
     case .gap: return isASCII ? ":" : "⋮"
-    case .dash: return isASCII ? "--" : "—"
     case .separator: return isASCII ? "-" : "·"
     }
   }
@@ -60,8 +59,6 @@ enum Sign {
 struct StyledText {
   let style: TextStyle
   private(set) var text = ""
-
-  init(style: TextStyle) { self.style = style }
 
   var bytes: [UInt8] { Array(text.utf8) }
 

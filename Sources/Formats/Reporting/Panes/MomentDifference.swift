@@ -22,11 +22,6 @@ public struct MomentDifference: Equatable, Sendable {
     /// Empty where there was nothing.
     public var before: String
     public var after: String
-
-    public init(_ subject: Subject, _ name: String, _ label: String, before: String, after: String) {
-      (self.subject, self.name, self.label) = (subject, name, label)
-      (self.before, self.after) = (before, after)
-    }
   }
   public private(set) var changes: [Change] = []
 
@@ -92,11 +87,13 @@ public struct MomentDifference: Equatable, Sendable {
     for fact in old.reversed() { rest[fact.label, default: []].append(fact.value) }
     for fact in new {
       let before = rest[fact.label]?.popLast() ?? ""
-      if before != fact.value { changes.append(Change(subject, name, fact.label, before: before, after: fact.value)) }
+      if before != fact.value {
+        changes.append(Change(subject: subject, name: name, label: fact.label, before: before, after: fact.value))
+      }
     }
     for label in old.map(\.label).withoutRepeats {
       for value in (rest[label] ?? []).reversed() where !value.isEmpty {
-        changes.append(Change(subject, name, label, before: value, after: ""))
+        changes.append(Change(subject: subject, name: name, label: label, before: value, after: ""))
       }
     }
   }

@@ -22,7 +22,7 @@ struct Epilogue {
 
   /// Whole sentences, to be printed as one paragraph.
   var sentences: [String] {
-    var sentences = (run.load.map { LoadSummary($0).sentences } ?? []) + opening
+    var sentences = (run.load.map { LoadSummary(load: $0).sentences } ?? []) + opening
     sentences += losses.map(sentence)
     sentences += blame
     sentences += judgement

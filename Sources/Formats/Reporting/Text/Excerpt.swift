@@ -24,8 +24,6 @@ struct Excerpt {
   var related: [Diagnostic.Related] = []
   var notes: [Note]
 
-  private var ink: Ink { severity.ink }
-
   func write(to text: inout StyledText) {
     text.heading(severity, code, message, .strong)
     let lines = [span?.line].compactMap { $0 } + related.map(\.span.line)
@@ -42,7 +40,7 @@ struct Excerpt {
   /// All marks in the order of the file. Marks of one line stand below one another, the line above them once.
   private func writeMarks(at span: SourceSpan, gutter: Int, to text: inout StyledText) {
     let marks =
-      [Mark(span: span, sign: "^", ink: ink, message: "")]
+      [Mark(span: span, sign: "^", ink: severity.ink, message: "")]
       + related.map { Mark(span: $0.span, sign: "-", ink: .accent, message: $0.message) }
     text.blanks(gutter + 2)
     text.line("|", .accent)

@@ -85,7 +85,7 @@ struct ProblemEntry {
       text.line()
     }
     guard let scenario = lead.scenario else { return }
-    if scenario.trace.isEmpty, let load = scenario.load { LoadSummary(load).write(to: &text) }
+    if scenario.trace.isEmpty, let load = scenario.load { LoadSummary(load: load).write(to: &text) }
     text.paragraph(Epilogue(scenario).sentences.joined(separator: " "), indent: 2)
     text.line()
   }

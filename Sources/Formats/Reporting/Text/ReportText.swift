@@ -29,7 +29,9 @@ public enum ReportText {
 
   private static func write(check report: Report, _ detail: Detail, to text: inout StyledText) {
     let isAlone = report.graphs.count == 1
-    if report.hasInfrastructure, detail != .verdict { InputList(report, listsAll: detail == .full).write(to: &text) }
+    if report.hasInfrastructure, detail != .verdict {
+      InputList(report: report, listsAll: detail == .full).write(to: &text)
+    }
     let brief = report.graphs.filter { isOneLine($0, in: report, detail) }
     for graph in brief {
       VerdictLine(of: graph, in: report, isLast: false).summarizing(graph).write(to: &text)
@@ -70,7 +72,7 @@ public enum ReportText {
   private static func summarise(_ report: Report, _ detail: Detail, to text: inout StyledText) {
     var graphFiles = report
     graphFiles.graphs.removeAll { $0.imported != nil || isOneLine($0, in: report, detail) }
-    if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(graphFiles).write(to: &text) }
+    if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(report: graphFiles).write(to: &text) }
     let isSpaced = text.text.hasSuffix("\n\n")
     if !isSpaced, report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
     if !report.isComplete { text.line(stopped, .warning) }

@@ -13,10 +13,6 @@ public struct Story: Equatable, Sendable {
     public var place: Edge.End?
     /// `.fault` for an injected fault, and `.anomaly` for the damage.
     public var kind: TraceEvent.Kind
-
-    public init(text: String, step: Int, place: Edge.End?, kind: TraceEvent.Kind) {
-      (self.text, self.step, self.place, self.kind) = (text, step, place, kind)
-    }
   }
 
   public static let mostLines = 5
@@ -40,10 +36,10 @@ public struct Story: Equatable, Sendable {
     self.init(damage, in: RequestTrace(trace, root: damage.request(in: trace, key: key), graph: graph))
   }
 
-  public init(of violation: ViolationReport, graph: Graph? = nil) {
+  public init(of violation: ViolationReport) {
     self.init(
       of: violation.trace, code: violation.code, subject: violation.subject, key: violation.key,
-      account: violation.account, graph: graph)
+      account: violation.account)
   }
 
   public init(of anomaly: AnomalyReport, in trace: [TraceEvent], graph: Graph? = nil) {
@@ -74,12 +70,11 @@ public struct Story: Equatable, Sendable {
 
   private init(_ damage: Damage, in request: RequestTrace, decisive: [TraceEvent] = []) {
     let end = damage.position(in: request)
-    let last = damage.line(at: end, in: request)
-    let causes = StoryCauses(of: damage, at: end, in: request, decisive: decisive).ranked
+    var last = damage.line(at: end, in: request)
+    let causes = StoryCauses(damage: damage, end: end, request: request, decisive: decisive).ranked
     // Steps repeat within a story, so the position in the trace decides the order.
     let kept = causes.prefix(Self.mostLines - 1).sorted { $0.position < $1.position }.map(\.line)
-    var final = last
-    final.step = max(last.step, kept.last?.step ?? 0)
-    self.init(title: damage.title(in: request), lines: request.all.isEmpty ? [] : kept + [final])
+    last.step = max(last.step, kept.last?.step ?? 0)
+    self.init(title: damage.title(in: request), lines: request.all.isEmpty ? [] : kept + [last])
   }
 }

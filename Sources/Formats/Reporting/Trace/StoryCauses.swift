@@ -10,16 +10,12 @@ import Text
 
 /// Selects the events that caused the damage to one request.
 struct StoryCauses {
-  private let damage: Damage
+  let damage: Damage
   /// The position in the trace of the event that is the damage; nil if the damage is that something never happens.
-  private let end: Int?
-  private let request: RequestTrace
+  let end: Int?
+  let request: RequestTrace
   /// The faults without which the damage does not occur; empty if that is not known.
-  private let decisive: [TraceEvent]
-
-  init(of damage: Damage, at end: Int?, in request: RequestTrace, decisive: [TraceEvent]) {
-    (self.damage, self.end, self.request, self.decisive) = (damage, end, request, decisive)
-  }
+  let decisive: [TraceEvent]
 
   /// The causes, those that a story needs most first.
   var ranked: [StoryBeat] {

@@ -164,11 +164,11 @@ public enum ReportSARIF {
   /// One thread for each actor, in the order in which they first act; `executionOrder` puts their lines in one order.
   private static func write(_ flow: [Int], of trace: [TraceEvent], in file: String, to writer: inout JSONWriter) {
     var lanes: [(actor: String, lines: [Int])] = []
-    let positions = Dictionary(grouping: flow) { trace[$0].lane }
-    for lane in flow.map({ trace[$0].lane }).withoutRepeats {
+    for lines in flow.grouped(by: { trace[$0].lane }) {
+      let lane = trace[lines[0]].lane
       // The ids of threads must differ, and a queue may be named like its consumer.
       let isTaken = lanes.contains { $0.actor == lane.actor }
-      lanes.append((isTaken ? "\(lane.actor)/thread/\(lanes.count + 1)" : lane.actor, positions[lane] ?? []))
+      lanes.append((isTaken ? "\(lane.actor)/thread/\(lanes.count + 1)" : lane.actor, lines))
     }
     writer.list("codeFlows", [lanes]) { writer, lanes in
       if let remark = DecisiveEvents.remark(showing: flow.count, of: trace) { write("message", remark, to: &writer) }
@@ -216,13 +216,8 @@ public enum ReportSARIF {
   /// A relative reference: everything that would be more than a path is escaped.
   private static func uri(of path: String) -> String {
     path.utf8.map { byte in
-      switch byte {
-      case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "/"), UInt8(ascii: "."), UInt8(ascii: "-"),
-        UInt8(ascii: "_"), UInt8(ascii: "~"):
-        String(Unicode.Scalar(byte))
-      default: "%" + hexadecimal(UInt64(byte), digits: 2).uppercased()
-      }
+      let scalar = Unicode.Scalar(byte)
+      return scalar.isAlphanumeric(or: "/.-_~") ? "\(scalar)" : "%" + hexadecimal(UInt64(byte), digits: 2).uppercased()
     }.joined()
   }
 }

@@ -27,8 +27,8 @@ extension Advice {
 
   /// The remedies as a phrase. Remedies with the same purpose share one clause: `purpose (edit, edit)`.
   private var changes: String {
-    let clauses = remedies.map(\.purpose).withoutRepeats.map { purpose in
-      "\(purpose) (\(remedies.filter { $0.purpose == purpose }.map(\.edit).joined(separator: ", ")))"
+    let clauses = remedies.grouped(by: \.purpose).map { alike in
+      "\(alike[0].purpose) (\(alike.map(\.edit).joined(separator: ", ")))"
     }
     return enumerated(clauses)
   }

@@ -4,15 +4,16 @@ import Text
 /// direction marks and, in ASCII mode, all non-ASCII characters.
 func printable(_ text: String, _ glyphs: TextStyle.Glyphs) -> String {
   if text.utf8.allSatisfy({ (0x20...0x7E).contains($0) }) { return text }
-  var result = String.UnicodeScalarView()
-  for scalar in text.unicodeScalars {
-    if scalar.isUnsafeToPrint {
-      result.append(glyphs == .ascii ? "?" : "\u{FFFD}")
-    } else if glyphs == .ascii, !scalar.isASCII {
-      result.append("?")
-    } else {
-      result.append(scalar)
-    }
+  let scalars = text.unicodeScalars.map { scalar -> Unicode.Scalar in
+    if glyphs == .ascii { return scalar.isASCII && !scalar.isUnsafeToPrint ? scalar : "?" }
+    return scalar.isUnsafeToPrint ? "\u{FFFD}" : scalar
   }
-  return String(result)
+  return String(String.UnicodeScalarView(scalars))
+}
+
+extension Unicode.Scalar {
+  /// True for an ASCII letter or digit, and for each of `marks`.
+  func isAlphanumeric(or marks: String) -> Bool {
+    isASCII && (Character(self).isLetter || Character(self).isNumber) || marks.unicodeScalars.contains(self)
+  }
 }

@@ -15,12 +15,7 @@ extension GraphReport {
   }
 
   private func safe(_ word: String) -> String {
-    let letters = word.unicodeScalars.map { scalar -> Character in
-      switch scalar {
-      case "a"..."z", "A"..."Z", "0"..."9", "-", "_": Character(scalar)
-      default: "-"
-      }
-    }
+    let letters = word.unicodeScalars.map { $0.isAlphanumeric(or: "-_") ? Character($0) : "-" }
     return letters.isEmpty ? "x" : String(letters.prefix(60))
   }
 }

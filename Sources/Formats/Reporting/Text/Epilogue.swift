@@ -33,34 +33,14 @@ struct Epilogue {
   // MARK: What happened
 
   /// Anomalies of which the same can be said: one clause, however many keys.
-  private struct Loss {
-    var code: AnomalyCode
-    var subject: String
-    var account: AnomalyAccount?
-    var keys: [String]
-    var counts: ClosedRange<Int>
-    var firstStep: Int
-  }
-
-  private var losses: [Loss] {
-    var losses: [Loss] = []
-    for anomaly in run.anomalies where anomaly.code != .overload || run.load == nil {
-      let same = losses.firstIndex {
-        $0.code == anomaly.code && $0.subject == anomaly.subject && $0.account == anomaly.account
-      }
-      if let position = same {
-        let counts = losses[position].counts
-        if losses[position].keys.last != anomaly.key { losses[position].keys.append(anomaly.key) }
-        losses[position].counts = min(counts.lowerBound, anomaly.count)...max(counts.upperBound, anomaly.count)
-        losses[position].firstStep = min(losses[position].firstStep, anomaly.step)
-      } else {
-        losses.append(
-          Loss(
-            code: anomaly.code, subject: anomaly.subject, account: anomaly.account, keys: [anomaly.key],
-            counts: anomaly.count...anomaly.count, firstStep: anomaly.step))
-      }
+  private var losses: [[AnomalyReport]] {
+    struct Kind: Hashable {
+      var code: AnomalyCode
+      var subject: String
+      var account: AnomalyAccount?
     }
-    return losses
+    return run.anomalies.filter { $0.code != .overload || run.load == nil }
+      .grouped { Kind(code: $0.code, subject: $0.subject, account: $0.account) }
   }
 
   private var opening: [String] {
@@ -88,18 +68,22 @@ struct Epilogue {
     return sentences
   }
 
-  private func sentence(_ loss: Loss) -> String {
-    let named = loss.keys.filter { !$0.isEmpty }
+  private func sentence(_ alike: [AnomalyReport]) -> String {
+    let loss = alike[0]
+    let counts = Set(alike.map(\.count)).sorted()
+    var keys: [String] = []
+    for anomaly in alike where anomaly.key != keys.last { keys.append(anomaly.key) }
+    let named = keys.filter { !$0.isEmpty }
     var key = enumerated(Array(named.prefix(2)))
     if named.count > 2 { key = named.prefix(2).joined(separator: ", ") + " and \(thousands(named.count - 2)) more" }
     let subject = "`\(clipped(loss.subject))`"
     let wording = AnomalyWording(code: loss.code, account: loss.account)
-    var clause = wording.clause(subject: subject, key: key, count: loss.counts.lowerBound)
-    if loss.code == .dup, loss.counts.count > 1 { clause += ", for some up to \(loss.counts.upperBound) times" }
+    var clause = wording.clause(subject: subject, key: key, count: counts[0])
+    if loss.code == .dup, let most = counts.dropFirst().last { clause += ", for some up to \(most) times" }
     if [.requestFailed, .requestTimedOut].contains(loss.account?.reason) {
       clause += ", although the workflow must complete"
     }
-    return clause.capitalizedFirst + " (\(loss.code.rawValue), step \(loss.firstStep))."
+    return clause.capitalizedFirst + " (\(loss.code.rawValue), step \(alike.map(\.step).min() ?? loss.step))."
   }
 
   // MARK: What did it
@@ -120,8 +104,7 @@ struct Epilogue {
     var strikes = run.trace.filter { $0.kind == .fault && $0.step <= last }
     if injected.contains(where: { $0.contains("deploy: ") }) {
       // A deploy drains, kills and changes each instance: its first event stands for all three.
-      var seen: Set<TraceEvent.Lane> = []
-      strikes.removeAll { !seen.insert($0.lane).inserted }
+      strikes = strikes.grouped(by: \.lane).map { $0[0] }
     }
     // Only these are events of their own. The step of any other is the last that was seen of the work.
     let areEvents = run.anomalies.allSatisfy { [.dup, .ooo, .stale, .diverge].contains($0.code) }

@@ -51,9 +51,7 @@ enum DecisiveEvents {
     let race = Race(in: trace)?.lines.map(\.position) ?? []
     var kept = Set(race.prefix(8) + race.suffix(8))
     let decisive = trace.indices.filter { trace[$0].verb.decidesRace }
-    for positions in Dictionary(grouping: decisive, by: { trace[$0].verb }).values {
-      kept.formUnion(positions.prefix(3))
-    }
+    for positions in decisive.grouped(by: { trace[$0].verb }) { kept.formUnion(positions.prefix(3)) }
     // Keep the last lock acquisition: if a lock is never released, it is that one.
     if let last = trace.lastIndex(where: { $0.verb == .locked }) { kept.insert(last) }
     return kept

@@ -37,9 +37,8 @@ struct StoryFaults {
     let best = scored.map(\.score).max() ?? 0
     guard isDecided || mustExist || best == Self.direct else { return [] }
     let chosen = scored.filter { isDecided || $0.score == best }.sorted { $0.score > $1.score }
-    var seen: Set<String> = []
     let beats = chosen.prefix(16).map { beat(of: $0.position) }
-    return Array(beats.filter { seen.insert($0.line.text).inserted }.prefix(2))
+    return beats.grouped(by: \.line.text).prefix(2).map { $0[0] }
   }
 
   private static let direct = 2

@@ -30,18 +30,14 @@ public enum BenchMeasuresText {
   public static func bytes(of measures: [BenchMeasures], style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
     let names = measures.map(\.kind.rawValue)
-    let width = (names.map(displayWidth).max() ?? 0) + 2
+    let width = widest(names) + 2
     let cells = measures.map { measure in columns.map { $0.value(measure) } }
-    let widths = columns.indices.map { column in
-      2 + ([columns[column].title] + cells.map { $0[column] }).reduce(0) { max($0, displayWidth($1)) }
-    }
+    let widths = columns.indices.map { column in widest([columns[column].title] + cells.map { $0[column] }) + 2 }
     text.blanks(width)
-    for (column, width) in zip(columns, widths) { text.add(column.title, padded: width, .muted) }
-    text.line()
+    text.line(cells: columns.map(\.title), padded: widths, .muted)
     for (name, row) in zip(names, cells) {
       text.add(name, padded: width, .strong)
-      for (cell, width) in zip(row, widths) { text.add(cell, padded: width) }
-      text.line()
+      text.line(cells: row, padded: widths)
     }
     text.line()
     text.paragraph(

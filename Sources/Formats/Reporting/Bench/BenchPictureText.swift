@@ -29,9 +29,9 @@ struct BenchPictureText {
     let filled = rows.filter { !$0.cells.isEmpty }
     let base = filled.map(\.places.lowerBound).min() ?? 1
     self.base = base
-    nameWidth = rows.map { displayWidth($0.name) }.max() ?? 0
-    roleWidth = rows.map { displayWidth($0.role) }.max() ?? 0
-    cellWidth = filled.flatMap(\.cells).map { displayWidth($0.notation) }.max() ?? 0
+    nameWidth = widest(rows.map(\.name))
+    roleWidth = widest(rows.map(\.role))
+    cellWidth = widest(filled.flatMap(\.cells).map(\.notation))
     columns = filled.map { Int($0.places.upperBound - base) }.max() ?? 0
     isSegmented = pictures.contains(where: \.isSegmented)
   }
@@ -48,8 +48,7 @@ struct BenchPictureText {
   func write(_ picture: LogPicture, after before: LogPicture, to text: inout StyledText) {
     for row in picture.rows where !before.rows.contains(row) { write(row, to: &text) }
     for row in before.rows where !picture.rows.contains(where: { $0.name == row.name }) {
-      text.blanks(Self.indent + 2)
-      text.add(row.name, padded: nameWidth + 2)
+      text.add(row.name, indent: Self.indent + 2, padded: nameWidth + 2)
       text.line("is gone", .muted)
     }
     if picture.facts != before.facts { write(picture.facts, to: &text) }
@@ -72,8 +71,7 @@ struct BenchPictureText {
     } else {
       text.add(row.isPaused ? "=" : " ", .warning)
     }
-    text.blanks(1)
-    text.add(row.name, padded: nameWidth + 2, row.isUp ? .strong : .muted)
+    text.add(row.name, indent: 1, padded: nameWidth + 2, row.isUp ? .strong : .muted)
     text.add(benchWords(row.role, text.style), padded: roleWidth + 2, row.isUp ? .plain : .muted)
     let skipped = row.cells.isEmpty ? 0 : Int(row.places.lowerBound - base)
     text.blanks(skipped * (cellWidth + 1))
@@ -89,8 +87,7 @@ struct BenchPictureText {
 
   private func write(_ facts: [String], to text: inout StyledText) {
     guard !facts.isEmpty else { return }
-    text.blanks(Self.indent + 2)
-    text.line(benchWords(facts.joined(separator: ", "), text.style), .accent)
+    text.line(benchWords(facts.joined(separator: ", "), text.style), indent: Self.indent + 2, .accent)
   }
 
   private static func ink(of cell: LogPicture.Cell) -> Ink {

@@ -87,8 +87,7 @@ public struct BenchText {
     guard !steps.isEmpty || report.order.mode == .run else { return }
     picture.write(report.start, to: &text)
     for line in BenchPictureText.legend + report.order.kind.abbreviations {
-      text.blanks(8)
-      text.line(benchWords(line, text.style), .muted)
+      text.line(benchWords(line, text.style), indent: 8, .muted)
     }
     text.line()
     var before = report.start
@@ -117,20 +116,16 @@ public struct BenchText {
       text.line(benchWords(label, style))
     }
     for observation in step.observations {
-      text.blanks(6)
-      text.add(.happened, .strong)
+      text.add(.happened, indent: 6, .strong)
       text.line(" \(benchWords(observation, style))", .strong)
     }
     for law in step.broken {
-      text.blanks(6)
-      text.add(.wrong, .bad)
+      text.add(.wrong, indent: 6, .bad)
       text.line(" \(law.id) \(law.name): \(benchWords(law.message, style))", .bad)
     }
   }
 
-  private var actorWidth: Int {
-    2 * (report.machines.map { displayWidth($0) }.max() ?? 0) + 6
-  }
+  private var actorWidth: Int { 2 * widest(report.machines) + 6 }
 
   // MARK: What it comes to
 

@@ -35,11 +35,10 @@ struct AnomalyTable {
     guard !codes.isEmpty else { return }
     let widths = codes.map { max(4, $0.rawValue.utf8.count) + 1 }
     let room = text.style.width - widths.reduce(0, +) - 2
-    let names = min(max(12, room), report.graphs.labels().map { displayWidth($0) }.max() ?? 0)
+    let names = min(max(12, room), widest(report.graphs.labels()))
     text.line()
     text.add("design", padded: names + 2, .muted)
-    for (code, width) in zip(codes, widths) { text.add(code.rawValue, padded: width, .muted) }
-    text.line()
+    text.line(cells: codes.map(\.rawValue), padded: widths, .muted)
     for (graph, label) in zip(report.graphs, report.graphs.labels { fitting($0, names) }) {
       let fits = displayWidth(label) <= names
       if !fits { text.line(label) }

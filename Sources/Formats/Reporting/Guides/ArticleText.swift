@@ -41,11 +41,10 @@ public enum ArticleText {
     var text = StyledText(style: style)
     for kind in Article.Kind.allCases {
       let articles = Article.all.filter { $0.kind == kind }
-      let width = articles.map { displayWidth($0.code) }.max() ?? 0
+      let width = widest(articles.map(\.code))
       text.line(kind.heading, .accent)
       for article in articles {
-        text.blanks(2)
-        text.add(article.code, padded: width + 2, .strong)
+        text.add(article.code, indent: 2, padded: width + 2, .strong)
         text.line(clipped(article.title, to: style.width - width - 4))
       }
       text.line()

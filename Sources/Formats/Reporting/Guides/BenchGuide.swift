@@ -8,7 +8,7 @@ public enum BenchGuide {
 
   public static func protocols(style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
-    let width = BenchKind.allCases.map { displayWidth($0.rawValue) }.max() ?? 0
+    let width = widest(BenchKind.allCases.map(\.rawValue))
     for kind in BenchKind.allCases {
       text.add(kind.rawValue, padded: width + 2, .strong)
       text.line(kind.title)
@@ -34,7 +34,7 @@ public enum BenchGuide {
     var text = StyledText(style: style)
     text.add(kind.rawValue, .strong)
     text.line("  \(kind.title)")
-    let width = (kind.settings + kind.knobs).map { displayWidth($0.name) }.max() ?? 0
+    let width = widest((kind.settings + kind.knobs).map(\.name))
     write("--set", kind.settings, "sizes and modes of the log; the default comes first", width, to: &text)
     write("--weaken", kind.knobs, "protocol rules; any value but the first weakens the rule", width, to: &text)
     return text.bytes
@@ -48,11 +48,9 @@ public enum BenchGuide {
     text.add(option, .accent)
     text.line("  \(words)", .muted)
     for knob in knobs {
-      text.blanks(2)
-      text.add(knob.name, padded: width + 2)
+      text.add(knob.name, indent: 2, padded: width + 2)
       text.line(knob.meaning)
-      text.blanks(width + 4)
-      text.line(knob.values.joined(separator: " | "), .muted)
+      text.line(knob.values.joined(separator: " | "), indent: width + 4, .muted)
     }
   }
 

@@ -36,8 +36,7 @@ struct InputList {
       let words = summary + (status.isEmpty ? clean : status.joined(separator: ", "))
       let verdict = graph.verdict(failOn: report.failOn)
       let ink = verdict == .pass ? .muted : ReportText.ink(of: verdict)
-      text.blanks(2)
-      text.add(graph.file, padded: width)
+      text.add(graph.file, indent: 2, padded: width)
       if max(width, displayWidth(graph.file)) + displayWidth(words) + 4 <= text.style.width {
         text.line("  " + words, ink)
       } else {

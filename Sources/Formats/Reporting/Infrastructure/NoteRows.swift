@@ -85,8 +85,7 @@ struct NoteRows {
   }
 
   private func writeDetail(_ words: String, _ label: String, to text: inout StyledText) {
-    text.blanks(StyledText.rowIndent + 2)
-    text.add(label, padded: 6, .strong)
+    text.add(label, indent: StyledText.rowIndent + 2, padded: 6, .strong)
     text.hanging(words, indent: StyledText.rowIndent + 10, .muted)
   }
 }

@@ -46,13 +46,10 @@ public struct LoadStudyText {
 
   private mutating func table(_ header: [String], _ rows: [Row]) {
     let all = [Row(cells: header, ink: .strong)] + rows
-    let widths = header.indices.map { column in
-      all.map { displayWidth(printable($0.cells[column], text.style.glyphs)) }.max() ?? 0
-    }
+    let widths = header.indices.map { column in widest(all.map { printable($0.cells[column], text.style.glyphs) }) + 3 }
     text.line()
     for row in all {
-      for (cell, width) in zip(row.cells, widths) { text.add(cell, padded: width + 3, row.ink) }
-      text.line()
+      text.line(cells: row.cells, padded: widths, row.ink)
       if isVerbose, let command = row.command { text.line("    \(command)", .muted) }
     }
   }

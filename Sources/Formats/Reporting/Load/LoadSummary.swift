@@ -12,7 +12,7 @@ struct LoadSummary {
   func write(to text: inout StyledText) {
     writeCharts(to: &text)
     for table in tables {
-      let widths = table[0].indices.map { column in table.map { displayWidth($0[column]) }.max() ?? 0 }
+      let widths = table[0].indices.map { column in widest(table.map { $0[column] }) }
       for (position, row) in table.enumerated() {
         let ink: Ink = position == 0 ? .muted : .plain
         text.add(row[0], padded: widths[0], ink)

@@ -62,7 +62,8 @@ struct StyledText {
 
   var bytes: [UInt8] { Array(text.utf8) }
 
-  mutating func add(_ stretch: String, _ ink: Ink = .plain) {
+  mutating func add(_ stretch: String, indent: Int = 0, _ ink: Ink = .plain) {
+    blanks(indent)
     let safe = printable(stretch, style.glyphs)
     if style.isColoured, ink != .plain, !safe.isEmpty {
       text += "\u{1B}[\(ink.rawValue)m\(safe)\u{1B}[0m"
@@ -71,11 +72,13 @@ struct StyledText {
     }
   }
 
-  mutating func add(_ sign: Sign, _ ink: Ink = .plain) { add(sign.text(style.glyphs), ink) }
+  mutating func add(_ sign: Sign, indent: Int = 0, _ ink: Ink = .plain) {
+    add(sign.text(style.glyphs), indent: indent, ink)
+  }
 
   /// Adds the stretch and blanks up to this many columns.
-  mutating func add(_ stretch: String, padded width: Int, _ ink: Ink = .plain) {
-    add(stretch, ink)
+  mutating func add(_ stretch: String, indent: Int = 0, padded width: Int, _ ink: Ink = .plain) {
+    add(stretch, indent: indent, ink)
     blanks(width - displayWidth(printable(stretch, style.glyphs)))
   }
 
@@ -87,10 +90,16 @@ struct StyledText {
   mutating func blanks(_ count: Int) { text += String(repeating: " ", count: max(0, count)) }
 
   /// Ends the line; blanks at its end, which columns leave behind, go.
-  mutating func line(_ stretch: String = "", _ ink: Ink = .plain) {
-    add(stretch, ink)
+  mutating func line(_ stretch: String = "", indent: Int = 0, _ ink: Ink = .plain) {
+    add(stretch, indent: indent, ink)
     while text.utf8.last == UInt8(ascii: " ") { text.removeLast() }
     text += "\n"
+  }
+
+  /// A line of a table, with each cell padded to the width of its column.
+  mutating func line(cells: [String], padded widths: [Int], _ ink: Ink = .plain) {
+    for (cell, width) in zip(cells, widths) { add(cell, padded: width, ink) }
+    line()
   }
 
   /// A paragraph, wrapped; its later lines start at `indent` too.
@@ -102,8 +111,7 @@ struct StyledText {
   /// Wrapped text that starts on the current line; its later lines start at `indent`.
   mutating func hanging(_ words: String, indent: Int, _ ink: Ink = .plain) {
     for (position, row) in wrapped(printable(words, style.glyphs), to: style.width - indent).enumerated() {
-      if position > 0 { blanks(indent) }
-      line(row, ink)
+      line(row, indent: position > 0 ? indent : 0, ink)
     }
   }
 
@@ -118,3 +126,6 @@ struct StyledText {
     line()
   }
 }
+
+/// The display width of the widest text; 0 if there is none.
+func widest(_ texts: some Sequence<String>) -> Int { texts.map { displayWidth($0) }.max() ?? 0 }

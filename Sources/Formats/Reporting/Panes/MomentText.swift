@@ -156,7 +156,7 @@ public struct MomentText {
     let other = other ?? moment
     let changes = MomentDifference(from: other, to: moment, in: graph).changes
     let arrow = text.style.glyphs == .ascii ? "->" : "→"
-    let (names, labels) = (changes.map { displayWidth($0.name) }.max() ?? 0, changes.map { displayWidth($0.label) })
+    let (names, labels) = (widest(changes.map(\.name)), changes.map { displayWidth($0.label) })
     text.line("step \(other.step) \(arrow) step \(moment.step): \(counted(changes.count, "change"))", .muted)
     for change in changes {
       text.add(change.name, padded: names + 2, .strong)
@@ -179,10 +179,9 @@ public struct MomentText {
   }
 
   private func write(_ facts: [Fact], to text: inout StyledText) {
-    let column = facts.map { displayWidth($0.label) }.max() ?? 0
+    let column = widest(facts.map(\.label))
     for fact in facts {
-      text.blanks(2)
-      text.add(fact.label, padded: column + 2, .muted)
+      text.add(fact.label, indent: 2, padded: column + 2, .muted)
       text.add(fact.value)
       if let before = fact.before { text.add("  (was \(before.isEmpty ? "nothing" : before))", .accent) }
       text.line()
@@ -190,7 +189,7 @@ public struct MomentText {
   }
 
   private func writeProperties(to text: inout StyledText) {
-    let column = moment.properties.map { displayWidth($0.name) }.max() ?? 0
+    let column = widest(moment.properties.map(\.name))
     for property in moment.properties {
       let (word, ink) = words(for: property.verdict)
       text.add(word, padded: 10, ink)

@@ -8,8 +8,7 @@ struct ProgressText {
 
   func write(to text: inout StyledText) {
     for line in workflows.outline {
-      text.blanks(2 * line.depth)
-      text.add(line.name, line.subject.ink)
+      text.add(line.name, indent: 2 * line.depth, line.subject.ink)
       text.blanks(2)
       if let steps = line.steps { text.add("\(steps.done) of \(counted(steps.known, "step"))  ") }
       text.line(line.words, line.tone.ink)

@@ -62,7 +62,7 @@ struct StreamText {
 
   private func write(_ lines: [Line], to text: inout StyledText) {
     let stepWidth = String(history.tip).utf8.count
-    let column = lines.map { displayWidth($0.actor) }.max() ?? 0
+    let column = widest(lines.map(\.actor))
     for (position, line) in lines.enumerated() {
       let isNext = line.step.number > moment.step && (position == 0 || lines[position - 1].step.number <= moment.step)
       if isNext { text.line("-- step \(moment.step) is here; what follows has not happened yet", .muted) }

@@ -75,8 +75,7 @@ struct CheckRows {
     let shown = isFull ? rows : inTurn.prefix(Self.mostExcuses).map(\.element)
     for (position, row) in shown.enumerated() {
       text.row(position == 0 ? "excused" : "", [row.map(\.excuse).words(limit: isFull ? .max : 4)], .warning)
-      text.blanks(StyledText.rowIndent + 2)
-      text.line(row[0].command, .muted)
+      text.line(row[0].command, indent: StyledText.rowIndent + 2, .muted)
     }
     let left = all.count - shown.joined().count
     guard left > 0 else { return }
@@ -136,7 +135,7 @@ struct CheckRows {
 
   private func writeScenarios(_ scenarios: [ScenarioReport], to text: inout StyledText) {
     let table = scenarios.map { [clipped($0.name), words(of: $0.outcome), judgement(of: $0)] }
-    let widths = (0..<3).map { column in table.map { displayWidth($0[column]) }.max() ?? 0 }
+    let widths = (0..<3).map { column in widest(table.map { $0[column] }) }
     for (scenario, cells) in zip(scenarios, table) {
       let (word, ink) = mark(of: scenario)
       text.add(word, padded: StyledText.rowIndent, ink)

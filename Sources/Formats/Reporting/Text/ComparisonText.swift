@@ -18,7 +18,7 @@ public enum ComparisonText {
       text.warn(ofWeakened: design.weakened)
     }
     if comparison.designs.contains(where: { !$0.weakened.isEmpty }) { text.line() }
-    let width = (names.map(displayWidth).max() ?? 0) + 2
+    let width = widest(names) + 2
     for row in comparison.rows where !row.cells.isEmpty {
       write(row, of: names, padded: width, to: &text)
       text.line()
@@ -43,8 +43,7 @@ public enum ComparisonText {
     let outcomes = row.cells.compactMap { $0.run.map { words(of: $0.outcome).utf8.count } }.max() ?? 0
     let answers = row.cells.compactMap { $0.run.map { $0.answerWords.utf8.count } }.max() ?? 0
     for (name, cell) in cells {
-      text.blanks(2)
-      text.add(name, padded: width)
+      text.add(name, indent: 2, padded: width)
       switch cell {
       case .notApplicable(let reason): text.line("does not apply: \(reason)", .muted)
       case .run(let run):
@@ -61,15 +60,10 @@ public enum ComparisonText {
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
     guard totals.contains(where: { $0.runs > 0 }) else { return }
     let column = max(10, 2 * String(totals.map(\.triggers).max() ?? 0).count + 6)
-    text.blanks(2)
-    text.add("", padded: width)
-    text.add("clean", padded: 10, .muted)
-    text.add("accepted", padded: column, .muted)
-    text.add("complete", padded: column, .muted)
-    text.line("anomalies", .muted)
+    text.blanks(width + 2)
+    text.line(cells: ["clean", "accepted", "complete", "anomalies"], padded: [10, column, column, 0], .muted)
     for (name, total) in zip(comparison.designs.labels(), totals) {
-      text.blanks(2)
-      text.add(name, padded: width, .strong)
+      text.add(name, indent: 2, padded: width, .strong)
       text.add("\(total.clean) of \(total.runs)", padded: 10)
       text.add("\(total.accepted) of \(total.triggers)", padded: column)
       text.add("\(total.completed) of \(total.triggers)", padded: column)

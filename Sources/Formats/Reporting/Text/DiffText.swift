@@ -93,8 +93,7 @@ public enum DiffText {
     text.hanging(words, indent: 10, .strong)
     let basis = change.basis.map { " (headway explain \($0))" } ?? ""
     text.paragraph("\(clipped(change.reason, to: 400))\(basis)", indent: 10)
-    text.blanks(10)
-    text.line(place, .muted)
+    text.line(place, indent: 10, .muted)
   }
 
   private static func ink(of weight: DesignChange.Weight) -> Ink {

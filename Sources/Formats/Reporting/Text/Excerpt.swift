@@ -28,8 +28,7 @@ struct Excerpt {
     text.heading(severity, code, message, .strong)
     let lines = [span?.line].compactMap { $0 } + related.map(\.span.line)
     let gutter = String(lines.max() ?? 1).utf8.count
-    text.blanks(gutter + 1)
-    text.add("--> ", .accent)
+    text.add("--> ", indent: gutter + 1, .accent)
     text.line(span.map { "\($0.file ?? file):\($0.line):\($0.column)" } ?? file)
     // A file that cannot be read has no line to show.
     if let span, !span.text.isEmpty { writeMarks(at: span, gutter: gutter, to: &text) }
@@ -42,15 +41,12 @@ struct Excerpt {
     let marks =
       [Mark(span: span, sign: "^", ink: severity.ink, message: "")]
       + related.map { Mark(span: $0.span, sign: "-", ink: .accent, message: $0.message) }
-    text.blanks(gutter + 2)
-    text.line("|", .accent)
+    text.line("|", indent: gutter + 2, .accent)
     var shown: (line: Int, text: String)?
     for mark in marks.sorted(by: { $0.span.line < $1.span.line }) {
       let window = Window(mark.span, columns: text.style.width - gutter - 4, text.style.glyphs)
       if shown?.line != mark.span.line || shown?.text != window.text {
-        let number = String(mark.span.line)
-        text.blanks(1 + gutter - number.utf8.count)
-        text.add("\(number) | ", .accent)
+        text.add("\(mark.span.line) | ", rightAligned: gutter + 4, .accent)
         text.line(window.text)
         shown = (mark.span.line, window.text)
       }
@@ -60,13 +56,8 @@ struct Excerpt {
 
   /// The underline, and what it says: beside it, or below where there is no room.
   private func write(_ mark: Mark, under window: Window, gutter: Int, to text: inout StyledText) {
-    func margin() {
-      text.blanks(gutter + 2)
-      text.add("| ", .accent)
-    }
-    margin()
-    text.blanks(window.offset)
-    text.add(String(repeating: mark.sign, count: window.carets), mark.ink)
+    text.add("| ", indent: gutter + 2, .accent)
+    text.add(String(repeating: mark.sign, count: window.carets), indent: window.offset, mark.ink)
     let columns = text.style.width - gutter - 4
     let message = printable(mark.message, text.style.glyphs)
     if message.isEmpty { return text.line() }
@@ -75,7 +66,7 @@ struct Excerpt {
     }
     text.line()
     for row in wrapped(message, to: columns) {
-      margin()
+      text.add("| ", indent: gutter + 2, .accent)
       text.blanks(max(0, min(window.offset, columns - displayWidth(row))))
       text.line(row, mark.ink)
     }
@@ -84,8 +75,7 @@ struct Excerpt {
   static func write(_ notes: [Note], gutter: Int, to text: inout StyledText) {
     let labels = notes.map { $0.label.utf8.count }.max() ?? 0
     for note in notes {
-      text.blanks(gutter + 2)
-      text.add(note.label.isEmpty ? "  " : "= ", .accent)
+      text.add(note.label.isEmpty ? "  " : "= ", indent: gutter + 2, .accent)
       text.add(note.label.isEmpty ? "" : "\(note.label):", padded: labels + 2, .strong)
       let indent = gutter + labels + (note.isListItem ? 8 : 6)
       if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: indent) }
@@ -105,8 +95,7 @@ extension StyledText {
     add(head, severity.ink)
     // The first row shares its line with the code; later rows align with nothing in particular, so they start at two.
     for (number, row) in wrapped(": " + printable(message, style.glyphs), to: style.width - head.count).enumerated() {
-      if number > 0 { blanks(2) }
-      line(row, ink)
+      line(row, indent: number > 0 ? 2 : 0, ink)
     }
   }
 }

@@ -29,8 +29,7 @@ struct ObserveText {
 
   private func rows(_ label: String, _ lines: [String], _ ink: Ink = .plain, to text: inout StyledText) {
     for (position, words) in lines.enumerated() {
-      text.blanks(2)
-      text.add(position == 0 ? label : "", padded: 11, .muted)
+      text.add(position == 0 ? label : "", indent: 2, padded: 11, .muted)
       text.hanging(words, indent: 13, ink)
     }
   }

@@ -33,7 +33,7 @@ public struct RaceTable {
     let headings = race.attempts.map { Self.heading(of: $0).map { printable($0, glyphs) } }
     let widths = headings.indices.map { column in
       let cells = headings[column] + lines.filter { $0.column == column }.map { printable(words(of: $0), glyphs) }
-      return min(room, cells.map { displayWidth($0) }.max() ?? 0)
+      return min(room, widest(cells))
     }
     func joined(_ cells: [[String]]) -> [String] {
       let wrappedCells = zip(cells, widths).map { cell, width in cell.flatMap { wrapped($0, to: width) } }
@@ -91,10 +91,8 @@ public struct RaceTable {
     // Limit the table to 80 columns even on a wide terminal, because users paste it elsewhere.
     let rows = rows(width: min(80, text.style.width) - indent - stepWidth - 2, glyphs: text.style.glyphs)
     for (number, row) in rows.enumerated() {
-      text.blanks(indent)
-      text.add(number == 0 ? "step" : row.step.map { String($0) } ?? "", rightAligned: stepWidth, .muted)
-      text.blanks(2)
-      text.line(row.text, row.isHeading ? .accent : row.isWrong ? .bad : .plain)
+      text.add(number == 0 ? "step" : row.step.map { String($0) } ?? "", rightAligned: indent + stepWidth, .muted)
+      text.line(row.text, indent: 2, row.isHeading ? .accent : row.isWrong ? .bad : .plain)
     }
     text.line()
   }

@@ -35,11 +35,9 @@ struct TraceText {
 
   func write(to text: inout StyledText) {
     guard !events.isEmpty else { return }
-    text.blanks(indent)
-    text.add("step", rightAligned: stepWidth, .muted)
+    text.add("step", rightAligned: indent + stepWidth, .muted)
     text.add("time", rightAligned: timeWidth + 2, .muted)
-    text.blanks(4)
-    text.add("who", padded: actorWidth + 2, .muted)
+    text.add("who", indent: 4, padded: actorWidth + 2, .muted)
     text.line("what", .muted)
     var previous: Int?
     for part in parts {
@@ -69,14 +67,12 @@ struct TraceText {
     if let previous, event.time - previous.time >= Self.pause {
       gap("\(length(event.time - previous.time)) later", to: &text)
     }
-    text.blanks(indent)
-    text.add(event.step == previous?.step ? "" : String(event.step), rightAligned: stepWidth, .muted)
+    text.add(event.step == previous?.step ? "" : String(event.step), rightAligned: indent + stepWidth, .muted)
     text.add(event.time == previous?.time ? "" : clock(event.time), rightAligned: timeWidth + 2)
     text.blanks(2)
     let (sign, ink) = mark(of: event.kind)
     if let sign { text.add(sign, ink) } else { text.blanks(1) }
-    text.blanks(1)
-    text.add(clipped(event.actor), padded: actorWidth, .accent)
+    text.add(clipped(event.actor), indent: 1, padded: actorWidth, .accent)
     text.blanks(2)
     writeWords(of: position, ink, to: &text)
   }
@@ -91,8 +87,7 @@ struct TraceText {
       if number > 0 { text.blanks(column) }
       text.add(row, ink)
       if number == rows.count - 1, let cause = event.cause, events[cause].step != event.step {
-        text.blanks(2)
-        text.add(.because, .muted)
+        text.add(.because, indent: 2, .muted)
         text.add(" \(events[cause].step)", .muted)
       }
       text.line()

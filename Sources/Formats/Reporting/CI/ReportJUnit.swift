@@ -173,17 +173,16 @@ public enum ReportJUnit {
 
   private static func lines(of item: Case, in file: String) -> [String] {
     let head = "    <testcase classname=\"\(xml(file))\" name=\"\(xml(item.name))\""
+    let content: String
     switch item.result {
     case .passed: return [head + "/>"]
-    case .open(let message):
-      return [head + ">", "      <error type=\"inconclusive\" message=\"\(xml(message))\"/>", "    </testcase>"]
-    case .skipped(let message):
-      return [head + ">", "      <skipped message=\"\(xml(message))\"/>", "    </testcase>"]
+    case .open(let message): content = "<error type=\"inconclusive\" message=\"\(xml(message))\"/>"
+    case .skipped(let message): content = "<skipped message=\"\(xml(message))\"/>"
     case .failed(let problem):
       let body = details(of: problem).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
-      let failure = "<failure type=\"\(xml(problem.code))\" message=\"\(xml(problem.heading))\">\(body)</failure>"
-      return [head + ">", "      " + failure, "    </testcase>"]
+      content = "<failure type=\"\(xml(problem.code))\" message=\"\(xml(problem.heading))\">\(body)</failure>"
     }
+    return [head + ">", "      " + content, "    </testcase>"]
   }
 
   private static func details(of problem: Problem) -> [String] {

@@ -12,7 +12,7 @@ public enum ReportMarkdown {
 
   public static func bytes(of report: Report) -> [UInt8] {
     var lines = ["# Headway: \(report.verdictWords)", ""]
-    if !report.isComplete { lines += ["**Stopped before the end: this is a part of the result.**", ""] }
+    if !report.isComplete { lines += ["**\(ReportText.stopped)**", ""] }
     let empty = report.graphs.filter(isEmpty).map(\.file)
     if report.hasInfrastructure { lines += [opening(of: report, empty: empty), ""] }
     if let spans = report.graphs.first?.spans {
@@ -82,12 +82,11 @@ public enum ReportMarkdown {
     let verdict = graph.verdict(failOn: report.failOn).words(with: graph.reservation)
     let passed = graph.scenarios.count(where: \.passed)
     let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", not complete")" } ?? "–"
-    let cells = [
+    return markdownRow([
       markdownCode(graph.file), verdict == Verdict.pass.rawValue ? verdict : "**\(verdict)**",
       "\(passed) of \(graph.scenarios.count)", runs,
       "\(graph.problems.count { $0.isOpen && $0.severity != .note })",
-    ]
-    return "| \(cells.joined(separator: " | ")) |"
+    ])
   }
 
   private static func measures(of scenario: ScenarioReport) -> [String] {

@@ -195,14 +195,10 @@ public struct LoadStudyText {
     text.line()
     if !study.unfinished.isEmpty {
       let left = study.findings.filter { $0.trial == nil }.map(\.disturbance.words)
-      let faults =
-        left.isEmpty
-        ? ""
-        : " Not tried: \(left.prefix(10).joined(separator: "; "))\(left.count > 10 ? "; \(left.count - 10) more" : "")."
-      text.paragraph(
-        "Stopped before the end; `--budget` gives more time. "
-          + "Not finished: \(enumerated(study.unfinished.map(\.words))).\(faults)",
-        .warning)
+      let named = left.prefix(10) + (left.count > 10 ? ["\(left.count - 10) more"] : [])
+      let faults = left.isEmpty ? "" : " Not tried: \(named.joined(separator: "; "))."
+      let parts = enumerated(study.unfinished.map(\.words))
+      text.paragraph("Stopped before the end; `--budget` gives more time. Not finished: \(parts).\(faults)", .warning)
     }
     if study.at != nil || study.verdict != .pass {
       text.add(study.verdict.rawValue.uppercased() + "  ", ReportText.ink(of: study.verdict))

@@ -25,7 +25,7 @@ struct LoadSummary {
 
   var markdownLines: [String] {
     tables.flatMap { table in
-      let rows = table.map { "| \($0.map(markdown).joined(separator: " | ")) |" }
+      let rows = table.map { markdownRow($0.map(markdown)) }
       return ["", rows[0], "|---|" + String(repeating: "--:|", count: table[0].count - 1)] + rows.dropFirst()
     }
   }

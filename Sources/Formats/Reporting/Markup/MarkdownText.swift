@@ -28,3 +28,6 @@ func markdownSentence(_ text: String) -> String {
     position % 2 == 1 && position < parts.count - 1 ? markdownCode(String(part)) : markdown(String(part))
   }.joined()
 }
+
+/// A row of a table, from cells that are Markdown already.
+func markdownRow(_ cells: [String]) -> String { "| \(cells.joined(separator: " | ")) |" }

@@ -156,11 +156,12 @@ public struct MomentText {
     let other = other ?? moment
     let changes = MomentDifference(from: other, to: moment, in: graph).changes
     let arrow = text.style.glyphs == .ascii ? "->" : "→"
-    let (names, labels) = (widest(changes.map(\.name)), changes.map { displayWidth($0.label) })
+    let names = widest(changes.map(\.name))
+    let labels = min(30, widest(changes.map(\.label)))
     text.line("step \(other.step) \(arrow) step \(moment.step): \(counted(changes.count, "change"))", .muted)
     for change in changes {
       text.add(change.name, padded: names + 2, .strong)
-      text.add(change.label, padded: min(30, labels.max() ?? 0) + 2, .muted)
+      text.add(change.label, padded: labels + 2, .muted)
       text.add("\(change.before.isEmpty ? "-" : change.before) \(arrow) ", .muted)
       text.line(change.after.isEmpty ? "-" : change.after, .accent)
     }

@@ -64,14 +64,10 @@ public enum BenchRunFileJSON {
 
   private static func settings(_ key: String, _ fields: inout JSONFields) throws(JSONError) -> [BenchOrder.Choice] {
     let list = try fields.value(key)
-    var choices: [BenchOrder.Choice] = []
-    for text in try fields.strings(key) {
-      guard let choice = BenchOrder.Choice(text) else {
-        throw list.error("'\(text)' is not of the form 'name=value'")
-      }
-      choices.append(choice)
+    return try fields.strings(key).map { text throws(JSONError) in
+      guard let choice = BenchOrder.Choice(text) else { throw list.error("'\(text)' is not of the form 'name=value'") }
+      return choice
     }
-    return choices
   }
 
   private static func bounds(_ fields: inout JSONFields) throws(JSONError) -> Budgets {

@@ -91,11 +91,9 @@ public enum RunFileJSON {
     var fields = try JSONFields(bytes, schema: schema)
     let engine = try fields.string("engine")
     let graph = try fields.value("graph")
-    var graphFields = try JSONFields(graph)
-    let file = try graphFields.string("file")
-    let digest = try graphFields.hash("digest")
-    let text = try graphFields.string("text")
-    try graphFields.finish()
+    let (file, digest, text) = try graph.object { fields throws(JSONError) in
+      try (fields.string("file"), fields.hash("digest"), fields.string("text"))
+    }
     let actions = try fields.strings("actions")
     var run = RunFile(
       engine: engine, file: file, graphText: text,

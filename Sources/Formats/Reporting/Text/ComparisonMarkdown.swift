@@ -21,15 +21,13 @@ public enum ComparisonMarkdown {
     }
     if !lines.isEmpty { lines.append("") }
     if comparison.rows.contains(where: { !$0.cells.isEmpty }) { lines += table(comparison) }
-    if !comparison.isComplete { lines += ["", "**Stopped before the end: this is a part of the result.**"] }
+    if !comparison.isComplete { lines += ["", "**\(ReportText.stopped)**"] }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
   private static func table(_ comparison: Comparison) -> [String] {
     let names = comparison.designs.labels().map { markdown($0) }
-    var lines = [
-      "| fault | \(names.joined(separator: " | ")) |", "|---|" + names.map { _ in "---|" }.joined(),
-    ]
+    var lines = [markdownRow(["fault"] + names), "|---|" + names.map { _ in "---|" }.joined()]
     for row in comparison.rows {
       var head = markdown(row.name)
       let faults = row.faults.texts.filter { $0 != row.name }.map(markdownCode)
@@ -38,10 +36,8 @@ public enum ComparisonMarkdown {
       lines.append("| \(head) | \(row.cells.map(cell).joined(separator: " | ")) |")
     }
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
-    let clean = totals.map { "\($0.clean) of \($0.runs)" }
-    let complete = totals.map { "\($0.completed) of \($0.triggers)" }
-    lines.append("| **clean runs** | \(clean.joined(separator: " | ")) |")
-    lines.append("| **complete** | \(complete.joined(separator: " | ")) |")
+    lines.append(markdownRow(["**clean runs**"] + totals.map { "\($0.clean) of \($0.runs)" }))
+    lines.append(markdownRow(["**complete**"] + totals.map { "\($0.completed) of \($0.triggers)" }))
     let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
     let codes = totals.flatMap(\.codes).map(\.rawValue).sorted().withoutRepeats
     lines += [

@@ -26,7 +26,7 @@ public enum ComparisonText {
     write(totalsOf: comparison, padded: width, to: &text)
     if !comparison.isComplete {
       text.line()
-      text.line("Stopped before the end: this is a part of the result.", .warning)
+      text.line(ReportText.stopped, .warning)
     }
     return text.bytes
   }
@@ -83,26 +83,18 @@ public enum ComparisonText {
 
 /// The sums over the runs of one design.
 struct DesignTotal {
-  private(set) var runs = 0
-  private(set) var clean = 0
-  private(set) var triggers = 0
-  private(set) var accepted = 0
-  private(set) var completed = 0
-  /// Sorted, each once.
-  private(set) var codes: [AnomalyCode] = []
+  private let all: [ComparedRun]
 
   init(of design: Int, in comparison: Comparison) {
-    for row in comparison.rows where design < row.cells.count {
-      guard let run = row.cells[design].run else { continue }
-      runs += 1
-      clean += run.outcome.isEmpty ? 1 : 0
-      triggers += run.triggers
-      accepted += run.accepted
-      completed += run.completed
-      codes += run.outcome.filter { !codes.contains($0) }
-    }
-    codes.sort()
+    all = comparison.rows.filter { design < $0.cells.count }.compactMap { $0.cells[design].run }
   }
+
+  var runs: Int { all.count }
+  var clean: Int { all.count(where: \.outcome.isEmpty) }
+  var triggers: Int { all.map(\.triggers).reduce(0, +) }
+  var accepted: Int { all.map(\.accepted).reduce(0, +) }
+  var completed: Int { all.map(\.completed).reduce(0, +) }
+  var codes: [AnomalyCode] { Set(all.flatMap(\.outcome)).sorted() }
 }
 
 func words(of outcome: [AnomalyCode]) -> String {

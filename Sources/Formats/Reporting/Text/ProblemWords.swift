@@ -95,11 +95,10 @@ extension ScenarioReport {
 }
 
 extension ViolationReport {
-  var wording: AnomalyWording { AnomalyWording(code: code, account: account) }
-
   /// What happened, and which expectations it breaks.
   var complaint: String {
     let sharing = sharingWords.map { " (\($0))" } ?? ""
+    let wording = AnomalyWording(code: code, account: account)
     let clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count) + sharing
     guard !expectations.isEmpty else { return clause }
     func listed(_ expectations: [String]) -> String {

@@ -98,16 +98,16 @@ public struct RaceTable {
   }
 
   var markdownLines: [String] {
-    func row(_ cells: [String]) -> String { "| \(cells.joined(separator: " | ")) |" }
     let headings = ["step"] + race.attempts.map { markdown(Self.heading(of: $0).joined(separator: ", ")) }
     var rows = lines.map { line in
       let text = markdown(words(of: line, isMarked: false))
       let cells = race.attempts.indices.map { $0 == line.column ?? $0 ? (line.isWrong ? "**\(text)**" : text) : "" }
-      return row([String(line.event.step)] + cells)
+      return markdownRow([String(line.event.step)] + cells)
     }
     let omitted = race.lines.count - rows.count
-    if omitted > 0 { rows.insert(row(["", "\(counted(omitted, "line")) left out"]), at: Self.mostLines / 2) }
-    return ["", markdownSentence(title) + ":", "", row(headings), "|" + headings.map { _ in "---|" }.joined()] + rows
+    if omitted > 0 { rows.insert(markdownRow(["", "\(counted(omitted, "line")) left out"]), at: Self.mostLines / 2) }
+    return ["", markdownSentence(title) + ":", "", markdownRow(headings), "|" + headings.map { _ in "---|" }.joined()]
+      + rows
   }
 
   // MARK: Words

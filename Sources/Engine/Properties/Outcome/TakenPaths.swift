@@ -131,12 +131,6 @@ extension Evidence {
       || effects(below: owner).contains(where: claims.contains)
   }
 
-  /// The work, and those whose calls led to it.
-  func callers(of work: Int) -> some Sequence<Int> {
-    sequence(first: work) { ledger.works[$0].parentCall.map { ledger.calls[$0].work } }
-      .prefix(ledger.works[work].depth + 1)
-  }
-
   /// True if the read skips the step as done, although `once` counts its effect by another field than the row's.
   private func isCountedApart(_ step: StepID, from read: StepID) -> Bool {
     guard let field = graph[step].verb.ownEffect.flatMap(graph.expectations.countingField) else { return false }

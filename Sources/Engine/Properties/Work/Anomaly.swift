@@ -102,6 +102,13 @@ public struct Anomaly: Equatable, Sendable {
       handler: unit.handler, root: unit.root)
   }
 
+  /// What happened to a consumer's record, whether or not its work began.
+  init(_ code: AnomalyCode, of record: StoredRecord, at handler: HandlerID?, _ work: WorkRecord?, step: Int) {
+    self.init(
+      code: code, subject: .channel(record.channel), key: record.root, count: 1, step: step, unit: work?.unit,
+      handler: handler, root: record.root)
+  }
+
   /// One that belongs to no particular run.
   package init(_ code: AnomalyCode, about subject: AnomalySubject, in handler: HandlerID?, at site: StepID? = nil) {
     self.init(code: code, subject: subject, key: 0, count: 1, step: 0, unit: nil, handler: handler, root: 0)

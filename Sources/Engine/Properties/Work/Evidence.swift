@@ -98,6 +98,13 @@ struct Evidence {
 
   // MARK: Trees of calls
 
+  /// The work, and those whose calls led to it. The bound ends a cycle of requests that share an id.
+  func callers(of work: Int) -> some Sequence<Int> {
+    sequence(first: work) { [works = ledger.works, calls = ledger.calls] in works[$0].parentCall.map { calls[$0].work }
+    }
+    .prefix(ledger.works.count)
+  }
+
   private func effects(ofTree starts: [Int]) -> [Int] {
     var pending = starts
     var visited = LookupTable<UInt64, Bool>()

@@ -7,9 +7,9 @@ import ProgressGraph
 /// - Parameter failures: the callers told FAIL. Where the workflow must complete each of them is lost work, unless a
 ///   fault outlasts the retries.
 func lostWork(_ evidence: Evidence, failures: [CleanFailure]) -> [Anomaly] {
-  lostRecords(evidence) + lostRuns(evidence) + lostTimers(evidence) + lostRequests(evidence) + lostAfterAnswer(evidence)
-    + swallowedTriggers(evidence) + swallowedCalls(evidence) + brokenPromises(evidence, failures)
-    + lostInChannels(evidence)
+  lostRecords(evidence) + lostRuns(evidence) + unfinishedFirings(evidence, as: .lost) + lostRequests(evidence)
+    + lostAfterAnswer(evidence) + swallowedTriggers(evidence) + swallowedCalls(evidence)
+    + brokenPromises(evidence, failures) + lostInChannels(evidence)
 }
 
 /// Records that were acknowledged or dropped before their work was done, or that no log holds any more.
@@ -29,10 +29,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       if let work, work.isFinished || evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
       if let work, evidence.isCancelled(work) { continue }
       if let work, !work.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
-      anomalies.append(
-        Anomaly(
-          code: .lost, subject: .channel(record.channel), key: record.root, count: 1,
-          step: done >= 0 ? done : record.seenAt, unit: work?.unit, handler: consumer, root: record.root))
+      anomalies.append(Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt))
     }
   }
   return anomalies
@@ -65,23 +62,6 @@ private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
       evidence.catalogue.bearsWork[work.unit.handler.index], !evidence.hasStandingEffect(work)
     else { return nil }
     return Anomaly(.lost, in: work.unit, step: work.acceptedAt).because(.journalLost)
-  }
-}
-
-/// Timers in memory: nobody is told, and nothing fires them again.
-private func lostTimers(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.roots.compactMap { root in
-    guard let timer = root.timer, !timer.isDurable, evidence.catalogue.bearsWork[timer.handler.index]
-    else { return nil }
-    guard let index = root.work else {
-      return Anomaly(
-        code: .lost, subject: .node(timer.node), key: root.root, count: 1, step: root.startedAt, unit: nil,
-        handler: timer.handler, root: root.root
-      ).because(.timerLost)
-    }
-    let work = evidence.ledger.works[index]
-    guard !work.isFinished, work.acceptedAt < 0, !evidence.hasStandingEffect(work) else { return nil }
-    return Anomaly(.lost, in: work.unit, step: work.lastSeenAt).because(.timerLost)
   }
 }
 

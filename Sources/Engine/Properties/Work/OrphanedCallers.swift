@@ -94,16 +94,13 @@ extension Evidence {
   /// True when something at this level or above was tried again after this event and got its answer, or is still kept
   /// by a reliable trigger.
   func isCleared(_ record: CallRecord, since event: EventStep) -> Bool {
-    var caller = record.work
-    for _ in ledger.calls.indices {
+    callers(of: record.work).contains { caller in
       let (arrivedAt, finishedAt) = (ledger.works[caller].arrivedAt, ledger.works[caller].finishedAt)
       if arrivedAt > event && finishedAt > arrivedAt || isKept(caller) { return true }
       guard let parent = ledger.works[caller].parentCall else { return false }
       if ledger.calls[parent].outcome == .answered && ledger.calls[parent].answeredAttemptAt > event { return true }
-      if !ledger.stored.isEmpty, isHeldByEngine(ledger.calls[parent]) { return true }
-      caller = ledger.calls[parent].work
+      return !ledger.stored.isEmpty && isHeldByEngine(ledger.calls[parent])
     }
-    return false
   }
 
   /// True while unfinished work that a log keeps has a wait of this name before it.
@@ -119,7 +116,6 @@ extension Evidence {
   private func isKept(_ work: Int) -> Bool {
     guard !ledger.works[work].isFinished else { return false }
     let unit = ledger.works[work].unit
-    return ledger.works[work].acceptedAt >= 0 && isUnfinishedRun(ledger.works[work])
-      || ledger.isKept(message: unit.trigger, for: unit.node)
+    return isUnfinishedRun(ledger.works[work]) || ledger.isKept(message: unit.trigger, for: unit.node)
   }
 }

@@ -107,23 +107,8 @@ private struct EffectOrder {
 
   /// Whether the parked work, or work below its calls, has applied the effect of this step.
   private func hasApplied(_ step: StepID, _ parked: Anomaly) -> Bool {
-    guard let unit = parked.unit else { return false }
-    return ledger.works.contains { work in
-      work.effects.contains { ledger.effects[$0].step == step } && isBelow(work, unit)
-    }
-  }
-
-  private func isBelow(_ work: WorkRecord, _ unit: WorkUnit) -> Bool {
-    var current = work
-    // A call is recorded before the work it starts, so the chain is at most as long as the list of works.
-    for _ in ledger.works.indices {
-      if current.unit.handler == unit.handler, current.unit.root == unit.root, current.unit.path == unit.path {
-        return true
-      }
-      guard let call = current.parentCall else { return false }
-      current = ledger.works[ledger.calls[call].work]
-    }
-    return false
+    guard let top = parked.unit.flatMap(ledger.position) else { return false }
+    return ledger.effects.contains { $0.step == step && $0.works.flatMap(evidence.callers).contains(top) }
   }
 
   // MARK: Turns
@@ -144,17 +129,12 @@ private struct EffectOrder {
     if KeyValue(packed: effect.identity.key).field != nil, let root = ledger.position(ofRoot: unit.root) {
       add(effect.identity.key, unit.handler, nil, root)
     }
-    var current = hasOrders ? application.work : nil
-    // A call is recorded before the work it starts, so the chain is at most as long as the list of works.
-    for _ in ledger.works.indices {
-      guard let index = current else { break }
-      let above = ledger.works[index]
-      if let (records, position) = turn(of: above.unit) {
-        for field in catalogue.orderFields[above.unit.handler.index] {
-          add(catalogue.value(of: field, root: above.unit.root), above.unit.handler, records, position)
-        }
+    guard hasOrders else { return turns }
+    for above in evidence.callers(of: application.work).map({ ledger.works[$0].unit }) {
+      guard let (records, position) = turn(of: above) else { continue }
+      for field in catalogue.orderFields[above.handler.index] {
+        add(catalogue.value(of: field, root: above.root), above.handler, records, position)
       }
-      current = above.parentCall.map { ledger.calls[$0].work }
     }
     return turns
   }

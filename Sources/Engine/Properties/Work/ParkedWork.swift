@@ -38,10 +38,7 @@ func deadLetters(_ evidence: Evidence) -> [Anomaly] {
           (code, step) = (.lost, expiry ?? step)
         }
       }
-      anomalies.append(
-        Anomaly(
-          code: code, subject: .channel(record.channel), key: record.root, count: 1, step: step,
-          unit: work?.unit, handler: handler, root: record.root))
+      anomalies.append(Anomaly(code, of: record, at: handler, work, step: step))
     }
   }
   return anomalies

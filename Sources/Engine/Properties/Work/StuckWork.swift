@@ -9,7 +9,8 @@ import ProgressGraph
 /// forever in memory. A run that never comes to rest is stuck even where nothing stored says so: by the work that was
 /// seen last.
 func stuckWork(_ evidence: Evidence) -> [Anomaly] {
-  let stored = stuckRecords(evidence) + stuckRuns(evidence) + stuckInvocations(evidence) + stuckTimers(evidence)
+  let stored =
+    stuckRecords(evidence) + stuckRuns(evidence) + stuckInvocations(evidence) + unfinishedFirings(evidence, as: .stuck)
   guard evidence.facts.isEndless, stored.isEmpty,
     let last = evidence.ledger.works.max(by: { $0.lastSeenAt < $1.lastSeenAt })
   else { return stored }
@@ -30,12 +31,8 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
       let position = work.flatMap { evidence.ledger.position(of: $0.unit) }
       let isRunning = work?.isInHand == true && position.map(evidence.endlessWaits)?.isEmpty == true
       let isNext = (evidence.facts.isEndless || isRunning) && work?.arrivals ?? 0 <= 1
-      anomalies.append(
-        Anomaly(
-          code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,
-          step: max(record.seenAt, work?.lastSeenAt ?? record.seenAt), unit: work?.unit, handler: consumer,
-          root: record.root
-        ).because(work?.isFinished == true ? .notAcknowledged : isNext ? .endless : .recordKept))
+      let anomaly = Anomaly(.stuck, of: record, at: consumer, work, step: max(record.seenAt, work?.lastSeenAt ?? never))
+      anomalies.append(anomaly.because(work?.isFinished == true ? .notAcknowledged : isNext ? .endless : .recordKept))
     }
   }
   return anomalies
@@ -63,17 +60,18 @@ private func stuckInvocations(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
-private func stuckTimers(_ evidence: Evidence) -> [Anomaly] {
+/// A durable timer keeps its firing, which is STUCK. That of a timer in memory is LOST, unless it left an effect.
+func unfinishedFirings(_ evidence: Evidence, as code: AnomalyCode) -> [Anomaly] {
   evidence.ledger.roots.compactMap { root in
-    guard let timer = root.timer, timer.isDurable else { return nil }
-    guard let index = root.work else {
-      return Anomaly(
-        code: .stuck, subject: .node(timer.node), key: root.root, count: 1, step: root.startedAt, unit: nil,
-        handler: timer.handler, root: root.root)
-    }
-    let work = evidence.ledger.works[index]
-    guard !work.isFinished, work.acceptedAt < 0 else { return nil }
-    return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)
+    guard let timer = root.timer, timer.isDurable == (code == .stuck) else { return nil }
+    let work = root.work.map { evidence.ledger.works[$0] }
+    if let work, work.isFinished || work.acceptedAt >= 0 { return nil }
+    let anomaly = Anomaly(
+      code: code, subject: .node(timer.node), key: root.root, count: 1, step: work?.lastSeenAt ?? root.startedAt,
+      unit: work?.unit, handler: work?.unit.handler ?? timer.handler, root: root.root)
+    if timer.isDurable { return anomaly }
+    let isLost = evidence.catalogue.bearsWork[timer.handler.index] && work.map(evidence.hasStandingEffect) != true
+    return isLost ? anomaly.because(.timerLost) : nil
   }
 }
 

@@ -36,9 +36,10 @@ func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
 extension Evidence {
   /// A node with a `work` control recognises each of its steps by the key of the request, and passes that on.
   func isRequestKeyedByWork(_ work: WorkRecord) -> Bool {
-    guard !catalogue.rows.workFields.isEmpty else { return false }
-    let calls = sequence(first: work.parentCall) { $0.map { ledger.works[ledger.calls[$0].work].parentCall } }
-    return calls.prefix(work.depth).contains { $0.map { isKeyedByWork(ledger.calls[$0].step) } ?? false }
+    guard !catalogue.rows.workFields.isEmpty, let position = ledger.position(of: work.unit) else { return false }
+    return callers(of: position).compactMap { ledger.works[$0].parentCall }.contains {
+      isKeyedByWork(ledger.calls[$0].step)
+    }
   }
 
   /// What a transaction skips may hold steps without an effect; an external's one effect goes by the calling step.

@@ -1,7 +1,6 @@
 import Documents
 public import LogBench
 import Primitives
-import Text
 
 /// What the protocols cost, side by side: measured in uniform time.
 public enum BenchMeasuresText {

@@ -1,5 +1,4 @@
 import LogPictures
-import Text
 
 /// Pictures of one log as lines: replicas below each other, positions in columns that stay where they are from the
 /// first picture to the last.

@@ -1,6 +1,5 @@
 import Documents
 public import LogBench
-import Text
 
 /// What the bench has, and what can be chosen of it: the protocols, and the settings and knobs of each.
 public enum BenchGuide {

@@ -1,5 +1,4 @@
 import Documents
-import LabEngine
 import Primitives
 import ProgressGraph
 import Properties

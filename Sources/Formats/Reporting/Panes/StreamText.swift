@@ -3,7 +3,6 @@ import Primitives
 import ProgressGraph
 import Results
 import Stepping
-import Text
 
 /// The panes that show the course of a branch rather than a moment: its events and its messages, one a line. Where the
 /// present step is, a line says so.

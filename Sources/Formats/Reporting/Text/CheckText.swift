@@ -1,6 +1,5 @@
 import Primitives
 public import Results
-import Text
 
 /// The text of `check` and `lint` on one graph file, or on imported designs together. The caller adds the verdict.
 struct CheckText {

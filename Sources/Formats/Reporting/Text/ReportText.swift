@@ -1,6 +1,4 @@
-import ProgressGraph
 public import Results
-import Text
 
 /// A report for people: the problems of each graph, or a run as a trace. The verdict is the last line.
 public enum ReportText {

@@ -1,5 +1,3 @@
-import Documents
-import LabEngine
 import Results
 import Text
 

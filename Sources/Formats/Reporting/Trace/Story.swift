@@ -1,4 +1,3 @@
-import Primitives
 public import ProgressGraph
 public import Results
 public import Stepping

@@ -1,12 +1,10 @@
 import CouplingAnalysis
 import LabEngine
-import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
 import Results
 import Stepping
-import Text
 
 /// Selects the events that caused the damage to one request.
 struct StoryCauses {

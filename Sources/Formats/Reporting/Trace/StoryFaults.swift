@@ -1,7 +1,6 @@
 import GraphNodes
 import MachineContract
 import Primitives
-import ProgressGraph
 import Results
 
 /// Selects the injected faults that hit one request. A trace does not link them: most faults only cause silence.

@@ -1,7 +1,6 @@
 import GraphNodes
 public import LabEngine
 import MachineContract
-import Remedies
 public import Results
 public import Stepping
 import Text

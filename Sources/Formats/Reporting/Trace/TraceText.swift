@@ -129,10 +129,11 @@ func clock(_ instant: SimInstant) -> String {
   return "\(seconds / 3_600)h\(padded(seconds / 60 % 60, to: 2))m\(padded(seconds % 60, to: 2)).\(fraction)s"
 }
 
-/// A length of virtual time of at least a second, to two units: `29.989s`, `2m 5s`, `3h 0m`, `1d 2h`.
-private func length(_ duration: SimDuration) -> String {
+/// A length of virtual time, to two units: `850ms`, `29.989s`, `2m 5s`, `3h 0m`, `1d 2h`.
+func length(_ duration: SimDuration) -> String {
   let seconds = duration.microseconds / 1_000_000
   switch seconds {
+  case ..<1: return "\(duration.microseconds / 1_000)ms"
   case ..<60: return "\(seconds).\(padded(duration.microseconds / 1_000 % 1_000, to: 3))s"
   case ..<3_600: return "\(seconds / 60)m \(seconds % 60)s"
   case ..<86_400: return "\(seconds / 3_600)h \(seconds / 60 % 60)m"

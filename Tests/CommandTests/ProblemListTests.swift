@@ -75,11 +75,11 @@ import Testing
         web: {kind: client, do: [{call: shop}]}
         shop: {do: [{write: order}, {write: stock, key: id}]}
       expect: {once: [order]}
-      scenarios: {half: {faults: [{crash: shop, after: order}], outcome: [PARTIAL]}}
+      scenarios: {half: {faults: [{crash: shop, after: order}], outcome: [ORPHAN, PARTIAL]}}
       """
-    let count = try causes(of: design).count
+    #expect(try run("check", design).output.contains("FAIL  1 error in"))
     let page = try run("fix", design).output
-    #expect(page.hasPrefix("a.yaml has \(count) problem") && page.contains("declared failure"), "\(page)")
+    #expect(page.hasPrefix("a.yaml has 1 problem and") && page.contains("declared failure"), "\(page)")
   }
 
   @Test func `an ignored error is reported, also as the last event of its run`() throws {

@@ -240,6 +240,12 @@ import Testing
     #expect(try violated(in: design, under: ["{hold: shop, before: seat-2, until: seat-2}"]) == [])
   }
 
+  @Test func `a node's tolerance does not cover a conflict of two other members`() throws {
+    let expect = "exclusive: [[hold, mail, release]], tolerate: [{anomaly: DIVERGE, of: mailer, because: harmless}]"
+    let steps = "{effect: hold}, {call: mailer}, {effect: release}"
+    #expect(try violated(steps, beside: mailer, expect: expect) == ["exclusive hold, mail, release"])
+  }
+
   @Test func `a retry by another call must not decide differently`() throws {
     let design = """
       nodes:

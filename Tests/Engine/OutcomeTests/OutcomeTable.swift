@@ -189,6 +189,9 @@ struct OutcomeTable {
         $0.first = $0.first ?? time
         $0.last = time
       }
+    // The first delivery ends when its lease does.
+    case .leaseExpired(let record):
+      update(~record.message, root: record.root) { if $0.first == $0.last { $0.first = time } }
     case .parked(let record):
       let steps = design.consumers(of: record.channel).flatMap { self[Key(root: record.root, handler: $0)].begun }
       if steps.contains(where: { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }) { break }

@@ -26,7 +26,7 @@ extension ReferenceJudge {
     case "never": return violations(AnomalyCode(rawValue: words[1]))
     case "must_complete":
       return violations(.lost, .stuck) {
-        !graph.workflow.namesCore || table.entries.contains(work($0)) || design.isCore(graph[work($0).handler].node)
+        graph.workflow.core.isEmpty || table.entries.contains(work($0)) || design.isCore(graph[work($0).handler].node)
       }
     case "max_age": return violations(.stale) { $0.anomaly.subject == words[1] }
     case "answers", "drains": return violations(.overload)

@@ -59,7 +59,12 @@ extension ReferenceJudge {
     let metOwnClaim = work.ownClaims.contains {
       graph[$0].writesRow ? step > $0 : design.steps(guardedBy: $0).contains(step)
     }
-    return gap(isSkipped && !metOwnClaim ? .skipped : graph.isLeftBehind(step) ? .handled : .lost)
+    let isDeclined = graph.nesting(of: step).contains { inner in
+      work.choices.values.contains { taken in
+        graph[inner].parent.flatMap { taken[$0] }.map { $0 != design[inner].branch } == true
+      }
+    }
+    return gap(isSkipped && (isDeclined || !metOwnClaim) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost)
   }
 
   func unfinished(_ key: Key) -> Gap {

@@ -174,9 +174,12 @@ struct ReferenceJudge {
     let present = group.compactMap { name in
       effects.last { $0.name == name || branches(of: $0.step).contains(graph[name]) }
     }
-    guard present.count > 1, let last = effects.last(where: present.contains) else { return nil }
+    guard present.count > 1, let first = effects.first(where: present.contains) else { return nil }
+    let second = effects.first { present.contains($0) && $0 != first } ?? first
+    let rests = present.count > 2 ? present.map { kept in present.filter { $0 != kept }.map(\.step) } : [[]]
     return Violation(
-      reason: "has \(present.map { graph[$0.name] })", excuse: tolerance([.diverge], nil, last.unit.handler))
+      reason: "has \(present.map { graph[$0.name] })",
+      excuse: rests.compactMap { tolerance([.diverge], nil, second.unit.handler, leadingTo: $0) }.first)
   }
 
   /// The branches of `choose` that a step is in, or that called it.

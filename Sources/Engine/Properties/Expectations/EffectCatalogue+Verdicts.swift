@@ -47,13 +47,16 @@ extension EffectCatalogue {
     if case .group(let position) = anomaly.subject, !anomaly.standing.isEmpty {
       absent = graph.expectations.allOrNone[position].filter { !anomaly.standing.contains($0) && isMissing($0) }
     }
-    // A node or channel accepts a split group only if one side of the split is its own work.
+    // A node or channel accepts a group only if the other members would be consistent without its work.
     func isAnswerable(_ handlers: [HandlerID]) -> Bool {
-      guard let absent else { return true }
       func isOwn(_ name: NameID) -> Bool {
-        handlers.flatMap(index.steps(of:)).contains { flow.effects(of: $0, hasBegun: true).contains(name) }
+        entry(name) != nil
+          || handlers.flatMap(index.steps(of:)).contains { flow.effects(of: $0, hasBegun: true).contains(name) }
       }
-      return [anomaly.standing, absent].contains { $0.allSatisfy { entry($0) != nil || isOwn($0) } }
+      if case .exclusion = anomaly.subject, anomaly.standing.count > 2 {
+        return anomaly.standing.count { !isOwn($0) } < 2
+      }
+      return absent.map { [anomaly.standing, $0].contains { $0.allSatisfy(isOwn) } } ?? true
     }
     var places = channels.filter { isAnswerable(index.recipients(of: $0)) }.map { graph[$0].name }
     places.append(anomaly.subject.name(in: graph))

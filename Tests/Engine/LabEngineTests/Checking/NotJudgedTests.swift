@@ -131,7 +131,8 @@ import Testing
   func `a subject that no run reached is not judged`(written: String, name: String) throws {
     let design = Self.unheard.replacing("EXPECT", with: written)
     let reason = name.hasPrefix("exclusive") ? "never reached by one trigger" : "never reached"
-    #expect(try state(of: name, in: calmCheck(design)) == reason)
+    // An event that no step handles is a violation of `eventually`.
+    #expect(try state(of: name, in: calmCheck(design)) == (name.hasPrefix("eventually") ? "broken" : reason))
     #expect(try ["held", "broken"].contains(state(of: name, in: calmCheck(design.replacing("Placed", with: "Paid")))))
   }
 

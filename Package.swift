@@ -103,7 +103,11 @@ let layers: [[Module]] = [
       ClusterModel CouplingAnalysis DesignDiff DesignRules Documents Exploration GraphFile GraphNodes Infrastructure
       LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching Simulation Spans
       Text
-      """)
+      """),
+    cold(
+      "Engine/CouplingRuns",
+      "CouplingAnalysis GraphNodes LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Text"
+    ),
   ],
   [
     cold(
@@ -125,8 +129,8 @@ let layers: [[Module]] = [
     cold(
       "Formats/Reporting",
       """
-      Checking CouplingAnalysis DesignDiff DesignRules Documents GraphDrawing GraphNodes LabEngine LogBench LogPictures
-      MachineContract Primitives ProgressGraph Properties Remedies Results Stepping Text
+      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents GraphDrawing GraphNodes LabEngine LogBench
+      LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Stepping Text
       """)
   ],
   [
@@ -145,25 +149,25 @@ let layers: [[Module]] = [
     warm(
       "Terminal/LabGraph",
       """
-      CouplingAnalysis GraphDrawing LabEngine LogPictures Primitives ProgressGraph Reporting Results Screen Stepping
-      Text
+      CouplingAnalysis CouplingRuns GraphDrawing LabEngine LogPictures Primitives ProgressGraph Reporting Results Screen
+      Stepping Text
       """),
   ],
   [
     cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures MachineContract
-      Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
+      Checking CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures
+      MachineContract Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
       """)
   ],
   [
     cold(
       "headway",
       """
-      ArgumentParser Checking Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine LabUI Lessons
-      LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching Spans Stepping
-      SystemPackage Text
+      ArgumentParser Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine
+      LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching Spans
+      Stepping SystemPackage Text
       """)
   ],
   [
@@ -201,6 +205,7 @@ let tests: [Module] = [
   test("Engine/LabEngineTests", "EngineTesting LabTesting Reporting"),
   test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
+  test("Engine/CouplingRunsTests", "CouplingRuns LabTesting"),
   test("Engine/RemediesTests", "LabTesting Remedies"),
   test("Engine/ObservingTests", "LabTesting Interchange"),
   test("Formats/DocumentsTests", "Documents"),

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program tells the coupling of small designs in every form, and of files that it cannot read.
@@ -36,7 +37,7 @@ import Testing
     let folder = try designs()
     let run = try Program.run(["coupling", "designs"], in: folder.url)
     #expect(run.status == 0)
-    #expect(run.output.contains(/^ +naive-checkout +sound\n/))
+    #expect(run.output.contains(/\n +naive-checkout +sound\n/))
     #expect(run.output.contains(/\nreliable triggers +! 0% +/))
   }
 
@@ -50,6 +51,21 @@ import Testing
     #expect(values["M7"] as? Int == 2)
     #expect(
       try Program.run(["coupling", "designs/naive.yaml", "--format", "json"], in: folder.url).output == run.output)
+  }
+
+  /// Method: the client is in the blast radius of a node exactly if `run` shows it failing while that node is down.
+  @Test(arguments: 0..<UInt64(Sweep.count(100)))
+  func `the blast radius in JSON is that of real outages`(seed: UInt64) throws {
+    let folder = try Folder()
+    // With equal timeouts, a fallback can come too late for its caller.
+    let text = RandomCalls.text(seed: seed).replacing(/timeout: \w+/, with: "timeout: 1s")
+    try folder.write("a.yaml", text)
+    let values = try metrics(of: 0, Program.run(["coupling", "a.yaml", "--format", "json"], in: folder.url))
+    for (node, radius) in try #require(values["M3"] as? [String: [String]]) where node != "n0" {
+      let trace = try Program.run(["run", "a.yaml", "--fault", "{down: \(node), for: 10m}"], in: folder.url).output
+      let failing = Set(trace.matches(of: /(n\d) +fails at/).map { String($0.1) })
+      #expect(failing.isSubset(of: radius) && failing.contains("n0") == radius.contains("n0"), "\(node)\n\(text)")
+    }
   }
 
   @Test func `what cannot be read is told, and the rest is not lost`() throws {
@@ -67,6 +83,6 @@ import Testing
     let folder = try designs()
     let run = try Program.run(["show", "designs/naive.yaml", "--pane", "coupling"], in: folder.url)
     #expect(run.status == 0)
-    #expect(run.output.contains(/\nstock +service [^\n]+\n +needs up +nothing\n +takes down +web and shop\n/))
+    #expect(run.output.contains(/\nstock +service [^\n]+\n +fails +web and shop\n/))
   }
 }

@@ -10,8 +10,8 @@ steps:
       them are servers that are up 99 % of the time. That sounds good: one
       hundredth is three and a half days a year.
 
-      <overlay> opens the view Coupling. It is computed from the file
-      alone, nothing has to run. Select `web` and read which nodes must be up.
+      <overlay> opens the view Coupling. It takes each server down
+      in the simulator. Select `web` and read which nodes must be up.
     task: Show the coupling, and find out what must be up for `web` to get a reply.
     view: graph
     begin: [run calm, go start, select web]
@@ -38,7 +38,7 @@ steps:
       The last one in the chain sends the emails. It is the least important box of
       all. Select it while the coupling is shown, and see what fails with it.
 
-      Then test that prediction. Take `mailer` down before the order arrives, and
+      Then do it yourself. Take `mailer` down before the order arrives, and
       see what the customer gets.
     task: Take `mailer` down at step 0, and go to the end of the run.
     view: coupling
@@ -64,7 +64,7 @@ steps:
     done: |
       A mail server is down for ten seconds, and the shop is closed. And look at
       `pay`: the card was charged before the failure showed. This is the blast
-      radius, and the view Coupling predicted it.
+      radius, as the view Coupling showed it. <matrix> shows all outages at once.
   - say: |
       Ask of every line: must the customer wait for this? For the charge, yes. For
       the invoice and its email, no.

@@ -1,12 +1,14 @@
+public import Primitives
 public import ProgressGraph
 
-/// All coupling metrics of one graph, computed from its structure alone. Nothing runs.
+/// All coupling metrics of one graph, computed from its structure. Nothing runs.
 ///
 /// Made once and then read: `CouplingReport(graph).depth.path`.
 public final class CouplingReport: Sendable {
   public let graph: Graph
   public let wiring: Wiring
   let triggers: TriggerPaths
+  let isMeasured: Bool
   public let redrive: RedriveHorizon
 
   public let coupling: TemporalCoupling
@@ -38,7 +40,9 @@ public final class CouplingReport: Sendable {
   public let copies: Copies
   public let plane: PlanePosition
 
-  public init(_ graph: Graph) {
+  /// - Parameter measured: replaces M3 and M4, whose formulas know no timeouts.
+  public init(_ graph: Graph, measured: [NodeID: OutageRadius] = [:]) {
+    isMeasured = !measured.isEmpty
     self.graph = graph
     let wiring = Wiring(graph)
     let (triggers, edges, pairs) = (TriggerPaths(wiring), EdgeTally(wiring), wiring.callPairs)
@@ -46,12 +50,13 @@ public final class CouplingReport: Sendable {
     redrive = RedriveHorizon(wiring)
     coupling = TemporalCoupling(wiring)
     index = TemporalCouplingIndex(coupling)
-    blast = BlastRadius(wiring)
-    delayed = DelayedBlastRadius(wiring)
+    blast = BlastRadius(wiring, measured: measured)
+    delayed = DelayedBlastRadius(wiring, blast, measured: measured)
     availability = PathAvailability(wiring)
     roots = ReliableRoots(wiring, triggers)
     acceptance = Acceptance(wiring, availability, roots)
-    depth = SynchronousDepth(wiring)
+    cycles = Cycles(wiring)
+    depth = SynchronousDepth(wiring, cycles)
     slowest = SlowestAnswer(wiring)
     retries = RetryAmplification(wiring)
     ratio = DirectRatio(edges)
@@ -62,7 +67,6 @@ public final class CouplingReport: Sendable {
     instability = Instability(graph, pairs, efferent, afferent)
     schemas = SchemaDebt(wiring)
     teams = CrossTeamCoupling(edges)
-    cycles = Cycles(wiring)
     orchestrators = OrchestratorScope(wiring)
     singlePoints = SinglePoints(wiring)
     tracking = CompletionTracking(wiring)
@@ -72,6 +76,22 @@ public final class CouplingReport: Sendable {
     freshness = Freshness(wiring)
     copies = Copies(wiring)
     plane = PlanePosition(edges)
+  }
+
+  /// M3 and M4. A channel blocks the nodes that send to it without an outbox.
+  public func radius(of place: Edge.End) -> OutageRadius {
+    switch place {
+    case .node(let node):
+      return OutageRadius(failing: blast.failing(with: node), lagging: delayed.lagging(behind: node))
+    case .channel(let channel):
+      let sends = wiring.index.publishers(to: channel).filter {
+        graph[$0].verb.output == channel && wiring.index[$0].transaction == nil
+      }
+      let failing = blast.waiters.reached(
+        from: wiring.index.nodes(of: sends).filter { graph[$0].work != .transactional })
+      return OutageRadius(
+        failing: failing, lagging: delayed.lagging(behind: failing.map(\.index) + [wiring.place(of: channel)]))
+    }
   }
 
   /// In the order of their numbers, M1 first.

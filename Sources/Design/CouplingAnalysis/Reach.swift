@@ -70,11 +70,11 @@ struct Reach: Sendable {
     return band
   }
 
-  /// Indexed by vertex: how many others it reaches.
-  func sizes() -> [Int] {
+  /// Indexed by vertex: how many of the first vertices it reaches, less one for itself.
+  func sizes(columns: Int) -> [Int] {
     var sizes = Array(repeating: 0, count: components.count)
-    for first in Self.bands(over: arcs.count) {
-      let band = closed(from: first, columns: arcs.count)
+    for first in Self.bands(over: columns) {
+      let band = closed(from: first, columns: columns)
       for component in 0..<components.count {
         sizes[component] += band[component].reduce(0) { $0 + $1.nonzeroBitCount }
       }
@@ -82,14 +82,14 @@ struct Reach: Sendable {
     return components.number.map { sizes[$0] - 1 }
   }
 
-  /// Indexed by vertex: the product of the weights of all others that it reaches.
-  func products(of weights: [Double]) -> [Double] {
-    var products = Array(repeating: 1.0, count: arcs.count)
-    for first in Self.bands(over: arcs.count) {
-      let band = closed(from: first, columns: arcs.count)
+  /// For each of the first vertices, which have these weights: the product of the others that its source reaches.
+  func products(of weights: [Double], from sources: [Int]) -> [Double] {
+    var products = Array(repeating: 1.0, count: weights.count)
+    for first in Self.bands(over: weights.count) {
+      let band = closed(from: first, columns: weights.count)
       let factors = ByteProducts(weights, from: first)
-      for vertex in 0..<arcs.count {
-        for (position, word) in band[components.number[vertex]].enumerated() where word != 0 {
+      for vertex in weights.indices {
+        for (position, word) in band[components.number[sources[vertex]]].enumerated() where word != 0 {
           let column = vertex - first - position * 64
           let others = (0..<64).contains(column) ? word & ~(1 << UInt64(column)) : word
           products[vertex] *= factors.product(of: others, at: position)

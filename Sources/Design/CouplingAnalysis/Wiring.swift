@@ -14,15 +14,17 @@ public struct WiredCall: Equatable, Sendable {
   public var isSynchronous: Bool
   /// An engine has stored the invocation, and repeats it until it is done.
   public var isStored: Bool
-  /// False where the caller goes on without an answer (`on_error: ignore`).
+  /// False where the caller goes on without an answer, or makes the call only after another failure.
   public var isMandatory: Bool
   /// The caller has answered its own caller before it makes this call.
   public var isAfterReply: Bool
   /// At least 1; nil for ever.
   public var attempts: Int?
+  /// The caller has no answer to give before it has this one. For a durable node, somebody must wait for that answer.
+  public var isBeforeAnswer: Bool
 
-  /// The caller has no answer to give before it has this one.
-  public var isBeforeAnswer: Bool { isSynchronous && !isAfterReply }
+  /// The caller cannot reply while the callee is down.
+  var isNeeded: Bool { isBeforeAnswer && isMandatory }
 }
 
 /// How the nodes of a graph hang together: the lists that all metrics are computed from.
@@ -42,9 +44,7 @@ public struct Wiring: Sendable {
   /// Indexed by channel: the nodes that it triggers or that read it, each once, in the order of the file.
   public let consumers: [[NodeID]]
   /// From a node to those whose answer it needs for its own.
-  let waits: Arcs
-  /// The same against the arrow.
-  let waiters: Arcs
+  let needs: NodeReach
   /// `Workflow.startNodes`, for lookup.
   let starts: Set<NodeID>
 
@@ -57,9 +57,7 @@ public struct Wiring: Sendable {
     callsByCaller = Dictionary(grouping: calls, by: \.caller)
     producers = graph.channelIDs.map { index.nodes(of: index.publishers(to: $0)) }
     consumers = graph.channelIDs.map(index.readingNodes)
-    let waiting = calls.filter(\.isBeforeAnswer).map { ($0.from.index, $0.to.index) }
-    waits = Arcs(vertices: graph.nodes.count, waiting)
-    waiters = waits.reversed
+    needs = NodeReach(graph, arcs: calls.filter(\.isNeeded).map { ($0.caller, $0.callee) })
     starts = Set(graph.workflow.startNodes)
   }
 
@@ -88,13 +86,14 @@ public struct Wiring: Sendable {
     var pairs: [CallPair] = []
     for call in calls {
       let key = UInt32(call.from.raw) << 16 | UInt32(call.to.raw)
+      let isSynchronous = call.isSynchronous || call.isBeforeAnswer
       if let known = positions[key] {
-        if call.isSynchronous { pairs[known].isSynchronous = true }
+        if isSynchronous { pairs[known].isSynchronous = true }
         if call.isStored { pairs[known].isStored = true }
       } else {
         positions[key] = pairs.count
         pairs.append(
-          CallPair(from: call.from, to: call.to, isSynchronous: call.isSynchronous, isStored: call.isStored))
+          CallPair(from: call.from, to: call.to, isSynchronous: isSynchronous, isStored: call.isStored))
       }
     }
     return pairs
@@ -131,6 +130,8 @@ public struct Wiring: Sendable {
 
   private static func calls(in index: GraphIndex) -> [WiredCall] {
     let graph = index.graph
+    var isAwaited = graph.handlers.map { $0.triggers.contains(.start) }
+    for case .call(let call) in graph.steps.map(\.verb) where call.isAwaited { isAwaited[call.handler.index] = true }
     return graph.stepIDs.compactMap { id in
       guard case .call(let call) = graph[id].verb else { return nil }
       let from = graph[graph[id].handler].node
@@ -138,10 +139,25 @@ public struct Wiring: Sendable {
       return WiredCall(
         step: id, caller: graph[id].handler, callee: call.handler, from: from, to: call.target,
         isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
-        isMandatory: call.isAwaited && call.failsHandler(after: [.refused, .timeout]),
-        isAfterReply: index[id].isAfterReply,
-        attempts: graph.ordinaryAttempts(of: id))
+        isMandatory: isMandatory(call, at: id, in: index), isAfterReply: index[id].isAfterReply,
+        attempts: graph.ordinaryAttempts(of: id),
+        isBeforeAnswer: call.isAwaited && !index[id].isAfterReply && (!isDurable || isAwaited[graph[id].handler.index]))
     }
+  }
+
+  private static func isMandatory(_ call: Call, at step: StepID, in index: GraphIndex) -> Bool {
+    let graph = index.graph
+    guard call.isAwaited, index[step].role == .forward, !graph.isLeftBehind(step) else { return false }
+    // A call that never gives up does not reach its `on_error`.
+    return call.failsHandler(after: [.refused, .timeout]) || !graph.givesUpDuringOutage(at: step)
+      || call.fallbacks.allSatisfy { $0.steps.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop } }
+        && !call.fallbacks.isEmpty
+  }
+}
+
+extension Graph {
+  func givesUpDuringOutage(at step: StepID) -> Bool {
+    retry(of: step, after: .refused) != .forever && policy(of: step).exhausted == .fail
   }
 }
 

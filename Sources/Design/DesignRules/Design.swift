@@ -37,7 +37,7 @@ struct Design: Sendable {
   func waitingCall(from caller: NodeID, to target: NodeID) -> StepID? {
     for handler in graph[caller].handlers {
       for step in index.steps(of: handler) {
-        if case .call(let call) = graph[step].verb, call.target == target, isWaiting(step) { return step }
+        if case .call(let call) = graph[step].verb, call.target == target, call.isAwaited { return step }
       }
     }
     return nil

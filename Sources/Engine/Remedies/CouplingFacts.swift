@@ -44,7 +44,8 @@ public struct CouplingFacts: Equatable, Sendable {
       return Tie(topic: .asksAgain, subject: graph[id].name, others: readers.map(\.node.name).withoutRepeats)
     }
     let all =
-      ties(.waitsFor) { targets(of: $0) { $0.isSynchronous } } + ties(.upAtOnce, report.coupling.needed)
+      ties(.waitsFor) { targets(of: $0) { $0.isSynchronous || $0.isBeforeAnswer } }
+      + ties(.upAtOnce, report.coupling.needed)
       + ties(.asksAgain) { targets(of: $0) { $0.attempts != 1 || $0.isStored } } + deliveries
       + ties(.lagsLater, report.delayed.lagging)
     self.ties = all.filter { !$0.others.isEmpty }

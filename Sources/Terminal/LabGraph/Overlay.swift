@@ -1,5 +1,7 @@
 package import CouplingAnalysis
+package import CouplingRuns
 import GraphDrawing
+import LabEngine
 import Primitives
 package import ProgressGraph
 import Reporting
@@ -33,31 +35,38 @@ package struct OverlayMark: Equatable {
 
 /// The overlay that is switched on, for the selection as it is now. Drawing, list and inspector read the same one.
 package struct OverlayView {
-  private enum Content {
-    case coupling(NodeCoupling)
-    /// Of a channel: who writes to it and who reads it.
-    case ends(ChannelID)
-    case progress
-  }
-
-  private let content: Content
-  private let report: CouplingReport
+  private let isCoupling: Bool
+  private let study: CouplingStudy
   private let selection: Edge.End
   private let moment: LabMoment
   private let glyphs: GlyphSet
+  /// Of a selected node.
+  private var coupling: NodeCoupling?
+  /// Indexed by node, for an outage of the selection. Empty for a client.
+  private var brief: [ImpactClaim] = []
+  private var long: [ImpactClaim] = []
+
+  private var report: CouplingReport { study.report }
+  private var isASCII: Bool { glyphs == .ascii }
 
   /// Nil where none is.
   package init?(
-    _ overlay: Overlay, of selection: Edge.End, _ report: CouplingReport, at moment: LabMoment, glyphs: GlyphSet
+    _ overlay: Overlay, of selection: Edge.End, _ study: CouplingStudy, at moment: LabMoment, glyphs: GlyphSet
   ) {
-    switch (overlay, selection) {
-    case (.state, _): return nil
-    case (.progress, _): content = .progress
-    case (.coupling, .node(let node)): content = .coupling(report.node(node))
-    case (.coupling, .channel(let channel)): content = .ends(channel)
-    }
-    self.report = report
+    guard overlay != .state else { return nil }
+    isCoupling = overlay == .coupling
+    self.study = study
     (self.selection, self.moment, self.glyphs) = (selection, moment, glyphs)
+    if isCoupling, case .node(let node) = selection { coupling = study.report.node(node) }
+    guard isCoupling, study.graph.canBeDown(selection) else { return }
+    brief = study.impacts(of: selection, .brief)
+    long = study.impacts(of: selection, .long)
+  }
+
+  /// The run behind the worst claim about the selection.
+  package var witness: Witness? {
+    if !isCoupling, case .node(let node) = selection { return study.retry(of: node).witness }
+    return long.filter { $0.witness != nil }.max { $0.impact < $1.impact }?.witness
   }
 
   // MARK: Places
@@ -66,78 +75,58 @@ package struct OverlayView {
   func face(of place: Edge.End) -> Face {
     let mark = mark(of: place)
     let health = moment[place].health
-    var lines = ["\(mark.glyph) \(mark.label)"]
+    var lines = [mark.label.isEmpty ? "" : "\(mark.glyph) \(mark.label)"]
     if health != .up { lines.append("\(health.glyph(glyphs)) \(health.word)") }
-    lines += mark.words.dropFirst()
+    if !mark.label.isEmpty { lines += mark.words.dropFirst() }
     return Face(lines: lines, text: mark.style, border: mark.style, isSelected: place == selection)
   }
 
   package func mark(of place: Edge.End) -> OverlayMark {
-    var mark =
-      switch (content, place) {
-      case (.progress, .node(let node)): safety(of: node)
-      case (.progress, .channel(let channel)): stock(of: channel)
-      case (.coupling, _) where place == selection, (.ends, _) where place == selection:
-        OverlayMark(glyphs.pick("◎", "@"), "chosen", ["selected"], Style(.accent, bold: true))
-      case (.coupling(let coupling), .node(let node)): tie(of: node, to: coupling)
-      case (.coupling(let coupling), .channel(let channel)): part(of: channel, in: coupling)
-      case (.ends(let channel), .node(let node)): role(of: node, at: channel)
-      case (.ends, .channel): apart
-      }
-    if case .coupling = content, case .node(let node) = place, let team = team(of: node) {
-      mark.words.insert("team \(team)", at: 1)
+    if isCoupling, place == selection {
+      let label = long.isEmpty ? "client" : "down?"
+      return OverlayMark(glyphs.pick("◎", "@"), label, ["selected"], Style(.accent, bold: true))
     }
-    return mark
+    return switch place {
+    case .node(let node): isCoupling ? impact(on: node) : safety(of: node)
+    case .channel(let channel): isCoupling ? part(of: channel) : stock(of: channel)
+    }
   }
 
-  private var apart: OverlayMark {
-    OverlayMark(glyphs.pick("·", "."), "runs on", ["carries on"], Style(.muted, dim: true))
-  }
+  private var apart: OverlayMark { OverlayMark(glyphs.pick("·", "."), "", [], Impact.unaffected.style) }
 
   private func team(of node: NodeID) -> String? { report.graph[node].team == "default" ? nil : report.graph[node].team }
 
-  private func tie(of node: NodeID, to coupling: NodeCoupling) -> OverlayMark {
-    var mark =
-      switch coupling.tie(to: node) {
-      case .needed?: OverlayMark(glyphs.pick("▲", "^"), "needed", [], Style(.warning, bold: true))
-      case .failing?: OverlayMark(glyphs.pick("✗", "x"), "fails", [], Style(.bad, bold: true))
-      case .lagging?: OverlayMark(glyphs.pick("≈", "~"), "behind", [], Style(.accent))
-      case nil: apart
-      }
-    if let tie = coupling.tie(to: node) { mark.words = [tie.rawValue] }
-    if coupling.boundary.contains(node) { mark.words.append("also retried") }
+  private func impact(on node: NodeID) -> OverlayMark {
+    let impact = long.isEmpty ? .unaffected : long[node.index].impact
+    var mark = OverlayMark(
+      impact.glyph(isASCII: isASCII), impact.label, long.isEmpty ? [] : [impact.words()], impact.style)
+    if impact <= .starved, coupling?.needed.contains(node) == true {
+      mark = OverlayMark(glyphs.pick("▲", "^"), "needed", ["must be up"] + mark.words, Style(.warning, bold: true))
+    }
+    if !brief.isEmpty, brief[node.index].impact != impact {
+      mark.words.append("\(report.graph.duration(of: .brief).written): \(brief[node.index].impact.words())")
+    }
+    if let team = team(of: node) { mark.words.append("team \(team)") }
+    if coupling?.boundary.contains(node) == true { mark.words.append("also retried") }
     return mark
   }
 
-  private func part(of channel: ChannelID, in coupling: NodeCoupling) -> OverlayMark {
-    guard case .channel(channel)? = report.promise(of: coupling.node).trigger else { return apart }
+  private func part(of channel: ChannelID) -> OverlayMark {
+    guard let coupling, case .channel(channel)? = report.trigger(of: coupling.node) else { return apart }
     return OverlayMark(glyphs.pick("↻", "r"), "retries", ["retries it"], Style(.good, bold: true))
   }
 
-  private func role(of node: NodeID, at channel: ChannelID) -> OverlayMark {
-    let writes = report.wiring.producers[channel.index].contains(node)
-    let reads = report.wiring.consumers[channel.index].contains(node)
-    guard writes || reads else { return apart }
-    let words = (writes ? ["producer"] : []) + (reads ? ["consumer"] : [])
-    let glyph = writes ? glyphs.pick("▶", ">") : glyphs.pick("◀", "<")
-    return OverlayMark(glyph, writes ? "writes" : "reads", words, Style(.accent, bold: true))
-  }
-
-  /// The nodes that something retries although they repeat their effects, in the order of the file.
-  private var doubling: [NodeID] { (report.gap.nodes + report.gap.retried).sorted { $0.index < $1.index } }
-
   private func safety(of node: NodeID) -> OverlayMark {
     if report.graph[node].kind == .client { return OverlayMark(glyphs.pick("▸", ">"), "client", ["client"], .plain) }
-    let promise = report.promise(of: node)
-    let trigger = promise.trigger == nil ? "no trigger" : "has trigger"
-    if promise.isProgressable {
-      return OverlayMark(glyphs.pick("✓", "+"), "safe", ["safe to retry", trigger], Style(.good))
-    }
-    guard report.gap.nodes.contains(node) || report.gap.retried.contains(node) else {
-      return OverlayMark("!", "unsafe", ["unsafe, but not retried", trigger], Style(.warning, bold: true))
-    }
-    return OverlayMark(
-      glyphs.pick("✗", "x"), "repeats", ["a retry repeats its effects", trigger], Style(.bad, bold: true))
+    let claim = study.retry(of: node)
+    let (glyph, style) =
+      switch claim.verdict {
+      case .safe: (glyphs.pick("✓", "+"), Style(.good))
+      case .unsafe: ("!", Style(.warning, bold: true))
+      case .repeats: (glyphs.pick("✗", "x"), Style(.bad, bold: true))
+      }
+    let trigger = report.trigger(of: node) == nil ? "no trigger" : "has trigger"
+    return OverlayMark(claim.witness == nil ? "?" : glyph, claim.verdict.rawValue, [claim.words, trigger], style)
   }
 
   /// What lies in a channel, as far as the engine counts it.
@@ -151,7 +140,7 @@ package struct OverlayView {
 
   /// True for an edge that the goal needs; nil where the overlay does not tell them apart.
   package func isDirect(from: Edge.End, to: Edge.End) -> Bool? {
-    if case .progress = content { return nil }
+    guard isCoupling else { return nil }
     let sources = nodes(at: from, report.wiring.producers)
     let targets = nodes(at: to, report.wiring.consumers)
     return sources.contains { source in targets.contains { report.wiring.isDirect(from: source, to: $0) } }
@@ -167,84 +156,100 @@ package struct OverlayView {
   // MARK: Words
 
   /// One sentence that sums up the marks.
-  package var headline: StyledLine {
-    switch content {
-    case .coupling(let coupling): return headline(of: coupling)
-    case .progress: return safetyHeadline
-    case .ends(let channel):
-      let (writers, readers) = (report.wiring.producers[channel.index], report.wiring.consumers[channel.index])
-      return StyledLine("\(report.graph[channel].name) is written by \(list(writers)) and read by \(list(readers)).")
-    }
+  package var headline: StyledLine { !isCoupling ? safetyHeadline : long.isEmpty ? clientHeadline : outageHeadline }
+
+  private var clientHeadline: StyledLine {
+    let needed = coupling?.needed ?? []
+    let share = Int((needed.reduce(1) { $0 * report.graph[$1].availability } * 10_000).rounded())
+    let percent = "\(share / 100).\(share / 10 % 10)\(share % 10)%"
+    var line = StyledLine("A request needs \(needed.count) up: \(percent). ", Style(.title, bold: true))
+    line.append("Select a service to see what fails with it.", Style(.muted))
+    return line
   }
 
-  private func headline(of coupling: NodeCoupling) -> StyledLine {
+  private var outageHeadline: StyledLine {
     let graph = report.graph
-    let needs = report.availability.weakest.map { entry in
-      let count = report.coupling.sizes[entry.index] + (graph[entry].kind == .client ? 0 : 1)
-      let share = Int((report.availability.shares[entry.index] * 10_000).rounded())
-      return "A request needs \(count) up: \(share / 100).\(share / 10 % 10)\(share % 10)%."
+    var line = StyledLine(study.isMeasured(selection) ? "" : "\(study.estimateWords). ", Style(.warning))
+    line.append(
+      "If \(graph.name(of: selection)) is down for \(graph.duration(of: .long).written): ", Style(.title, bold: true))
+    let groups = suffering
+    for (position, group) in groups.enumerated() {
+      let subject = group.nodes.count == 1 ? graph[group.nodes[0]].name : String(group.nodes.count)
+      line.append("\(subject) \(group.impact.words(count: group.nodes.count))", group.impact.style)
+      line.append(position + 1 < groups.count ? ", " : ".")
     }
-    guard graph[coupling.node].kind != .client else {
-      var line = StyledLine(needs.map { $0 + " " } ?? "", Style(.title, bold: true))
-      line.append("Select a service to see what fails with it.", Style(.muted))
-      return line
-    }
-    let (failing, lagging) = (coupling.failing.count, coupling.lagging.count)
-    let others = graph.nodes.count - 1 - failing - lagging
-    var line = StyledLine("If \(graph[coupling.node].name) is down: ", Style(.title, bold: true))
-    line.append("\(failing) \(failing == 1 ? "fails" : "fail") at once", Style(failing > 0 ? .bad : .plain, bold: true))
-    line.append(", \(lagging) \(lagging == 1 ? "falls" : "fall") behind", Style(lagging > 0 ? .accent : .plain))
-    line.append(", \(others) \(others == 1 ? "carries" : "carry") on. " + (needs ?? ""))
+    if groups.isEmpty { line.append("no other node is affected.") }
     return line
+  }
+
+  /// Worst first.
+  private var suffering: [(impact: Impact, nodes: [NodeID])] {
+    Impact.allCases.dropFirst().reversed().map { impact in
+      (impact, long.indices.filter { long[$0].impact == impact }.map { NodeID($0) })
+    }.filter { !$0.nodes.isEmpty }
   }
 
   private var safetyHeadline: StyledLine {
     let graph = report.graph
-    let doubling = doubling
-    guard doubling.isEmpty else {
-      return StyledLine("A retry repeats the effects of \(list(doubling)).", Style(.bad, bold: true))
+    let claims = graph.nodeIDs.filter { graph[$0].kind != .client }.map {
+      (name: graph[$0].name, claim: study.retry(of: $0))
     }
-    let unsafe = graph.nodeIDs.filter { graph[$0].kind != .client && !report.gap.isProgressable($0) }
-    guard !unsafe.isEmpty else { return StyledLine("Every node is safe to retry.", Style(.good)) }
-    return StyledLine("A retry would repeat the effects of \(list(unsafe)), but none is set up.", Style(.warning))
+    func names(_ verdict: RetryClaim.Verdict) -> String? {
+      list(claims.filter { $0.claim.verdict == verdict }.map(\.name))
+    }
+    let estimates = claims.count { $0.claim.witness == nil }
+    let caveat =
+      !study.isFinal
+      ? "\(study.estimateWords). " : estimates > 0 ? "Estimate for \(estimates) of \(claims.count). " : ""
+    var line = StyledLine(caveat, Style(.warning))
+    if let repeating = names(.repeats) {
+      line.append("A retry repeats the effects of \(repeating).", Style(.bad, bold: true))
+    } else if let exposed = names(.unsafe) {
+      line.append("A retry would repeat the effects of \(exposed), but none is set up.", Style(.warning))
+    } else {
+      line.append("Every node is safe to retry.", Style(.good))
+    }
+    return line
   }
-
-  private func list(_ nodes: [NodeID]) -> String { list(nodes.map { report.graph[$0].name }) ?? "no node" }
 
   private func list(_ names: [String]) -> String? { names.isEmpty ? nil : enumerated(names, limit: 5) }
 
   /// What the glyphs mean, on one line, with the teams that an outage reaches.
   package var legend: String {
+    guard isCoupling else {
+      return
+        "\(glyphs.pick("✓", "+")) safe to retry  \(glyphs.pick("✗", "x")) a retry repeats its effects  ! unsafe, but not retried  ? estimate"
+    }
     func teams(_ nodes: [NodeID]) -> String {
       let teams = Set(nodes.compactMap(team)).sorted()
-      return list(teams).map { " (\(teams.count == 1 ? "team" : "teams") \($0))" } ?? ""
+      return teams.count > 2
+        ? " (\(teams.count) teams)" : list(teams).map { " (\(teams.count == 1 ? "team" : "teams") \($0))" } ?? ""
     }
-    let signs: [(String, String)] =
-      switch content {
-      case .coupling(let coupling):
-        [
-          (glyphs.pick("✗", "x"), "fails" + teams(coupling.failing)),
-          (glyphs.pick("≈", "~"), "falls behind" + teams(coupling.lagging)),
-          (glyphs.pick("▲", "^"), "must be up" + teams(coupling.needed)), ("bold:", "direct edge"),
-        ]
-      case .ends: [(glyphs.pick("▶", ">"), "producer"), (glyphs.pick("◀", "<"), "consumer"), ("bold:", "direct edge")]
-      case .progress:
-        [
-          (glyphs.pick("✓", "+"), "safe to retry"), (glyphs.pick("✗", "x"), "a retry repeats its effects"),
-          ("!", "unsafe, but not retried"),
-        ]
-      }
-    return signs.map { "\($0) \($1)" }.joined(separator: "  ")
+    var signs = suffering.map { "\($0.glyph(isASCII: isASCII)) \($0.words())\(teams($1))" }
+    if let needed = coupling?.needed, !needed.isEmpty {
+      signs.append("\(glyphs.pick("▲", "^")) must be up\(teams(needed))")
+    }
+    return (signs + ["bold: direct edge"]).joined(separator: "  ")
   }
 
   /// What the inspector lists before the state of the selection.
   package var remarks: [NodeCoupling.Remark] {
-    switch content {
-    case .coupling(let coupling): return coupling.remarks
-    case .ends(let channel): return report.remarks(on: channel)
-    case .progress:
-      guard case .node(let node) = selection else { return [] }
-      return report.promise(of: node).remarks(in: report.graph)
+    if isCoupling { return study.remarks(on: selection) }
+    guard case .node(let node) = selection, report.graph[node].kind != .client else { return [] }
+    let claim = study.retry(of: node)
+    let trigger = report.trigger(of: node)?.words(in: report.graph) ?? "nothing stored"
+    return [.init(label: "retry via", text: trigger), .init(label: "result", text: claim.words)]
+      + (claim.witness?.plan.faults ?? []).map { .init(label: "tested by", text: $0.text) }
+  }
+}
+
+extension Impact {
+  package var style: Style {
+    switch self {
+    case .unaffected: Style(.muted, dim: true)
+    case .behind, .starved: Style(.accent)
+    case .degraded, .waits: Style(.warning, bold: true)
+    case .compensates, .fails: Style(.bad, bold: true)
     }
   }
 }

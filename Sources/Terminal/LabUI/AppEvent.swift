@@ -1,3 +1,4 @@
+public import CouplingRuns
 public import LabEngine
 public import Lessons
 public import ProgressGraph
@@ -43,6 +44,8 @@ public enum AppEvent: Sendable {
   /// The result of a check that the user asked for.
   case checked(GraphReport)
   case studied(LoadStudy)
+  /// The runs for `AppState.unmeasuredGraph` have finished.
+  case measured(CouplingStudy)
   /// The run of a problem is on the screen; nil for a scenario, which names no anomaly.
   case found(Riddle?)
   case shrunk(LabSession.Shrinking)
@@ -80,6 +83,7 @@ public enum Command: Equatable, Sendable {
   case showFinding(Int)
   /// Runs a failing scenario, and shows its first violation.
   case showScenario(Int)
+  case showWitness(Witness)
   case change(EditCommand)
   /// Searches as `headway load` does.
   case study

@@ -1,4 +1,3 @@
-import CouplingAnalysis
 import GraphDrawing
 public import LabGraph
 import Lessons
@@ -105,7 +104,7 @@ public struct AppState: Sendable {
   public var isMouseOn = true
 
   /// Nil until an overlay asks for it.
-  var coupling: CouplingReport?
+  @Boxed var coupling: CouplingState? = nil
   @Boxed private(set) var scene: GraphScene
   /// Kept, because making them costs more than painting them.
   var keptLanes: KeptLanes?

@@ -14,10 +14,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     if case .input = event, state.lesson == nil, state.selection != selected || state.selectedEdge != nil {
       state.isInspecting = true
     }
-    state.refreshSplit()
-    state.refreshDrawing()
-    state.refreshLanes()
-    state.refreshViews()
+    state.refresh()
   }
   switch event {
   case .input(.key(let key)):
@@ -63,6 +60,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     if let found { state.problems.show(found) }
   case .listed(let report): state.problems.show(report)
   case .checked(let report): state.show(report)
+  case .measured(let study): state.show(study)
   case .studied(let study): state.openBelow(.menu(state.menu(study)))
   case .lesson(let play, let turn): state.turn(to: play, turn)
   case .searched(let lines): state.openBelow(.menu(AppState.searchPage(lines)))
@@ -79,6 +77,14 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
 }
 
 extension AppState {
+  fileprivate mutating func refresh() {
+    refreshCoupling()
+    refreshSplit()
+    refreshDrawing()
+    refreshLanes()
+    refreshViews()
+  }
+
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { laneCursor = nil }
@@ -174,7 +180,7 @@ extension AppState {
     case .up, .down, .left, .right: return Self.directions[action].map { move($0) } ?? []
     case .pageUp: return scroll(by: -10)
     case .pageDown: return scroll(by: 10)
-    case .open: return openLine()
+    case .open: return (focus == .graph ? witness : nil).map { open($0) } ?? openLine()
     case .nextPlace: selectNextPlace()
     case .nextEdge: selectNextEdge()
     case .panLeft, .panRight, .panUp, .panDown: if let way = Self.directions[action] { pan(way) }
@@ -187,6 +193,7 @@ extension AppState {
     case .listView: toggleTree()
     case .dimOthers: look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
+    case .matrix: switchView(to: view == .matrix ? .coupling : .matrix)
     case .nextView: showNextView()
     case .enlargePane: enlarge()
     case .nextPane: cycleFocus(by: 1)

@@ -3,7 +3,7 @@ import LabEngine
 import Reporting
 import Results
 
-/// How tightly the parts of a design hang together, from its structure alone.
+/// How tightly the parts of a design hang together.
 struct CouplingCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "coupling",
@@ -12,11 +12,12 @@ struct CouplingCommand: ParsableCommand {
       EXAMPLES:
         headway coupling checkout.yaml
         headway coupling checkout.yaml --all             also the metrics that look fine
+        headway coupling call.yaml queue.yaml            what the second design changes
         headway coupling Graphs/checkout                 four designs side by side
         headway coupling checkout.yaml --format json
 
-      Nothing runs, and there is no pass or fail: exit code 0 means that every graph could be read. To enforce limits, \
-      set `budgets` in the file.
+      It takes each node and channel down in the simulator, and retries each node. There is no pass or fail: exit code \
+      0 means that every graph could be read. To enforce limits, set `budgets` in the file.
       """)
 
   @Argument(
@@ -28,6 +29,7 @@ struct CouplingCommand: ParsableCommand {
     help: "Print all metrics, not only those that are marked for review.")
   var all = false
 
+  @OptionGroup(title: "Simulation") var engine: EngineOptions
   @OptionGroup var output: DataOptions
 
   func run() throws {
@@ -35,12 +37,19 @@ struct CouplingCommand: ParsableCommand {
     var files = TakenFiles(reading: paths.map(\.path))
     let delivery = try Delivery(to: output.place, sparing: &files)
     let names = FileNames(paths)
+    let line = ProgressLine(isSilent: output.place.quiet)
     let designs = paths.map { path in
       switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
-      case .text(let bytes, let file): CoupledDesign(path.load(bytes, file: file))
+      case .text(let bytes, let file):
+        CoupledDesign(path.load(bytes, file: file), engine.run) { done, all in
+          line.update("\(file): outage \(done + 1) of \(all)")
+          return Interruption.signal == nil ? .goOn : .stop
+        }
       }
     }
+    line.erase()
+    if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     for design in designs { Notes(isSilent: output.place.quiet).tell(design.design) }
     switch output.format {
     case .text: try delivery.deliver(CouplingText.bytes(of: designs, showsAll: all, style: delivery.style))

@@ -42,6 +42,8 @@ final class LabLoop {
   var checking: RunningCheck?
   /// The check that the what-if panel is waiting for.
   var draftCheck: (design: LoadedGraph, work: SideWork)?
+  /// The runs behind the views of coupling.
+  var measuring: SideWork?
   private var studied: LoadStudy?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
@@ -82,14 +84,16 @@ final class LabLoop {
     while true {
       keep()
       lookAfterWhatIf()
+      lookAfterCoupling()
       if let ending {
         work?.letGo()
         checking?.work.letGo()
+        measuring?.letGo()
         return ending
       }
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let isIdle = work == nil && checking == nil && draftCheck == nil
+      let isIdle = work == nil && checking == nil && draftCheck == nil && measuring == nil
       let wait = isIdle ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
       var input = terminal.next(within: wait)
       if input != nil { lookAfterFile() }
@@ -161,6 +165,7 @@ final class LabLoop {
         copy.start(plan)
         return .session(copy, then: nil)
       }
+    case .showWitness(let witness): return show(witness)
     case .showScenario(let position): return show(plan(at: position), finding: nil)
     case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
       .export:
@@ -297,7 +302,7 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario, .keepLastFault:
+      .showScenario, .showWitness, .keepLastFault:
       preconditionFailure("this is done at once")
     }
   }

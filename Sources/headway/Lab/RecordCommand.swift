@@ -1,5 +1,6 @@
 import ArgumentParser
 import Checking
+import CouplingRuns
 import Interchange
 import LabEngine
 import LabUI
@@ -148,6 +149,11 @@ struct RecordCommand: ParsableCommand {
     }
     if let (explanation, step) = explanation(of: session, request.loaded) { state.dock(explanation, from: step) }
     if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
+    while let graph = state.unmeasuredGraph {
+      let study = CouplingStudy(measuring: graph, request.options) { _, _ in Interruption.signal == nil ? .goOn : .stop
+      }
+      _ = update(&state, .measured(study))
+    }
     guard let replicas else { return state }
     let owners = session.moment.logs.compactMap(\.place)
     guard let owner = owners.first(where: { state.name(of: $0) == replicas }) else {

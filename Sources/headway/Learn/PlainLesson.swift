@@ -294,7 +294,7 @@ struct PlainLesson {
     let text = MomentText(
       graph: session.graph, history: session.history, moment: session.moment,
       other: pane == .diff ? session.moment(at: before) : nil)
-    Console.write(text.bytes(pane: pane, seed: room.practice.options.seed, style: style), to: STDOUT_FILENO)
+    Console.write(text.bytes(pane: pane, room.practice.options, style: style), to: STDOUT_FILENO)
   }
 
   private func tellHelp() {

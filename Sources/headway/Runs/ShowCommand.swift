@@ -90,7 +90,7 @@ struct ShowCommand: ParsableCommand {
     let text = MomentText(
       graph: graph, history: session.history, moment: session.moment, other: try other(in: session))
     let usual = watch.isEmpty ? MomentText.Pane.graph : .properties
-    try delivery.deliver(text.bytes(pane: pane ?? usual, seed: request.options.seed, style: delivery.style))
+    try delivery.deliver(text.bytes(pane: pane ?? usual, request.options, style: delivery.style))
   }
 
   /// What a diff compares with; nil for the other panes.

@@ -6,8 +6,9 @@ import Testing
 @Suite struct CouplingPageTests {
   @Test func `docs/coupling.md is printed from the metrics`() throws {
     let path = Repository.path("docs/coupling.md")
-    if TextFile.acceptsChanges { #expect(TextFile.write(CouplingPage.text, to: path)) }
-    #expect(TextFile.read(path) == CouplingPage.text, "print it with HEADWAY_ACCEPT=1")
+    let page = String(TextFile.read(path)?.split(separator: "### ").first ?? "") + CouplingPage.text
+    if TextFile.acceptsChanges { #expect(TextFile.write(page, to: path)) }
+    #expect(TextFile.read(path) == page, "print it with HEADWAY_ACCEPT=1")
   }
 
   @Test func `every metric of a report has a card, and the numbers have no gap`() throws {

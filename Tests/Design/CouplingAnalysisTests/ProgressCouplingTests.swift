@@ -102,9 +102,9 @@ import Testing
   }
 
   @Test func `M13 what runs again and has neither a key nor a control`() throws {
-    // `pay` has a key, `bank` a journal, `ledger` is idempotent.
+    // `bank` has a journal, but each attempt of `pay` starts a new run there. `ledger` is idempotent.
     let report = try coupling(queued)
-    #expect(report.names(report.gap.nodes) == ["shop"])
+    #expect(report.names(report.gap.nodes) == ["shop", "pay"])
     let retrying = try coupling(chain)
     #expect(retrying.names(retrying.gap.nodes) == ["mailer"])
     // Nothing is responsible for these two; their callers try again all the same, and only `bank` has a key.

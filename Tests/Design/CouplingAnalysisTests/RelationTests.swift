@@ -15,7 +15,9 @@ import Testing
     for node in report.graph.nodeIDs {
       let failing = report.blast.failing(with: node)
       for other in report.graph.nodeIDs {
-        #expect(failing.contains(other) == (other == node || report.coupling.needed(by: other).contains(node)))
+        let isNeeded = other == node || report.coupling.needed(by: other).contains(node)
+        // A durable run can give up although no caller waits for it.
+        #expect(failing.contains(other) == isNeeded || !isNeeded && report.graph[other].work == .durable)
       }
     }
   }

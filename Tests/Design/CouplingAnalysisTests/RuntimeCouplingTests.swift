@@ -14,10 +14,23 @@ import Testing
     #expect(report.coupling.sizes == [3, 2, 1, 0, 0])
   }
 
-  @Test func `M1 a durable node waits without holding anything`() throws {
+  @Test func `M1 a durable node needs its callees while a caller waits for it`() throws {
     let report = try coupling(queued)
-    #expect(try report.names(report.coupling.needed(by: report.node("shop"))) == ["pay", "bank"])
-    #expect(try report.coupling.needed(by: report.node("bank")).isEmpty)
+    #expect(try report.names(report.coupling.needed(by: report.node("shop"))) == ["pay", "bank", "ledger"])
+    #expect(try report.names(report.coupling.needed(by: report.node("bank"))) == ["ledger"])
+  }
+
+  @Test func `M1 and M3 stop at a handled error, and keep the handlers of a node apart`() throws {
+    let report = try coupling(
+      """
+      nodes:
+        web: {kind: client, do: [{call: api.look}]}
+        admin: {kind: client, do: [{call: api.edit}]}
+        api: {handlers: {look: [{call: store, on_error: ignore}], edit: [{call: store}]}}
+        store: {do: [{write: row}]}
+      """)
+    #expect(report.coupling.sizes == [1, 2, 1, 0])
+    #expect(try report.names(report.blast.failing(with: report.node("store"))) == ["admin", "api", "store"])
   }
 
   @Test func `M1, M5 and M7 what is called after the answer is not needed for it`() throws {

@@ -1,7 +1,10 @@
-import LabUI
+import CouplingRuns
+import LabEngine
 import ProgressGraph
 import Screen
 import Testing
+
+@testable import LabUI
 
 /// The overlays of the graph, switched by one key.
 @Suite struct OverlayTests {
@@ -11,6 +14,9 @@ import Testing
     state.isInspecting = true
     _ = update(&state, .input(.resized(width: 160, height: 48)))
     _ = Checkout.press(keys, on: &state)
+    if let graph = state.unmeasuredGraph {
+      _ = update(&state, .measured(CouplingStudy(measuring: graph, RunOptions())))
+    }
     return state
   }
 
@@ -23,7 +29,7 @@ import Testing
   @Test func couplingIsToldInWords() throws {
     let state = try overlaid("Oa", on: "shop")
     #expect(says("stock", "must be up", in: state) && says("psp", "must be up", in: state))
-    #expect(says("web", "fails too", in: state) && says("mailer", "lags later", in: state))
+    #expect(says("web", "fails", in: state) && says("mailer", "gets no work", in: state))
     #expect(says("shop", "selected", in: state))
   }
 
@@ -31,7 +37,26 @@ import Testing
   @Test func theOverlayFollowsTheSelection() throws {
     var state = try overlaid("Oa", on: "shop")
     state.selection = .node(try #require(state.graph.node(named: "stock")))
-    #expect(says("shop", "fails too", in: state) && !says("stock", "must be up", in: state))
+    #expect(says("shop", "fails", in: state) && !says("stock", "must be up", in: state))
+  }
+
+  @Test(arguments: ["O", "OO", "X"]) func `a claim is an estimate until Enter can open its run`(keys: String) throws {
+    var estimated = try overlaid("", on: "stock")
+    _ = Checkout.press(keys, on: &estimated)
+    #expect(says("Estimate", "measuring", in: estimated) && estimated.witness == nil)
+    var state = try overlaid(keys, on: "stock")
+    let witness = try #require(state.witness)
+    #expect(!says("Estimate", "measuring", in: state) && witness.plan.faults[0].text.contains("stock"))
+    #expect(update(&state, .input(.key(.enter))) == [.showWitness(witness)] && state.view == .run)
+  }
+
+  @Test func `the cursor of the matrix reads each cell, and stops at its edges`() throws {
+    var state = try overlaid("X", on: "stock")
+    #expect(state.headline.text == "If stock is down for 10m, web fails.")
+    _ = Checkout.press("hhh", on: &state)
+    #expect(state.headline.text == "If stock is down for 10s, web fails.")
+    _ = Checkout.press(String(repeating: "jl", count: 30), on: &state)
+    #expect(says("is down for 10m", "If", in: state))
   }
 
   /// Method: drawing, list and inspector under each overlay, with colour left out, differ from those without.

@@ -51,7 +51,7 @@ import Testing
       session.go(to: step)
       let text = MomentText(graph: graph, history: session.history, moment: session.moment)
       let style = TextStyle(isColoured: false, glyphs: .unicode, width: 400)
-      let known = Self.words(String(decoding: text.bytes(pane: twin, seed: 1, style: style), as: UTF8.self))
+      let known = Self.words(String(decoding: text.bytes(pane: twin, RunOptions(), style: style), as: UTF8.self))
       var state = AppState(
         graph: graph, file: "shop.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
         width: 400, height: 200)
@@ -78,7 +78,7 @@ import Testing
     session.go(to: 3)
     let text = MomentText(graph: graph, history: session.history, moment: session.moment)
     let style = TextStyle(isColoured: false, glyphs: .unicode, width: 400)
-    let known = Self.words(String(decoding: text.bytes(pane: .inspector, seed: 1, style: style), as: UTF8.self))
+    let known = Self.words(String(decoding: text.bytes(pane: .inspector, RunOptions(), style: style), as: UTF8.self))
     var state = AppState(
       graph: graph, file: "shop.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
       width: 400, height: 200)
@@ -117,7 +117,7 @@ import Testing
     #expect(isDeleted)
     let text = MomentText(graph: graph, history: session.history, moment: session.moment)
     let style = TextStyle(isColoured: false, glyphs: .unicode, width: 400)
-    let twin = String(decoding: text.bytes(pane: .time, seed: 1, style: style), as: UTF8.self)
+    let twin = String(decoding: text.bytes(pane: .time, RunOptions(), style: style), as: UTF8.self)
     var state = AppState(
       graph: graph, file: "shop.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
       width: 400, height: 60)

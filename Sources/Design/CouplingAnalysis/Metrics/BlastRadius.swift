@@ -1,28 +1,50 @@
 public import Primitives
 public import ProgressGraph
 
+/// The nodes that an outage reaches, each list in the order of the file.
+public struct OutageRadius: Sendable {
+  /// M3.
+  public let failing: [NodeID]
+  /// M4.
+  public let lagging: [NodeID]
+
+  public init(failing: [NodeID], lagging: [NodeID]) {
+    self.failing = failing
+    self.lagging = lagging
+  }
+}
+
 /// M3: what fails at once when a node dies.
 public struct BlastRadius: CouplingMetric {
   public static let card = MetricCard(
     id: "M3", theme: .runtime, title: "blast radius",
     definition: """
-      The node and every node that waits for it, directly or indirectly. Their requests fail while it is down.
+      The node, and every node that fails or keeps its caller waiting while it is down.
       """,
-    formula: "B0(v) = {v} + S^-1*(v)",
+    formula: "B0(v) = {v} + N^-1*(v) + their callers that give up later",
     advice: "If the set is large, replicate the node or put a queue in front of it.",
     source: "the inverse of M1; the word as in operations")
 
   /// Indexed by node, the node itself included.
   public let sizes: [Int]
-  private let waiters: Arcs
+  let waiters: NodeReach
+  private let measured: [NodeID: OutageRadius]
 
-  init(_ wiring: Wiring) {
-    waiters = wiring.waiters
-    sizes = Reach(waiters).sizes().map { $0 + 1 }
+  init(_ wiring: Wiring, measured: [NodeID: OutageRadius]) {
+    let graph = wiring.graph
+    // Work after a reply, or in a durable run that nobody waits for, fails without a caller noticing.
+    let unnoticed = wiring.calls.filter {
+      $0.isMandatory && !$0.isBeforeAnswer && graph.retry(of: $0.step, after: .refused) != .forever
+    }
+    waiters = NodeReach(
+      graph, arcs: wiring.calls.filter(\.isNeeded).map { ($0.callee, $0.caller) },
+      ends: unnoticed.map { ($0.callee, $0.from) })
+    self.measured = measured
+    sizes = zip(graph.nodeIDs, waiters.sizes()).map { measured[$0]?.failing.count ?? $1 + 1 }
   }
 
   /// In the order of the file, the node among them.
-  public func failing(with node: NodeID) -> [NodeID] { waiters.reached(from: [node.index]).map { NodeID($0) } }
+  public func failing(with node: NodeID) -> [NodeID] { measured[node]?.failing ?? waiters.reached(from: [node]) }
 
   public var most: NodeID? { positionOfMost(in: sizes.map { $0 - 1 }).map { NodeID($0) } }
 
@@ -33,6 +55,6 @@ public struct BlastRadius: CouplingMetric {
     let others = failing(with: most).filter { $0 != most }
     return MetricReading(
       String(others.count + 1), others.count <= 2 ? .good : others.count <= 4 ? .fair : .bad,
-      "When \(graph[most].name) is down, requests to \(graph.listed(others)) fail too.")
+      "When \(graph[most].name) is down, the work of \(graph.listed(others)) fails or waits.")
   }
 }

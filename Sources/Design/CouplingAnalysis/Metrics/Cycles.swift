@@ -27,7 +27,9 @@ public struct Cycles: CouplingMetric {
   init(_ wiring: Wiring) {
     let graph = wiring.graph
     let nodes = graph.nodes.count
-    synchronous = Self.cycles(in: wiring.waits, of: nodes)
+    // A durable node frees its worker while it waits, so a cycle through it is no deadlock.
+    let blocking = wiring.calls.filter { $0.isSynchronous && $0.isBeforeAnswer }.map { ($0.from.index, $0.to.index) }
+    synchronous = Self.cycles(in: Arcs(vertices: nodes, blocking), of: nodes)
     var pairs = wiring.calls.map { ($0.from.index, $0.to.index) }
     var knowledge = pairs
     for channel in graph.channelIDs where graph[channel].parksFor == nil {

@@ -5,11 +5,8 @@ public import ProgressGraph
 public struct PathAvailability: CouplingMetric {
   public static let card = MetricCard(
     id: "M5", theme: .runtime, title: "availability",
-    definition: """
-      A node's availability multiplied by that of every node it waits for, each counted once. Calls whose errors are \
-      ignored do not count.
-      """,
-    formula: "A(v) = a(v) * product of a(u) over the mandatory part of TC(v); with retries a'(u) = 1 - (1 - a(u))^r",
+    definition: "A node's availability multiplied by that of every node it needs (M1), each counted once.",
+    formula: "A(v) = a(v) * product of a(u) over TC(v); with retries a'(u) = 1 - (1 - a(u))^r",
     advice: """
       Five dependencies at 99.9% leave 99.5%. Retries help with transient errors but not with outages, so treat the \
       figure with retries as a best case.
@@ -27,8 +24,8 @@ public struct PathAvailability: CouplingMetric {
 
   init(_ wiring: Wiring) {
     let graph = wiring.graph
-    let mandatory = wiring.calls.filter { $0.isBeforeAnswer && $0.isMandatory }
-    let reach = Reach(Arcs(vertices: graph.nodes.count, mandatory.map { ($0.from.index, $0.to.index) }))
+    let mandatory = wiring.calls.filter(\.isNeeded)
+    let reach = wiring.needs
     let own = graph.nodes.map(\.availability)
     let shares = zip(own, reach.products(of: own)).map { $0 * $1 }
     self.shares = shares

@@ -29,7 +29,7 @@ public struct ResponsibilityBoundary: CouplingMetric {
     let inner = wiring.calls.filter { !$0.isStored && graph[$0.to].work != .durable }
     calls = Arcs(vertices: graph.nodes.count, inner.map { ($0.from.index, $0.to.index) })
     self.owners = owners
-    sizes = zip(triggers.isResponsible, Reach(calls).sizes()).map { $0 ? $1 + 1 : 0 }
+    sizes = zip(triggers.isResponsible, Reach(calls).sizes(columns: calls.count)).map { $0 ? $1 + 1 : 0 }
   }
 
   /// What runs again when the trigger of this node fires again, the node among it; nothing where none strikes it.

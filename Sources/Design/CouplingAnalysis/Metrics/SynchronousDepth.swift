@@ -18,10 +18,12 @@ public struct SynchronousDepth: CouplingMetric {
   /// The longest path, from its first node to its last; empty where nothing waits, and where a cycle does.
   public let path: [NodeID]
 
-  init(_ wiring: Wiring) {
-    let waits = wiring.waits
+  init(_ wiring: Wiring, _ cycles: Cycles) {
+    let handlers = wiring.graph.handlers
+    let waits = Arcs(
+      vertices: handlers.count, wiring.calls.filter(\.isBeforeAnswer).map { ($0.caller.index, $0.callee.index) })
     let components = Components(waits)
-    // Indexed by node; nil where the path from there runs into a cycle.
+    // Indexed by handler; nil where the path from there runs into a cycle.
     var depths: [Int?] = Array(repeating: 0, count: waits.count)
     var next: [Int?] = Array(repeating: nil, count: waits.count)
     for component in 0..<components.count {
@@ -34,12 +36,13 @@ public struct SynchronousDepth: CouplingMetric {
         }
       }
     }
-    guard !depths.contains(nil), let deepest = positionOfMost(in: depths.map { $0 ?? 0 }) else {
-      (depth, path) = (depths.contains(nil) ? nil : 0, [])
+    let isUnbounded = depths.contains(nil) || !cycles.synchronous.isEmpty
+    guard !isUnbounded, let deepest = positionOfMost(in: depths.map { $0 ?? 0 }) else {
+      (depth, path) = (isUnbounded ? nil : 0, [])
       return
     }
     depth = depths[deepest]
-    path = sequence(first: deepest) { next[$0] }.map { NodeID($0) }
+    path = sequence(first: deepest) { next[$0] }.map { handlers[$0].node }
   }
 
   public func value(in graph: Graph) -> MetricValue { .optional(depth) }

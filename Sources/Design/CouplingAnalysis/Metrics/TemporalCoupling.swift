@@ -5,8 +5,8 @@ public import ProgressGraph
 public struct TemporalCoupling: CouplingMetric {
   public static let card = MetricCard(
     id: "M1", theme: .runtime, title: "temporal coupling",
-    definition: "The nodes that must be up for a node to reply: everything it waits for, directly or indirectly.",
-    formula: "TC(v) = S*(v)",
+    definition: "The nodes that must be up for a node to reply: all that it waits for and cannot do without.",
+    formula: "TC(v) = N*(v)",
     advice: """
       A service with up to two can be operated on its own. Where a reply is not needed right away, use a queue or a \
       topic.
@@ -15,16 +15,16 @@ public struct TemporalCoupling: CouplingMetric {
 
   /// Indexed by node: how many it needs.
   public let sizes: [Int]
-  private let waits: Arcs
+  private let waits: NodeReach
 
   public init(_ wiring: Wiring) {
-    waits = wiring.waits
-    sizes = Reach(waits).sizes()
+    waits = wiring.needs
+    sizes = waits.sizes()
   }
 
   /// In the order of the file. Found by a search from the node: cheap for one, and no square is kept for all.
   public func needed(by node: NodeID) -> [NodeID] {
-    waits.reached(from: [node.index]).map { NodeID($0) }.filter { $0 != node }
+    waits.reached(from: [node]).filter { $0 != node }
   }
 
   /// For each node, what it needs here and not in another version: how many, and the first ones of the file. All sets
@@ -37,18 +37,19 @@ public struct TemporalCoupling: CouplingMetric {
   public func needs(
     beyond other: TemporalCoupling, counterparts: [NodeID?], naming limit: Int
   ) -> [(count: Int, first: [NodeID])] {
-    let (here, there) = (Reach(waits), Reach(other.waits))
+    let (here, there) = (waits.reach, other.waits.reach)
     var needs = Array(repeating: (count: 0, first: [NodeID]()), count: waits.count)
     let shared = counterparts.enumerated().compactMap { node, counterpart in
-      counterpart.map { (node: node, row: there.components.number[$0.index]) }
+      counterpart.map { (node: node, counterpart: $0.index) }
     }
     for first in Reach.bands(over: waits.count) {
       let ours = here.closed(from: first, columns: waits.count)
       var theirs = Reach.Band(first: first, rows: there.components.count)
-      for (node, row) in shared { theirs.insert(node, row: row) }
+      for (node, counterpart) in shared { theirs.insert(node, row: there.components.number[counterpart]) }
       there.close(&theirs)
-      for (node, row) in shared {
-        for (word, (our, their)) in zip(ours[here.components.number[node]], theirs[row]).enumerated() {
+      for (node, counterpart) in shared {
+        let row = other.waits.row(from: counterpart)
+        for (word, (our, their)) in zip(ours[waits.row(from: node)], theirs[row]).enumerated() {
           var bits = our & ~their
           needs[node].count += bits.nonzeroBitCount
           while bits != 0, needs[node].first.count < limit {
@@ -69,7 +70,7 @@ public struct TemporalCoupling: CouplingMetric {
   }
 
   public func reading(in graph: Graph) -> MetricReading {
-    guard let most else { return MetricReading("0", .good, "No node waits for another.") }
+    guard let most else { return MetricReading("0", .good, "No node needs another to reply.") }
     let size = sizes[most.index]
     return MetricReading(
       String(size), size <= 2 ? .good : size <= 4 ? .fair : .bad,

@@ -33,6 +33,6 @@ enum RunTrace {
     var session = record.session
     session.go(to: record.history.tip)
     return MomentText(graph: record.graph, history: record.history, moment: session.moment)
-      .bytes(pane: .events, seed: record.seed, style: .plain)
+      .bytes(pane: .events, session.options, style: .plain)
   }
 }

@@ -1,5 +1,9 @@
 import CouplingAnalysis
+import CouplingRuns
 import Documents
+import LabEngine
+import Primitives
+import ProgressGraph
 public import Results
 
 /// The coupling of several graphs as one JSON object: a metric is a key of `metrics`, under
@@ -13,12 +17,47 @@ public enum CouplingJSON {
         writer.field("file", design.design.file)
         writer.field("name", design.design.name)
         writer.list("diagnostics", design.design.diagnostics) { ReportJSON.write($1, to: &$0) }
-        writer.object("metrics", of: design.coupling) { writer, coupling in
+        writer.object("metrics", of: design.study?.report) { writer, coupling in
           for metric in coupling.metrics {
             write(type(of: metric).card.id, metric.value(in: coupling.graph), to: &writer)
           }
         }
+        if let study = design.study { write(study, to: &writer) }
       }
+    }
+  }
+
+  private static func write(_ study: CouplingStudy, to writer: inout JSONWriter) {
+    let graph = study.graph
+    func write(_ witness: Witness?, to writer: inout JSONWriter) {
+      writer.object("run", of: witness?.plan) { writer, plan in
+        writer.field("fault", plan.faults[0].text)
+        writer.field("start", graph.names(ofStarts: plan.load.starts).first)
+        writer.field("choose", plan.choices.isEmpty ? nil : plan.choices.text)
+      }
+    }
+    writer.list("outages", graph.outagePlaces.filter(study.isMeasured)) { writer, place in
+      if case .node = place {
+        writer.field("node", graph.name(of: place))
+      } else {
+        writer.field("channel", graph.name(of: place))
+      }
+      for length in OutageLength.allCases {
+        writer.list(
+          length.rawValue, zip(graph.nodes, study.impacts(of: place, length)).filter { $1.impact != .unaffected }
+        ) { writer, pair in
+          writer.field("node", pair.0.name)
+          writer.field("impact", pair.1.impact.rawValue)
+          write(pair.1.witness, to: &writer)
+        }
+      }
+    }
+    writer.list("retries", graph.nodeIDs.filter { graph[$0].kind != .client }) { writer, node in
+      let claim = study.retry(of: node)
+      writer.field("node", graph[node].name)
+      writer.field("verdict", claim.verdict.rawValue)
+      writer.words("effects", claim.effects)
+      write(claim.witness, to: &writer)
     }
   }
 

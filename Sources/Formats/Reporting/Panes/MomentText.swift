@@ -1,4 +1,5 @@
-import LabEngine
+import CouplingRuns
+public import LabEngine
 import LogPictures
 public import ProgressGraph
 import Results
@@ -43,9 +44,9 @@ public struct MomentText {
     self.other = other
   }
 
-  public func bytes(pane: Pane, seed: UInt64, style: TextStyle) -> [UInt8] {
+  public func bytes(pane: Pane, _ options: RunOptions, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
-    writeTitle(seed: seed, to: &text)
+    writeTitle(seed: options.seed, to: &text)
     switch pane {
     case .graph: writeGraph(to: &text)
     case .inspector: writeInspector(to: &text)
@@ -58,7 +59,7 @@ public struct MomentText {
     case .progress:
       ProgressText(workflows: moment.progress).write(to: &text)
       if moment.progress.isEmpty { text.line("Nothing has started yet.", .muted) }
-    case .coupling: NodeCouplingText(graph: graph).write(to: &text)
+    case .coupling: NodeCouplingText(study: CouplingStudy(measuring: graph, options)).write(to: &text)
     }
     return text.bytes
   }

@@ -1,4 +1,4 @@
-public import CouplingAnalysis
+public import CouplingRuns
 public import LabEngine
 public import Results
 
@@ -6,11 +6,11 @@ public import Results
 public struct CoupledDesign: Sendable {
   public var design: GraphReport
   /// Nil for a graph that could not be read.
-  public var coupling: CouplingReport?
+  public var study: CouplingStudy?
 
-  public init(_ loaded: LoadedGraph) {
+  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping (Int, Int) -> Pace) {
     design = Lab.report(on: loaded)
-    coupling = loaded.graph.map { CouplingReport($0) }
+    study = loaded.graph.map { CouplingStudy(measuring: $0, options, pace: pace) }
   }
 
   public init(unreadable report: GraphReport) { design = report }

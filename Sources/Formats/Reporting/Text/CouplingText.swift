@@ -1,5 +1,6 @@
 import Checking
 import CouplingAnalysis
+import CouplingRuns
 import ProgressGraph
 import Results
 import Text
@@ -13,23 +14,47 @@ public enum CouplingText {
       design.diagnostics.removeAll { $0.severity == .warning }
       CheckText.write(diagnosticsOf: design, to: &text)
     }
-    let known = designs.compactMap(\.coupling)
+    let known = designs.compactMap(\.study)
     switch known.count {
     case 0: break
     case 1: write(known[0], showsAll: showsAll, to: &text)
     default:
-      let labels = designs.filter { $0.coupling != nil }.map(\.design).labels { clipped($0, to: 24) }
-      compare(known, labels: labels, showsAll: showsAll, to: &text)
+      let labels = designs.filter { $0.study != nil }.map(\.design).labels { clipped($0, to: 24) }
+      if known.count == 2 { write(OutageMatrix(known[0], against: known[1]), to: &text) }
+      compare(known.map(\.report), labels: labels, showsAll: showsAll, to: &text)
     }
     return text.bytes
   }
 
+  private static func write(_ matrix: OutageMatrix, to text: inout StyledText) {
+    defer { text.line() }
+    guard matrix.height <= CouplingStudy.mostPlaces else {
+      return text.line("Too large to run: all is estimated.", .warning)
+    }
+    let isASCII = text.style.glyphs == .ascii
+    text.paragraph(matrix.caption, .strong)
+    for page in matrix.pages(width: text.style.width) {
+      for line in matrix.lines(0..<matrix.height, page: page, width: text.style.width, isASCII: isASCII) {
+        for piece in line {
+          text.add(piece.text, piece.impact.map { $0 > .waits ? .bad : $0 > .unaffected ? .warning : .muted } ?? .plain)
+        }
+        text.line()
+      }
+    }
+    text.paragraph(matrix.legend(isASCII: isASCII).joined(separator: ", "), .muted)
+  }
+
   // MARK: One graph
 
-  private static func write(_ coupling: CouplingReport, showsAll: Bool, to text: inout StyledText) {
+  private static func write(_ study: CouplingStudy, showsAll: Bool, to text: inout StyledText) {
+    let coupling = study.report
     let graph = coupling.graph
     text.add(graph.name, .strong)
     text.line("  \(counted(graph.nodes.count, "node")), \(counted(graph.channels.count, "channel"))", .muted)
+    text.line()
+    write(OutageMatrix(study), to: &text)
+    text.line("Safe to retry?", .strong)
+    for line in study.retrySummary { text.paragraph(line, indent: 2) }
     let all = zip(coupling.metrics, coupling.readings).map { (card: type(of: $0).card, reading: $1) }
     let lines = all.filter { showsAll || $0.reading.isMarked }
     let titles = (lines.map { displayWidth($0.card.title) }.max() ?? 0) + 2
@@ -94,8 +119,7 @@ public enum CouplingText {
   }
 
   private static func legend(to text: inout StyledText) {
-    text.paragraph(
-      "Marks: ! look here first, ~ worth reviewing. Computed from the structure alone: nothing ran.", .muted)
+    text.paragraph("Marks of metrics: ! look here first, ~ worth reviewing.", .muted)
   }
 }
 

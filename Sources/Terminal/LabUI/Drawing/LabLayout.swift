@@ -34,13 +34,14 @@ struct LabLayout {
     (keyBar, rest) = rest.cut(bottom: 1)
     if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest) }
     hasBorders = state.size >= .standard
-    hasHeadline = state.size >= .narrow && state.split == nil
+    hasHeadline = state.size >= .narrow && (state.split == nil || state.view == .matrix)
     placePanes(in: rest, state)
     mapLimit = mapLimit ?? inside(.graph)
   }
 
   private mutating func placePanes(in rest: Rect, _ state: AppState) {
-    if state.split != nil, state.single == .graph || hasBorders && !state.isEnlarged {
+    // The matrix shows both designs in one table.
+    if state.split != nil, state.view != .matrix, state.single == .graph || hasBorders && !state.isEnlarged {
       placeSplit(in: rest, state)
       return
     }
@@ -53,7 +54,7 @@ struct LabLayout {
       }
       return
     }
-    if state.isEnlarged {
+    if state.isEnlarged || state.view == .matrix && state.focus == .graph {
       panes = [(state.focus, rest)]
       return
     }

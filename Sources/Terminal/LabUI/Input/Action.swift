@@ -10,7 +10,7 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   // Looking
   case up, down, left, right, pageUp, pageDown, open, nextPlace, nextEdge
   case panLeft, panDown, panUp, panRight, zoomIn, zoomOut, zoomFit, minimap, fold, lessAround, moreAround
-  case listView, dimOthers, overlay, nextView, enlargePane, explain
+  case listView, dimOthers, overlay, matrix, nextView, enlargePane, explain
   case find, findNext, findPrevious, showMatches
   case nextPane, previousPane
   case focusGraph, focusInspector, focusTime, focusLog, focusEvents, focusLanes, focusProperties, focusProgress

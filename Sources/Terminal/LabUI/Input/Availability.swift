@@ -59,7 +59,7 @@ extension AppState {
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
-      .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .focusProblems, .focusRuns:
+      .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .matrix, .focusProblems, .focusRuns:
       return nil
     }
   }

@@ -7,6 +7,7 @@ extension AppState {
     let isBroken = moment.properties.contains { $0.verdict == .violated }
     let wanted: [Action] =
       switch focus {
+      case .graph where view.showsCoupling: (witness == nil ? [] : [.open]) + [view == .matrix ? .sideBySide : .matrix]
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
       case .problems: [.down, .explain]
       case .runs: [.branchMenu, .undo]

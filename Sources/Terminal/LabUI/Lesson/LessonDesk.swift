@@ -92,7 +92,7 @@ extension LabView {
   fileprivate var lessonView: View {
     switch self {
     case .run: .graph
-    case .coupling: .coupling
+    case .coupling, .matrix: .coupling
     case .safety, .requests: .progress
     case .load: .load
     case .replicas: .log

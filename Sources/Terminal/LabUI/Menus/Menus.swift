@@ -23,7 +23,7 @@ extension AppState {
     (
       "Understand",
       [
-        .lesson, .explain, .check, .sideBySide, .compare, .overlay, .watch, .find, .findNext, .findPrevious,
+        .lesson, .explain, .check, .sideBySide, .compare, .overlay, .matrix, .watch, .find, .findNext, .findPrevious,
         .showMatches, .shrink, .load,
       ]
     ),

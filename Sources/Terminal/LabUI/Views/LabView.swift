@@ -1,9 +1,8 @@
-import CouplingAnalysis
 import LabGraph
 
 /// What the main pane shows. The header lists the views by name.
 public enum LabView: String, CaseIterable, Sendable {
-  case run, coupling, safety, requests, load, replicas
+  case run, coupling, safety, requests, load, replicas, matrix
 
   var title: String {
     switch self {
@@ -13,18 +12,19 @@ public enum LabView: String, CaseIterable, Sendable {
     case .requests: "Requests"
     case .load: "Load"
     case .replicas: "Replicas"
+    case .matrix: "Matrix"
     }
   }
 
   var showsMap: Bool { self == .run || self == .coupling || self == .safety }
+  var showsCoupling: Bool { self == .coupling || self == .safety || self == .matrix }
 }
 
 extension AppState {
   public mutating func switchView(to view: LabView) {
     self.view = view
     look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
-    // Computed on first use, since most sessions never need it.
-    if look.overlay != .state, coupling == nil { coupling = CouplingReport(graph) }
+    refreshCoupling()
     refreshViews()
   }
 
@@ -40,6 +40,6 @@ extension AppState {
   }
 
   var overlay: OverlayView? {
-    coupling.flatMap { OverlayView(look.overlay, of: selection, $0, at: moment, glyphs: glyphs) }
+    coupling.flatMap { OverlayView(look.overlay, of: selection, $0.study, at: moment, glyphs: glyphs) }
   }
 }

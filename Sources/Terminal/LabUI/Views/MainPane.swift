@@ -16,6 +16,7 @@ extension AppState {
     case .requests: RequestsView(self)?.headline ?? StyledLine("No request starts in this run.")
     case .load: LoadView(state: self).headline
     case .replicas: ReplicasView(self)?.headline ?? StyledLine("This design has no replicated log.")
+    case .matrix: MatrixView(self)?.headline ?? StyledLine()
     }
   }
 
@@ -24,6 +25,7 @@ extension AppState {
     switch view {
     case .run, .coupling, .safety: drawGraph(of: self, into: &grid, in: area)
     case .requests: RequestsView(self)?.draw(into: &grid, in: area)
+    case .matrix: MatrixView(self)?.draw(into: &grid, in: area)
     case .load: LoadView(state: self).draw(into: &grid, in: area)
     case .replicas: ReplicasView(self)?.draw(into: &grid, in: area)
     }
@@ -35,6 +37,7 @@ extension AppState {
     case .run, .coupling, .safety: return nil
     case .requests: moveInRequests(direction)
     case .replicas: moveInReplicas(direction)
+    case .matrix: moveInMatrix(direction)
     case .load: return moveInLoad(direction)
     }
     return []

@@ -1,0 +1,43 @@
+public import CouplingAnalysis
+import Primitives
+public import ProgressGraph
+import Text
+
+/// The rows that the lab's inspector and reports print.
+extension CouplingStudy {
+  /// Who suffers from a long outage of the place, and then what the structure says about it.
+  public func remarks(on place: Edge.End) -> [NodeCoupling.Remark] {
+    let claims = graph.canBeDown(place) ? impacts(of: place, .long) : []
+    let suffering = Impact.allCases.dropFirst().reversed().compactMap { impact -> NodeCoupling.Remark? in
+      let names = zip(graph.nodes, claims).filter { $1.impact == impact }.map(\.0.name)
+      return names.isEmpty
+        ? nil : .init(label: impact.label + (isMeasured(place) ? "" : "?"), text: enumerated(names, limit: 8))
+    }
+    return switch place {
+    case .node(let node): suffering + report.node(node).remarks
+    case .channel(let channel): suffering + report.remarks(on: channel)
+    }
+  }
+
+  /// One line for the nodes with each result, the safe ones last.
+  public var retrySummary: [String] {
+    let nodes = graph.nodeIDs.filter { graph[$0].kind != .client }.map { (name: graph[$0].name, claim: retry(of: $0)) }
+    return [.repeats, .unsafe, .safe].flatMap { (verdict: RetryClaim.Verdict) in
+      nodes.filter { $0.claim.verdict == verdict }.grouped(by: \.claim.words)
+        .map { "\(enumerated($0.map(\.name), limit: 8)): \($0[0].claim.words)" }
+    }
+  }
+}
+
+extension RetryClaim {
+  public var words: String {
+    let what = effects.isEmpty ? "its effects" : enumerated(effects, limit: 3)
+    let text =
+      switch verdict {
+      case .safe: "safe to retry"
+      case .unsafe: "not retried, but a duplicate repeats \(what)"
+      case .repeats: "a retry repeats \(what)"
+      }
+    return text + (witness == nil ? " (estimate)" : "")
+  }
+}

@@ -1,0 +1,92 @@
+public import CouplingAnalysis
+public import LabEngine
+public import Primitives
+public import ProgressGraph
+public import Results
+
+/// What each outage and each retry does to a design (docs/coupling.md). What no run has measured is estimated from the
+/// metrics.
+public final class CouplingStudy: Sendable {
+  /// Its blast radii are the measured ones.
+  public let report: CouplingReport
+  /// False for the estimate that stands in while the runs are under way.
+  public let isFinal: Bool
+  /// By place and length, and indexed by node. For lookup only.
+  private let outages: [Edge.End: [OutageLength: [ImpactClaim]]]
+  private let retries: [NodeID: RetryClaim]
+
+  /// The runs grow with the square of the nodes and channels.
+  public static let mostPlaces = 200
+
+  public init(estimating graph: Graph) {
+    report = CouplingReport(graph)
+    isFinal = false
+    outages = [:]
+    retries = [:]
+  }
+
+  /// - Parameter pace: gets the number of places done, and of all. After a stop, the rest is estimated.
+  public init(measuring graph: Graph, _ options: RunOptions, pace: @escaping (Int, Int) -> Pace = { _, _ in .goOn }) {
+    let places = graph.outagePlaces
+    var outages: [Edge.End: [OutageLength: [ImpactClaim]]] = [:]
+    var retries: [NodeID: RetryClaim] = [:]
+    var radii: [NodeID: OutageRadius] = [:]
+    let isSmall = graph.nodes.count + graph.channels.count <= Self.mostPlaces
+    var experiments = isSmall ? Experiments(graph, options) { pace(outages.count, places.count) } : nil
+    for place in places {
+      if case .node(let node) = place { retries[node] = experiments?.retry(node) }
+      guard let brief = experiments?.takeDown(place, for: graph.duration(of: .brief)),
+        let long = experiments?.takeDown(place, for: graph.duration(of: .long))
+      else { continue }
+      outages[place] = [.brief: brief, .long: long]
+      guard case .node(let node) = place else { continue }
+      radii[node] = OutageRadius(
+        failing: graph.nodeIDs.filter { $0 == node || long[$0.index].isBlocked },
+        lagging: graph.nodeIDs.filter {
+          !long[$0.index].isBlocked && [.behind, .starved].contains(long[$0.index].impact)
+        })
+    }
+    report = CouplingReport(graph, measured: radii)
+    isFinal = true
+    self.outages = outages
+    self.retries = retries
+  }
+
+  public var graph: Graph { report.graph }
+
+  public func isMeasured(_ place: Edge.End) -> Bool { outages[place] != nil }
+
+  /// Indexed by node.
+  public func impacts(of place: Edge.End, _ length: OutageLength) -> [ImpactClaim] {
+    if let measured = outages[place]?[length] { return measured }
+    var claims = Array(repeating: ImpactClaim(), count: graph.nodes.count)
+    let radius = report.radius(of: place)
+    for node in radius.lagging { claims[node.index].impact = .behind }
+    for node in radius.failing where .node(node) != place { claims[node.index].impact = .fails }
+    return claims
+  }
+
+  public func retry(of node: NodeID) -> RetryClaim {
+    retries[node]
+      ?? RetryClaim(verdict: report.gap.isProgressable(node) ? .safe : report.gap.isRepeated(node) ? .repeats : .unsafe)
+  }
+
+  /// Says why a claim about an outage has no run.
+  public var estimateWords: String { isFinal ? "Estimate (too large to run)" : "Estimate (measuring)" }
+}
+
+extension Graph {
+  /// False for a client: without it, nothing happens at all.
+  public func canBeDown(_ place: Edge.End) -> Bool {
+    if case .node(let id) = place { self[id].kind != .client } else { true }
+  }
+
+  /// What a study takes down.
+  public var outagePlaces: [Edge.End] {
+    (nodeIDs.map { .node($0) } + channelIDs.map { .channel($0) }).filter(canBeDown)
+  }
+
+  public func duration(of length: OutageLength) -> SimDuration {
+    min(length == .brief ? .seconds(10) : .seconds(600), maxOutage ?? .forever)
+  }
+}

@@ -1,0 +1,142 @@
+import GraphNodes
+import LabEngine
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Searching
+
+/// Repeats the healthy runs of a design with one fault each, and compares.
+///
+/// The limits count steps and not time, so that what is measured is the same on every machine.
+struct Experiments {
+  private struct Baseline {
+    let run: ObservedRun
+    let results: WorkResults
+  }
+
+  private let graph: Graph
+  private let deployment: Deployment
+  private let index: GraphIndex
+  private let seed: UInt64
+  private let baselines: [Baseline]
+  private let pace: () -> Pace
+  private var stepsLeft = Self.mostSteps
+
+  private static let mostSteps = 5_000_000
+  private static let mostStepsOfRun = 200_000
+  private static let mostRounds = 100
+
+  /// Nil if the runs without faults do not end, or are too long to repeat for every place.
+  init?(_ graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+    let deployment = Deployment(graph, logs: options.logs.deployed)
+    let index = GraphIndex(deployment.graph)
+    let share = min(Self.mostStepsOfRun, Self.mostSteps / max(1, graph.nodes.count + graph.channels.count))
+    guard let runs = ObservedRun.healthy(in: deployment, seed: options.seed, mostSteps: share, pace: pace) else {
+      return nil
+    }
+    self.graph = graph
+    self.deployment = deployment
+    self.index = index
+    self.pace = pace
+    seed = options.seed
+    baselines = runs.map { Baseline(run: $0, results: WorkResults($0, index)) }
+  }
+
+  /// Nil if a limit or `pace` cut the run.
+  ///
+  /// A fault shifts the random draws, and a retry draws again. So the run is repeated, with more choices forced, until
+  /// it takes the branches of the baseline.
+  private mutating func run(_ fault: Fault, on baseline: Baseline, named name: String) -> ObservedRun? {
+    var plan = baseline.run.plan
+    plan.name = name
+    plan.faults = [fault]
+    plan.faults[0].text = FaultText(graph: deployment.graph).text(of: fault)
+    for _ in 0..<Self.mostRounds where stepsLeft > 0 {
+      let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+      stepsLeft -= run.steps
+      guard run.execution.isComplete else { return nil }
+      for entry in run.entries {
+        guard let ordinal = entry.ordinal, case .chose(let unit, let step, let option, let turn) = entry.observation,
+          let usual = baseline.results[unit]?.choices[.init(step: step, strand: unit.strand, turn: turn)],
+          usual != option
+        else { continue }
+        plan.choices[ordinal] = usual
+      }
+      if plan.choices == run.plan.choices { return run }
+    }
+    return nil
+  }
+
+  // MARK: Outages
+
+  /// Indexed by node: the worst impact on any path. Nil if a run was cut.
+  mutating func takeDown(_ place: Edge.End, for length: SimDuration) -> [ImpactClaim]? {
+    var claims = Array(repeating: ImpactClaim(), count: graph.nodes.count)
+    let kind: FaultKind =
+      switch place {
+      case .node(let node): .down(node, for: length)
+      case .channel(let channel): .crash(.channel(channel), restart: length, disk: .keep)
+      }
+    for baseline in baselines {
+      guard let use = baseline.results.firstUse[place] else { continue }
+      // The whole second before the first use, which can be days after the trigger.
+      let unit: Int64 = length < .seconds(10) ? 1_000 : 1_000_000
+      let start = SimInstant.start + .microseconds(max(0, use.microseconds - 1) / unit * unit)
+      let name = "\(graph.name(of: place))-down-\(length.written)"
+      guard let run = run(Fault(kind: kind, point: .at(start), text: ""), on: baseline, named: name) else { return nil }
+      let results = WorkResults(run, index)
+      for healthy in baseline.results.works where healthy.arrival != nil && .node(healthy.unit.node) != place {
+        let node = healthy.unit.node.index
+        // The deployment adds the jobs that fill tables.
+        guard node < claims.count else { continue }
+        let work = results[healthy.unit].flatMap { $0.arrival == nil ? nil : $0 }
+        let (impact, event) = work?.impact(of: length, against: healthy) ?? (.starved, nil)
+        if impact == .waits || work?.fails(unlike: healthy) == true { claims[node].isBlocked = true }
+        guard claims[node].witness == nil || impact > claims[node].impact else { continue }
+        claims[node].impact = impact
+        claims[node].witness = Witness(plan: run.plan, step: event?.step ?? run.steps, baseline: baseline.run.plan)
+      }
+    }
+    return claims
+  }
+
+  // MARK: Retries
+
+  /// Makes each handler of the node run again. Nil if no fault does that, or a run was cut before one found a repeat.
+  mutating func retry(_ node: NodeID) -> RetryClaim? {
+    var claim: RetryClaim?
+    var isWhole = true
+    for baseline in baselines {
+      for retry in RetryFault.all(at: node, in: baseline.run, deployment.graph) {
+        guard let run = run(retry.fault, on: baseline, named: "\(graph[node].name)-retried") else {
+          isWhole = false
+          continue
+        }
+        guard let found = judge(run, retrying: retry, against: baseline) else { continue }
+        if found.verdict == .repeats { return found }
+        if claim == nil || found.verdict == .unsafe { claim = found }
+      }
+    }
+    return isWhole ? claim : nil
+  }
+
+  private func judge(_ run: ObservedRun, retrying retry: RetryFault, against baseline: Baseline) -> RetryClaim? {
+    let arrivals = [WorkResults(run, index), baseline.results].map { $0[retry.unit]?.arrivals ?? 0 }
+    // A durable run resumes, and a deduplicated request starts no attempt.
+    guard run.execution.unstruck.isEmpty,
+      arrivals[0] > arrivals[1] || retry.isDuplicate || graph[retry.unit.node].work == .durable
+    else { return nil }
+    let below = index.flow().reached(from: [retry.unit.handler.index])
+    let usual = baseline.run.execution.judgement.anomalies
+    let repeats = run.execution.judgement.anomalies.filter { found in
+      found.code == .dup && below.contains { $0 == found.handler?.index }
+        && !usual.contains { $0.code == .dup && $0.subject == found.subject && $0.count >= found.count }
+    }
+    return RetryClaim(
+      verdict: repeats.isEmpty ? .safe : retry.isDuplicate ? .unsafe : .repeats,
+      effects: repeats.map { $0.subject.name(in: deployment.graph) }.withoutRepeats,
+      witness: Witness(plan: run.plan, step: repeats.map(\.step).min() ?? run.steps, baseline: baseline.run.plan))
+  }
+}

@@ -1,0 +1,164 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+import Searching
+
+/// How each piece of work of a run ended. Two runs of one trigger are compared piece by piece.
+struct WorkResults {
+  struct Work {
+    let unit: WorkUnit
+    /// True if a call or the outside started it, and not a record or a timer.
+    var isRequest = true
+    var arrival: ObservedRun.Entry?
+    var arrivals = 0
+    /// Its first reply of success, or else its end.
+    var answer: ObservedRun.Entry?
+    var finish: ObservedRun.Entry?
+    /// The end of its last attempt that failed, and the step and reason of that.
+    var failure: ObservedRun.Entry?
+    var error: (step: StepID?, reason: FailureReason)?
+    var hasCompensated = false
+    /// The calls and waits whose last attempt got no answer.
+    var unanswered: Set<StepID> = []
+    /// The branch that its last attempt took. For lookup only.
+    var choices: [Choice: Int] = [:]
+  }
+
+  struct Choice: Hashable {
+    let step: StepID
+    let strand: StrandPath
+    let turn: Int
+  }
+
+  private struct Key: Hashable {
+    let handler: HandlerID
+    let root: UInt64
+    let path: UInt64
+
+    init(_ unit: WorkUnit) {
+      handler = unit.handler
+      root = unit.root
+      path = unit.path
+    }
+  }
+
+  /// In the order in which they were first seen.
+  private(set) var works: [Work] = []
+  /// For lookup only.
+  private(set) var firstUse: [Edge.End: SimInstant] = [:]
+  private var positions: [Key: Int] = [:]
+  private var requests: Set<UInt64> = []
+
+  init(_ run: ObservedRun, _ index: GraphIndex) {
+    for entry in run.entries {
+      readAttempt(entry, index.graph)
+      readStep(entry, index)
+    }
+  }
+
+  subscript(unit: WorkUnit) -> Work? { positions[Key(unit)].map { works[$0] } }
+
+  private mutating func readAttempt(_ entry: ObservedRun.Entry, _ graph: Graph) {
+    if case .arrived(let unit, _) = entry.observation {
+      use(.node(unit.node), entry)
+      let isRequest = requests.contains(unit.trigger) || graph[unit.handler].triggers.contains(.start)
+      update(unit) {
+        $0.isRequest = isRequest
+        $0.arrival = $0.arrival ?? entry
+        $0.arrivals += 1
+      }
+    } else if case .replied(let unit, nil) = entry.observation {
+      update(unit) { $0.answer = $0.answer ?? entry }
+    } else if case .finished(let unit) = entry.observation {
+      update(unit) {
+        $0.answer = $0.answer ?? entry
+        $0.finish = $0.finish ?? entry
+      }
+    } else if case .failed(let unit, let step, let reason) = entry.observation {
+      update(unit) {
+        $0.failure = entry
+        $0.error = (step, reason)
+      }
+    } else if case .suspended(let unit, _) = entry.observation {
+      update(unit) { $0.failure = entry }
+    } else if case .stored(let record) = entry.observation {
+      use(.channel(record.channel), entry)
+    }
+  }
+
+  private mutating func readStep(_ entry: ObservedRun.Entry, _ index: GraphIndex) {
+    let graph = index.graph
+    if case .began(let unit, let step) = entry.observation {
+      if let channel = graph[step].verb.output { use(.channel(channel), entry) }
+      if case .read(_, let table?, _) = graph[step].verb { use(.channel(table), entry) }
+      if index.compensates(step) { update(unit) { $0.hasCompensated = true } }
+    } else if case .called(let unit, let step, let request, _) = entry.observation,
+      case .call(let call) = graph[step].verb
+    {
+      use(.node(call.target), entry)
+      guard call.isAwaited else { return }
+      requests.insert(request)
+      update(unit) { $0.unanswered.insert(step) }
+    } else if case .timedOut(let unit, let step) = entry.observation, case .wait = graph[step].verb {
+      update(unit) { $0.unanswered.insert(step) }
+    } else if case .answered(let unit, let step, _) = entry.observation {
+      update(unit) { $0.unanswered.remove(step) }
+    } else if case .chose(let unit, let step, let option, let turn) = entry.observation {
+      update(unit) { $0.choices[Choice(step: step, strand: unit.strand, turn: turn)] = option }
+    } else if case .signalTaken(let unit, let step, _) = entry.observation {
+      update(unit) { $0.unanswered.remove(step) }
+    }
+  }
+
+  private mutating func use(_ place: Edge.End, _ entry: ObservedRun.Entry) {
+    if firstUse[place] == nil { firstUse[place] = entry.time }
+  }
+
+  private mutating func update(_ unit: WorkUnit, _ change: (inout Work) -> Void) {
+    let position = positions[Key(unit)] ?? works.count
+    if position == works.count {
+      positions[Key(unit)] = position
+      works.append(Work(unit: unit))
+    }
+    change(&works[position])
+  }
+}
+
+extension WorkResults.Work {
+  /// True if an attempt failed otherwise than it does without faults, as on a branch that declines the request.
+  func fails(unlike healthy: Self) -> Bool {
+    failure != nil
+      && (healthy.failure == nil || finish == nil && healthy.finish != nil || error?.step != healthy.error?.step
+        || error?.reason != healthy.error?.reason)
+  }
+
+  /// What an outage of this length did to this work, and the event that shows it.
+  func impact(of outage: SimDuration, against healthy: Self) -> (Impact, ObservedRun.Entry?) {
+    // Random latencies differ between the runs, so a small delay is no evidence.
+    func isLate(_ actual: ObservedRun.Entry?, _ usual: ObservedRun.Entry?) -> Bool {
+      guard let actual, let usual else { return usual != nil }
+      return actual.time - usual.time > min(.seconds(5), SimDuration(microseconds: outage.microseconds / 2))
+    }
+    let hasFailed = fails(unlike: healthy)
+    let goesWithout = !unanswered.isSubset(of: healthy.unanswered)
+    // A record comes back, but a caller has got the error.
+    if hasFailed, isRequest || finish == nil { return (hasCompensated ? .compensates : .fails, failure) }
+    if finish != nil, goesWithout { return (hasCompensated ? .compensates : .degraded, finish) }
+    let usualEnd = healthy.finish ?? healthy.failure
+    guard let end = finish ?? failure else { return (usualEnd == nil ? .unaffected : .waits, arrival) }
+    if isRequest, !isLate(arrival, healthy.arrival), isLate(answer ?? end, healthy.answer ?? usualEnd) {
+      return (.waits, answer ?? end)
+    }
+    return (hasFailed || isLate(end, usualEnd) ? .behind : .unaffected, end)
+  }
+}
+
+extension GraphIndex {
+  /// True for an `undo`, and for a fallback that does or requests an effect named under `compensated_by`.
+  fileprivate func compensates(_ step: StepID) -> Bool {
+    guard self[step].role == .fallback else { return self[step].role == .compensating }
+    return ([step] + receivers(of: step).flatMap(steps(of:))).contains { step in
+      graph.expectations.compensatedBy.contains { $0.undoneBy == graph[step].verb.ownEffect }
+    }
+  }
+}

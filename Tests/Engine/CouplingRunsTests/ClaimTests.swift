@@ -1,0 +1,97 @@
+import CouplingAnalysis
+import CouplingRuns
+import LabEngine
+import LabTesting
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: the run behind each claim is repeated from the text of its fault, and the claim is compared with its trace,
+/// which the study never reads.
+@Suite struct ClaimTests {
+  private let options = RunOptions(logs: .ideal)
+
+  @Test(arguments: 0..<UInt64(Sweep.count(500)))
+  func `no claim about a random design contradicts its run`(seed: UInt64) throws {
+    try checkClaims(seed.isMultiple(of: 2) ? RandomCalls.text(seed: seed) : RandomWorkflow.branchingText(seed: seed))
+  }
+
+  @Test func `no claim about the library contradicts its run`() throws {
+    let root = Repository.path("Graphs")
+    let folders = TextFile.names(in: root, ending: "").filter { $0 != ".." }.map { "\(root)/\($0)" }
+    let files = folders.flatMap { folder in TextFile.names(in: folder, ending: ".yaml").map { "\(folder)/\($0)" } }
+    #expect(files.count > 100)
+    for (number, file) in files.enumerated() where Sweep.isComplete || number.isMultiple(of: 10) {
+      try checkClaims(try #require(TextFile.read(file)))
+    }
+  }
+
+  @Test(arguments: 0..<UInt64(Sweep.count(500)))
+  func `the formula of the blast radius agrees with the outages`(seed: UInt64) throws {
+    let text = RandomCalls.text(seed: seed)
+    let graph = try load(text).graph
+    let study = CouplingStudy(measuring: graph, options)
+    let formulas = CouplingReport(graph)
+    for node in graph.nodeIDs.dropFirst() {
+      #expect(study.isMeasured(.node(node)))
+      #expect(
+        formulas.blast.failing(with: node) == study.report.blast.failing(with: node), "\(graph[node].name)\n\(text)")
+    }
+  }
+
+  private func checkClaims(_ text: String) throws {
+    let (loaded, graph) = try load(text)
+    let study = CouplingStudy(measuring: graph, options)
+    var runs: [(plan: RunPlan, report: ScenarioReport)] = []
+    func run(_ witness: Witness, hasFault: Bool = true) throws -> ScenarioReport {
+      var plan = hasFault ? witness.plan : witness.baseline
+      guard
+        case .plan(let read) = Lab.plan(loaded, scenario: nil, faults: plan.faults.map(\.text), as: "")
+      else { throw UnreadableFault(text: plan.faults[0].text) }
+      plan.faults = read.faults
+      plan.name = ""
+      if let known = runs.first(where: { $0.plan == plan }) { return known.report }
+      runs.append((plan, Lab.run(loaded, plan, options).scenarios[0]))
+      return runs[runs.count - 1].report
+    }
+    for place in graph.outagePlaces {
+      for (node, claim) in OutageLength.allCases.flatMap({ zip(graph.nodeIDs, study.impacts(of: place, $0)) }) {
+        guard let witness = claim.witness else { continue }
+        let events = try [run(witness), run(witness, hasFault: false)].map {
+          $0.trace.filter { $0.place == .node(node) }
+        }
+        let shows = shows(claim.impact, events[0], healthy: events[1])
+        #expect(
+          shows,
+          "\(graph[node].name) \(claim.impact) \(witness.plan.faults[0].text) \(witness.plan.choices.text)\n\(text)")
+      }
+      guard case .node(let node) = place, let witness = study.retry(of: node).witness else { continue }
+      let repeated = try [run(witness), run(witness, hasFault: false)].map { $0.anomalies.filter { $0.code == .dup } }
+      let claim = study.retry(of: node)
+      let own = repeated.map { $0.count { $0.account?.worker == graph[node].name } }
+      let holds =
+        claim.verdict == .safe ? own[0] <= own[1] : claim.effects.allSatisfy(repeated[0].map(\.subject).contains)
+      #expect(holds, "\(graph[node].name) \(claim.words) \(witness.plan.faults[0].text)\n\(text)")
+    }
+  }
+
+  private func shows(_ impact: Impact, _ events: [TraceEvent], healthy: [TraceEvent]) -> Bool {
+    func has(_ verbs: TraceEvent.Verb...) -> Bool { events.contains { verbs.contains($0.verb) } }
+    func more(_ verbs: TraceEvent.Verb...) -> Int {
+      events.count { verbs.contains($0.verb) } - healthy.count { verbs.contains($0.verb) }
+    }
+    let isLate =
+      zip(events, healthy).contains { $0.time - $1.time > .seconds(4) }
+      || (events.last?.time ?? .start) - (healthy.last?.time ?? .start) > .seconds(4)
+    return switch impact {
+    case .fails, .compensates: has(.failed, .gaveUp, .suspended, .timedOut)
+    case .degraded: has(.gaveUp, .timedOut)
+    case .waits, .behind: isLate || more(.failed, .retrying) > 0 || events.count < healthy.count
+    case .starved: more(.began) < 0 || events.isEmpty
+    case .unaffected: more(.began) >= 0 && (more(.failed) <= 0 || healthy.contains { $0.verb == .failed })
+    }
+  }
+
+  private struct UnreadableFault: Error { let text: String }
+}

@@ -137,7 +137,7 @@ let layers: [[Module]] = [
     cold(
       "Formats/Interchange",
       """
-      Checking Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
+      Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
       Spans Stepping Text
       """),
     cold(
@@ -149,8 +149,8 @@ let layers: [[Module]] = [
     warm(
       "Terminal/LabGraph",
       """
-      CouplingAnalysis CouplingRuns GraphDrawing LabEngine LogPictures Primitives ProgressGraph Reporting Results Screen
-      Stepping Text
+      CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LogPictures Primitives ProgressGraph Reporting
+      Results Screen Stepping Text
       """),
   ],
   [

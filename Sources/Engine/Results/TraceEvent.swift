@@ -83,6 +83,16 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case compensation
   }
 
+  /// The attempt that an event belongs to, as the run's record of attempts has it.
+  public struct Owner: Hashable, Codable, Sendable {
+    /// A position in `RunAttempts.entries`.
+    public let attempt: Int
+    /// Distinguishes the parallel branches of the attempt.
+    public let branch: UInt32
+
+    package init(attempt: Int, branch: UInt32 = 0) { (self.attempt, self.branch) = (attempt, branch) }
+  }
+
   public var lane: Lane
   public var verb: Verb
   public var subject: Subject?
@@ -98,6 +108,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var site: StepID?
   /// The root trigger of the work that the event belongs to, if any.
   public var root: UInt64?
+  /// Nil for what no attempt does, such as a fault or a delivery.
+  public var owner: Owner?
   /// For a row read or write, an identifier that distinguishes the attempts accessing the row.
   public var attempt: UInt32?
   /// The source location of the step, or else of the actor. Set in failure traces, for formats that link to it.

@@ -1,4 +1,4 @@
-package import Primitives
+public import Primitives
 public import ProgressGraph
 
 extension Diagram {
@@ -12,6 +12,8 @@ extension Diagram {
     public var kind: Kind
     public var verb: String
     public var object: String
+    /// Nil for a line that stands for no single step.
+    public var id: StepID?
     /// `undo` for a compensation, else empty.
     var condition = ""
     /// In how many steps it is nested.
@@ -99,6 +101,7 @@ private struct StepReader {
   private func step(_ id: StepID, at node: Node) -> Diagram.Step {
     var step = wording(of: id)
     let parents = sequence(first: id) { graph[$0].parent }.dropFirst().map { graph[$0] }
+    step.id = id
     step.depth = parents.count
     if parents.first?.undo == id { step.condition = "undo" }
     step.key = graph[id].verb.identity.map { graph[$0] }

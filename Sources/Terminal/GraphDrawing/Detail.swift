@@ -66,7 +66,7 @@ struct Detail: Sendable {
 
   func widths(of box: Diagram.Box, lines: [BoxLine]) -> Widths {
     guard zoom > 0 else { return Widths(wished: 1, needed: 1, least: 1) }
-    let heading = min(28, width(box.heading(glyphs)))
+    let heading = min(28, width(box.heading))
     let title = zoom == 1 ? min(20, width(box.title)) : heading
     // A step with an effect keeps room for ` ×2`.
     let steps = lines.map { line in max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }

@@ -1,6 +1,5 @@
 public import ProgressGraph
 public import Primitives
-public import Screen
 
 /// What is drawn: boxes and the links between them, without any position.
 ///
@@ -31,9 +30,9 @@ public struct Diagram: Hashable, Sendable {
       self.kind = kind
     }
 
-    /// The title with the number of instances: `gateway ×3`.
-    public func heading(_ glyphs: GlyphSet) -> String {
-      instances > 1 ? "\(title) \(glyphs.pick("×", "x") as String)\(instances)" : title
+    /// The title with the number of instances: `gateway[3]`.
+    public var heading: String {
+      instances > 1 ? "\(title)[\(instances)]" : title
     }
   }
 

@@ -90,7 +90,7 @@ public struct Drawing: Equatable, Sendable {
 
   /// The name of a box as its top border shows it. The number of instances goes before the name is cut.
   public func title(of box: Int) -> String {
-    let (heading, width) = (diagram.boxes[box].heading(glyphs), min(28, room(of: box).width))
+    let (heading, width) = (diagram.boxes[box].heading, min(28, room(of: box).width))
     let fits = TextWidth.of(heading, glyphs: glyphs) <= width
     return fits ? heading : TextWidth.cut(diagram.boxes[box].title, to: width, glyphs: glyphs)
   }
@@ -102,11 +102,13 @@ public struct Drawing: Equatable, Sendable {
 
   /// The link whose line passes through a point, nil where there is none. Of two that cross, the first.
   public func link(at point: Point) -> Int? {
-    routes.firstIndex { route in
-      zip(route.points, route.points.dropFirst()).contains { start, end in
-        point.x >= min(start.x, end.x) && point.x <= max(start.x, end.x) && point.y >= min(start.y, end.y)
-          && point.y <= max(start.y, end.y)
-      }
+    routes.indices.first { passes($0, through: point) }
+  }
+
+  public func passes(_ link: Int, through point: Point) -> Bool {
+    zip(routes[link].points, routes[link].points.dropFirst()).contains { start, end in
+      point.x >= min(start.x, end.x) && point.x <= max(start.x, end.x) && point.y >= min(start.y, end.y)
+        && point.y <= max(start.y, end.y)
     }
   }
 

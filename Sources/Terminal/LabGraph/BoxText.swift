@@ -16,6 +16,8 @@ struct BoxText {
   private(set) var unplaced: [StyledLine.Piece] = []
   /// The channels whose fill is written in a row.
   private(set) var gauged: [ChannelID] = []
+  /// The marks of steps that have no room inside the box, and go in the cell left of their row.
+  private(set) var outerMarks: [(row: Int, mark: StepMark)] = []
   /// By row: true if nothing may cover it.
   private var isKept: [Bool]
   private let state: GraphState
@@ -43,11 +45,16 @@ struct BoxText {
       if row + 1 < lines.count, lines[row + 1].role == .warning { isKept[row + 1] = true }
     }
     let shown = drawing.diagram.boxes[box]
+    let progress = BoxProgress(of: shown, in: state)
+    if progress != nil { markSteps(of: shown, in: lines) }
     let pressure = shown.kind == .group ? nil : state.moment[shown.id].pressure
     place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
     if shown.kind == .group {
       fill(with: ["folded"], Style(.muted))
     } else {
+      if let progress, pressure?.lines.isEmpty != false {
+        add(progress, hasSteps: drawing.zoom > 1, isAlone: state.moment[shown.id].inHand <= 1)
+      }
       addState(of: shown, story, isCharted: pressure?.lines.isEmpty == false)
     }
   }
@@ -67,19 +74,65 @@ struct BoxText {
     }
   }
 
+  /// Marks take only the cells that the steps leave, so that they cut no name and move no box.
+  private mutating func markSteps(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
+    guard let marks = state.request?.marks else { return }
+    let widths = lines.filter { $0.role == .step }.map { TextWidth.of($0.text, glyphs: state.glyphs) }
+    let gutter = String(repeating: " ", count: min(2, max(0, width - (widths.max() ?? width))))
+    for (row, line) in lines.enumerated() {
+      guard let piece = rows[row], let step = box.steps[line.step].id else { continue }
+      let isInside = !gutter.isEmpty && fits(gutter + piece.text)
+      guard line.role == .step else {
+        if isInside { rows[row] = .init(gutter + piece.text, piece.style) }
+        continue
+      }
+      let prefix = isInside ? marks[step].glyph(state.glyphs) + gutter.dropFirst() : ""
+      rows[row] = .init(prefix + piece.text, isKept[row] ? piece.style : marks[step].style)
+      if !isInside { outerMarks.append((row, marks[step])) }
+    }
+  }
+
+  /// Fills free rows from the bottom, the most important first.
+  ///
+  /// - Parameter isAlone: false if the node also has other work, whose count then keeps its row.
+  private mutating func add(_ progress: BoxProgress, hasSteps: Bool, isAlone: Bool) {
+    var pieces = [hasSteps ? nil : progress.strip(width: width)]
+    if let lock = progress.lock {
+      pieces.append(.init(fits(lock.long) ? lock.long : lock.short, Style(.warning, bold: true)))
+    }
+    if let custody = progress.custody, isAlone {
+      pieces.append([custody.long, custody.short].first(where: fits).map { .init($0, custody.style) })
+    }
+    for case let piece? in pieces {
+      if let row = rows.lastIndex(of: nil) {
+        rows[row] = piece
+      } else if let last = rows[rows.count - 1], fits("\(last.text) \(piece.text)") {
+        rows[rows.count - 1] = .init("\(last.text) \(piece.text)", last.style)
+      }
+    }
+  }
+
   private mutating func place(_ alarms: [StyledLine.Piece], then load: [StyledLine.Piece]) {
     let open = rows.indices.filter { !isKept[$0] }
+    let free = open.filter { rows[$0] == nil }
     var pieces: [StyledLine.Piece] = []
     for alarm in alarms {
-      let parts = wrapped(alarm.text)
+      var parts = wrapped(alarm.text)
+      // A crash must not cover the marks that show what it has cost, so its time goes elsewhere.
+      if pieces.count + parts.count > free.count, parts.count == 2, parts[1].hasPrefix("at "), fits(parts[0]),
+        pieces.count < open.count
+      {
+        parts.removeLast()
+        unplaced.append(alarm)
+      }
       let isWhole = pieces.count + parts.count <= open.count && parts.allSatisfy(fits)
       if !isWhole { unplaced.append(alarm) }
       if isWhole || pieces.isEmpty { pieces += parts.prefix(open.count).map { .init($0, alarm.style) } }
     }
     pieces += load.prefix(open.count - pieces.count)
-    let free = open.filter { rows[$0] == nil }
     for (row, piece) in zip(pieces.count <= free.count ? free : Array(open.suffix(pieces.count)), pieces) {
       rows[row] = piece
+      outerMarks.removeAll { $0.row == row }
     }
   }
 

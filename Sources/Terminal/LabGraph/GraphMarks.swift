@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabEngine
 import Primitives
 import ProgressGraph
 import Screen
@@ -26,6 +27,13 @@ struct GraphMarks {
     for alarm in alarms.prefix(Self.mostAlarms) { place(alarm, of: title, beside: area, into: &grid) }
   }
 
+  func mark(row: Int, of box: Int, _ mark: StepMark, into grid: inout Grid) {
+    let room = drawing.room(of: box)
+    // Without a margin the mark replaces the border, which a box that nothing has reached should keep.
+    guard mark != .notReached || room.x - 1 > drawing.boxes[box].x else { return }
+    put(.init(mark.glyph(state.glyphs), mark.style), at: Point(x: room.x - 1, y: room.y + row), into: &grid)
+  }
+
   /// Writes the status of a channel that is drawn as a line instead of a box.
   ///
   /// - Parameter showsFill: false if a box shows how full it is.
@@ -47,7 +55,11 @@ struct GraphMarks {
 
   mutating func mark(_ fault: LinkFault, into grid: inout Grid) {
     guard let link = fault.link else { return addToLegend(fault.words, of: fault.ends) }
-    let cells = drawing.lineCells(of: link)
+    // On a crossing or a shared trunk, the sign would seem to cut the other link.
+    let all = drawing.lineCells(of: link)
+    let own = all.filter { cell in !drawing.routes.indices.contains { $0 != link && drawing.passes($0, through: cell) }
+    }
+    let cells = own.isEmpty ? all : own
     let cell = cells[(cells.count - 1) / 2]
     put(.init(fault.sign, fault.words.style), at: cell, into: &grid)
     place(fault.words, of: fault.ends, beside: Rect(x: cell.x, y: cell.y, width: 1, height: 1), into: &grid)

@@ -1,4 +1,5 @@
 package import GraphDrawing
+import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
@@ -64,6 +65,7 @@ package struct GraphPane {
   {
     for case (let box, let story?) in stories.enumerated() {
       marks.mark(box: box, story, alarms: texts[box]?.unplaced ?? story.alarms, into: &grid)
+      for (row, mark) in texts[box]?.outerMarks ?? [] { marks.mark(row: row, of: box, mark, into: &grid) }
     }
     let gauged = Set(texts.flatMap { $0?.gauged ?? [] })
     for (link, channel) in channelLinks {
@@ -179,6 +181,10 @@ package struct GraphPane {
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
+    for mark in usedMarks {
+      line.append(mark.glyph(glyphs), mark.style)
+      line.append(" \(mark.word)  ", Style(.muted))
+    }
     let kinds: [(Edge.Kind, String)] =
       glyphs == .unicode
       ? [(.rpc, "─"), (.queue, "═"), (.topic, "┄"), (.schedule, "··")]
@@ -199,6 +205,13 @@ package struct GraphPane {
       line.append(hint + "  ", Style(.muted))
     }
     grid.write(line, at: Point(x: area.x + 1, y: area.y), limit: area.width - 1, glyphs: glyphs)
+  }
+
+  private var usedMarks: [StepMark] {
+    guard let request = state.request, drawing.zoom > 0 else { return [] }
+    return StepMark.allCases.filter { mark in
+      mark != .notReached && state.graph.stepIDs.contains { request.marks[$0] == mark }
+    }
   }
 
   /// What the short form of steps leaves unsaid.

@@ -1,4 +1,5 @@
 package import GraphDrawing
+import LabEngine
 package import Primitives
 import ProgressGraph
 import Screen
@@ -7,11 +8,13 @@ import Stepping
 /// Texts that the drawing and the tree share.
 extension GraphState {
   /// The unfinished records of a channel, `▮▮▯ 4`, with a bar each from 1, 3 and 10; nil while it has none.
+  /// A last mark says that the request of the map is among them.
   package func gauge(of channel: ChannelID) -> String? {
     let count = moment[.channel(channel)].inHand
     guard count > 0 else { return nil }
     let bars = [1, 3, 10].map { count >= $0 ? glyphs.pick("▮", "#") as String : glyphs.pick("▯", ".") }
-    return "\(bars.joined()) \(count)"
+    let hasRequest = request?.stores.contains(.channel(channel)) ?? false
+    return "\(bars.joined()) \(count)" + (hasRequest ? " \(glyphs.stored)" : "")
   }
 
   /// What sets a box apart from a plain service, the most important first.

@@ -15,6 +15,8 @@ package final class GraphState {
   package var selectedFlight: Flight?
   /// The analysis view, such as coupling, that is drawn over the graph; nil while the boxes show their run state.
   package var overlay: OverlayView?
+  /// The request whose progress the boxes show.
+  package var request: RequestProgress?
   /// The messages that are lost during the displayed run, ordered by the simulation step at which each is lost.
   package var losses: [Passage] = []
   /// The places of an explanation's lines, in order. They are numbered from 1, and the links between them are lit.

@@ -99,6 +99,7 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
       grid.write(state.headline, at: Point(x: row.x, y: row.y), limit: row.width, glyphs: state.glyphs)
     }
     state.drawView(into: &grid, in: layout.inside(.graph) ?? inner)
+    if let rows = layout.progress { state.drawProgress(into: &grid, in: rows) }
   case .problems: ProblemsPane(state).draw(into: &grid, in: inner)
   case .runs: RunsPane(state).draw(into: &grid, in: inner)
   case .inspector: InspectorPane(state).draw(into: &grid, in: inner)

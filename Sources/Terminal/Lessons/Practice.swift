@@ -144,7 +144,11 @@ extension Practice {
     func possible(_ printer: TracePrinter) -> [Offer] {
       session.offers(subject, printer: printer).filter { $0.refusal == nil }
     }
-    func isMeant(_ offer: Offer) -> Bool { text.isEmpty || offer.text.contains(withCurrentNames(text)) }
+    func isMeant(_ offer: Offer) -> Bool {
+      // Release 0.3.0 wrote `performs charged`.
+      let wordings = [offer.text, offer.text.replacing("performs the effect ", with: "performs ")]
+      return text.isEmpty || wordings.contains { $0.contains(withCurrentNames(text)) }
+    }
     // A lesson written for an earlier release names actions, and the branches that they begin, in its wording.
     let offers = possible(.current)
     func match(in printer: TracePrinter) -> Offer? {

@@ -260,10 +260,9 @@ struct PlainLesson {
       return say("nothing is violated at this step")
     }
     let explanation = session.explain(.property(broken.name))
-    say(explanation.title)
-    for line in explanation.lines {
-      say("  s\(line.event.step) \(line.event.sentence)\(line.isDecisive ? "  <- decisive" : "")")
-    }
+    let story = Story(explanation)
+    say(story.title)
+    for line in story.lines { say("  s\(line.step) \(line.text)") }
     guard let table = explanation.race.map(RaceTable.init) else { return }
     say(table.title)
     for row in table.rows(width: 70, glyphs: .ascii) {

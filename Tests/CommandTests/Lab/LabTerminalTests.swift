@@ -23,7 +23,7 @@ import Testing
     try terminal.wait(for: "step 3/")
     #expect(terminal.screen.text == third)
     terminal.resize(columns: 40, rows: 10)
-    try terminal.wait(for: "mailer")
+    try terminal.wait(for: "└─shop")
     try terminal.wait(for: "step 3/")
     #expect(terminal.screen.lines.allSatisfy { $0.count <= 40 })
     terminal.resize(columns: 160, rows: 48)

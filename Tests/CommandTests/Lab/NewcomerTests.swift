@@ -185,7 +185,7 @@ import Testing
     let file = try folder.write("batches.yaml", design)
     let lab = try open(["lab", file, "--focus", "worker", "--fault", "{crash: worker/3, at: 0s}"])
     try lab.press("]]", until: "2/3 up")
-    lab.expect("worker ×3", "up to 10 from jobs")
+    lab.expect("worker[3]", "up to 10 from jobs")
     try lab.press("s2z", until: "by readers, each for up to 30s")
     let template = try open(["lab", Repository.path("Tests/Templates/01-honey-labels/template.yaml")])
     template.expect("guessed")

@@ -19,7 +19,7 @@ import Testing
     try terminal.wait(for: "Problems (1)")
     try terminal.settleWholly()
     terminal.type("9")
-    try terminal.wait(for: "shop.yaml:3")
+    try terminal.wait(for: "Fix  shop.yaml:3")
     for text in ["✗ charge twice", "Why was charge done twice?", "retry: 2", "key:"] {
       #expect(terminal.screen.text.contains(text), "\(text)\n\(terminal.screen.text)")
     }

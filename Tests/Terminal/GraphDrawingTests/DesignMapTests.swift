@@ -56,7 +56,7 @@ import Testing
   @Test func `seventeen nodes show their steps, timeouts and retries at 160 columns`() throws {
     let drawing = try #require(try map(Self.rides).whole(in: (126, 30), glyphs: .unicode))
     let text = drawing.text().joined(separator: "\n")
-    for part in ["gateway ×3", "→ trips 2s", "3s, retry 2", "1s, retry 1", "authorize", "no key", "kafka"] {
+    for part in ["gateway[3]", "→ trips 2s", "3s, retry 2", "1s, retry 1", "authorize", "no key", "kafka"] {
       #expect(text.contains(part), "\(part) in\n\(text)")
     }
     #expect(!text.contains("service") && DrawingChecker.complaints(about: drawing).isEmpty)

@@ -65,7 +65,7 @@ import Testing
 
   @Test func `damage stands at its step, above the missing key`() throws {
     let text = try map(of: state(of: try session(["{drop: pay -> shop}"])))
-    for part in ["charge ×2", "no key", "shop ×2", "1s, retry 2", "call pay"] {
+    for part in ["charge ×2", "no key", "shop[2]", "1s, retry 2", "call pay"] {
       #expect(text.contains(part), "\(text)")
     }
   }

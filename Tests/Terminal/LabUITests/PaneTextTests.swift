@@ -34,9 +34,9 @@ import Testing
     "partition", "stored", "term",
   ]
 
-  /// The steps of the design and the marks of past faults. `show` leaves these to the file and to its events.
+  /// The steps of the design and the marks of faults and progress. `show` leaves these to the file and to its events.
   private static let stepWords = words(text).union([
-    "1s", "steps", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic",
+    "1s", "steps", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic", "memory",
   ])
 
   @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs].contains($0) })

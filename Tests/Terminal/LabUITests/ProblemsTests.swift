@@ -59,7 +59,11 @@ import Testing
     let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
     var (_, state) = try open(loaded)
     _ = update(&state, .listed(Lab.lint(loaded, RuleOptions())))
-    #expect(state.text.contains("✗ HW201 at") && !state.text.contains("no run fails"))
+    #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no run fails"))
+    state.focus = .problems
+    _ = state.moveInProblems(to: 0)
+    #expect(state.text.contains("Fix (line 1): ") && state.text.contains("headway explain HW201"))
+    #expect(state.name(of: state.selection) == "shop")
   }
 
   @Test func `a rule and the run that proves it are one problem`() throws {

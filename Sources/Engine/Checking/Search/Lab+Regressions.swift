@@ -190,10 +190,12 @@ extension Lab {
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
     var trace = TraceRecorder(deployment)
+    var attempts = AttemptRecorder(deployment)
     cluster.start(into: &scratch)
     for (position, text) in path.enumerated() {
       guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { break }
-      trace.record(action, scratch.events, step: position + 1, at: .start)
+      let owners = attempts.record(scratch.events, step: position + 1, at: .start)
+      trace.record(action, scratch.events, owners: owners, step: position + 1, at: .start)
     }
     return trace.events
   }

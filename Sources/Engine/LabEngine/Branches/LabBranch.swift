@@ -15,6 +15,7 @@ package struct LabTrack: Sendable {
   package private(set) var commits: CommitTally
   package private(set) var traffic: TrafficWriter
   package private(set) var troubles = TroubleTally()
+  private(set) var crashed = CrashedMachines()
 
   init(_ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions) {
     let execution = Execution(
@@ -29,13 +30,18 @@ package struct LabTrack: Sendable {
   package var step: Int { execution.simulator.steps }
 
   /// Does one action; false once nothing is left to do.
-  package mutating func advance() -> Bool {
+  ///
+  /// - Parameter owners: names the attempts of the action's events.
+  package mutating func advance(owners: (Execution) -> [TraceEvent.Owner?] = { _ in [] }) -> Bool {
     guard let action = execution.advance() else { return false }
     let simulator = execution.simulator
-    trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+    trace.record(
+      action, simulator.events, simulator.interferences, owners: owners(execution), step: simulator.steps,
+      at: simulator.now)
     latestEvents = trace.takeEvents()
     troubles.record(latestEvents)
     tally.record(simulator.events)
+    crashed.record(simulator.events, in: simulator.cluster)
     commits.record(simulator.events)
     traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
     return true
@@ -66,6 +72,7 @@ package struct LabBranch: Sendable {
   package var earlier: [RunOutcome] = []
   package let chronology: Chronology
   package let trace: [TraceEvent]
+  package let attempts: RunAttempts
   package let commits: [LogCommit]
   let marks: [BranchSummary.Mark]
   package let traffic: Traffic
@@ -126,7 +133,8 @@ package struct LabBranch: Sendable {
     var interval = Self.firstInterval(
       machines: start.execution.deployment.machineCount
         + (start.execution.load.isCharted ? start.execution.load.count : 0))
-    while track.step < LabBranch.stepLimit(with: start.execution.load), track.advance() {
+    var recorder = parent?.recorder(at: start.step) ?? AttemptRecorder(start.execution.deployment)
+    while track.step < Self.stepLimit(with: start.execution.load), track.advance(owners: { recorder.record($0) }) {
       trace += track.latestEvents
       chronology.record(track.execution)
       logTraffic.record(track.execution)
@@ -144,6 +152,7 @@ package struct LabBranch: Sendable {
     (self.snapshots, self.forks, self.commits, self.chronology) = (snapshots, forks, commits, chronology)
     (self.logTraffic, self.activity) = (logTraffic, activity)
     tip = track.step
+    attempts = recorder.attempts(atEndOf: track.execution)
     load = track.execution.load.isCharted ? track.execution.loadReport : nil
     stateHash = track.execution.stateHash
     self.trace = trace
@@ -165,6 +174,16 @@ package struct LabBranch: Sendable {
     isCut = track.execution.rest == nil
     codes = judgement.outcome.map(\.rawValue)
     outcome = judgement.words(in: start.execution.deployment.graph)
+  }
+
+  /// Records the attempts up to a step again. In a snapshot, the recorder would be copied at every step of the lab.
+  private func recorder(at step: Int) -> AttemptRecorder {
+    var recorder = AttemptRecorder(attempts.deployment)
+    for (start, end) in zip(forks, forks.dropFirst() + [tip]) where start < step {
+      var run = track(at: start, from: nil).execution
+      while run.simulator.steps < min(end, step), run.advance() != nil { recorder.record(run) }
+    }
+    return recorder
   }
 
   /// Steps between snapshots, a power of two. A snapshot costs by the size of design and load, a step does not.

@@ -101,9 +101,14 @@ extension Lab {
     var trace = TraceRecorder(execution.deployment)
     if !recording { execution.finishForgetting(pace: pace) }
     if recording, fewRounds { execution.skipLoops() }
-    while recording, let action = execution.advance(pace: pace) {
-      let simulator = execution.simulator
-      trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+    if recording {
+      var attempts = AttemptRecorder(execution.deployment)
+      while let action = execution.advance(pace: pace) {
+        let simulator = execution.simulator
+        trace.record(
+          action, simulator.events, simulator.interferences, owners: attempts.record(execution), step: simulator.steps,
+          at: simulator.now)
+      }
     }
     if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.rest == .settled {
       return execute(deployment, plan, options, recording: true, pace: pace)

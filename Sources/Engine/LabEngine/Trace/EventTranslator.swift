@@ -17,6 +17,7 @@ struct EventTranslator: Sendable {
   private var acknowledged: Set<StoredTrigger> = []
   /// For each piece of work, the id of its attempt that last accessed a database row.
   private var attempts: [WorkUnit: UInt32] = [:]
+  private var polls = EnginePolls()
   private var graph: Graph { deployment.graph }
 
   init(_ deployment: Deployment) {
@@ -79,6 +80,7 @@ struct EventTranslator: Sendable {
     switch event {
     case .observed(let machine, .work(let observation)):
       if case .delivered(let record, _) = observation { acknowledged.remove(record) }
+      if deployment.engine != nil, polls.absorbs(observation, in: deployment.graph) { return nil }
       var event = self.event(for: observation, at: lane(machine))
       event?.site = observation.step
       event?.root = observation.root

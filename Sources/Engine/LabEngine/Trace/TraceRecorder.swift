@@ -28,9 +28,11 @@ package struct TraceRecorder: Sendable {
   package init(_ deployment: Deployment) { translator = EventTranslator(deployment) }
 
   /// Records the events of one action, and those of the faults injected with it.
+  ///
+  /// - Parameter owners: the attempt of each of `happened`; empty where the events are not kept.
   package mutating func record(
     _ action: Action<LabMachine>, _ happened: [Event<LabMachine>], _ interferences: [Interference<LabMachine>] = [],
-    step: Int, at time: SimInstant
+    owners: [TraceEvent.Owner?], step: Int, at time: SimInstant
   ) {
     func append(_ event: TraceEvent?, at time: SimInstant, cause: Int?) {
       guard var event else { return }
@@ -46,8 +48,10 @@ package struct TraceRecorder: Sendable {
     append(translator.event(for: action), at: time, cause: cause)
     // The cluster sees just another message: only the action shows that it is a duplicate.
     if case .duplicate = action, cause != nil { append(TraceEvent(.network, .duplicated), at: time, cause: cause) }
-    for event in happened {
-      append(translator.event(for: event), at: time, cause: cause)
+    for (position, event) in happened.enumerated() {
+      var traced = translator.event(for: event)
+      if !owners.isEmpty { traced?.owner = owners[position] }
+      append(traced, at: time, cause: cause)
       remember(event, events.count > first ? taken + events.count - 1 : cause)
     }
     for interference in interferences {

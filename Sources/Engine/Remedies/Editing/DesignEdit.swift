@@ -19,15 +19,19 @@ public struct DesignEdit: Equatable, Sendable {
   public let design: LoadedGraph
   /// What changes, in a few words each, such as `+ key: order_id`. Empty if only the new text is known.
   public let summary: [String]
+  /// The nodes and channels whose settings change.
+  public let places: [String]
 
   init(_ draft: Draft) {
     (fileName, before, after) = (draft.file.name, draft.file.exists ? draft.file.bytes : nil, draft.bytes)
     (patch, design, summary) = (draft.patch, draft.loaded, draft.changes.flatMap(\.summary).withoutRepeats)
+    places = draft.changes.flatMap(\.places).withoutRepeats
   }
 
   public init(_ fix: Fix) {
     (fileName, before, after) = (fix.fileName, fix.before, fix.after)
     (patch, design, summary) = (fix.patch, fix.design, fix.changes.flatMap(\.summary).withoutRepeats)
+    places = fix.changes.flatMap(\.places).withoutRepeats
   }
 
   public static func == (left: DesignEdit, right: DesignEdit) -> Bool {
@@ -36,6 +40,15 @@ public struct DesignEdit: Equatable, Sendable {
 }
 
 extension Change {
+  fileprivate var places: [String] {
+    operations.compactMap { operation in
+      switch operation {
+      case .set(let part, _, _), .remove(let part, _): part.place
+      case .annotate, .replace, .group, .move, .nameHandler: nil
+      }
+    }
+  }
+
   fileprivate var summary: [String] {
     let settings = operations.compactMap { operation in
       switch operation {
@@ -45,5 +58,14 @@ extension Change {
       }
     }
     return settings.count == operations.count ? settings : ["\(kind.title.filter { $0 != "`" }): \(clipped(subject))"]
+  }
+}
+
+extension Change.Part {
+  fileprivate var place: String? {
+    switch self {
+    case .node(let name), .channel(let name), .reader(let name, _), .step(let name, _, _): name
+    case .path: nil
+    }
   }
 }

@@ -32,6 +32,7 @@ public struct LabMoment: Equatable, Sendable {
   public var properties: [PropertyStatus] = []
   /// How far each trigger has come.
   public var progress: [WorkflowReport] = []
+  package var requests: MomentRequests?
   /// Equal exactly if the states of the run are.
   public var stateHash: UInt64 { fingerprint.value }
   var fingerprint = OnDemand<UInt64>(known: 0)

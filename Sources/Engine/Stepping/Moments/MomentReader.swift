@@ -71,6 +71,7 @@ final class MomentReader: Sendable {
       progress: track.execution.judge.workflows(in: deployment.graph).describingRows(in: graph))
     moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
     moment.faults = FaultHistory(of: branch, through: track.step, in: deployment.graph, directory).marks
+    moment.requests = MomentRequests(attempts: branch.attempts, survey: now)
     moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }

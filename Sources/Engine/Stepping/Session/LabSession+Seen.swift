@@ -8,8 +8,7 @@ public import Results
 extension LabSession {
   /// Ties the present branch to the spans of a trace.
   public mutating func mark(_ seen: SeenRun) {
-    let attempts = RunAttempts(of: recipe(of: point.branch), in: deployment, seed: options.seed) { .goOn }
-    seenRuns[point.branch] = attempts.map(seen.placed)
+    seenRuns[point.branch] = seen.placed(in: branches[point.branch].attempts)
   }
 
   /// The spans of the present branch. One that has left a fitted branch has those of the steps that they share.

@@ -38,7 +38,7 @@ public struct Race: Equatable, Sendable {
   /// - Parameter subjects: the subjects of the anomalies to explain, as reports print them.
   public init?(in trace: [TraceEvent], about subjects: [String] = []) {
     guard trace.contains(where: { $0.attempt != nil }) else { return nil }
-    let finder = RaceFinder(TracedAttempts(in: trace), subjects: subjects)
+    let finder = RaceFinder(RowAttempts(in: trace), subjects: subjects)
     guard let meeting = finder.meeting() else { return nil }
     (row, key) = (trace[meeting.access].subjectName ?? "", trace[meeting.access].key ?? "")
     attempts = finder.headings(of: meeting.owners)
@@ -49,7 +49,7 @@ public struct Race: Equatable, Sendable {
 
 private struct RaceFinder {
   struct Meeting {
-    /// The attempts that take part in the race, as ascending indices into `TracedAttempts.all`.
+    /// The attempts that take part in the race, as ascending indices into `RowAttempts.all`.
     var owners: [Int]
     /// The trace index of an access to the row that was raced on. `anchor` is the trace index of the anomaly.
     var access: Int
@@ -61,12 +61,12 @@ private struct RaceFinder {
   /// The limit on candidate races to examine, because each costs a pass over the trace.
   private static let mostCandidates = 20
 
-  private let attempts: TracedAttempts
+  private let attempts: RowAttempts
   private let names: Set<String>
   private let hasHolds: Bool
   private var trace: [TraceEvent] { attempts.trace }
 
-  init(_ attempts: TracedAttempts, subjects: [String]) {
+  init(_ attempts: RowAttempts, subjects: [String]) {
     self.attempts = attempts
     // Split the subjects into names too, because that of an `exclusive` or `all_or_none` anomaly lists several effects.
     names = Set(subjects + subjects.flatMap { $0.split { ", []".contains($0) }.map(String.init) })
@@ -136,10 +136,11 @@ private struct RaceFinder {
     let starts = owners.map { attempts.all[$0].start }
     let plain = zip(owners, starts).map { owner, start in
       let access = trace[attempts.all[owner].accesses[0]]
+      let began = start.flatMap { trace[$0].verb == .began ? trace[$0] : nil }
       var attempt = Race.Attempt(
         trigger: trace.first { $0.beginsWork && $0.root == access.root }?.key ?? "", actor: access.actor,
-        handler: start.flatMap { trace[$0].subjectName })
-      if case .number(let number)? = start.flatMap({ trace[$0].detail }), number > 1 {
+        handler: began?.subjectName)
+      if case .number(let number)? = began?.detail, number > 1 {
         attempt.number = Int(clamping: number)
       }
       return attempt

@@ -1,4 +1,3 @@
-import Checking
 import Documents
 import GraphNodes
 package import LabEngine

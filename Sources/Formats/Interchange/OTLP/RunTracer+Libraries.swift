@@ -1,5 +1,5 @@
-import Checking
 import Documents
+import LabEngine
 import Primitives
 import ProgressGraph
 

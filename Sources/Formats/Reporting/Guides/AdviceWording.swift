@@ -14,7 +14,7 @@ extension Advice {
       return changes + (remaining.isEmpty ? "" : ". That leaves \(rest)\(reason)")
     }
     switch obstacle {
-    case .poison, .noUndo, .longOutage: return "no setting was found that helps\(reason)"
+    case .poison, .noUndo, .longOutage: return "no setting fixes this\(reason)"
     case .budget, .unrepeatable, nil:
       let guide = remaining.first.map { "; `headway explain \($0.code.rawValue)` has the usual ones" } ?? ""
       return "no remedy was found for this run\(reason)\(guide)"

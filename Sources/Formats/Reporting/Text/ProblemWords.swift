@@ -1,3 +1,4 @@
+import DesignRules
 import Primitives
 import ProgressGraph
 public import Results
@@ -23,11 +24,10 @@ extension Problem {
 
   /// A few words for a list. They do not depend on which run is the witness.
   public var headline: String {
-    if let shown = witness?.violation, violation != nil || shown.isEvidence == true {
-      return shown.code.headline(of: clipped(shown.subject))
-    }
+    if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) }
     if case .savedRun = source { return "saved run \(subject)" }
-    return scenario == nil ? "\(code) at \(clipped(subject))" : clipped(subject)
+    guard scenario == nil else { return clipped(subject) }
+    return RuleBook.guide(to: code).map { "\(clipped(subject)): \($0.title)" } ?? message
   }
 
   /// The cause and the faults of its run; nil if it has no run.
@@ -61,7 +61,7 @@ extension Problem {
   var takesAdvice: Bool { diagnostic?.hint == nil || witness?.violation.code == .dup }
   var advice: Advice? { takesAdvice ? witness?.violation.advice ?? scenario?.advice : nil }
 
-  var help: String? {
+  public var help: String? {
     if case .skippedInput(let input) = source { return input.hint }
     guard let hint = diagnostic?.hint else { return advice?.help }
     guard let advice, advice.remaining.isEmpty, !advice.remedies.isEmpty else { return hint }

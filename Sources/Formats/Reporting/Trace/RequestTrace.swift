@@ -79,15 +79,14 @@ struct RequestTrace {
       let records = earlier.filter { all[$0].stores(into: event.node) }
       return records.dropFirst(before.count { all[$0].count <= 1 }).first ?? records.last
     }
-    let isLocal = [.wrote, .did, .sent, .published, .called].contains(event.verb)
-    if let cause, !isLocal || all[cause].place == event.place { return cause }
-    return earlier.last { all[$0].place == event.place }
+    if let cause, !event.isEffect && event.verb != .called || all[cause].isOfAttempt(of: event) { return cause }
+    return earlier.last { all[$0].isOfAttempt(of: event) }
   }
 
   /// The failure with which an error began: follows error replies from a caller down to the callee that failed first.
   func origin(of position: Int) -> Int {
     let event = all[position]
-    let inStep = own.filter { $0 < position && all[$0].step == event.step && all[$0].lane == event.lane }
+    let inStep = own.filter { $0 < position && all[$0].step == event.step && all[$0].isOfAttempt(of: event) }
     if event.verb != .gaveUp, let call = inStep.last(where: { all[$0].verb == .gaveUp }) { return origin(of: call) }
     guard event.verb == .gaveUp, event.detail != .failure(.timedOut), let cause = event.cause, cause < position
     else { return position }
@@ -101,6 +100,8 @@ struct RequestTrace {
 
 /// A name from the design, cut to fit a line of a story.
 func shortName(_ name: String) -> String { clipped(name, to: 32) }
+/// Without the noun, a name such as `charged` reads as a second verb.
+func performs(_ effect: String) -> String { "performs \(effect.hasSuffix("ed") ? "the effect " : "")\(effect)" }
 
 extension [TraceEvent] {
   /// The request of an event. The network's events belong to the request that sent the message.
@@ -127,6 +128,7 @@ extension TraceEvent {
   }
 
   func isAbout(_ other: TraceEvent) -> Bool { place == other.place && subject == other.subject }
+  func isOfAttempt(of other: TraceEvent) -> Bool { place == other.place && owner?.attempt == other.owner?.attempt }
 
   fileprivate func stores(into channel: String) -> Bool {
     verb == .storedAgain ? node == channel : (verb == .sent || verb == .published) && object == channel

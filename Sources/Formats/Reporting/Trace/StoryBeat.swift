@@ -29,7 +29,7 @@ extension RequestTrace {
     let verbs: [TraceEvent.Verb: String] = [
       .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on",
     ]
-    return "\(node) \(verbs[event.verb] ?? "performs") \(object)"
+    return "\(node) \(verbs[event.verb].map { "\($0) \(object)" } ?? performs(object))"
   }
 
   func failure(at position: Int) -> StoryBeat {

@@ -87,12 +87,10 @@ struct StoryCauses {
     }
     let began = request.positions(of: .began) { $0.node == consumer }.last { $0 < redelivery }
     guard let began, !request.all[began..<redelivery].contains(where: { $0.kind == .fault }),
-      request.effects.contains(where: { $0 > redelivery && request.chain(to: $0).last(where: isBegin) == began })
+      request.effects.contains(where: { $0 > redelivery && request[$0].isOfAttempt(of: request[began]) })
     else { return [] }
     return [request.beat(began, "\(shortName(consumer)) works longer than the lease")]
   }
-
-  private func isBegin(_ position: Int) -> Bool { request[position].verb == .began }
 
   // MARK: Work that ends too early, or never
 

@@ -88,7 +88,7 @@ extension TracePrinter.Parts {
     case .sent: "has sent \(subject) for \(key)\(detail)"
     case .published: "has published \(subject) for \(key)\(detail)"
     // An external node without steps has one effect, which has the node's name.
-    case .did: "\(subject == actor.withoutInstance ? "handles the call" : "performs \(subject)") for \(key)\(detail)"
+    case .did: "\(subject == actor.withoutInstance ? "handles the call" : performs(subject)) for \(key)\(detail)"
     case .deduplicated: "detects a duplicate and skips \(subject)"
     case .outdated: "rejects a stale version of \(subject)"
     case .foundRow: "reads \(subject) for \(key): found"

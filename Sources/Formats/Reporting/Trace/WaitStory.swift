@@ -60,7 +60,7 @@ extension RequestTrace {
       return false
     }
     return !all[(position + 1)...].contains { later in
-      later.lane == event.lane && (later.verb == .crashed || later.root == event.root && later.site == event.site)
+      later.lane == event.lane && (later.verb == .crashed || later.isOfAttempt(of: event) && later.site == event.site)
     }
   }
 }

@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabGraph
 import Screen
 import Stepping
 
@@ -20,6 +21,8 @@ struct LabLayout {
   /// The lesson's text; empty without a lesson.
   private(set) var panel = Rect(x: 0, y: 0, width: 0, height: 0)
   private let hasHeadline: Bool
+  /// The rows that a map without a border gives up for the progress of its request.
+  private var progressRows = 0
   /// Of a split screen: the graph of the other design, and how the two end.
   private(set) var other: Rect?
   private(set) var outcomes: Rect?
@@ -35,6 +38,10 @@ struct LabLayout {
     if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest) }
     hasBorders = state.size >= .standard
     hasHeadline = state.size >= .narrow && (state.split == nil || state.view == .matrix)
+    if !hasBorders, state.split == nil, rest.height >= 7 {
+      // The drawing has one size in all views, so that its boxes stay in place.
+      progressRows = hasHeadline ? (state.view.showsMap ? 1 : 0) : state.progressWords?.isActive == true ? 3 : 0
+    }
     placePanes(in: rest, state)
     mapLimit = mapLimit ?? inside(.graph)
   }
@@ -71,7 +78,16 @@ struct LabLayout {
   subscript(_ pane: Pane) -> Rect? { panes.first { $0.pane == pane }?.area }
 
   /// Inside the border, and below the headline.
-  func inside(_ pane: Pane) -> Rect? { withinBorder(pane)?.cut(top: pane == .graph && hasHeadline ? 1 : 0).1 }
+  func inside(_ pane: Pane) -> Rect? {
+    pane == .graph
+      ? withinBorder(pane)?.cut(top: hasHeadline ? 1 : 0).1.cut(bottom: progressRows).1 : withinBorder(pane)
+  }
+
+  /// The bottom border of the main pane, or else its last rows.
+  var progress: Rect? {
+    hasBorders
+      ? self[.graph]?.cut(bottom: 1).0.cut(left: 1).1.cut(right: 1).1 : self[.graph]?.cut(bottom: progressRows).0
+  }
 
   /// The first row of the main pane.
   var headline: Rect? { hasHeadline ? withinBorder(.graph)?.cut(top: 1).0 : nil }

@@ -27,7 +27,8 @@ struct GalleryLayout {
     (title, rest) = rest.cut(top: rest.height >= 4 ? 1 : 0)
     list = rest
     guard state.width >= 80, state.height >= 16 else { return }
-    let (left, right) = rest.cut(left: max(38, state.width * 2 / 5))
+    // From 120 columns on there is room for the titles of the lessons.
+    let (left, right) = rest.cut(left: max(state.width >= 120 ? 68 : 38, state.width * 2 / 5))
     let inner = right.inset(by: 1)
     (listFrame, list) = (left, left.inset(by: 1))
     (previewFrame, preview) = (right, inner)

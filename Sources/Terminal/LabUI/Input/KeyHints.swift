@@ -39,7 +39,7 @@ extension AppState {
   /// A pane's title, after the key that focuses it.
   func label(of pane: Pane) -> String {
     let key = keys.binding(of: pane.focusing)?.keys.first?.name
-    let count = pane == .problems && !problems.problems.isEmpty ? " (\(problems.problems.count))" : ""
+    let count = pane == .problems && problems.errorCount > 0 ? " (\(problems.errorCount))" : ""
     return (key.map { "\($0) \(pane.title)" } ?? pane.title) + count
   }
 

@@ -16,13 +16,16 @@ extension AppState {
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
       return wrapped(advice.sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
     }
-    let place = "\(edit.patch.file.split(separator: "/").last ?? ""):\(line)"
+    let file = edit.patch.file.split(separator: "/").last ?? ""
+    // A long name would push the keys out of a narrow dock.
+    let place = width < 100 && file.count > 10 ? "line \(line)" : "\(file):\(line)"
+    let owners = edit.places.isEmpty ? "" : "in \(edit.places.joined(separator: ", ")): "
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
     let offer =
       hasKeys ? "Enter try it   a \(isEditable ? "write" : "show") it" : "\(keys.keyName(of: .explain)) to try it"
     let hints = width < 80 ? "" : "   \(offer)"
     var item = item(
-      running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.summary.joined(separator: ", "))")
+      running: edit, as: "with the fix", label: "\(name)  \(place)  \(owners)\(edit.summary.joined(separator: ", "))")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
     return [item]
   }

@@ -84,7 +84,7 @@ struct PlaceListPane {
 
   // MARK: The parts of a row
 
-  /// `│ └▶ gateway ×3`
+  /// `│ └▶ gateway[3]`
   private func head(of entry: CallTree.Entry) -> StyledLine {
     let bars = entry.continues.dropLast().suffix(8).map { $0 ? "\(glyphs.vertical) " : "  " }
     var line = StyledLine(bars.joined(), Style(.muted))
@@ -94,7 +94,7 @@ struct PlaceListPane {
       let style = path.isLit[position] ? Style(.accent, bold: true) : Style(Style.Role(link.kind))
       line.append(fork + Self.stroke(of: link, glyphs), style)
     }
-    let name = entry.box.map { diagram.boxes[$0].heading(glyphs) } ?? state.name(of: entry.place)
+    let name = entry.box.map { diagram.boxes[$0].heading } ?? state.name(of: entry.place)
     line.append(TextWidth.cut(name, to: 24, glyphs: glyphs), entry.isRepeat ? Style(.muted) : Style(.title, bold: true))
     guard !entry.isRepeat else { return line }
     if state.moment[entry.place].hasChanged { line.append(LogTable.changeMark, Style(.accent, bold: true)) }
@@ -159,7 +159,8 @@ struct PlaceListPane {
       design = [step.policy, step.key.map { "key \($0)" } ?? ""]
     }
     guard !entry.isRepeat else { return (design + ["see above"]).map { .init($0, Style(.muted)) } }
-    var pieces = [StyledLine.Piece(work, .plain)]
+    let progress = entry.box.flatMap { BoxProgress(of: diagram.boxes[$0], in: map) }
+    var pieces = (progress?.pieces ?? []) + [StyledLine.Piece(work, .plain)]
     guard showsLinks else { return pieces }
     pieces += design.map { .init($0, Style(.muted)) }
     guard let box = entry.box.map({ diagram.boxes[$0] }), case .node = box.kind else { return pieces }

@@ -4,10 +4,11 @@ import Screen
 import Stepping
 import Text
 
-/// The first line: what is shown and where in it we are. What does not fit is left out from the right, except that the
+/// The first line: what is shown and where in it we are. What does not fit is left out, except that the
 /// verdict, whether time passes, and that the run was cut always stay.
 struct TitleLine {
-  private let parts: [StyledLine]
+  /// The most important first, each with its place from the left.
+  private let parts: [(place: Int, line: StyledLine)]
   private let status: [StyledLine]
   /// Nil while no expectation is decided. The long form is shown only where it displaces nothing.
   private let verdict: (short: StyledLine, long: StyledLine)?
@@ -22,16 +23,21 @@ struct TitleLine {
     let listed = history.listed
     let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]
-    var parts = [StyledLine("step \(state.moment.step)/\(history.tip)", Style(.plain, bold: true))] + weakened + [
-      StyledLine(state.file.split(separator: "/").last.map(String.init) ?? state.file, Style(.title, bold: true)),
-      StyledLine("seed \(state.seed)", Style(.muted)),
-      StyledLine(listed.count > 1 ? "branch \(branch) \(number)/\(listed.count)" : "branch \(branch)"),
-      StyledLine("t=\(clockText(max(state.moment.time, state.split?.other.moment.time ?? .start)))", Style(.muted)),
+    let file = state.file.split(separator: "/").last.map(String.init) ?? state.file
+    // With the tabs of the views, 120 columns leave less room than 80, and a long name would displace the clock.
+    let name = (120..<130).contains(state.width) ? TextWidth.cut(file, to: 21, glyphs: state.glyphs) : file
+    let time = clockText(max(state.moment.time, state.split?.other.moment.time ?? .start))
+    var parts = [(4, StyledLine("step \(state.moment.step)/\(history.tip)", Style(.plain, bold: true)))]
+    parts += weakened.map { (0, $0) }
+    parts += [
+      (1, StyledLine(name, Style(.title, bold: true))), (5, StyledLine("t=\(time)", Style(.muted))),
+      (3, StyledLine(listed.count > 1 ? "branch \(branch) \(number)/\(listed.count)" : "branch \(branch)")),
+      (2, StyledLine("seed \(state.seed)", Style(.muted))),
     ]
     if !state.moment.activeFaults.isEmpty {
-      parts.append(StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true)))
+      parts.append((6, StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true))))
     }
-    self.parts = parts + [StyledLine(state.speedText, Style(.muted))]
+    self.parts = parts + [(7, StyledLine(state.speedText, Style(.muted)))]
     let properties = state.moment.properties.filter { $0.verdict != .observed }
     let broken = properties.filter { $0.verdict == .violated }.count
     // What only the end of the run decides does not hold yet.
@@ -40,6 +46,9 @@ struct TitleLine {
     if broken > 0 {
       let style = Style(.bad, bold: true)
       verdict = (StyledLine("\(broken) violated", style), StyledLine("\(broken) of \(total) violated", style))
+    } else if held > 0, held < properties.count {
+      // A fraction would read as if the others had failed.
+      verdict = (StyledLine("\(held) met"), StyledLine("\(held) met, \(properties.count - held) not tested"))
     } else if held > 0 {
       verdict = (StyledLine("\(held)/\(properties.count) met"), StyledLine("\(held) of \(total) met"))
     } else {
@@ -82,21 +91,18 @@ struct TitleLine {
     let width = { (line: StyledLine) in TextWidth.of(line.text, glyphs: glyphs) + 2 }
     var lasting = status
     if let verdict {
-      let others: Int = (parts + status).map(width).reduce(1, +)
+      let others: Int = (parts.map(\.line) + status).map(width).reduce(1, +)
       lasting.append(others + width(verdict.long) <= area.width ? verdict.long : verdict.short)
     }
-    var kept: [StyledLine] = []
+    var kept: [(place: Int, line: StyledLine)] = []
     var used = 1 + lasting.map(width).reduce(0, +)
     for part in parts {
-      guard used + width(part) <= area.width || kept.isEmpty else { break }
+      guard used + width(part.line) <= area.width || kept.isEmpty else { break }
       kept.append(part)
-      used += width(part)
+      used += width(part.line)
     }
-    // The step is what must survive the longest, but it reads best after the file, the seed and the branch.
-    let step = kept.removeFirst()
-    kept.insert(step, at: min(3, kept.count))
     var x = area.width > 30 ? area.x + 1 : area.x
-    for line in kept + lasting where x < area.maxX {
+    for line in kept.sorted(by: { $0.place < $1.place }).map(\.line) + lasting where x < area.maxX {
       grid.write(line, at: Point(x: x, y: area.y), limit: area.maxX - x, glyphs: glyphs)
       x += width(line)
     }

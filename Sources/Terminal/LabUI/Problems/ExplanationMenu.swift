@@ -71,9 +71,9 @@ extension AppState {
 
   /// The explanation as the dock shows it while the keys go elsewhere.
   func dockedExplanation(in layout: LabLayout) -> Menu? {
-    guard let why, moment.step >= why.firstStep, layout.dock != nil, split == nil, card?.placement != .dock else {
-      return nil
-    }
+    guard let dock = layout.dock, split == nil, card?.placement != .dock else { return nil }
+    if let note = problemNote(width: dock.width) { return note }
+    guard let why, moment.step >= why.firstStep else { return nil }
     return layout[.inspector] == layout.dock && focus == .inspector ? nil : menu(why, hasKeys: false)
   }
 

@@ -3,6 +3,7 @@ import ProgressGraph
 import Reporting
 public import Results
 import Screen
+import Stepping
 import Text
 
 /// What the check of the design has found so far.
@@ -27,6 +28,12 @@ public struct ProblemList: Sendable {
   var cursor: Int?
 
   var items: [Menu.Item] { problems + caveats }
+  /// The number that `check` reports. The list also has the warnings that a run proves.
+  var errorCount: Int { listed.count { $0.severity == .error } }
+  /// Nil while the cursor is on a caveat, or nowhere.
+  var selected: Problem? { cursor.flatMap { listed.dropFirst($0).first } }
+
+  func isError(_ position: Int) -> Bool { listed[position].severity == .error }
 
   /// Takes the findings of a check that is still running.
   mutating func show(_ found: [ViolationReport]) {
@@ -63,7 +70,7 @@ public struct ProblemList: Sendable {
   }
 
   private mutating func list(_ report: GraphReport) {
-    let selected = cursor.flatMap { listed.dropFirst($0).first?.witness?.violation }
+    let selected = selected?.witness?.violation
     violations = report.search?.violations ?? []
     listed = report.labProblems
     problems = listed.enumerated().map(Self.item)
@@ -98,8 +105,32 @@ extension AppState {
     let line = min(max(0, line), items.count - 1)
     problems.cursor = line
     notice = items[line].refusal ?? ""
-    guard case .command(let command)? = items[line].effect else { return [] }
     playback.isPlaying = false
-    return [command]
+    if case .command(let command)? = items[line].effect { return [command] }
+    // The map and the dock must not go on showing the failure of another row.
+    (why, openedProblem) = (nil, nil)
+    if let place = places.first(where: { name(of: $0) == problems.selected?.subject }) { reveal(place) }
+    return moment.step > 0 ? [.go(to: 0)] : []
+  }
+
+  /// The explanation of the selected row, if that has no run to open.
+  func problemNote(width: Int) -> Menu? {
+    guard focus == .problems, let item = problems.cursor.flatMap({ problems.items.dropFirst($0).first }),
+      let message = item.refusal
+    else { return nil }
+    var paragraphs = [(message, Style.plain)]
+    if let problem = problems.selected {
+      let line = problem.span.map { " (line \($0.line))" } ?? ""
+      if let help = problem.help { paragraphs.append(("Fix\(line): \(help)", Style(.good, bold: true))) }
+      if problem.diagnostic != nil {
+        paragraphs.append(("Found without a run. More: headway explain \(problem.code)", Style(.muted)))
+      }
+    }
+    let items = paragraphs.flatMap { text, style in
+      wrapped(text, to: max(20, width - 6)).map { Menu.Item.heading($0, style) }
+    }
+    var menu = Menu(title: item.label, items: items)
+    menu.placement = .dock
+    return menu
   }
 }

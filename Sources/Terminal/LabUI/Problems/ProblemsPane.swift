@@ -14,7 +14,7 @@ struct ProblemsPane {
 
   var lines: [StyledLine] {
     let cross = PropertyStatus.Verdict.violated.glyph(glyphs)
-    return list.problems.map { StyledLine(" \(cross) \($0.label)", $0.style) }
+    return list.problems.enumerated().map { StyledLine(" \(list.isError($0) ? cross : "!") \($1.label)", $1.style) }
       + list.caveats.map { StyledLine(" ? \($0.label)", Style(.warning)) }
   }
 

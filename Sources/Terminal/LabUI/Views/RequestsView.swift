@@ -36,7 +36,7 @@ struct RequestsView {
       let length = (bar.end.time - waterfall.start).rough
       if bar.hasFailed {
         line.append(" failed after \(length)", Style(.bad, bold: true))
-      } else if bar.isOpen, bar.isWaiting {
+      } else if bar.isOpen {
         line.append(" is still waiting when the run ends", Style(.warning, bold: true))
       } else {
         line.append(isClient ? " was answered in \(length)" : " ran for \(length)")

@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
@@ -15,6 +16,7 @@ struct RunDigest: Sendable {
 
   /// The work that one trigger caused.
   struct Request: Sendable {
+    let root: UInt64
     /// Indices into the trace, ascending. Never empty.
     var events: [Int] = []
     /// 0 if nothing went wrong; higher is worse.
@@ -24,8 +26,6 @@ struct RunDigest: Sendable {
   private(set) var faults: [Fault] = []
   /// In the order in which they started.
   private(set) var requests: [Request] = []
-  /// The trace indices of crashes, which belong to no request and interrupt all.
-  private(set) var crashes: [Int] = []
   /// The first of the requests that went worst.
   private(set) var worstRequest = 0
   /// The effects that an expectation forbids to repeat. For lookup only.
@@ -38,7 +38,7 @@ struct RunDigest: Sendable {
     var positions: [UInt64: Int] = [:]
     for index in trace.indices {
       let kind = trace[index].kind
-      if case .fault = kind { begin(trace[index], at: index) }
+      if case .fault = kind { begin(trace[index]) }
       if case .recovery = kind { end(trace[index]) }
       // A lost message has no trigger of its own; the event that sent it has.
       let sender = trace[index].place == nil ? trace[index].cause : nil
@@ -46,7 +46,7 @@ struct RunDigest: Sendable {
       let position = positions[root] ?? requests.count
       if position == requests.count {
         positions[root] = position
-        requests.append(Request())
+        requests.append(Request(root: root))
       }
       let origin = requests[position].events.first.flatMap { trace[$0].place }
       requests[position].events.append(index)
@@ -67,8 +67,7 @@ struct RunDigest: Sendable {
     }
   }
 
-  private mutating func begin(_ event: TraceEvent, at index: Int) {
-    if event.verb == .crashed || event.verb == .wiped { crashes.append(index) }
+  private mutating func begin(_ event: TraceEvent) {
     faults.append(Fault(start: event, end: event.outageName == nil ? event : nil))
   }
 
@@ -92,7 +91,7 @@ extension TraceEvent {
   var outageName: String? { Self.outages[verb]?.name }
 }
 
-/// The digest of one branch, and the waterfall of one of its requests.
+/// The digest of one branch, and the waterfall and progress of one of its requests.
 struct KeptViews: Sendable {
   fileprivate let branch: Int
   fileprivate let events: Int
@@ -102,6 +101,7 @@ struct KeptViews: Sendable {
   /// The selected row of the waterfall; nil is the row that went worst.
   var row: Int?
   fileprivate var waterfall: (request: Int, rows: Waterfall)?
+  fileprivate var progress: (request: Int, step: Int, value: RequestProgress)?
 }
 
 extension AppState {
@@ -111,14 +111,23 @@ extension AppState {
 
   var digest: RunDigest { currentViews?.digest ?? RunDigest(history.events, of: graph) }
 
-  /// The index in the digest of the request that the Requests view shows.
+  /// The index in the digest of the request that the map and the Requests view show.
   var shownRequest: Int { currentViews?.request ?? digest.worstRequest }
 
   /// Nil if the run has no request.
   var waterfall: Waterfall? {
     let (digest, request) = (digest, shownRequest)
     if let kept = currentViews?.waterfall, kept.request == request { return kept.rows }
-    return digest.requests.isEmpty ? nil : Waterfall(digest.requests[request], in: history.events, digest, graph)
+    guard !digest.requests.isEmpty, let attempts = moment.requests?.attempts else { return nil }
+    return Waterfall(digest.requests[request], in: history.events, attempts, guarded: digest.guarded, graph)
+  }
+
+  /// Nil if the run has no request, and in the other views.
+  var requestProgress: RequestProgress? {
+    guard view == .run else { return nil }
+    let request = shownRequest
+    if let kept = currentViews?.progress, kept.request == request, kept.step == moment.step { return kept.value }
+    return digest.requests.dropFirst(request).first.flatMap { moment.requests?.progress(of: $0.root) }
   }
 
   /// Scans the trace if another branch or request is shown, so that frames do not have to.
@@ -126,6 +135,8 @@ extension AppState {
     if currentViews == nil {
       keptViews = KeptViews(branch: history.current, events: history.events.count, digest: digest)
     }
+    let progress = requestProgress.map { (request: shownRequest, step: moment.step, value: $0) }
+    keptViews?.progress = progress
     guard view == .requests else { return }
     let kept = waterfall.map { (request: shownRequest, rows: $0) }
     keptViews?.waterfall = kept

@@ -1,3 +1,4 @@
+import LabGraph
 import ProgressGraph
 import Reporting
 import Results
@@ -5,12 +6,54 @@ import Screen
 import Stepping
 
 extension AppState {
-  /// The broken expectations and the faults so far; before the first of either, the design's summary.
+  /// How far the request is while it has work, followed by the first fault.
   var runHeadline: StyledLine {
+    guard let words = progressWords, words.isActive, let room = LabLayout(self).headline?.width else {
+      return troubleLine ?? StyledLine(graph.summary, Style(.muted))
+    }
+    // The status line has the violation, so only the fault competes for this row.
+    let trouble = troubleLine?.pieces.last.map { [.init("  ", .plain), $0] } ?? []
+    let rest = room - 1 - TextWidth.of(StyledLine(pieces: trouble).text, glyphs: glyphs)
+    return StyledLine(pieces: [.init(fitting(words.position, in: rest), Style(.title, bold: true))] + trouble)
+  }
+
+  /// Says where the request is stored and what a crash would do: in one row, or in three with its position.
+  func drawProgress(into grid: inout Grid, in area: Rect) {
+    guard !area.isEmpty, let words = progressWords else { return }
+    let room = area.width - 2
+    let position = StyledLine(fitting(words.position, in: room), Style(words.isActive ? .title : .muted))
+    var lines = [position]
+    if words.isActive {
+      let custody = fitting(words.custody, in: area.height > 1 ? room : room * 2 / 5)
+      let rest = area.height > 1 ? room : room - TextWidth.of(custody, glyphs: glyphs) - 1
+      // A lesson may ask the learner to guess just that.
+      let crash = hidesFuture ? "" : fitting(words.crash, in: rest)
+      var stored = StyledLine(custody, words.custodyStyle)
+      if area.height == 1, !crash.isEmpty { stored.append(" " + crash) }
+      lines = area.height > 1 ? [position, stored, StyledLine(crash)] : [stored]
+    }
+    for (y, line) in zip(area.y..., lines) {
+      let padded = StyledLine(pieces: [.init(" ", .plain)] + line.pieces + [.init(" ", .plain)])
+      grid.write(padded, at: Point(x: area.x, y: y), limit: area.width, glyphs: glyphs)
+    }
+  }
+
+  var progressWords: ProgressWords? {
+    requestProgress.map { ProgressWords($0, in: graph, selection: selection, glyphs: glyphs) }
+  }
+
+  private func fitting(_ forms: [String], in room: Int) -> String {
+    forms.first { TextWidth.of($0, glyphs: glyphs) <= room } ?? forms.last ?? ""
+  }
+
+  /// The violated expectations and the faults so far; nil before the first of either.
+  private var troubleLine: StyledLine? {
     let faults = digest.faults.prefix { $0.start.step <= moment.step }
-    let broken = moment.properties.filter { $0.verdict == .violated }.map(\.name)
-    guard !faults.isEmpty || !broken.isEmpty else { return StyledLine(graph.summary, Style(.muted)) }
-    var line = StyledLine(broken.isEmpty ? "" : "Broken: \(broken.joined(separator: ", ")).  ", Style(.bad, bold: true))
+    let broken = moment.properties.filter { $0.verdict == .violated }.map { "'\($0.name)'" }
+    guard !faults.isEmpty || !broken.isEmpty else { return nil }
+    var line = StyledLine(
+      broken.isEmpty ? "" : "Expectation\(broken.count > 1 ? "s" : "") \(broken.joined(separator: ", ")) violated.  ",
+      Style(.bad, bold: true))
     if let event = faults.first?.start {
       let more = faults.count > 1 ? ", and \(faults.count - 1) more" : ""
       line.append("Fault: \(machineNames(event.sentence)) at \(clockText(event.time))\(more).", Style(.warning))

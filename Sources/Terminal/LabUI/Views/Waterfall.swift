@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 import ProgressGraph
 import Results
@@ -10,15 +11,13 @@ struct Waterfall: Sendable {
     let time: SimInstant
   }
 
-  /// A period of work.
+  /// An attempt, or a record's time in a channel.
   struct Bar: Sendable {
-    let actor: String
     let start: Moment
     var end: Moment
-    var isOpen = true
+    /// True if the run ends before it does.
+    var isOpen = false
     var hasFailed = false
-    /// True if its last event began a wait.
-    var isWaiting = false
   }
 
   struct Mark: Sendable {
@@ -65,18 +64,14 @@ struct Waterfall: Sendable {
     return rows.firstIndex { $0.weight == worst } ?? 0
   }
 
-  init(_ request: RunDigest.Request, in trace: [TraceEvent], _ digest: RunDigest, _ graph: Graph) {
+  init(
+    _ request: RunDigest.Request, in trace: [TraceEvent], _ attempts: RunAttempts, guarded: Set<String>, _ graph: Graph
+  ) {
     let first = request.events[0]
     (name, start, end) = (trace[first].key ?? trace[first].actor, trace[first].time, trace[first].time)
-    var reader = WaterfallReader(graph: graph, guarded: digest.guarded)
-    // The event that starts a request does not name its handler; the first step of that node does.
-    reader.firstStep =
-      request.events.lazy.filter { trace[$0].place == trace[first].place }.compactMap {
-        trace[$0].site
-      }.first
-    for index in (request.events + digest.crashes.filter { $0 > first }).sorted() {
-      reader.read(trace[index], at: index)
-    }
+    var reader = WaterfallReader(of: request.root, in: attempts, graph: graph, guarded: guarded)
+    for index in request.events { reader.read(trace[index], at: index) }
+    reader.addAttempts()
     let found = reader.rows
     var waiting = Array(found.indices.filter { found[$0].parent == nil }.reversed())
     while let next = waiting.popLast() {
@@ -89,9 +84,9 @@ struct Waterfall: Sendable {
 
   private mutating func conclude(_ index: Int) {
     let row = rows[index]
-    if let bar = row.bars.last, bar.isOpen, bar.isWaiting {
+    if let bar = row.bars.last, bar.isOpen {
       rows[index].bars[row.bars.count - 1].end = Moment(step: bar.end.step, time: end)
-      rows[index].notes.append(Note(topic: "", text: "still waiting", weight: .trouble))
+      rows[index].notes.append(Note(topic: "", text: "unfinished", weight: .trouble))
     }
     if row.bars.isEmpty { rows[index].notes.append(Note(topic: "", text: "never started", weight: .trouble)) }
     if row.attempts > 1 { rows[index].notes.append(Note(topic: "", text: "\(row.attempts) attempts", weight: .plain)) }

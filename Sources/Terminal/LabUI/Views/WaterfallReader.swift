@@ -1,17 +1,16 @@
 import GraphNodes
+import LabEngine
 import MachineContract
 import Primitives
 import ProgressGraph
 import Results
 
-/// Builds the rows of a waterfall from the events of one request, in trace order.
-///
-/// Most events do not name their attempt. Where attempts overlap on one machine, the oldest is taken to end first.
+/// Builds the rows of a waterfall: its bars from the recorded attempts of one request, its marks from the events.
 struct WaterfallReader {
-  let graph: Graph
-  let guarded: Set<String>
-  /// The first step that ran on the node where the request began.
-  var firstStep: StepID?
+  private let graph: Graph
+  private let guarded: Set<String>
+  private let record: RunAttempts
+  private let attempts: [RunAttempts.Entry]
   /// In the order of their first event.
   private(set) var rows: [Waterfall.Row] = []
   /// For lookup only: the row of each event, and of the channel that last delivered to each node.
@@ -31,14 +30,16 @@ struct WaterfallReader {
     .heldBack: "delayed",
   ]
 
-  init(graph: Graph, guarded: Set<String>) { (self.graph, self.guarded) = (graph, guarded) }
+  init(of root: UInt64, in record: RunAttempts, graph: Graph, guarded: Set<String>) {
+    (self.graph, self.guarded, self.record) = (graph, guarded, record)
+    attempts = record.attempts(of: root).map { record.entries[$0] }
+  }
 
   mutating func read(_ event: TraceEvent, at index: Int) {
-    if event.verb == .crashed || event.verb == .wiped { return crash(event) }
     guard let place = event.place else { return readMessageFault(event) }
     let row = row(of: event, at: place)
     rowOfEvent[index] = row
-    extend(row, by: event)
+    if case .channel = place { extend(row, by: event) }
     annotate(row, with: event)
     if event.verb == .delivered, case .name(let consumer) = event.subject { feeders[consumer] = row }
     guard let site = event.site else { return }
@@ -55,17 +56,10 @@ struct WaterfallReader {
 
   private mutating func row(of event: TraceEvent, at place: Edge.End) -> Int {
     guard case .node(let node) = place else { return row(place, nil, below: rows.isEmpty ? nil : 0) }
-    var handler = (event.site ?? (rows.isEmpty ? firstStep : nil)).map { graph[$0].handler }
-    if event.verb == .began {
-      handler = graph[node].handlers.first { graph[$0].name.map(TraceEvent.Subject.name) == event.subject }
-    }
-    if let handler, graph[handler].node == node {
-      return row(place, handler, below: feeders[graph[node].name] ?? (rows.isEmpty ? nil : 0))
-    }
-    let own = rows.indices.filter { rows[$0].place == place }
-    let cause = event.cause.flatMap { rowOfEvent[$0] }
-    return own.first { $0 == cause } ?? own.first { rows[$0].bars.last?.isOpen == true } ?? own.last
-      ?? row(place, graph[node].handlers.first, below: rows.isEmpty ? nil : 0)
+    // What happens outside an attempt, such as the start of the request, goes with the node's first one.
+    let attempt = event.owner.map { record.entries[$0.attempt] } ?? attempts.first { $0.node == node }
+    let handler = attempt?.handler ?? rows.last { $0.place == place }?.handler ?? graph[node].handlers.first
+    return row(place, handler, below: feeders[graph[node].name] ?? (rows.isEmpty ? nil : 0))
   }
 
   private mutating func row(_ place: Edge.End, _ handler: HandlerID?, below parent: Int?) -> Int {
@@ -77,59 +71,29 @@ struct WaterfallReader {
   }
 
   private mutating func store(in channel: ChannelID, below parent: Int, _ event: TraceEvent) {
-    let row = row(.channel(channel), nil, below: parent)
-    if rows[row].bars.isEmpty { begin(row, event) }
+    extend(row(.channel(channel), nil, below: parent), by: event)
   }
 
   // MARK: Bars
 
-  private mutating func begin(_ row: Int, _ event: TraceEvent) {
-    rows[row].bars.append(Waterfall.Bar(actor: event.actor, start: event.moment, end: event.moment))
+  mutating func addAttempts() {
+    for attempt in attempts {
+      let row = row(.node(attempt.node), attempt.handler, below: rows.isEmpty ? nil : 0)
+      let isOpen = attempt.outcome == .unfinished
+      let start = Waterfall.Moment(step: attempt.start.step, time: attempt.start.time)
+      let end = isOpen ? start : Waterfall.Moment(step: attempt.end.step, time: attempt.end.time)
+      rows[row].bars.append(
+        .init(start: start, end: end, isOpen: isOpen, hasFailed: !isOpen && attempt.outcome != .succeeded))
+      if attempt.resumes == nil { rows[row].attempts += 1 }
+      guard let crash = attempt.crash else { continue }
+      rows[row].marks.append(Waterfall.Mark(kind: .fault, at: .init(step: crash.step, time: crash.time)))
+      note(row, "crashed", .trouble)
+    }
   }
 
+  /// A channel has one bar, from its first event to its last.
   private mutating func extend(_ row: Int, by event: TraceEvent) {
-    if [.began, .started, .timerFired, .durableTimerFired].contains(event.verb) {
-      rows[row].attempts += 1
-      return begin(row, event)
-    }
-    let isFailure = [.failed, .repliedError, .aborted].contains(event.verb)
-    let isEnd = isFailure || event.verb == .replied || event.verb == .acknowledged
-    let bars = rows[row].bars
-    // A failure and the reply that reports it end one attempt, not two.
-    if isEnd, bars.contains(where: { !$0.isOpen && $0.end.step == event.step }) { return }
-    let open = bars.indices.filter { bars[$0].isOpen }
-    var bar = open.first { bars[$0].actor == event.actor } ?? open.last
-    // Work goes on after an early reply, and a durable run after a crash.
-    if bar == nil, event.kind == .effect || event.kind == .anomaly || [.called, .delivered].contains(event.verb) {
-      begin(row, event)
-      bar = bars.count
-    }
-    guard let bar else { return }
-    // A consumer may acknowledge long after its work, with the next periodic commit.
-    if event.verb != .acknowledged { rows[row].bars[bar].end = event.moment }
-    rows[row].bars[bar].isWaiting = beginsWait(event)
-    if isEnd { (rows[row].bars[bar].isOpen, rows[row].bars[bar].hasFailed) = (false, isFailure) }
-    if isFailure { mark(row, .failure, event) }
-  }
-
-  private func beginsWait(_ event: TraceEvent) -> Bool {
-    if event.verb == .called, let site = event.site, case .call(let call) = graph[site].verb { return call.isAwaited }
-    return event.verb == .waiting || event.verb == .blockedOnRow
-  }
-
-  private mutating func crash(_ event: TraceEvent) {
-    for row in rows.indices where rows[row].handler != nil && rows[row].place == event.place {
-      for (index, bar) in rows[row].bars.enumerated() where bar.isOpen {
-        // An effect that a broker reports has the node's name, without its instance.
-        guard bar.actor == event.actor || bar.actor == graph.name(of: rows[row].place) else { continue }
-        // The trace does not say when work ends that nothing waits for.
-        guard row > 0 || bar.isWaiting || bar.end.step == bar.start.step || bar.end.time == event.time else { continue }
-        (rows[row].bars[index].end, rows[row].bars[index].isOpen) = (event.moment, false)
-        rows[row].bars[index].hasFailed = true
-        mark(row, .fault, event)
-        note(row, "crashed", .trouble)
-      }
-    }
+    rows[row].bars = [Waterfall.Bar(start: rows[row].bars.first?.start ?? event.moment, end: event.moment)]
   }
 
   // MARK: Marks and notes
@@ -146,7 +110,7 @@ struct WaterfallReader {
     } else if let setback = Self.setbacks[event.verb] {
       mark(row, .failure, event)
       note(row, setback.text, setback.weight)
-    } else if event.verb == .gaveUp, event.detail != .failure(.timedOut) {
+    } else if event.verb == .failed || event.verb == .gaveUp && event.detail != .failure(.timedOut) {
       mark(row, .failure, event)
     } else if [.gaveUp, .timedOut, .leaseExpired].contains(event.verb) {
       mark(row, .timeout, event)

@@ -33,7 +33,7 @@ struct ProblemTally: Sendable {
   let isComplete: Bool
 
   init(_ report: GraphReport) {
-    var names = report.labProblems.filter { $0.scenario?.isComplete != false }.map(\.headline)
+    var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(\.headline)
     // An edit that only keeps an expectation from being tested has fixed nothing.
     if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
     self.names = names

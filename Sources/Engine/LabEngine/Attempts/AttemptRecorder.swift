@@ -1,12 +1,14 @@
-import GraphNodes
-import LabEngine
+package import ClusterModel
+package import GraphNodes
+package import LabWorld
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
-import Results
+package import Results
+import Simulation
 
 /// Folds the notes of a run into `RunAttempts`. All numbers are positions in `entries`; dictionaries are for lookup.
-struct AttemptRecorder {
+package struct AttemptRecorder {
   /// The execution of a step in one strand of a piece of work, whichever attempt or instance does it.
   struct Site: Hashable {
     let work: WorkUnit
@@ -35,7 +37,7 @@ struct AttemptRecorder {
   }
 
   let deployment: Deployment
-  var entries: [RunAttempts.Entry] = []
+  package internal(set) var entries: [RunAttempts.Entry] = []
   var now = RunAttempts.Moment()
   var states: [Int: Attempt] = [:]
   var messages: MessageLedger
@@ -48,6 +50,12 @@ struct AttemptRecorder {
   var acting: Int?
   /// The durable runs that wait at a step for something other than a timer of their own, oldest first.
   var turns: [Turn: [Int]] = [:]
+  var steps = StepHistory()
+  /// The attempt that holds each leased lock. It is nil at first, because a lock is taken before the attempt begins.
+  var lockHolders: [WorkUnit: Int?] = [:]
+  private(set) var attemptsOfRoot: [UInt64: [Int]] = [:]
+  /// The attempts that have finished at this instant, and reply or acknowledge in their next action.
+  private var finishing: [Int] = []
   private var attemptsOfWork: [WorkUnit: [Int]] = [:]
   private var workers: [Worker: Int] = [:]
   /// The attempt whose timer is the next one to be set.
@@ -58,34 +66,54 @@ struct AttemptRecorder {
 
   var graph: Graph { _read { yield deployment.graph } }
 
-  init(_ deployment: Deployment) { (self.deployment, messages) = (deployment, MessageLedger(deployment)) }
+  package init(_ deployment: Deployment) { (self.deployment, messages) = (deployment, MessageLedger(deployment)) }
 
   mutating func follow(_ run: inout Execution, pace: () -> Pace) {
     while run.advanceToWork(atMost: .max, pace: pace) { record(run) }
   }
 
-  /// Takes in the last action of the run.
-  mutating func record(_ run: Execution) {
-    let (notes, step, instant) = run.workNotes
-    move(to: step, at: instant)
-    (acting, settling) = (nil, nil)
-    for note in notes {
-      switch note.content {
-      case .observed(let observation): take(observation, on: note.machine)
-      case .shortCircuited: close(entries.count - 1, as: .discarded)
-      case .crashed: cutOff(note.machine)
-      case .wakes(let serial), .decides(let serial, _): acting = workers[Worker(machine: note.machine, serial: serial)]
-      case .waits(let serial), .asks(let serial):
-        if let attempt = settling.take() { workers[Worker(machine: note.machine, serial: serial)] = attempt }
-      }
-    }
+  /// Takes in the last action of the run, and returns the attempt of each of its events.
+  @discardableResult
+  package mutating func record(_ run: Execution) -> [TraceEvent.Owner?] {
+    record(run.simulator.events, step: run.simulator.steps, at: run.simulator.now)
   }
 
-  mutating func attempts(atEndOf run: Execution) -> RunAttempts {
+  package mutating func record(_ events: [Event<LabMachine>], step: Int, at instant: SimInstant) -> [TraceEvent.Owner?]
+  {
+    move(to: step, at: instant)
+    (acting, settling) = (nil, nil)
+    var owners = events.map { WorkNote($0).flatMap { take($0) } }
+    // A lock is reported before its attempt, and a send before its record.
+    for case (let position, .observed(let machine, .work(let observation))) in events.enumerated()
+    where owners[position] == nil {
+      owners[position] = owner(of: observation, on: machine)
+    }
+    return owners
+  }
+
+  private mutating func take(_ note: WorkNote) -> TraceEvent.Owner? {
+    switch note.content {
+    case .observed(let observation):
+      take(observation, on: note.machine)
+      guard let owner = owner(of: observation, on: note.machine) else { return nil }
+      noteStep(of: observation, in: owner.attempt)
+      return owner
+    case .shortCircuited: close(entries.count - 1, as: .discarded)
+    case .crashed: cutOff(note.machine, isCrash: true)
+    case .wakes(let serial), .decides(let serial, _):
+      acting = workers[Worker(machine: note.machine, serial: serial)]
+      finishing.removeAll { [acting] in $0 == acting }
+    case .waits(let serial), .asks(let serial):
+      if let attempt = settling.take() { workers[Worker(machine: note.machine, serial: serial)] = attempt }
+    }
+    return nil
+  }
+
+  package mutating func attempts(atEndOf run: Execution) -> RunAttempts {
     let last = run.workNotes
     move(to: last.step, at: last.instant)
     for entry in entries.indices.reversed() { close(entry, as: .unfinished) }
-    return RunAttempts(deployment: deployment, entries: entries)
+    return RunAttempts(deployment: deployment, entries: entries, attemptsOfRoot: attemptsOfRoot, steps: steps)
   }
 
   // MARK: Entries
@@ -93,6 +121,7 @@ struct AttemptRecorder {
   private mutating func move(to step: Int, at instant: SimInstant) {
     // Five centuries, which leaves room for the nanoseconds that keep the order.
     let microseconds = min((instant - SimInstant.start).microseconds, 16_000_000_000_000_000)
+    if instant > now.time { finishing = [] }
     now = RunAttempts.Moment(step: step, nanoseconds: max(now.nanoseconds, UInt64(microseconds) * 1_000))
   }
 
@@ -120,9 +149,21 @@ struct AttemptRecorder {
     (entries[entry].end, entries[entry].outcome) = (stamp(), outcome)
   }
 
-  private mutating func cutOff(_ machine: MachineID) {
+  private mutating func cutOff(_ machine: MachineID, isCrash: Bool) {
     lives[machine, default: 0] += 1
-    for entry in (begun.removeValue(forKey: machine) ?? []).reversed() { close(entry, as: .crashed) }
+    for entry in (begun.removeValue(forKey: machine) ?? []).reversed() {
+      let isCut = entries[entry].outcome == .unfinished || finishing.contains(entry)
+      close(entry, as: .crashed)
+      guard entries[entry].handler != nil else { continue }
+      if isCut { note(.crashed, in: entry) }
+      if isCrash, isCut || owesAcknowledgement(entries[entry]) { entries[entry].crash = now }
+    }
+  }
+
+  /// A batch, a checkpoint or a periodic commit can put the acknowledgement long after the work.
+  private func owesAcknowledgement(_ attempt: RunAttempts.Entry) -> Bool {
+    attempt.outcome == .succeeded && attempt.message != nil && !attempt.isAcknowledged
+      && graph[attempt.node].acknowledgement == .after && graph[attempt.node].work != .durable
   }
 
   // MARK: Observations
@@ -155,7 +196,8 @@ struct AttemptRecorder {
     case .finished(let work): finish(work, on: machine)
     case .failed(let work, let step, let reason): fail(work, at: step, reason, on: machine)
     case .aborted(let work): if let attempt = attempt(at: work, on: machine) { close(attempt, as: .failed) }
-    case .rewound: cutOff(machine)
+    case .rewound: cutOff(machine, isCrash: false)
+    case .lock(let work, .taken): lockHolders[work] = .some(nil)
     case .stored(let trigger): store(trigger)
     case .delivered(let trigger, _): messages.deliver(trigger)
     case .parked(let trigger): park(trigger)
@@ -176,12 +218,14 @@ struct AttemptRecorder {
     let attempt = openAttempt(at: work, on: machine, below: record?.sender ?? caller(of: work, number: number))
     (entries[attempt].message, entries[attempt].number) = (record?.message, number)
     (acting, settling) = (attempt, attempt)
+    if case .some(nil) = lockHolders[work] { lockHolders[work] = attempt }
   }
 
   private mutating func openAttempt(at work: WorkUnit, on machine: MachineID, below parent: Int?) -> Int {
     let attempt = open(.attempt(work.handler), at: work.node, on: machine, root: work.root, below: parent)
     states[attempt] = Attempt(life: lives[machine] ?? 0)
     attemptsOfWork[work.whole, default: []].append(attempt)
+    attemptsOfRoot[work.root, default: []].append(attempt)
     return attempt
   }
 
@@ -222,6 +266,7 @@ struct AttemptRecorder {
     within(work, on: machine) { recorder, attempt in
       recorder.commit(nil, in: attempt)
       recorder.close(attempt, as: .succeeded)
+      recorder.finishing.append(attempt)
     }
   }
 

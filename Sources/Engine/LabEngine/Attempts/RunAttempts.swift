@@ -1,5 +1,4 @@
 package import GraphNodes
-package import LabEngine
 import MachineContract
 package import Primitives
 import ProgressGraph
@@ -26,6 +25,8 @@ package struct RunAttempts: Sendable {
     package var step = 0
     /// Virtual time, plus a nanosecond for each earlier event of the same instant, so that times keep the order.
     package var nanoseconds: UInt64 = 0
+
+    package var time: SimInstant { .start + .microseconds(Int64(nanoseconds / 1_000)) }
   }
 
   /// A message as one channel stores it.
@@ -56,6 +57,8 @@ package struct RunAttempts: Sendable {
     /// The action in which it was read, applied or stored. A commit or an outbox can put that after its end.
     package var appliedAt: Int?
     package var isAcknowledged = false
+    /// When its node crashed before the attempt had ended, or before it had replied or acknowledged.
+    package var crash: Moment?
 
     package var step: StepID? { if case .step(let step) = subject { step } else { nil } }
     package var handler: HandlerID? { if case .attempt(let handler) = subject { handler } else { nil } }
@@ -64,6 +67,11 @@ package struct RunAttempts: Sendable {
   package let deployment: Deployment
   /// In the order in which they began.
   package var entries: [Entry] = []
+  /// The positions of each request's attempts, ascending. For lookup only.
+  var attemptsOfRoot: [UInt64: [Int]] = [:]
+  var steps = StepHistory()
+
+  package func attempts(of root: UInt64) -> [Int] { attemptsOfRoot[root] ?? [] }
 }
 
 extension RunAttempts {

@@ -21,7 +21,7 @@ package struct WorkNote: Sendable {
   package let machine: MachineID
   package let content: Content
 
-  fileprivate init?(_ event: Event<LabMachine>) {
+  init?(_ event: Event<LabMachine>) {
     if case .observed(let machine, .work(let observation)) = event {
       (self.machine, content) = (machine, .observed(observation))
     } else if case .observed(let machine, .load(.shortCircuited)) = event {

@@ -53,6 +53,10 @@ struct MessageLedger {
     return record
   }
 
+  func sender(of message: UInt64, in channel: ChannelID) -> Int? {
+    records[Address(place: .channel(channel), id: message)]?.sender
+  }
+
   func lastAttempt(at trigger: StoredTrigger) -> Int? {
     trigger.consumer.flatMap { attempts[Address(place: .node($0), id: trigger.message)] }
   }

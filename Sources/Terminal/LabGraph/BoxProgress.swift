@@ -1,0 +1,104 @@
+package import GraphDrawing
+import LabEngine
+import Primitives
+import ProgressGraph
+package import Screen
+import Stepping
+
+/// What one box, or its row in the tree, shows of the request that the map follows.
+package struct BoxProgress {
+  /// Where the node has the request, and who holds its lock. Each label has a long and a short form.
+  let custody: (long: String, short: String, style: Style)?
+  let lock: (long: String, short: String)?
+  /// Those of the handlers that have begun, without the compensations that have not.
+  private let marks: [StepMark]
+  private let glyphs: GlyphSet
+
+  /// Nil for a channel, for a folded box, and while the map follows no request.
+  package init?(of box: Diagram.Box, in state: GraphState) {
+    guard let request = state.request, box.kind != .group, case .node(let node) = box.id else { return nil }
+    let graph = state.graph
+    glyphs = state.glyphs
+    marks = graph[node].handlers.filter(request.handlers.contains).flatMap(graph.allSteps).compactMap { step in
+      request.marks[step] == .notReached && graph.isCompensation(step) ? nil : request.marks[step]
+    }
+    lock = request.lockHolders[node].map { ("lock \($0[0])" + ($0.count > 1 ? " +\($0.count - 1)" : ""), "lock") }
+    let stores: [(RequestProgress.Store, String)] = [
+      (.journal(node), "journal"), (.outbox(node), "outbox"), (.schedule(node), "schedule"),
+    ]
+    if let (_, name) = stores.first(where: { request.stores.contains($0.0) }) {
+      custody = ("\(glyphs.stored) in \(name)", "\(glyphs.stored) \(name)", Style(.good, bold: true))
+    } else if request.works.contains(where: { $0.node == node }) {
+      custody = ("\(glyphs.inMemory) in memory", "\(glyphs.inMemory) memory", Style(.accent))
+    } else {
+      custody = nil
+    }
+  }
+
+  /// The marks in a row, for a box that has no room for its steps. If they are too many, those up to the latest.
+  func strip(width: Int) -> StyledLine.Piece? {
+    guard !marks.isEmpty else { return nil }
+    let end = max(width, (marks.lastIndex { $0 != .notReached } ?? 0) + 2)
+    let telling = [.current, .waiting, .failed, .forgotten, .undone, .saved, .done].first(where: marks.contains)
+    return .init(marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined(), (telling ?? .notReached).style)
+  }
+
+  /// For a row of the tree.
+  package var pieces: [StyledLine.Piece] {
+    [strip(width: 12), custody.map { .init($0.short, $0.style) }, lock.map { .init($0.long, Style(.warning)) }]
+      .compactMap { $0 }
+  }
+}
+
+extension Graph {
+  /// With the nested ones, in the order of the file.
+  func allSteps(of handler: HandlerID) -> [StepID] { stepIDs.filter { self[$0].handler == handler } }
+
+  func isCompensation(_ step: StepID) -> Bool {
+    self[step].parent.map { self[$0].undo == step || isCompensation($0) } ?? false
+  }
+}
+
+extension GlyphSet {
+  var stored: String { pick("■", "#") }
+  var inMemory: String { pick("□", "o") }
+}
+
+extension StepMark {
+  func glyph(_ glyphs: GlyphSet) -> String {
+    switch self {
+    case .saved: glyphs.stored
+    // A `+` would vanish in an ASCII border.
+    case .done: glyphs.pick("✓", "v")
+    case .current: glyphs.pick("▸", "@")
+    case .waiting: glyphs.pick("◔", "?")
+    case .failed: glyphs.pick("✗", "x")
+    case .undone: glyphs.pick("↶", "<")
+    case .forgotten: "!"
+    case .notReached: glyphs.pick("·", ".")
+    }
+  }
+
+  var word: String {
+    switch self {
+    case .saved: "saved"
+    case .done: "done"
+    case .current: "running"
+    case .waiting: "waiting"
+    case .failed: "failed"
+    case .undone: "undone"
+    case .forgotten: "forgotten"
+    case .notReached: "not reached"
+    }
+  }
+
+  var style: Style {
+    switch self {
+    case .saved, .done: Style(.good)
+    case .current, .waiting: Style(.accent, bold: true)
+    case .failed: Style(.bad)
+    case .undone, .forgotten: Style(.warning)
+    case .notReached: Style(.muted)
+    }
+  }
+}

@@ -1,0 +1,168 @@
+import GraphNodes
+package import LabEngine
+import Primitives
+package import ProgressGraph
+package import Screen
+import Text
+
+/// A request's progress in three sentences: how far it is, where it is stored, and what a crash would do.
+///
+/// Each comes in several forms, the longest first, so that a narrow screen loses detail and not the end.
+package struct ProgressWords {
+  private let request: RequestProgress
+  private let graph: Graph
+  private let glyphs: GlyphSet
+  /// The work that the sentences are about; nil if no node has any.
+  private let subject: RequestProgress.Work?
+
+  package init(_ request: RequestProgress, in graph: Graph, selection: Edge.End, glyphs: GlyphSet) {
+    (self.request, self.graph, self.glyphs) = (request, graph, glyphs)
+    // A client is selected when the lab opens, but its crash is not the design's concern.
+    let served = request.works.filter { graph[$0.node].kind != .client }
+    let own = served.filter { graph[$0.node].kind != .external && !$0.held.isFinished }
+    // Without a selection, work that nothing would bring back matters most. The longest handler says most of the rest.
+    subject =
+      served.last { .node($0.node) == selection } ?? own.last { $0.backing == .nothing }
+      ?? own.reversed().max { graph[$0.handler].steps.count < graph[$1.handler].steps.count } ?? request.works.last
+  }
+
+  /// False before the request starts, and once nothing is left of it.
+  package var isActive: Bool { subject != nil || !request.stores.isEmpty || !request.destinations.isEmpty }
+
+  // MARK: How far
+
+  package var position: [String] {
+    guard let subject else { return ["\(request.name) \(whereabouts).", "\(whereabouts.capitalizedFirst)."] }
+    let steps = graph[subject.handler].steps
+    let done = steps.count { [.done, .saved].contains(request.marks[$0]) }
+    var (long, short) = (" has done \(done) of \(counted(steps.count, "step")) and", " \(done)/\(steps.count) done,")
+    if steps.isEmpty { (long, short) = ("", "") }
+    if subject.held.isCompensating { (long, short) = (" is undoing its steps and", " undoes,") }
+    let (node, now) = (graph[subject.node].name, activity(of: subject))
+    let last = request.works.last.flatMap {
+      $0.node == subject.node ? nil : "; \(graph[$0.node].name) \(activity(of: $0))"
+    }
+    return [
+      "\(request.name): \(node)\(long) \(now)\(last ?? "").", "\(request.name): \(node)\(long) \(now).",
+      "\(request.name): \(node)\(short) \(now).", "\(node)\(short) \(now).",
+    ]
+  }
+
+  private var whereabouts: String {
+    if let node = request.destinations.first { return "is on its way to \(graph[node].name)" }
+    if !request.stores.isEmpty { return "waits for delivery from \(storeNames)" }
+    if request.handlers.isEmpty { return "has not started" }
+    guard let lost = request.interrupted.last(where: { $0.index < graph.handlers.count }) else {
+      return "has no work left"
+    }
+    return "has ended: \(graph[graph[lost].node].name) lost its work"
+  }
+
+  private func activity(of work: RequestProgress.Work) -> String {
+    let positions = work.held.positions.filter { $0.wait != .branches }
+    let waits = positions.compactMap { $0.wait.map(name) }.withoutRepeats
+    guard waits.isEmpty else { return "waits for \(enumerated(waits, limit: 3))" }
+    guard let position = positions.first, let step = position.step else {
+      return work.held.isFinished ? "is finishing" : "is starting"
+    }
+    return "\(position.hasActed ? "has yet to record" : "is at") \(graph[step].label)"
+  }
+
+  private func name(of wait: HeldWork.Wait) -> String {
+    switch wait {
+    case .node(let node): graph[node].name
+    case .channel(let channel): name(of: channel)
+    case .signal(let name): "the signal \(graph[name])"
+    case .timer: "its timer"
+    case .backoff: "its next retry"
+    case .journal: "its journal"
+    case .lock: "a lock"
+    case .slot: "its turn"
+    case .branches: "its branches"
+    case .confirmation: "a confirmation"
+    case .person: "an operator"
+    case .restart: "its restart"
+    case .timeout: "a timeout"
+    }
+  }
+
+  // MARK: Where it is stored
+
+  package var custody: [String] {
+    if isPartlyStored { return ["\(glyphs.inMemory) Partly in memory only."] }
+    guard request.stores.isEmpty else {
+      return ["\(glyphs.stored) Stored in \(storeNames).", "\(glyphs.stored) In \(name(of: request.stores[0]))."]
+    }
+    return ["\(glyphs.inMemory) Only \(subject == nil ? "on the network" : "in memory")."]
+  }
+
+  package var custodyStyle: Style { Style(request.stores.isEmpty || isPartlyStored ? .warning : .good, bold: true) }
+
+  /// What is stored for one consumer does not bring back the work of another.
+  private var isPartlyStored: Bool {
+    guard let subject, !request.stores.isEmpty, graph[subject.node].kind != .client else { return false }
+    return subject.backing == .nothing && !subject.held.isFinished
+  }
+
+  private var storeNames: String { enumerated(request.stores.map(name), limit: 3) }
+
+  private func name(of store: RequestProgress.Store) -> String {
+    switch store {
+    case .journal(let node): "\(graph[node].name)'s journal"
+    case .outbox(let node): "\(graph[node].name)'s outbox"
+    case .schedule(let node): "\(graph[node].name)'s schedule"
+    case .channel(let channel): name(of: channel)
+    case .engine: "the engine"
+    }
+  }
+
+  /// A deployment adds channels that the design does not have.
+  private func name(of channel: ChannelID) -> String {
+    channel.index < graph.channels.count ? graph[channel].name : "a channel"
+  }
+
+  // MARK: What a crash would do
+
+  package var crash: [String] {
+    guard let subject else {
+      return [
+        request.destinations.first.flatMap { request.stores.isEmpty ? "A crash of \(graph[$0].name) loses it." : nil }
+          ?? "A crash of a node loses nothing stored.", "",
+      ]
+    }
+    let (node, steps) = (graph[subject.node].name, graph.allSteps(of: subject.handler))
+    let saved = steps.last { request.marks[$0] == .saved }.map { "after \(graph[$0].label)" }
+    let unsaved = steps.filter { request.marks[$0] == .done }
+    let (long, short): (String, String)
+    if subject.held.isJournaled {
+      let resumes = subject.held.isCompensating ? "goes on undoing" : "resumes \(saved ?? "at its first step")"
+      if subject.held.positions.first?.wait == .restart {
+        return ["After its restart, \(node) \(resumes).", "It \(resumes)."]
+      }
+      let open = (unsaved + subject.held.positions.filter(\.hasActed).compactMap(\.step)).withoutRepeats
+      short = open.isEmpty ? "loses nothing" : "may repeat \(enumerated(open.map { graph[$0].label }, limit: 2))"
+      long = "\(short); it \(resumes)"
+    } else {
+      let loss =
+        saved.map { "its work \($0)" }
+        ?? (unsaved.isEmpty ? "its work" : "its progress (\(counted(unsaved.count, "step")))")
+      long = "loses \(loss); \(sequel(of: subject.backing))"
+      short = "loses \(saved == nil ? "its work" : loss)"
+    }
+    let middle = subject.held.isJournaled ? short : "\(short); \(sequel(of: subject.backing))"
+    return [
+      "A crash of \(node) now \(long).", "A crash of \(node) \(middle).", "Crash: \(node) \(middle).",
+      "A crash of \(node) \(short).", "Crash: \(node) \(short)",
+    ]
+  }
+
+  private func sequel(of backing: RequestProgress.Backing) -> String {
+    switch backing {
+    case .stored(let store): "\(name(of: store)) keeps the request"
+    case .caller(let node, .retries): "\(graph[node].name) can retry"
+    case .caller(let node, .givesUp): "\(graph[node].name) times out"
+    case .caller(let node, .waitsForever): "\(graph[node].name) waits forever"
+    case .nothing: "nobody notices"
+    }
+  }
+}

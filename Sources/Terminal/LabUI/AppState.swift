@@ -180,6 +180,7 @@ public struct AppState: Sendable {
     (state.selectedEdge, state.selectedFlight, state.overlay) = (selectedEdge, selectedFlight, overlay)
     (state.losses, state.playhead, state.spinner) = (history.losses, playhead, spinner)
     state.path = explainedPath
+    state.request = requestProgress
     state.stepsPerSecond = playback.isPlaying ? playback.stepsPerSecond : 0
     return state
   }

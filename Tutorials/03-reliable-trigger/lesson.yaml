@@ -11,6 +11,8 @@ steps:
 
       `mailer` needs 200 ms for an email. If you deploy a new version during those
       200 ms, the old process stops as if it had crashed.
+
+      Before you crash it, read the last row of the map: `Only in memory`.
     task: Crash `mailer` while it works on the mail, and go to the end of the run.
     begin: [run calm, go start]
     goal: struck(crash, mailer) and seen(LOST) >= 1
@@ -52,8 +54,8 @@ steps:
       The double line is a queue. It has its own log, replicated on three
       machines, and `shop` continues only when the message is stored.
   - say: |
-      The same deploy again, in the middle of the same mail. What do you expect
-      this time?
+      The same deploy again, in the middle of the same mail. The last row of the
+      map now says `Stored in mails`. What do you expect this time?
     task: Crash `mailer` while it works on the mail, and go to the end of the run.
     guess: true
     begin: [run calm, go start]
@@ -86,7 +88,8 @@ steps:
       `mailer` acknowledges a message as soon as it arrives, and then does the
       work.
 
-      The queue is as durable as before, and all tests are green.
+      The queue is as durable as before, and all tests are green. But watch where
+      the map says the request is while `mailer` works.
     task: "Add `ack: before` to `mailer`, and crash it in the middle of the mail."
     edit: done-too-early.yaml
     begin: [run calm, go start]

@@ -10,7 +10,8 @@ steps:
       acknowledges it. No order can be lost any more.
 
       For each of them `billing` does two things: it charges the card and sends
-      the parcel. Crash it between the two.
+      the parcel. Crash it between the two. Its box marks the charge as done,
+      and after the crash with `!`: it happened, and `billing` has forgotten it.
     task: Crash `billing` when it has charged, and go to the end of the run.
     begin: [run calm, go start]
     goal: struck(crash, billing) and times(charge) >= 2

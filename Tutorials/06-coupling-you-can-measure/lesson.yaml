@@ -58,7 +58,7 @@ steps:
     answer: ["4", four, "4 programs", four programs, all four, "web, shop, pay, invoice"]
     hints:
       - <faultMenu> has more than crashes. `down` refuses all work for a while.
-      - Select `mailer`, take it down, go to the end. Every box shows whether it failed.
+      - Select `mailer`, take it down, go to the end. Every box marks the step that failed.
       - Press <nextPlace> until `mailer` is selected, then <faultMenu>, <refuse>, <tip>. Count the boxes with a ✗, or with `1 failed`.
     solution: [select mailer, "fault {down: mailer, for: 10s}", go end]
     done: |

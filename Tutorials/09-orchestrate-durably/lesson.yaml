@@ -7,7 +7,8 @@ design: checkout.yaml
 steps:
   - say: |
       `shop` runs a plan: reserve the goods, charge the card, ship the parcel.
-      After each step it writes a line into its journal.
+      After each step it writes a line into its journal. Its box marks those steps
+      as saved, and the one that it waits at.
 
       This is a bad moment. `pay` has just charged the card, and the reply has not
       reached `shop`, so the charge is not in its journal.
@@ -62,7 +63,7 @@ steps:
     solution: ["fault {poison: ship/parcel}", go end]
     done: >-
       Three attempts, then the plan runs backwards, last step first. No transaction spans these
-      services, and still nothing is left half done.
+      services, and still nothing is left half done. The box of `shop` marks one step as failed and two as undone.
   - say: |
       Undoing is work too, and it can be interrupted like any other work.
 
@@ -78,7 +79,7 @@ steps:
         because: "`shop` got no reply and retried, and without a key `pay` cannot recognise the retry."
       - right: twice
       - wrong: never
-        because: "`performs refunded` is in the events before the crash."
+        because: "`performs the effect refunded` is in the events before the crash."
     answer: ["2", two, twice, 2 times, two times]
     hints:
       - This time it is `pay` that crashes, between the refund and its answer.
@@ -163,7 +164,7 @@ steps:
     hints:
       - No further fault is needed. Only the order of two events matters.
       - "<tip> goes to the end of the run."
-      - "<tip>, then look for `performs refunded` and `performs charged` in the events."
+      - "<tip>, then look for `performs the effect refunded` and `performs the effect charged` in the events."
     solution: [go end]
     done: >-
       The undo overtook its own request. It had nothing to undo, and the charge that came afterwards remains. No

@@ -3,6 +3,21 @@ import Testing
 
 /// Method: the real program finds a failure of a second entry point. What it prints and saves is then used.
 @Suite struct StartCommandTests {
+  @Test func `the spans of a consumer that the load starts are judged`() throws {
+    let folder = try Folder()
+    try folder.write(
+      "a.yaml",
+      """
+      channels: {jobs: queue}
+      nodes: {worker: {trigger: jobs, do: [{call: bank, retry: 2}]}, bank: {do: [{effect: charge}]}}
+      expect: {once: [charge]}
+      """)
+    let spans = try Program.run(
+      ["export", "a.yaml", "--fault", "{drop: bank -> worker}", "--to", "otlp"], in: folder.url)
+    try folder.write("spans.jsonl", spans.output)
+    #expect(try Program.run(["observe", "a.yaml", "spans.jsonl"], in: folder.url).output.contains("error[DUP]"))
+  }
+
   private let folder: Folder
 
   init() throws {

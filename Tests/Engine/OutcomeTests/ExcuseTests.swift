@@ -127,10 +127,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("call: hotel.book", "", []), ("effect: room", "room: unroom", []),
+    ("call: hotel.book", "", ["all_or_none room, seat"]), ("effect: room", "room: unroom", []),
     ("effect: room", "", ["all_or_none room, seat"]),
   ])
-  func `an undo needs only the effect that is known to count`(step: String, pair: String, broken: [String]) throws {
+  func `an undo needs its optional effects, unless the file names the one that counts`(
+    step: String, pair: String, broken: [String]
+  ) throws {
     let design = """
       nodes:
         web: {kind: client, do: [{call: trip}]}

@@ -23,6 +23,7 @@ import Testing
       nodes:
         web: {kind: client, do: [{send: jobs}]}
         \(nodes.joined(separator: "\n  "))
+        logger: {do: [{compute: log}]}
         mailer: {do: [{effect: mail, key: id}]}
       \(goal)
       """
@@ -31,7 +32,8 @@ import Testing
 
   @Test(arguments: [
     ("{call: mailer}", true), ("{effect: alert}", true), ("{call: mailer, on_error: ignore}", false),
-    ("{compute: log}", false),
+    ("{compute: log}", false), ("{read: job, row: id, found: [{call: mailer}]}", false),
+    ("{call: mailer, on_error: [{effect: alert}]}", true), ("{call: mailer, on_error: [{call: logger}]}", false),
   ])
   func `a consumer of dead letters has to keep the failure visible`(step: String, holds: Bool) throws {
     let broken = try violated(
@@ -49,6 +51,22 @@ import Testing
     let worker = "worker: {trigger: jobs, do: [{call: mailer, on_error: [{send: later}]}]}"
     #expect(try violated(worker, later: "redrive: ops") == [])
     #expect(try violated(worker) == ["eventually mail"])
+    let stopping = worker.replacing("later}]}", with: "later}, {stop: parked}]}, {write: done}")
+    #expect(try violated(stopping, later: "redrive: ops", goal: "expect: {eventually: [mail, done]}") == [])
+  }
+
+  @Test(arguments: [("mailer.metric", true), ("mailer.send", false)])
+  func `only the loss of its own work ends the excuse of a dead letter`(call: String, holds: Bool) throws {
+    let design = """
+      channels: {jobs: {kind: queue, dlq: true, max_deliveries: 2}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{write: order, key: id}, {call: mailer.send}]}
+        second: {trigger: jobs.dlq, do: [{call: \(call), on_error: ignore}, {effect: note}]}
+        mailer: {handlers: {send: [{effect: mail, key: id}], metric: [{effect: count}]}}
+      expect: {once: [], all_or_none: [[order, mail]]}
+      """
+    #expect(try violated(design, under: ["{down: mailer, for: 1h}"]) == (holds ? [] : ["all_or_none order, mail"]))
   }
 
   @Test(arguments: [("{write: failure}", true), ("{compute: log}", false), ("{stop: failed}", false)])
@@ -76,7 +94,7 @@ import Testing
       nodes:
         till: {kind: client, do: [{publish: sales, event: \(event)}]}
         web: {kind: client, do: [{publish: sales, event: paid}, {publish: sales, event: refunded}]}
-        office: {trigger: sales, do: [{effect: receipt, when: paid}, {effect: credit, when: refunded}]}
+        office: {trigger: sales, do: [{compute: parse}, {effect: receipt, when: paid}, {effect: credit, when: refunded}]}
       expect: {once: [], eventually: [receipt]}
       """
     #expect(try violated(design, under: []) == (holds ? [] : ["eventually receipt"]))

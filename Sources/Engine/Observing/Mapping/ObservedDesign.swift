@@ -68,7 +68,7 @@ package final class ObservedDesign {
     stepsOfNode = graph.nodes.map { [index] in $0.handlers.flatMap(index.steps) }
     channelsOfNode = graph.nodes.map { $0.handlers.flatMap { graph[$0].channels } }
     requestHandlers = graph.nodes.map {
-      $0.handlers.filter { graph[$0].triggers.contains(.rpc) || graph[$0].startsItself }
+      $0.handlers.filter { graph[$0].triggers.contains(.rpc) || graph.startsTraces($0) }
     }
     onlyEffects = graph.handlerIDs.map { [index] handler in
       let effects = index.steps(of: handler).filter { graph[$0].verb.ownEffect != nil }
@@ -221,4 +221,9 @@ package final class ObservedDesign {
     if node.kind == .stream { return verb.output == nil ? node.state == .rewound : node.guarantee == .exactlyOnce }
     return node.work != .none || verb.output.map { graph[$0].sendMemory != .none } == true
   }
+}
+
+extension Graph {
+  /// True if the handler's span can be the top of a trigger. A load can start a consumer without a record.
+  func startsTraces(_ handler: HandlerID) -> Bool { self[handler].startsItself || handler == workflow.loadHandler }
 }

@@ -43,7 +43,7 @@ extension MappedTrace {
   /// For the top of a trace: background work of a service, or a library that lost its context, is no trigger.
   func isBackground(_ top: Attempt) -> Bool {
     guard let node = top.node, top.span.role != .server, top.span.role != .workflow else { return false }
-    return !design.graph[node].handlers.contains { design.graph[$0].startsItself }
+    return !design.graph[node].handlers.contains { design.graph.startsTraces($0) }
   }
 
   /// The doubts that no business key removes.

@@ -32,7 +32,7 @@ extension MappedTrace {
     if operation.isCall, let server = operation.server, server.node != nil || attempt.node != nil {
       if server.node == nil, operation.isInner { return nil }
       // The design says nothing about who starts it.
-      if attempt.node == nil, server.handler.map({ design.graph[$0].startsItself }) == true { return nil }
+      if attempt.node == nil, server.handler.map({ design.graph.startsTraces($0) }) == true { return nil }
       return (.unknownEdge(from: party(of: attempt), to: party(of: server)), certainty)
     }
     if span.role == .send, span.target != 0, attempt.node != nil || span.channel != nil {

@@ -40,7 +40,7 @@ final class ExecutionBounds {
     (targets, counts) = (Set(steps), [:])
     sources = Set(upstream.reached(from: steps.map { design.graph[$0].handler.index }))
     let starts = design.graph.handlerIDs.filter { handler in
-      design.graph[handler].startsItself || handler == design.graph.workflow.loadHandler
+      design.graph.startsTraces(handler)
         || design.index.callers(of: handler).isEmpty
           && design.graph[handler].channels.allSatisfy { design.index.publishers(to: $0).isEmpty }
     }

@@ -228,7 +228,7 @@ struct TraceFacts {
       else { return }
       handler = own
       // Nobody waits for a handler that starts itself, so only its own failed calls count.
-      if design.graph[own].startsItself, attempt.span.role != .server {
+      if design.graph.startsTraces(own), attempt.span.role != .server {
         calls = attempt.triesByStep.filter { !$0.contains(where: \.hasSucceeded) }.flatMap { $0 }
       }
     }

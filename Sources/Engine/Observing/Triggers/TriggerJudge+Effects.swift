@@ -14,7 +14,7 @@ extension TriggerJudge {
     let isFinal =
       !design.catalogue.canUndo && design.businessKey == nil
       && design.index.callers(of: handler).allSatisfy { design.graph.retry(of: $0) == .times(0) }
-      && (!design.graph[handler].startsItself || design.graph[handler].steps.count == 1)
+      && (!design.graph.startsTraces(handler) || design.graph[handler].steps.count == 1)
     let deviation = Deviation.anomaly(.orphan, .node(design.graph[handler].node), handler, nil)
     add(deviation, orphan.root.certainty.union(isFinal ? [] : .refutable), orphan)
   }

@@ -110,10 +110,12 @@ final class Excuses {
   }
 
   private func pendingGaps(under root: UInt64) -> [Gap] {
-    let hasLoss = gaps[root].contains { [.lost, .ignored, .gaveUp].contains($0.state) && !$0.effects.isEmpty }
+    var lost = IdentifierSet<NameID>()
+    for gap in gaps[root] where [.lost, .ignored, .gaveUp].contains(gap.state) { lost.formUnion(gap.effects) }
     return gaps[root].filter {
       [.parked, .expired].contains($0.state) || $0.state == .stuck && mayWait($0.handler, under: root)
-        || $0.state == .forwarded && !hasLoss
+        || $0.state == .forwarded
+          && ![catalogue.reach[$0.handler.index], catalogue.compensatingNames].contains(where: lost.intersects)
     }
   }
 

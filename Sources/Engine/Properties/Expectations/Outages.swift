@@ -86,11 +86,9 @@ extension Evidence {
         || graph.stepIDs.contains { step in
           guard let undo = catalogue.undos[step.index], catalogue.reach(of: step).contains(name) else { return false }
           let owed = catalogue.flow.effects(of: undo, hasBegun: true)
-          return effects(named: name, for: halfDone.root).allSatisfy { effect in
-            let open = catalogue.flow.effects(of: undo, undoing: ledger.effects[effect].step)
-              .filter { reach.contains($0) || owed.contains($0) && !exists($0, under: halfDone.root) }
-            return !open.isEmpty && open.allSatisfy(reach.contains)
-          }
+          let open = catalogue.flow.ofUndo[undo, default: []]
+            .filter { reach.contains($0) || owed.contains($0) && !exists($0, under: halfDone.root) }
+          return !open.isEmpty && open.allSatisfy(reach.contains)
         }
         || handlers.contains { handler in
           catalogue.reach[handler.index].contains(name)

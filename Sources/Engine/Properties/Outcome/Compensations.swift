@@ -62,7 +62,7 @@ final class Compensations {
 
   /// To be sent or answered is not enough. Any effect of the undo may be the one that matters, so none may be lost.
   private func isComplete(_ undo: StepID, of effect: EffectRecord, under root: UInt64) -> Bool {
-    let names = catalogue.flow.effects(of: undo, undoing: effect.step)
+    let names = catalogue.flow.ofUndo[undo] ?? []
     let open = names.filter { name in
       !evidence.effects(named: name, for: root).contains { ledger.effects[$0].lastAt > effect.lastAt }
     }

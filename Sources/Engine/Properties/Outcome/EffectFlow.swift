@@ -10,30 +10,25 @@ struct EffectFlow: Sendable {
   private var ofRunning: [IdentifierSet<NameID>]
   private var listed = IdentifierSet<NameID>()
   /// By `undo` step, the effects, writes and calls to externals that it can lead to. For lookup only.
-  private var ofUndo: [StepID: [StepID]] = [:]
-  private let names: [[NameID]]
+  private(set) var ofUndo: [StepID: [NameID]] = [:]
 
   /// - Parameter names: indexed by step, those of its own effect.
   init(_ index: GraphIndex, names: [[NameID]]) {
     self.index = index
-    self.names = names
     ofRunning = Self.closure(of: names, in: index) { index[$0].role == .forward }
     let undos = index.graph.steps.compactMap(\.undo).filter { index.vertex(after: $0) != nil }
     if !undos.isEmpty {
-      let possible = Self.closure(of: index.graph.stepIDs.map { [$0] }, in: index) { _ in true }
-      let effects = index.graph.stepIDs.filter { !names[$0.index].isEmpty && index.graph[$0].verb.output == nil }
-      for undo in undos { ofUndo[undo] = effects.filter { $0 != undo && possible[undo.index].contains($0) } }
+      let own = index.graph.stepIDs.map { index.graph[$0].verb.output == nil ? names[$0.index] : [] }
+      let possible = Self.closure(of: own, in: index) { _ in true }
+      for undo in undos where own[undo.index].isEmpty {
+        ofUndo[undo] = eachOnce(own.joined().filter(possible[undo.index].contains))
+      }
     }
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
     listed = IdentifierSet(expected.eventually)
-    let owed = index.graph.stepIDs.map { [ofRunning] step in
-      let missed = index.steps(missedBy: step)
-      return names[step.index]
-        + (missed.isEmpty
-          ? [] : expected.eventually.filter { name in missed.contains { ofRunning[$0.index].contains(name) } })
-    }
-    let onAnyPath = Self.closure(of: owed.map { $0.filter(listed.contains) }, in: index) { _ in true }
+    let owed = index.graph.stepIDs.map { (names[$0.index] + effects(missedBy: $0)).filter(listed.contains) }
+    let onAnyPath = Self.closure(of: owed, in: index) { _ in true }
     for step in ofRunning.indices { ofRunning[step].formUnion(onAnyPath[step]) }
   }
 
@@ -51,17 +46,21 @@ struct EffectFlow: Sendable {
     return all
   }
 
-  /// What an `undo` does about the effect of `step`: its steps on the same system if it has any, or else all of them.
-  func effects(of undo: StepID, undoing step: StepID) -> [NameID] {
-    let all = ofUndo[undo] ?? []
-    let own = all.filter { index.graph.actOnSameSystem($0, step) }
-    return (own.isEmpty ? all : own).flatMap { names[$0.index] }
+  /// What the consumers would do of `eventually`, if no `when` names the event of this step and it leads to nothing.
+  private func effects(missedBy step: StepID) -> [NameID] {
+    guard case .publish(let publish) = index.graph[step].verb else { return [] }
+    let all = index.receivers(of: step).lazy.flatMap(index.steps(of:))
+    let isHandled = all.contains {
+      index.runs($0, for: publish.event) && (index[$0].event != nil || !ofRunning[$0.index].isEmpty)
+    }
+    return isHandled
+      ? [] : index.graph.expectations.eventually.filter { name in all.contains { ofRunning[$0.index].contains(name) } }
   }
 
   /// Steps with the same target and event share one vertex behind them, so that the arcs stay linear in number.
-  private static func closure<Name>(
-    of names: [[Name]], in index: GraphIndex, through counts: (StepID) -> Bool
-  ) -> [IdentifierSet<Name>] {
+  private static func closure(
+    of names: [[NameID]], in index: GraphIndex, through counts: (StepID) -> Bool
+  ) -> [IdentifierSet<NameID>] {
     var vertices: [[Int?]: Int] = [:]
     var pairs: [(Int, Int)] = []
     for step in index.graph.stepIDs {
@@ -77,24 +76,7 @@ struct EffectFlow: Sendable {
   }
 }
 
-extension Graph {
-  fileprivate func actOnSameSystem(_ one: StepID, _ other: StepID) -> Bool {
-    let verbs = (self[one].verb, self[other].verb)
-    if case (.call(let left), .call(let right)) = verbs { return left.target == right.target }
-    guard self[self[one].handler].node == self[self[other].handler].node else { return false }
-    if case (.effect, .effect) = verbs { return true }
-    return if case (.write, .write) = verbs { true } else { false }
-  }
-}
-
 extension GraphIndex {
-  /// The steps of the consumers, if none of them handles the event that this step publishes.
-  fileprivate func steps(missedBy step: StepID) -> [StepID] {
-    guard case .publish(let publish) = graph[step].verb else { return [] }
-    let all = receivers(of: step).lazy.flatMap(steps(of:))
-    return all.contains { runs($0, for: publish.event) } ? [] : Array(all)
-  }
-
   /// False if a `when` of the step, or of a step around it, names another event.
   func runs(_ step: StepID, for event: NameID?) -> Bool {
     self[step].event == nil || graph.nesting(of: step).allSatisfy { graph[$0].when ?? event == event }
@@ -103,10 +85,10 @@ extension GraphIndex {
 
 extension Arcs {
   /// For each of the first vertices, which have these names: the names of all vertices that it leads to, and its own.
-  func reachable<Name>(_ names: [[Name]]) -> [IdentifierSet<Name>] {
+  func reachable(_ names: [[NameID]]) -> [IdentifierSet<NameID>] {
     // All members of a cycle reach the same, and what a component leads to is known before it.
     let components = Components(self)
-    var reached = Array(repeating: IdentifierSet<Name>(), count: components.count)
+    var reached = Array(repeating: IdentifierSet<NameID>(), count: components.count)
     for (own, component) in zip(names, components.number) { reached[component].formUnion(IdentifierSet(own)) }
     for vertex in components.sourcesFirst.reversed() {
       for next in self[vertex] { reached[components.number[vertex]].formUnion(reached[components.number[next]]) }

@@ -131,12 +131,25 @@ struct Gaps {
       let readers = catalogue.index.recipients(of: queue)
       guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? .parked : .lost }
       // An infrastructure file does not say what the consumer does.
-      return graph.isOnPlatform || readers.contains { catalogue.bearsWork[$0.index] } ? .forwarded : .lost
+      return graph.isOnPlatform || !isDiscarded(position, by: readers) ? .forwarded : .lost
     }
     if consumer?.acknowledgedAt ?? never < 0, evidence.outlastsRetention(of: record) { return .expired }
     if consumer?.isDone == true { return .lost }
     guard evidence.waitingConsumers(of: record).contains(handler) else { return .skipped }
     return evidence.facts.missing.contains(record.message) ? .lost : .stuck
+  }
+
+  /// True if the consumers of a dead letter have finished, and left no effect.
+  private func isDiscarded(_ record: Int, by readers: [HandlerID]) -> Bool {
+    let works = copies(of: record).flatMap { letter in
+      catalogue.consumers(of: letter).filter(readers.contains).compactMap {
+        ledger.workPosition(of: letter, at: graph[$0].node, handler: $0)
+      }
+    }
+    return !works.isEmpty
+      && works.allSatisfy {
+        ledger.works[$0].isFinished && ledger.works[$0].recognised.isEmpty && evidence.effects(below: $0).isEmpty
+      }
   }
 
   private func copies(of record: Int) -> some Sequence<StoredRecord> {
@@ -192,7 +205,11 @@ struct Gaps {
 
   private func gap(at step: StepID, in work: Int) -> Gap {
     guard let state = evidence.state(of: step, in: work) else { return holders[work] ?? gap(.lost, in: work) }
-    var gap = gap(state, in: work)
+    // The fallback of a consumer of dead letters is as visible as any other alert of its.
+    let isAlert =
+      state == .handled
+      && records[work].contains { !catalogue.index.channels(parkingIn: ledger.stored[$0].channel).isEmpty }
+    var gap = gap(isAlert ? .forwarded : state, in: work)
     gap.isGuarded = catalogue.rows.guarded.contains(step)
     return gap
   }

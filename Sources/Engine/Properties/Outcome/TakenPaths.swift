@@ -29,6 +29,13 @@ extension Evidence {
     {
       return .skipped
     }
+    let failed = work.calls.filter { ledger.calls[$0].hasFailed }.map { ledger.calls[$0].step }
+    // A redrive also does the steps that the fallback's `stop` left out.
+    if failed.contains(where: { $0 < step && state(afterFallbackOf: $0, in: work) == .parked }),
+      catalogue.hasRefused(work)
+    {
+      return .parked
+    }
     return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
   }
 
@@ -48,12 +55,12 @@ extension Evidence {
     let steps = catalogue.index.steps(of: work.unit.handler).filter {
       $0 != call && work.begun.contains($0) && graph.nesting(of: $0).contains(call)
     }
-    let queues = work.effects.map { ledger.effects[$0].step }.filter(steps.contains).compactMap {
-      graph[$0].verb.output
-    }
+    let own = work.effects.map { catalogue.step(in: work, applying: ledger.effects[$0]) }.filter(steps.contains)
+    let queues = own.compactMap { graph[$0].verb.output }
     if queues.contains(where: { graph[$0].redrive != nil && graph[$0].keepsUnread && !isRead($0) }) { return .parked }
-    let acts = steps.contains { graph[$0].verb.ownEffect != nil || catalogue.index.vertex(after: $0) != nil }
-    return acts ? .handled : .ignored
+    let below = work.calls.filter { steps.contains(ledger.calls[$0].step) }.flatMap(effects(belowCall:))
+    return own.isEmpty && below.isEmpty && !(work.recognised + work.outdated).contains(where: steps.contains)
+      ? .ignored : .handled
   }
 
   private func hasFallenBack(from step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {

@@ -44,6 +44,12 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
     return word > 0 && word <= rest.count && rest[word - 1] >> bit & 1 == 1
   }
 
+  func intersects(_ other: IdentifierSet) -> Bool {
+    var union = self
+    union.formUnion(other)
+    return union.count < count + other.count
+  }
+
   var count: Int { rest.reduce(first.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
   var isEmpty: Bool { first == 0 }
 }

@@ -61,10 +61,14 @@ import Testing
     let text = RandomCalls.text(seed: seed).replacing(/timeout: \w+/, with: "timeout: 1s")
     try folder.write("a.yaml", text)
     let values = try metrics(of: 0, Program.run(["coupling", "a.yaml", "--format", "json"], in: folder.url))
+    // An outage of the shared node can also begin later than in this run.
+    let shared = "n\(text.count(where: \.isNewline) - 2)"
     for (node, radius) in try #require(values["M3"] as? [String: [String]]) where node != "n0" {
       let trace = try Program.run(["run", "a.yaml", "--fault", "{down: \(node), for: 10m}"], in: folder.url).output
       let failing = Set(trace.matches(of: /(n\d) +fails at/).map { String($0.1) })
-      #expect(failing.isSubset(of: radius) && failing.contains("n0") == radius.contains("n0"), "\(node)\n\(text)")
+      #expect(
+        failing.isSubset(of: radius) && (failing.contains("n0") || !radius.contains("n0") || node == shared),
+        "\(node)\n\(text)")
     }
   }
 

@@ -1,6 +1,6 @@
 import Primitives
 
-/// Trees of calls and queues with durable nodes, early replies and handled errors.
+/// Trees of calls and queues with durable nodes, early replies and handled errors. They share one last node.
 ///
 /// Timeouts shrink with the depth, so that a fallback is in time for every caller above it. The client is `n0`.
 public enum RandomCalls {
@@ -25,6 +25,10 @@ public enum RandomCalls {
       nodes[parent].steps.append("{call: n\(child), timeout: \(["4s", "1s", "200ms"][depth])\(retry)\(errors)}")
       nodes.append((work, (draw(5) == 0 ? ["{reply: ok}"] : []) + [effect], depth + 1))
     }
+    for caller in nodes.indices.dropFirst() where draw(3) == 0 || caller == 1 {
+      nodes[caller].steps.append("{call: n\(nodes.count), timeout: 100ms\(pick("", ", on_error: ignore"))}")
+    }
+    nodes.append(("concurrency: 9, ", ["{read: row}"], 4))
     let lines = nodes.enumerated().map { "  n\($0): {\($1.settings)do: [\($1.steps.joined(separator: ", "))]}\n" }
     return "nodes:\n" + lines.joined()
   }

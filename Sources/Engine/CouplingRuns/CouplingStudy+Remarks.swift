@@ -34,7 +34,8 @@ extension RetryClaim {
     let what = effects.isEmpty ? "its effects" : enumerated(effects, limit: 3)
     let text =
       switch verdict {
-      case .safe: "safe to retry"
+      case .safe where isDoubtful: "one retry is safe, but a late, concurrent or compensating one may not be"
+      case .safe: "safe to retry" + (repeatsMessage ? "; consumers absorb a repeated message" : "")
       case .unsafe: "not retried, but a duplicate repeats \(what)"
       case .repeats: "a retry repeats \(what)"
       }

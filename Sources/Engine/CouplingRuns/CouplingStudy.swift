@@ -14,6 +14,7 @@ public final class CouplingStudy: Sendable {
   /// By place and length, and indexed by node. For lookup only.
   private let outages: [Edge.End: [OutageLength: [ImpactClaim]]]
   private let retries: [NodeID: RetryClaim]
+  private let unused: Set<Edge.End>
 
   /// The runs grow with the square of the nodes and channels.
   public static let mostPlaces = 200
@@ -23,6 +24,7 @@ public final class CouplingStudy: Sendable {
     isFinal = false
     outages = [:]
     retries = [:]
+    unused = []
   }
 
   /// - Parameter pace: gets the number of places done, and of all. After a stop, the rest is estimated.
@@ -49,7 +51,9 @@ public final class CouplingStudy: Sendable {
     report = CouplingReport(graph, measured: radii)
     isFinal = true
     self.outages = outages
+    Self.addIndirectRetries(to: &retries, in: graph)
     self.retries = retries
+    unused = Set(places.filter { experiments?.uses($0) == false })
   }
 
   public var graph: Graph { report.graph }
@@ -67,12 +71,29 @@ public final class CouplingStudy: Sendable {
   }
 
   public func retry(of node: NodeID) -> RetryClaim {
-    retries[node]
-      ?? RetryClaim(verdict: report.gap.isProgressable(node) ? .safe : report.gap.isRepeated(node) ? .repeats : .unsafe)
+    let isSafe = report.gap.isProgressable(node)
+    guard var claim = retries[node] else {
+      return RetryClaim(verdict: isSafe ? .safe : report.gap.isRepeated(node) ? .repeats : .unsafe)
+    }
+    claim.isDoubtful = claim.verdict == .safe && !isSafe
+    return claim
   }
 
+  /// True if only a failure leads to the place, so that its outage alone meets no work.
+  public func isUnused(_ place: Edge.End) -> Bool { unused.contains(place) }
+
   /// Says why a claim about an outage has no run.
-  public var estimateWords: String { isFinal ? "Estimate (too large to run)" : "Estimate (measuring)" }
+  public var estimateWords: String { isFinal ? "Estimate (runs too long)" : "Estimate (measuring)" }
+
+  /// A node that its own caller does not retry still runs again with a node further up.
+  private static func addIndirectRetries(to retries: inout [NodeID: RetryClaim], in graph: Graph) {
+    for claim in graph.nodeIDs.compactMap({ retries[$0] }) where claim.verdict == .repeats {
+      for node in claim.rerun where retries[node]?.verdict == .unsafe {
+        let effects = retries[node]?.effects.filter(claim.effects.contains) ?? []
+        if !effects.isEmpty { retries[node] = RetryClaim(verdict: .repeats, effects: effects, witness: claim.witness) }
+      }
+    }
+  }
 }
 
 extension Graph {

@@ -14,6 +14,15 @@ struct Experiments {
   private struct Baseline {
     let run: ObservedRun
     let results: WorkResults
+
+    /// Just before each use, because an outage that stops the first caller hides the later ones.
+    func starts(at place: Edge.End, for length: SimDuration) -> [SimInstant] {
+      results.uses[place, default: []].enumerated().map { number, use in
+        // A whole second reads better in a fault.
+        let unit: Int64 = number == 0 && length >= .seconds(10) ? 1_000_000 : 1_000
+        return .start + .microseconds(max(0, use.microseconds - 1) / unit * unit)
+      }.withoutRepeats
+    }
   }
 
   private let graph: Graph
@@ -71,6 +80,8 @@ struct Experiments {
 
   // MARK: Outages
 
+  func uses(_ place: Edge.End) -> Bool { baselines.contains { $0.results.uses[place] != nil } }
+
   /// Indexed by node: the worst impact on any path. Nil if a run was cut.
   mutating func takeDown(_ place: Edge.End, for length: SimDuration) -> [ImpactClaim]? {
     var claims = Array(repeating: ImpactClaim(), count: graph.nodes.count)
@@ -79,11 +90,7 @@ struct Experiments {
       case .node(let node): .down(node, for: length)
       case .channel(let channel): .crash(.channel(channel), restart: length, disk: .keep)
       }
-    for baseline in baselines {
-      guard let use = baseline.results.firstUse[place] else { continue }
-      // The whole second before the first use, which can be days after the trigger.
-      let unit: Int64 = length < .seconds(10) ? 1_000 : 1_000_000
-      let start = SimInstant.start + .microseconds(max(0, use.microseconds - 1) / unit * unit)
+    for (baseline, start) in baselines.flatMap({ one in one.starts(at: place, for: length).map { (one, $0) } }) {
       let name = "\(graph.name(of: place))-down-\(length.written)"
       guard let run = run(Fault(kind: kind, point: .at(start), text: ""), on: baseline, named: name) else { return nil }
       let results = WorkResults(run, index)
@@ -116,27 +123,38 @@ struct Experiments {
         }
         guard let found = judge(run, retrying: retry, against: baseline) else { continue }
         if found.verdict == .repeats { return found }
-        if claim == nil || found.verdict == .unsafe { claim = found }
+        if claim == nil || found.verdict == .unsafe || claim?.verdict == .safe && found.repeatsMessage { claim = found }
       }
     }
     return isWhole ? claim : nil
   }
 
   private func judge(_ run: ObservedRun, retrying retry: RetryFault, against baseline: Baseline) -> RetryClaim? {
-    let arrivals = [WorkResults(run, index), baseline.results].map { $0[retry.unit]?.arrivals ?? 0 }
+    let results = WorkResults(run, index)
+    let rerun = baseline.results.works.filter { results[$0.unit]?.arrivals ?? 0 > $0.arrivals }.map(\.unit.node)
     // A durable run resumes, and a deduplicated request starts no attempt.
     guard run.execution.unstruck.isEmpty,
-      arrivals[0] > arrivals[1] || retry.isDuplicate || graph[retry.unit.node].work == .durable
+      rerun.contains(retry.unit.node) || retry.isDuplicate || graph[retry.unit.node].work == .durable
     else { return nil }
-    let below = index.flow().reached(from: [retry.unit.handler.index])
+    let below = Set(index.flow().reached(from: [retry.unit.handler.index]))
     let usual = baseline.run.execution.judgement.anomalies
-    let repeats = run.execution.judgement.anomalies.filter { found in
-      found.code == .dup && below.contains { $0 == found.handler?.index }
+    let all = run.execution.judgement.anomalies.filter { found in
+      found.code == .dup && found.handler.map { below.contains($0.index) } == true
         && !usual.contains { $0.code == .dup && $0.subject == found.subject && $0.count >= found.count }
     }
+    let repeats = all.filter { !isLeftToConsumers($0) }
     return RetryClaim(
       verdict: repeats.isEmpty ? .safe : retry.isDuplicate ? .unsafe : .repeats,
       effects: repeats.map { $0.subject.name(in: deployment.graph) }.withoutRepeats,
-      witness: Witness(plan: run.plan, step: repeats.map(\.step).min() ?? run.steps, baseline: baseline.run.plan))
+      witness: Witness(plan: run.plan, step: repeats.map(\.step).min() ?? run.steps, baseline: baseline.run.plan),
+      repeatsMessage: repeats.count < all.count, rerun: rerun)
+  }
+
+  /// True for a repeated message that no expectation names. What its consumers repeat is counted with them.
+  private func isLeftToConsumers(_ anomaly: Anomaly) -> Bool {
+    guard anomaly.reason == .sentTwice, let handler = anomaly.handler else { return false }
+    let expected = (graph.expectations.once + graph.expectations.atMostOnce).map { graph[$0] }
+    return !expected.contains(anomaly.subject.name(in: deployment.graph))
+      && index.outputs(of: handler).allSatisfy { !index.recipients(of: $0).isEmpty }
   }
 }

@@ -1,4 +1,6 @@
 public import LabEngine
+import Primitives
+import ProgressGraph
 
 /// What an outage does to another node, mildest first (docs/coupling.md#outages).
 public enum Impact: String, CaseIterable, Comparable, Sendable {
@@ -14,7 +16,7 @@ public enum Impact: String, CaseIterable, Comparable, Sendable {
     return switch self {
     case .unaffected: count == 1 ? "is unaffected" : "are unaffected"
     case .behind: "fall\(s) behind"
-    case .starved: "get\(s) no work"
+    case .starved: count == 1 ? "misses work" : "miss work"
     case .degraded: "answer\(s) without it"
     case .waits: "wait\(s)"
     case .compensates: "give\(s) up and compensate\(s)"
@@ -28,7 +30,7 @@ public enum Impact: String, CaseIterable, Comparable, Sendable {
     case .unaffected: ""
     case .behind: "lags"
     case .waits, .fails: rawValue
-    case .starved: "idle"
+    case .starved: "miss"
     case .degraded: "skips"
     case .compensates: "undo"
     }
@@ -55,6 +57,9 @@ public struct Witness: Equatable, Sendable {
   public let step: Int
   /// The run without the fault that it was compared with.
   public let baseline: RunPlan
+
+  /// Equal for the witnesses of one run.
+  public var identity: String { "\(plan.faults[0].text) \(plan.load.starts) \(plan.choices.text)" }
 }
 
 /// What one outage does to one node.
@@ -80,4 +85,9 @@ public struct RetryClaim: Sendable {
   public internal(set) var effects: [String] = []
   /// Nil for an estimate.
   public internal(set) var witness: Witness?
+  /// True if the runs found no repeat, but M13 sees one that needs a race, a long delay or another failure.
+  public internal(set) var isDoubtful = false
+  var repeatsMessage = false
+  /// The nodes whose work the witness runs again.
+  var rerun: [NodeID] = []
 }

@@ -9,8 +9,10 @@ import Text
 public struct OutageMatrix: Sendable {
   public struct Cursor: Equatable, Sendable {
     public var row = 0
-    /// Two for each column.
-    public var side = 0
+    /// Counts both sides of each column.
+    public var mark = 0
+    public var column: Int { mark / 2 }
+    var side: Int { mark % 2 }
 
     public init() {}
   }
@@ -34,10 +36,12 @@ public struct OutageMatrix: Sendable {
   /// The nodes, which are also the columns, then the channels.
   private let rows: [Row]
   public let columns: Int
+  private let isComparison: Bool
   private let labelWidths: (group: Int, name: Int, number: Int)
 
   public init(_ study: CouplingStudy, against other: CouplingStudy? = nil) {
     sides = other.map { [(study, .long), ($0, .long)] } ?? [(study, .brief), (study, .long)]
+    isComparison = other != nil
     var nodes: [Row] = []
     var channels: [Row] = []
     for (side, graph) in sides.map(\.study.graph).enumerated() {
@@ -65,7 +69,6 @@ public struct OutageMatrix: Sendable {
   }
 
   public var height: Int { rows.count }
-  private var isComparison: Bool { sides[0].length == sides[1].length }
 
   // MARK: Claims
 
@@ -83,7 +86,7 @@ public struct OutageMatrix: Sendable {
 
   /// A run of the first design, which a split screen repeats on the second.
   public func witness(at cursor: Cursor) -> Witness? {
-    claims(inRow: cursor.row, side: isComparison ? 0 : cursor.side % 2)[cursor.side / 2]?.witness
+    claims(inRow: cursor.row, side: isComparison ? 0 : cursor.side)[cursor.column]?.witness
   }
 
   /// The first of the worst cells in the row of this place, or else in the first row that has claims.
@@ -92,22 +95,25 @@ public struct OutageMatrix: Sendable {
     let candidates = rows.indices.filter { rows[$0].name == name } + rows.indices
     cursor.row = candidates.first { rows[$0].places[0].map(sides[0].study.graph.canBeDown) == true } ?? 0
     let impacts = claims(inRow: cursor.row, side: isComparison ? 0 : 1).map { $0?.impact }
-    cursor.side = 2 * (impacts.firstIndex(of: impacts.compactMap(\.self).max()) ?? 0) + 1
+    cursor.mark = 2 * (impacts.firstIndex(of: impacts.compactMap(\.self).max()) ?? 0) + 1
     return cursor
   }
 
   public func sentence(at cursor: Cursor) -> String {
-    let (study, length) = sides[cursor.side % 2]
+    let (study, length) = sides[cursor.side]
     let down = rows[cursor.row]
-    let other = rows[cursor.side / 2].name
-    let words = [0, 1].map { claims(inRow: cursor.row, side: $0)[cursor.side / 2]?.impact.words() }
+    let other = rows[cursor.column].name
+    let words = [0, 1].map { claims(inRow: cursor.row, side: $0)[cursor.column]?.impact.words() }
     guard words != [nil, nil] else {
       return "Each row is an outage of a server or channel; each column is another node."
+    }
+    if !isComparison, down.places[0].map(study.isUnused) == true {
+      return "Nothing uses \(down.name) until something else fails."
     }
     let opening =
       (isEstimate(cursor.row) ? "\(study.estimateWords). " : "")
       + "If \(down.name) is down for \(study.graph.duration(of: length).written), \(other) "
-    guard isComparison else { return opening + (words[cursor.side % 2] ?? "") + "." }
+    guard isComparison else { return opening + (words[cursor.side] ?? "") + "." }
     if words[0] == words[1] { return opening + (words[0] ?? "") + " in both designs." }
     guard let first = words[0], let second = words[1] else {
       return opening + (words[0] ?? words[1] ?? "") + " (\(words[0] == nil ? "second" : "first") design only)."
@@ -130,9 +136,16 @@ public struct OutageMatrix: Sendable {
       "Row down for \(lengths.withoutRepeats.joined(separator: " or ")): \(sides[0].study.graph.name) > \(sides[1].study.graph.name)"
   }
 
-  public func legend(isASCII: Bool) -> [String] {
-    Impact.allCases.reversed().map { "\($0.glyph(isASCII: isASCII)) \($0.words())" }
-      + (rows.indices.contains(where: isEstimate) ? ["? estimate"] : [])
+  /// In lines of this width, which break between the entries.
+  public func legend(width: Int, isASCII: Bool) -> [String] {
+    let marks = Impact.allCases.reversed().map { "\($0.glyph(isASCII: isASCII)) \($0.words())" }
+    return (marks + (rows.indices.contains(where: isEstimate) ? ["? estimate"] : [])).reduce(into: []) { lines, entry in
+      if let last = lines.last, last.count + 2 + entry.count <= width {
+        lines[lines.count - 1] += "  " + entry
+      } else {
+        lines.append(entry)
+      }
+    }
   }
 
   /// The columns in as few pages as fit this width.
@@ -154,7 +167,7 @@ public struct OutageMatrix: Sendable {
     }
     let header = zip(page, widths).flatMap { column, width in
       let title = fit(hasNames ? rows[column].name : String(column + 1), to: width - 1)
-      return [border(column), Piece(text: title, isSelected: cursor.map { $0.side / 2 } == column)]
+      return [border(column), Piece(text: title, isSelected: cursor.map { $0.column } == column)]
     }
     let body = shown.map { row in
       let claims = [0, 1].map { self.claims(inRow: row, side: $0) }
@@ -167,7 +180,7 @@ public struct OutageMatrix: Sendable {
       ]
       return label
         + zip(page, widths).flatMap { column, width in
-          let selected = cursor.flatMap { $0.row == row ? $0.side - 2 * column : nil }
+          let selected = cursor.flatMap { $0.row == row && $0.column == column ? $0.side : nil }
           return [border(column)]
             + cell(claims.map { $0[column]?.impact }, width: width - 1, selected: selected, isASCII: isASCII)
         }

@@ -29,14 +29,19 @@ private struct Reader {
     let nth: Int
   }
 
+  private struct Origin: Hashable {
+    let handler: HandlerID
+    let call: StepID?
+  }
+
   let node: NodeID
   let graph: Graph
   private(set) var faults: [RetryFault] = []
   private var requests: [UInt64: Request] = [:]
-  private var messages: [[FaultTarget]: Int] = [:]
+  private var messages: [FaultLink: Int] = [:]
   private var finished = 0
-  /// By handler and calling step, the first piece of work. Later ones would show the same.
-  private var firsts: [[Int?]: WorkUnit] = [:]
+  /// The first piece of work of each origin. Later ones would show the same.
+  private var firsts: [Origin: WorkUnit] = [:]
   private var performed: Set<StepID> = []
 
   init(node: NodeID, graph: Graph) {
@@ -70,13 +75,13 @@ private struct Reader {
     }
   }
 
-  private func origin(of unit: WorkUnit) -> [Int?] { [unit.handler.index, requests[unit.trigger]?.step?.index] }
+  private func origin(of unit: WorkUnit) -> Origin { Origin(handler: unit.handler, call: requests[unit.trigger]?.step) }
 
   private func isFirst(_ unit: WorkUnit) -> Bool { firsts[origin(of: unit)] == unit }
 
   private mutating func count(_ sender: FaultTarget, _ receiver: FaultTarget) -> Int {
-    messages[[sender, receiver], default: 0] += 1
-    return messages[[sender, receiver], default: 0]
+    messages[.link(from: sender, to: receiver), default: 0] += 1
+    return messages[.link(from: sender, to: receiver), default: 0]
   }
 
   private mutating func add(_ kind: FaultKind, at point: FaultPoint = .at(.start), nth: Int = 1, to unit: WorkUnit) {

@@ -30,6 +30,11 @@ struct WorkResults {
     let turn: Int
   }
 
+  private struct Route: Hashable {
+    let path: UInt64
+    let step: StepID
+  }
+
   private struct Key: Hashable {
     let handler: HandlerID
     let root: UInt64
@@ -44,8 +49,9 @@ struct WorkResults {
 
   /// In the order in which they were first seen.
   private(set) var works: [Work] = []
-  /// For lookup only.
-  private(set) var firstUse: [Edge.End: SimInstant] = [:]
+  /// When each route through the design first comes to a place, ascending. For lookup only.
+  private(set) var uses: [Edge.End: [SimInstant]] = [:]
+  private var routes: Set<Route> = []
   private var positions: [Key: Int] = [:]
   private var requests: Set<UInt64> = []
 
@@ -89,13 +95,15 @@ struct WorkResults {
   private mutating func readStep(_ entry: ObservedRun.Entry, _ index: GraphIndex) {
     let graph = index.graph
     if case .began(let unit, let step) = entry.observation {
-      if let channel = graph[step].verb.output { use(.channel(channel), entry) }
-      if case .read(_, let table?, _) = graph[step].verb { use(.channel(table), entry) }
+      if let channel = graph[step].verb.output { use(.channel(channel), entry, by: Route(path: unit.path, step: step)) }
+      if case .read(_, let table?, _) = graph[step].verb {
+        use(.channel(table), entry, by: Route(path: unit.path, step: step))
+      }
       if index.compensates(step) { update(unit) { $0.hasCompensated = true } }
     } else if case .called(let unit, let step, let request, _) = entry.observation,
       case .call(let call) = graph[step].verb
     {
-      use(.node(call.target), entry)
+      use(.node(call.target), entry, by: Route(path: unit.path, step: step))
       guard call.isAwaited else { return }
       requests.insert(request)
       update(unit) { $0.unanswered.insert(step) }
@@ -110,8 +118,8 @@ struct WorkResults {
     }
   }
 
-  private mutating func use(_ place: Edge.End, _ entry: ObservedRun.Entry) {
-    if firstUse[place] == nil { firstUse[place] = entry.time }
+  private mutating func use(_ place: Edge.End, _ entry: ObservedRun.Entry, by route: Route? = nil) {
+    if route.map({ routes.insert($0).inserted }) ?? (uses[place] == nil) { uses[place, default: []].append(entry.time) }
   }
 
   private mutating func update(_ unit: WorkUnit, _ change: (inout Work) -> Void) {

@@ -51,9 +51,6 @@ package struct BoxProgress {
 }
 
 extension Graph {
-  /// With the nested ones, in the order of the file.
-  func allSteps(of handler: HandlerID) -> [StepID] { stepIDs.filter { self[$0].handler == handler } }
-
   func isCompensation(_ step: StepID) -> Bool {
     self[step].parent.map { self[$0].undo == step || isCompensation($0) } ?? false
   }

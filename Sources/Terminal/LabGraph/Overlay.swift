@@ -126,7 +126,8 @@ package struct OverlayView {
       case .repeats: (glyphs.pick("✗", "x"), Style(.bad, bold: true))
       }
     let trigger = report.trigger(of: node) == nil ? "no trigger" : "has trigger"
-    return OverlayMark(claim.witness == nil ? "?" : glyph, claim.verdict.rawValue, [claim.words, trigger], style)
+    return OverlayMark(
+      claim.witness == nil || claim.isDoubtful ? "?" : glyph, claim.verdict.rawValue, [claim.words, trigger], style)
   }
 
   /// What lies in a channel, as far as the engine counts it.
@@ -178,7 +179,10 @@ package struct OverlayView {
       line.append("\(subject) \(group.impact.words(count: group.nodes.count))", group.impact.style)
       line.append(position + 1 < groups.count ? ", " : ".")
     }
-    if groups.isEmpty { line.append("no other node is affected.") }
+    if groups.isEmpty {
+      line.append(
+        study.isUnused(selection) ? "nothing uses it until something else fails." : "no other node is affected.")
+    }
     return line
   }
 
@@ -206,6 +210,9 @@ package struct OverlayView {
       line.append("A retry repeats the effects of \(repeating).", Style(.bad, bold: true))
     } else if let exposed = names(.unsafe) {
       line.append("A retry would repeat the effects of \(exposed), but none is set up.", Style(.warning))
+    } else if let doubtful = list(claims.filter(\.claim.isDoubtful).map(\.name)) {
+      line.append(
+        "One retry is safe, but a late, concurrent or compensating one of \(doubtful) may not be.", Style(.warning))
     } else {
       line.append("Every node is safe to retry.", Style(.good))
     }
@@ -218,7 +225,7 @@ package struct OverlayView {
   package var legend: String {
     guard isCoupling else {
       return
-        "\(glyphs.pick("✓", "+")) safe to retry  \(glyphs.pick("✗", "x")) a retry repeats its effects  ! unsafe, but not retried  ? estimate"
+        "\(glyphs.pick("✓", "+")) safe to retry  \(glyphs.pick("✗", "x")) a retry repeats its effects  ! unsafe, but not retried  ? not certain"
     }
     func teams(_ nodes: [NodeID]) -> String {
       let teams = Set(nodes.compactMap(team)).sorted()

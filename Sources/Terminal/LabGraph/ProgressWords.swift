@@ -23,7 +23,8 @@ package struct ProgressWords {
     // Without a selection, work that nothing would bring back matters most. The longest handler says most of the rest.
     subject =
       served.last { .node($0.node) == selection } ?? own.last { $0.backing == .nothing }
-      ?? own.reversed().max { graph[$0.handler].steps.count < graph[$1.handler].steps.count } ?? request.works.last
+      ?? own.reversed().max { graph[$0.handler].steps.count < graph[$1.handler].steps.count } ?? served.last
+      ?? (request.stores.isEmpty ? request.works.last : nil)
   }
 
   /// False before the request starts, and once nothing is left of it.
@@ -50,6 +51,12 @@ package struct ProgressWords {
 
   private var whereabouts: String {
     if let node = request.destinations.first { return "is on its way to \(graph[node].name)" }
+    let jobs = request.handlers.filter { $0.index < graph.handlers.count && graph[graph[$0].node].kind == .stream }
+    if let job = jobs.first(where: { job in
+      !request.interrupted.contains(job) && graph[job].channels.contains { request.stores.contains(.channel($0)) }
+    }) {
+      return "waits for the checkpoint of \(graph[graph[job].node].name)"
+    }
     if !request.stores.isEmpty { return "waits for delivery from \(storeNames)" }
     if request.handlers.isEmpty { return "has not started" }
     guard let lost = request.interrupted.last(where: { $0.index < graph.handlers.count }) else {
@@ -63,7 +70,8 @@ package struct ProgressWords {
     let waits = positions.compactMap { $0.wait.map(name) }.withoutRepeats
     guard waits.isEmpty else { return "waits for \(enumerated(waits, limit: 3))" }
     guard let position = positions.first, let step = position.step else {
-      return work.held.isFinished ? "is finishing" : "is starting"
+      return work.held.isFinished || graph[work.handler].steps.last.map { request.marks[$0] } == .done
+        ? "is finishing" : "is starting"
     }
     return "\(position.hasActed ? "has yet to record" : "is at") \(graph[step].label)"
   }
@@ -101,7 +109,7 @@ package struct ProgressWords {
   /// What is stored for one consumer does not bring back the work of another.
   private var isPartlyStored: Bool {
     guard let subject, !request.stores.isEmpty, graph[subject.node].kind != .client else { return false }
-    return subject.backing == .nothing && !subject.held.isFinished
+    return !request.isStored(subject) && !subject.held.isFinished
   }
 
   private var storeNames: String { enumerated(request.stores.map(name), limit: 3) }

@@ -69,7 +69,12 @@ import Testing
       guard case .node(let node) = place, let witness = study.retry(of: node).witness else { continue }
       let repeated = try [run(witness), run(witness, hasFault: false)].map { $0.anomalies.filter { $0.code == .dup } }
       let claim = study.retry(of: node)
-      let own = repeated.map { $0.count { $0.account?.worker == graph[node].name } }
+      let callees = graph.steps.filter { graph[$0.handler].node == node }.compactMap(\.verb.callee).map {
+        graph[$0].node
+      }
+      let workers = ([node] + callees).map { graph[$0].name }
+      let effects = graph.steps.compactMap(\.verb.ownEffect).map { graph[$0] }
+      let own = repeated.map { $0.count { effects.contains($0.subject) && workers.contains($0.account?.worker ?? "") } }
       let holds =
         claim.verdict == .safe ? own[0] <= own[1] : claim.effects.allSatisfy(repeated[0].map(\.subject).contains)
       #expect(holds, "\(graph[node].name) \(claim.words) \(witness.plan.faults[0].text)\n\(text)")

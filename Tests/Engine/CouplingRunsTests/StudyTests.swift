@@ -66,6 +66,23 @@ func load(_ text: String) throws -> (loaded: LoadedGraph, graph: Graph) {
     #expect(CouplingStudy(estimating: study.graph).retry(of: NodeID(1)).verdict == verdict)
   }
 
+  @Test func `a later caller of a shared node fails too`() throws {
+    let study = try study(web: "{call: pay}, {call: shop}", shop: "do: [{call: pay}]")
+    #expect(impacts(in: study) == [.fails, .fails, .unaffected])
+  }
+
+  @Test(arguments: [
+    ("{send: jobs}", "trigger: jobs, do: [{effect: charge, key: id}]", 1, "safe to retry; consumers absorb"),
+    ("{call: pay, on_error: ignore, timeout: 100ms}", "do: [{effect: charge}]", 2, "a retry repeats charge"),
+    (
+      "{call: pay.take, undo: {call: pay.give}}",
+      "handlers: {take: [{effect: charge, key: id}], give: [{effect: refund}]}", 2, "one retry is safe, but"
+    ),
+  ])
+  func `a retry is judged with the nodes around it`(step: String, pay: String, node: Int, words: String) throws {
+    #expect(try study(shop: "do: [\(step)]", pay: pay).retry(of: NodeID(node)).words.hasPrefix(words))
+  }
+
   @Test func `what was not run is marked as an estimate`() throws {
     let nodes = (0...CouplingStudy.mostPlaces).map { "n\($0): {do: [\($0 == 0 ? "{call: n1}" : "{write: row}")]}" }
     let large = CouplingStudy(measuring: try load("nodes: {\(nodes.joined(separator: ", "))}").graph, RunOptions())

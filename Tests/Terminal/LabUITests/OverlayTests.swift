@@ -29,7 +29,7 @@ import Testing
   @Test func couplingIsToldInWords() throws {
     let state = try overlaid("Oa", on: "shop")
     #expect(says("stock", "must be up", in: state) && says("psp", "must be up", in: state))
-    #expect(says("web", "fails", in: state) && says("mailer", "gets no work", in: state))
+    #expect(says("web", "fails", in: state) && says("mailer", "misses work", in: state))
     #expect(says("shop", "selected", in: state))
   }
 

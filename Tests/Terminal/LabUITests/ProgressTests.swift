@@ -77,6 +77,7 @@ import Testing
     worker(start: "{call: worker}"), worker(start: "{call: worker, retry: 2}"),
     worker(start: "{call: worker, reliable: true}"), worker("work: durable,", start: "{call: worker}"),
     worker("engine: temporal,", start: "{call: worker, reliable: true}", middle: "{wait: 5s}"),
+    worker("trigger: jobs,") + "\nchannels: {jobs: {kind: queue, max_deliveries: 1}}",
   ])
   func `a crash at any step does what the map has said`(design: String) throws {
     var run = try session(design)
@@ -121,6 +122,13 @@ import Testing
     expect("■ call stock", "! call pay", "Stored in shop's journal", "resumes after stock", in: durable)
     let plain = try session(Self.saga.replacing("durable", with: "none"), ["{crash: shop, after: pay}"])
     expect("! call stock", "! call pay", "shop lost its work", in: screen(try at(.crashed, in: plain)))
+  }
+
+  @Test func `the first half of a dual write does not store the request`() throws {
+    let design =
+      Self.worker(start: "{call: worker}", middle: "{send: jobs}")
+      + "\n  other: {trigger: jobs, latency: 5s, do: [{write: row}]}"
+    expect("Partly in memory", in: screen(try at(.did, "second", in: session(design))))
   }
 
   @Test func `a failed step and its compensation are marked`() throws {

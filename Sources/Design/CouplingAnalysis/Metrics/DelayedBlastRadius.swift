@@ -6,7 +6,7 @@ public struct DelayedBlastRadius: CouplingMetric {
   public static let card = MetricCard(
     id: "M4", theme: .runtime, title: "delayed blast radius",
     definition: """
-      The nodes outside the blast radius (M3) that fall behind or get no work.
+      The nodes outside the blast radius (M3) that fall behind or miss work.
       """,
     formula: "B1(v) = nodes reachable from B0(v) over stored edges, or waiting for it later, without B0(v)",
     advice: """
@@ -77,6 +77,6 @@ public struct DelayedBlastRadius: CouplingMetric {
     guard let most else { return MetricReading("0", .plain, "No outage delays a node outside its blast radius.") }
     return MetricReading(
       String(sizes[most.index]), .plain,
-      "When \(graph[most].name) is down, \(graph.listed(lagging(behind: most))) will fall behind or get no work.")
+      "When \(graph[most].name) is down, \(graph.listed(lagging(behind: most))) will fall behind or miss work.")
   }
 }

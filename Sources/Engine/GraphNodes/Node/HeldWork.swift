@@ -128,11 +128,16 @@ extension BrokerMachine {
     }
   }
 
+  private func dropsAfterCrash(_ entry: LaneEntry, _ consumer: NodeID) -> Bool {
+    settings.counts != .failures && fate(of: entry, at: consumer) == .drop
+  }
+
   private func isKept(_ entry: LaneEntry) -> Bool {
     switch entry.state {
     case .ready, .delayed, .parking: true
-    case .leased(_, let consumer, let isHeld): !isHeld || !isFetched(by: consumer)
-    case .processed(_, let consumer): !isFetched(by: consumer)
+    case .leased(_, let consumer, let isHeld):
+      (!isHeld || !isFetched(by: consumer)) && !dropsAfterCrash(entry, consumer)
+    case .processed(_, let consumer): !isFetched(by: consumer) && !dropsAfterCrash(entry, consumer)
     case .acknowledging, .retiring, .exhausted: false
     }
   }

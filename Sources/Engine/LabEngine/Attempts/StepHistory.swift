@@ -1,5 +1,5 @@
 package import Primitives
-import ProgressGraph
+package import ProgressGraph
 
 /// What has become of a step of one request.
 package enum StepMark: CaseIterable, Sendable {
@@ -44,7 +44,7 @@ struct StepHistory: Sendable {
 
   /// Marks the steps that an attempt has behind it after an action of the run.
   func mark(_ marks: inout StepMarks, of attempt: Int, in handler: HandlerID, through action: Int, _ graph: Graph) {
-    let steps = graph.stepIDs.filter { graph[$0].handler == handler }
+    let steps = graph.allSteps(of: handler)
     for entry in changes[attempt] ?? [] where entry.action <= action { marks.apply(entry.change, among: steps, graph) }
   }
 }
@@ -110,6 +110,15 @@ package struct StepMarks: Equatable, Sendable {
   private func transaction(around step: StepID, _ graph: Graph) -> StepID? {
     guard let parent = graph[step].parent, graph[parent].undo != step else { return nil }
     return if case .transaction = graph[parent].verb { parent } else { transaction(around: parent, graph) }
+  }
+}
+
+extension Graph {
+  /// With the nested ones, which follow their parents.
+  package func allSteps(of handler: HandlerID) -> [StepID] {
+    steps.dropFirst(self[handler].steps.first?.index ?? steps.count).prefix { $0.handler == handler }.indices.map {
+      StepID($0)
+    }
   }
 }
 

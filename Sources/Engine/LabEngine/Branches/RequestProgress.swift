@@ -144,7 +144,18 @@ package struct RequestProgress: Equatable, Sendable {
       let retries = graph.retry(of: step, after: .timeout).allowsAnother(after: position.retries)
       return .caller(caller.node, retries ? .retries : .givesUp)
     }
-    return .nothing
+    let retrying = works.first { caller in
+      caller.held.positions.contains { $0.wait == .backoff && $0.step.map { graph[$0].verb.callee } == work.handler }
+    }
+    return retrying.map { .caller($0.node, .retries) } ?? .nothing
+  }
+
+  /// True if a store has the work, or that of a caller above it.
+  package func isStored(_ work: Work) -> Bool {
+    let chain = sequence(first: work) { work in
+      if case .caller(let node, _) = work.backing { works.first { $0.node == node } } else { nil }
+    }
+    return chain.prefix(works.count).contains { if case .stored = $0.backing { true } else { false } }
   }
 
   private mutating func mark(_ position: HeldWork.Position, in graph: Graph) {

@@ -43,12 +43,10 @@ public enum CouplingJSON {
         writer.field("channel", graph.name(of: place))
       }
       for length in OutageLength.allCases {
-        writer.list(
-          length.rawValue, zip(graph.nodes, study.impacts(of: place, length)).filter { $1.impact != .unaffected }
-        ) { writer, pair in
-          writer.field("node", pair.0.name)
-          writer.field("impact", pair.1.impact.rawValue)
-          write(pair.1.witness, to: &writer)
+        let claims = zip(graph.nodes, study.impacts(of: place, length)).filter { $1.impact != .unaffected }
+        writer.list(length.rawValue, claims.grouped { $1.witness?.identity }) { writer, group in
+          write(group[0].1.witness, to: &writer)
+          for same in group.grouped(by: \.1.impact) { writer.words(same[0].1.impact.rawValue, same.map(\.0.name)) }
         }
       }
     }
@@ -56,6 +54,7 @@ public enum CouplingJSON {
       let claim = study.retry(of: node)
       writer.field("node", graph[node].name)
       writer.field("verdict", claim.verdict.rawValue)
+      writer.field("certain", claim.witness != nil && !claim.isDoubtful)
       writer.words("effects", claim.effects)
       write(claim.witness, to: &writer)
     }

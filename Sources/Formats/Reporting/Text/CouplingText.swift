@@ -41,7 +41,7 @@ public enum CouplingText {
         text.line()
       }
     }
-    text.paragraph(matrix.legend(isASCII: isASCII).joined(separator: ", "), .muted)
+    for line in matrix.legend(width: text.style.width, isASCII: isASCII) { text.line(line, .muted) }
   }
 
   // MARK: One graph

@@ -50,6 +50,7 @@ extension AppState {
     case .enlargePane: return size >= .standard ? nil : "one pane has the whole screen already"
     case .open:
       switch focus {
+      case .graph where view == .matrix: return witness == nil ? "this cell has no run of the open design" : nil
       case .graph, .properties, .events, .lanes, .problems: return nil
       case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }

@@ -24,13 +24,14 @@ struct MatrixView {
   func draw(into grid: inout Grid, in pane: Rect) {
     let area = pane.cut(left: 1).1
     let isASCII = glyphs == .ascii
-    let legend = StyledLine(
-      ([matrix.caption + ":"] + matrix.legend(isASCII: isASCII)).joined(separator: "  "), Style(.muted))
-    let notes = Array((showsSentence ? headline : legend).wrapped(to: area.width, indent: 0, glyphs: glyphs).prefix(3))
+    let legend = ([matrix.caption] + matrix.legend(width: area.width, isASCII: isASCII)).map {
+      StyledLine($0, Style(.muted))
+    }
+    let notes = showsSentence ? headline.wrapped(to: area.width, indent: 0, glyphs: glyphs) : legend
     let height = max(1, area.height - 1 - notes.count)
     let first = max(0, min(cursor.row - height / 2, matrix.height - height))
     let rows = first..<min(matrix.height, first + height)
-    let page = matrix.pages(width: area.width).first { $0.contains(cursor.side / 2) } ?? 0..<1
+    let page = matrix.pages(width: area.width).first { $0.contains(cursor.column) } ?? 0..<1
     let lines = matrix.lines(rows, page: page, width: area.width, cursor: cursor, isASCII: isASCII).map { pieces in
       StyledLine(pieces: pieces.map { .init($0.text, style(of: $0)) })
     }
@@ -53,8 +54,8 @@ extension AppState {
     switch direction {
     case .up: cursor.row = max(0, cursor.row - 1)
     case .down: cursor.row = min(view.matrix.height - 1, cursor.row + 1)
-    case .left: cursor.side = max(0, cursor.side - 1)
-    case .right: cursor.side = min(2 * view.matrix.columns - 1, cursor.side + 1)
+    case .left: cursor.mark = max(0, cursor.mark - 1)
+    case .right: cursor.mark = min(2 * view.matrix.columns - 1, cursor.mark + 1)
     }
     coupling?.cursor = cursor
   }

@@ -150,12 +150,17 @@ public struct Wiring: Sendable {
     guard call.isAwaited, index[step].role == .forward, !graph.isLeftBehind(step) else { return false }
     // A call that never gives up does not reach its `on_error`.
     return call.failsHandler(after: [.refused, .timeout]) || !graph.givesUpDuringOutage(at: step)
-      || call.fallbacks.allSatisfy { $0.steps.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop } }
-        && !call.fallbacks.isEmpty
+      || graph.fallsBackToFailure(at: step)
   }
 }
 
 extension Graph {
+  /// True for a call whose every `on_error` ends in a `fail`.
+  func fallsBackToFailure(at step: StepID) -> Bool {
+    guard case .call(let call) = self[step].verb, !call.fallbacks.isEmpty else { return false }
+    return call.fallbacks.allSatisfy { $0.steps.contains { self[$0].verb.endsHandler && !self[$0].verb.isStop } }
+  }
+
   func givesUpDuringOutage(at step: StepID) -> Bool {
     retry(of: step, after: .refused) != .forever && policy(of: step).exhausted == .fail
   }

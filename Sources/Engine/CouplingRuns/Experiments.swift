@@ -66,12 +66,8 @@ struct Experiments {
       let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
       stepsLeft -= run.steps
       guard run.execution.isComplete else { return nil }
-      for entry in run.entries {
-        guard let ordinal = entry.ordinal, case .chose(let unit, let step, let option, let turn) = entry.observation,
-          let usual = baseline.results[unit]?.choices[.init(step: step, strand: unit.strand, turn: turn)],
-          usual != option
-        else { continue }
-        plan.choices[ordinal] = usual
+      for (ordinal, option) in WorkResults(run, index).corrections(toward: baseline.results) {
+        plan.choices[ordinal] = option
       }
       if plan.choices == run.plan.choices { return run }
     }
@@ -98,7 +94,7 @@ struct Experiments {
         let node = healthy.unit.node.index
         // The deployment adds the jobs that fill tables.
         guard node < claims.count else { continue }
-        let work = results[healthy.unit].flatMap { $0.arrival == nil ? nil : $0 }
+        let work = results.counterpart(of: healthy.unit, in: baseline.results)
         let (impact, event) = work?.impact(of: length, against: healthy) ?? (.starved, nil)
         if impact == .waits || work?.fails(unlike: healthy) == true { claims[node].isBlocked = true }
         guard claims[node].witness == nil || impact > claims[node].impact else { continue }

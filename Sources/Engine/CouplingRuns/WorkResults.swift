@@ -18,10 +18,11 @@ struct WorkResults {
     var failure: ObservedRun.Entry?
     var error: (step: StepID?, reason: FailureReason)?
     var hasCompensated = false
-    /// The calls and waits whose last attempt got no answer.
+    /// The calls and waits of its latest attempt whose last try failed, and the same when it first finished.
+    var failing: Set<StepID> = []
     var unanswered: Set<StepID> = []
-    /// The branch that its last attempt took. For lookup only.
-    var choices: [Choice: Int] = [:]
+    /// Of all its attempts, in order.
+    var decisions: [(choice: Choice, option: Int, ordinal: Int?)] = []
   }
 
   struct Choice: Hashable {
@@ -64,6 +65,28 @@ struct WorkResults {
 
   subscript(unit: WorkUnit) -> Work? { positions[Key(unit)].map { works[$0] } }
 
+  /// The same work in this run, or that which a fallback or a redrive started in its place.
+  func counterpart(of unit: WorkUnit, in healthy: WorkResults) -> Work? {
+    if let same = self[unit], same.arrival != nil { return same }
+    return works.first {
+      $0.unit.handler == unit.handler && $0.unit.root == unit.root && $0.arrival != nil && healthy[$0.unit] == nil
+    }
+  }
+
+  /// The choices to force, so that each attempt decides as in the healthy run, and any further one as the last.
+  func corrections(toward healthy: WorkResults) -> [(ordinal: Int, option: Int)] {
+    works.flatMap { work in
+      let usual = Dictionary(grouping: healthy[work.unit]?.decisions ?? [], by: \.choice)
+      return work.decisions.grouped(by: \.choice).flatMap { $0.enumerated() }.compactMap {
+        attempt, taken -> (ordinal: Int, option: Int)? in
+        guard let option = usual[taken.choice]?.prefix(attempt + 1).last?.option, option != taken.option else {
+          return nil
+        }
+        return taken.ordinal.map { ($0, option) }
+      }
+    }
+  }
+
   private mutating func readAttempt(_ entry: ObservedRun.Entry, _ graph: Graph) {
     if case .arrived(let unit, _) = entry.observation {
       use(.node(unit.node), entry)
@@ -72,12 +95,14 @@ struct WorkResults {
         $0.isRequest = isRequest
         $0.arrival = $0.arrival ?? entry
         $0.arrivals += 1
+        $0.failing = []
       }
     } else if case .replied(let unit, nil) = entry.observation {
       update(unit) { $0.answer = $0.answer ?? entry }
     } else if case .finished(let unit) = entry.observation {
       update(unit) {
         $0.answer = $0.answer ?? entry
+        if $0.finish == nil { $0.unanswered = $0.failing }
         $0.finish = $0.finish ?? entry
       }
     } else if case .failed(let unit, let step, let reason) = entry.observation {
@@ -104,17 +129,17 @@ struct WorkResults {
       case .call(let call) = graph[step].verb
     {
       use(.node(call.target), entry, by: Route(path: unit.path, step: step))
-      guard call.isAwaited else { return }
-      requests.insert(request)
-      update(unit) { $0.unanswered.insert(step) }
+      if call.isAwaited { requests.insert(request) }
+    } else if case .callFailed(let unit, let step, _, _) = entry.observation {
+      update(unit) { $0.failing.insert(step) }
     } else if case .timedOut(let unit, let step) = entry.observation, case .wait = graph[step].verb {
-      update(unit) { $0.unanswered.insert(step) }
+      update(unit) { $0.failing.insert(step) }
     } else if case .answered(let unit, let step, _) = entry.observation {
-      update(unit) { $0.unanswered.remove(step) }
+      update(unit) { $0.failing.remove(step) }
     } else if case .chose(let unit, let step, let option, let turn) = entry.observation {
-      update(unit) { $0.choices[Choice(step: step, strand: unit.strand, turn: turn)] = option }
+      update(unit) { $0.decisions.append((Choice(step: step, strand: unit.strand, turn: turn), option, entry.ordinal)) }
     } else if case .signalTaken(let unit, let step, _) = entry.observation {
-      update(unit) { $0.unanswered.remove(step) }
+      update(unit) { $0.failing.remove(step) }
     }
   }
 

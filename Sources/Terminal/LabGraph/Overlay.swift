@@ -163,7 +163,8 @@ package struct OverlayView {
     let needed = coupling?.needed ?? []
     let share = Int((needed.reduce(1) { $0 * report.graph[$1].availability } * 10_000).rounded())
     let percent = "\(share / 100).\(share / 10 % 10)\(share % 10)%"
-    var line = StyledLine("A request needs \(needed.count) up: \(percent). ", Style(.title, bold: true))
+    let opening = study.graph.outagePlaces.allSatisfy(study.isMeasured) ? "" : "Estimate. "
+    var line = StyledLine(opening + "A request needs \(needed.count) up: \(percent). ", Style(.title, bold: true))
     line.append("Select a service to see what fails with it.", Style(.muted))
     return line
   }

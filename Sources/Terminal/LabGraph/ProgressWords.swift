@@ -73,7 +73,7 @@ package struct ProgressWords {
       return work.held.isFinished || graph[work.handler].steps.last.map { request.marks[$0] } == .done
         ? "is finishing" : "is starting"
     }
-    return "\(position.hasActed ? "has yet to record" : "is at") \(graph[step].label)"
+    return "\(position.hasActed ? "has yet to record" : "is at its step") \(graph[step].label)"
   }
 
   private func name(of wait: HeldWork.Wait) -> String {

@@ -46,7 +46,7 @@ import Testing
   @Test func aMessageGoesFromBorderToBorderOrIsSeenToBeDropped() throws {
     let frames = try frames([Self.checkout, "--fault", "{drop: pay -> shop}"])
     func times(_ text: String) -> [Double] { frames.filter { $0.graph.contains { $0.contains(text) } }.map(\.seconds) }
-    #expect(try #require(times("├●").first) < #require(times("●│→ stock").first))
+    #expect(try #require(times("├●").first) < #require(times("●│· → stock").first))
     #expect(try #require(times("─✗─").last) - #require(times("─✗─").first) >= 1)
   }
 

@@ -61,7 +61,16 @@ import Testing
         let events = try [run(witness), run(witness, hasFault: false)].map {
           $0.trace.filter { $0.place == .node(node) }
         }
-        let shows = shows(claim.impact, events[0], healthy: events[1])
+        // Retries repeat other work of the node, so missing work is told by the steps that requested it.
+        let requests = try [run(witness), run(witness, hasFault: false)].map { report in
+          Set(
+            report.trace.filter { $0.verb == .began && $0.place == .node(node) }.map {
+              $0.cause.flatMap { report.trace[$0].site }
+            })
+        }
+        let shows =
+          shows(claim.impact, events[0], healthy: events[1])
+          || claim.impact == .starved && !requests[1].isSubset(of: requests[0])
         #expect(
           shows,
           "\(graph[node].name) \(claim.impact) \(witness.plan.faults[0].text) \(witness.plan.choices.text)\n\(text)")

@@ -212,7 +212,7 @@ import Testing
     let parked = Case.worker("", "kind: queue, dlq: true", fault: "{poison: worker/mail}")
     #expect(
       try parked.run().advice?.sentence == """
-        No setting was found that helps: step `mail` of `worker` fails on every attempt, until its input or its code \
+        No setting fixes this: step `mail` of `worker` fails on every attempt, until its input or its code \
         is fixed.
         """)
     let saga = Case.worker(

@@ -1,3 +1,4 @@
+import CouplingRuns
 import LabEngine
 import LabUI
 import Primitives
@@ -48,6 +49,7 @@ import Testing
 
     mutating func send(_ event: AppEvent) {
       for case .go(let step) in update(&state, event) { go(to: step) }
+      if let graph = state.unmeasuredGraph { send(.measured(CouplingStudy(measuring: graph, RunOptions()))) }
     }
 
     mutating func go(to step: Int) {
@@ -69,9 +71,9 @@ import Testing
     try lab.select("pay")
     lab.press("O")
     let text = lab.state.text
-    #expect(text.contains("If pay is down: 2 fail at once, 1 falls behind, 0 carry on. A request needs 2 up: 99.80%."))
-    #expect(text.contains("✗ fails (team sales)") && text.contains("≈ falls behind (team growth)"))
-    #expect(text.contains("│ ≈ behind "))
+    #expect(text.contains("If pay is down for 10m: 2 fail, mailer misses work."))
+    #expect(text.contains("✗ fails (team sales)") && text.contains("○ misses work (team growth)"))
+    #expect(text.contains("│ ○ miss "))
   }
 
   @Test func safetyIsSaidInWords() throws {

@@ -32,15 +32,24 @@ public struct BlastRadius: CouplingMetric {
 
   init(_ wiring: Wiring, measured: [NodeID: OutageRadius]) {
     let graph = wiring.graph
-    // Work after a reply, or in a durable run that nobody waits for, fails without a caller noticing.
-    let unnoticed = wiring.calls.filter {
-      $0.isMandatory && !$0.isBeforeAnswer && graph.retry(of: $0.step, after: .refused) != .forever
-    }
-    waiters = NodeReach(
-      graph, arcs: wiring.calls.filter(\.isNeeded).map { ($0.callee, $0.caller) },
-      ends: unnoticed.map { ($0.callee, $0.from) })
+    let needed = wiring.calls.filter(\.isNeeded).map { ($0.callee, $0.caller) }
+    waiters = NodeReach(graph, arcs: needed, ends: Self.unnoticedFailures(wiring))
     self.measured = measured
     sizes = zip(graph.nodeIDs, waiters.sizes()).map { measured[$0]?.failing.count ?? $1 + 1 }
+  }
+
+  /// Work after a reply, or in a durable run that nobody waits for, fails without a caller noticing. It does so when
+  /// it runs out of retries, or gets the terminal error of a fallback further down.
+  private static func unnoticedFailures(_ wiring: Wiring) -> [(HandlerID, NodeID)] {
+    let graph = wiring.graph
+    let needed = wiring.calls.filter(\.isNeeded)
+    let callees = Arcs(vertices: graph.handlers.count, needed.map { ($0.caller.index, $0.callee.index) })
+    let terminal = needed.filter { graph.givesUpDuringOutage(at: $0.step) && graph.fallsBackToFailure(at: $0.step) }
+    return wiring.calls.filter { $0.isMandatory && !$0.isBeforeAnswer }.flatMap { call -> [(HandlerID, NodeID)] in
+      guard graph.retry(of: call.step, after: .refused) == .forever else { return [(call.callee, call.from)] }
+      lazy var below = Set(callees.reached(from: [call.callee.index]))
+      return terminal.filter { below.contains($0.caller.index) }.map { ($0.callee, call.from) }
+    }
   }
 
   /// In the order of the file, the node among them.

@@ -129,7 +129,8 @@ extension BrokerMachine {
   }
 
   private func dropsAfterCrash(_ entry: LaneEntry, _ consumer: NodeID) -> Bool {
-    settings.counts != .failures && fate(of: entry, at: consumer) == .drop
+    // The engine has no readers, and its calls have their own retries.
+    consumers.contains(consumer) && settings.counts != .failures && fate(of: entry, at: consumer) == .drop
   }
 
   private func isKept(_ entry: LaneEntry) -> Bool {

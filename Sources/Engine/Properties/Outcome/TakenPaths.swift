@@ -29,12 +29,11 @@ extension Evidence {
     {
       return .skipped
     }
-    let failed = work.calls.filter { ledger.calls[$0].hasFailed }.map { ledger.calls[$0].step }
     // A redrive also does the steps that the fallback's `stop` left out.
-    if failed.contains(where: { $0 < step && state(afterFallbackOf: $0, in: work) == .parked }),
-      catalogue.hasRefused(work)
-    {
-      return .parked
+    for stop in catalogue.index.steps(of: work.unit.handler)
+    where stop < step && catalogue.index[stop].role == .fallback {
+      guard graph[stop].verb.isStop, work.begun.contains(stop), let call = graph[stop].parent else { continue }
+      if state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
     return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
   }

@@ -19,7 +19,7 @@ package struct ObservedRun {
   }
 
   package let plan: RunPlan
-  package private(set) var execution: Execution
+  @Boxed package private(set) var execution: Execution
   package private(set) var entries: [Entry] = []
   package var steps: Int { execution.simulator.steps }
   package var end: SimInstant { execution.simulator.now }
@@ -47,7 +47,7 @@ package struct ObservedRun {
 
   /// Runs of one trigger without faults, which together start at every entry point and take every branch.
   ///
-  /// - Returns: nil if they need more than `mostSteps` in all, or `pace` stops them.
+  /// - Returns: nil if one never settles, they need more than `mostSteps` in all, or `pace` stops them.
   package static func healthy(in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) -> [Self]? {
     let graph = deployment.graph
     let single = graph.contendedFields.isEmpty ? .single : graph.usualLoad(sharing: [])
@@ -59,7 +59,7 @@ package struct ObservedRun {
         let load = single.starting(at: starts) ?? single
         let plan = RunPlan(name: "calm", load: load, faults: [], choices: path.choices, outcome: nil)
         let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: left, branches: &branches, pace: pace)
-        guard run.execution.rest != nil else { return nil }
+        guard let rest = run.execution.rest, rest != .limit else { return nil }
         left -= run.steps
         runs.append(run)
       }

@@ -118,7 +118,7 @@ public struct KeyMap: Sendable {
       .dimOthers, [.character("o"), .function(2)], "dim others", "Dim everything but the selection's neighbours"),
     Binding(.overlay, [.character("O")], "overlay", "Cycle the views of the map: run, coupling, safe to retry"),
     Binding(.matrix, [.character("X")], "matrix", "Show what each outage does to each node"),
-    Binding(.nextView, [.character("V")], "views", "Show the next view: coupling, requests, load, replicas, matrix"),
+    Binding(.nextView, [.character("V")], "views", "Next view: coupling, requests, load, replicas, matrix"),
     Binding(.zoomIn, [.character("+")], "zoom in", "Show more about each node"),
     Binding(.zoomOut, [.character("-")], "zoom out", "Show less about each node"),
     Binding(.zoomFit, [.character("0")], "fit", "The highest zoom at which every node is visible"),

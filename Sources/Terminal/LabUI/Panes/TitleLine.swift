@@ -64,8 +64,9 @@ struct TitleLine {
   /// for the current one.
   private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
     guard area.width >= 80 else { return nil }
-    let views = area.width >= 120 ? LabView.allCases : [view]
     let isCompact = (120..<160).contains(area.width)
+    // The matrix has a key of its own, and its tab would push out the name of the branch.
+    let views = area.width >= 120 ? LabView.allCases.filter { !isCompact || $0 != .matrix || $0 == view } : [view]
     let titles = views.map { isCompact && $0 == .safety ? "Safe?" : $0.title }
     var strip = TabStrip(titles: titles, current: views.firstIndex(of: view) ?? 0)
     strip.isCompact = isCompact

@@ -47,6 +47,9 @@ public struct BlastRadius: CouplingMetric {
     let terminal = needed.filter { graph.givesUpDuringOutage(at: $0.step) && graph.fallsBackToFailure(at: $0.step) }
     return wiring.calls.filter { $0.isMandatory && !$0.isBeforeAnswer }.flatMap { call -> [(HandlerID, NodeID)] in
       guard graph.retry(of: call.step, after: .refused) == .forever else { return [(call.callee, call.from)] }
+      guard case .call(let verb) = graph[call.step].verb,
+        verb.onError == .fail || graph.fallsBackToFailure(at: call.step)
+      else { return [] }
       lazy var below = Set(callees.reached(from: [call.callee.index]))
       return terminal.filter { below.contains($0.caller.index) }.map { ($0.callee, call.from) }
     }

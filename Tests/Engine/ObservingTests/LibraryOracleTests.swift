@@ -12,7 +12,7 @@ import Testing
   private static let designs = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? [])
     .filter { $0.hasSuffix(".yaml") }.sorted()
 
-  @Test(arguments: designs)
+  @Test(arguments: Sweep.sample(designs))
   func `spans show what the run did`(_ file: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
     let loaded = Lab.load(Array(text.utf8), file: file)

@@ -56,6 +56,8 @@ static inline void lab_handle(int number, void (*handler)(int)) {
 static inline SCREEN *lab_open(const char *name) {
   if (lab()->terminal == 0) lab()->terminal = fcntl(1, F_DUPFD_CLOEXEC, 10);
   if (tcgetattr(lab()->terminal, &lab()->saved) != 0) return NULL;
+  // If curses finds the default action, it takes SIGTSTP over and ignores it during each refresh, which loses Ctrl-Z.
+  signal(SIGTSTP, SIG_IGN);
   FILE *out = fdopen(fcntl(lab()->terminal, F_DUPFD_CLOEXEC, 10), "w");
   return out == NULL ? NULL : newterm(name, out, stdin);
 }

@@ -20,7 +20,7 @@ public struct WiredCall: Equatable, Sendable {
   public var isAfterReply: Bool
   /// At least 1; nil for ever.
   public var attempts: Int?
-  /// The caller has no answer to give before it has this one. For a durable node, somebody must wait for that answer.
+  /// The caller replies only after this call returns. A durable caller counts only if somebody waits for its reply.
   public var isBeforeAnswer: Bool
 
   /// The caller cannot reply while the callee is down.

@@ -57,6 +57,21 @@ import Testing
     #expect(report.blast.sizes == [1, 2, 3, 4, 1])
   }
 
+  @Test(arguments: [("timeout", ["flow", "middle", "store"]), ("failed", ["middle", "store"])])
+  func `M3 a terminal error fails a durable run unless its on_error map catches it`(caught: String, failing: [String])
+    throws
+  {
+    let report = try coupling(
+      """
+      nodes:
+        web: {kind: client, do: [{call: flow}]}
+        flow: {work: durable, do: [{reply: accepted}, {call: middle, retry: forever, on_error: {\(caught): ignore}}]}
+        middle: {do: [{call: store, on_error: [{fail: Down}]}]}
+        store: {do: [{effect: row}]}
+      """)
+    #expect(try report.names(report.blast.failing(with: report.node("store"))) == failing)
+  }
+
   @Test func `M4 who reads the topic lags, and does not fail`() throws {
     let report = try coupling(chain)
     #expect(try report.names(report.delayed.lagging(behind: report.node("bank"))) == ["mailer"])

@@ -32,23 +32,23 @@ public struct BlastRadius: CouplingMetric {
 
   init(_ wiring: Wiring, measured: [NodeID: OutageRadius]) {
     let graph = wiring.graph
-    let needed = wiring.calls.filter(\.isNeeded).map { ($0.callee, $0.caller) }
-    waiters = NodeReach(graph, arcs: needed, ends: Self.unnoticedFailures(wiring))
+    let needed = wiring.calls.filter(\.isNeeded)
+    waiters = NodeReach(
+      graph, arcs: needed.map { ($0.callee, $0.caller) }, ends: Self.unnoticedFailures(wiring, needed: needed))
     self.measured = measured
     sizes = zip(graph.nodeIDs, waiters.sizes()).map { measured[$0]?.failing.count ?? $1 + 1 }
   }
 
   /// Work after a reply, or in a durable run that nobody waits for, fails without a caller noticing. It does so when
   /// it runs out of retries, or gets the terminal error of a fallback further down.
-  private static func unnoticedFailures(_ wiring: Wiring) -> [(HandlerID, NodeID)] {
+  private static func unnoticedFailures(_ wiring: Wiring, needed: [WiredCall]) -> [(HandlerID, NodeID)] {
     let graph = wiring.graph
-    let needed = wiring.calls.filter(\.isNeeded)
     let callees = Arcs(vertices: graph.handlers.count, needed.map { ($0.caller.index, $0.callee.index) })
     let terminal = needed.filter { graph.givesUpDuringOutage(at: $0.step) && graph.fallsBackToFailure(at: $0.step) }
     return wiring.calls.filter { $0.isMandatory && !$0.isBeforeAnswer }.flatMap { call -> [(HandlerID, NodeID)] in
       guard graph.retry(of: call.step, after: .refused) == .forever else { return [(call.callee, call.from)] }
       guard case .call(let verb) = graph[call.step].verb,
-        verb.onError == .fail || graph.fallsBackToFailure(at: call.step)
+        verb.failsHandler(after: [.failed]) || graph.fallsBackToFailure(at: call.step)
       else { return [] }
       lazy var below = Set(callees.reached(from: [call.callee.index]))
       return terminal.filter { below.contains($0.caller.index) }.map { ($0.callee, call.from) }

@@ -14,6 +14,7 @@ struct Draft: Sendable {
   /// The file that the edits apply to, as it was before any edit.
   let file: EditableFile
   private var text: YamlText
+  private let parsed = ParsedTexts()
 
   /// Starts an editable copy of a design; nil if the design has errors or its YAML text cannot be edited.
   init?(_ loaded: LoadedGraph) {
@@ -64,7 +65,9 @@ struct Draft: Sendable {
     return operations.allSatisfy { (try? next.perform($0)) != nil } ? next : nil
   }
 
-  private func load() -> LoadedGraph { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
+  private func load() -> LoadedGraph {
+    parsed.design(for: bytes) { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
+  }
 
   /// Applies edits that only set keys, and parses the text once at the end. Nil if they must be applied one by one.
   private func makingAtOnce(_ settings: ArraySlice<Change>) -> Draft? {

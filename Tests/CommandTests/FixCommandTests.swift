@@ -28,7 +28,7 @@ import Testing
 
   @Test func nothingIsWrittenWithoutApply() throws {
     let shown = try run("fix", "shop.yaml", "--explain")
-    #expect(shown.status == 0 && shown.messages.hasPrefix("tried "))
+    #expect(shown.status == 0 && shown.messages.split(separator: "\n").last?.hasPrefix("tried ") == true)
     for words in ["1  2 edits: a `key`", "+   pay: {do: [{effect: charge, key: order_id}]}", "web retries shop"] {
       #expect(shown.output.contains(words), "\(shown.output)")
     }

@@ -17,6 +17,15 @@ struct LongCheckTests {
     #expect(terminal.text.ranges(of: "found in shop.yaml: DUP").count == 1)
   }
 
+  @Test func `load shows the sustained rate, then each fault, before it ends`() throws {
+    let (folder, design) = (try Folder(), Repository.path("Benchmarks/graphs/ten-under-load.yaml"))
+    let terminal = try PseudoTerminal(["load", design, "--jobs", "1", "--budget", "1h"], in: folder.url)
+    try terminal.wait(until: "showed a fault") { terminal.text.contains("stays down at ") }
+    terminal.send(SIGINT)
+    #expect(try terminal.waitForExit() == 130)
+    #expect(terminal.text.components(separatedBy: "stays down at ")[0].contains("/s without a fault"))
+  }
+
   @Test func `a stopped search says how much it left out`() throws {
     let check = try Program.run(["check", Self.rides, "--budget", "20", "--format", "json"])
     let omitted = try #require(try JSONReport(check.output).search()?["omitted"] as? [[String: Any]])

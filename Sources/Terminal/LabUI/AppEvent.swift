@@ -44,6 +44,8 @@ public enum AppEvent: Sendable {
   /// The result of a check that the user asked for.
   case checked(GraphReport)
   case studied(LoadStudy)
+  /// More results of a load search. They do not reopen a menu that was closed.
+  case studyGrew(LoadStudy)
   /// The runs for `AppState.unmeasuredGraph` have finished.
   case measured(CouplingStudy)
   /// The run of a problem is on the screen; nil for a scenario, which names no anomaly.

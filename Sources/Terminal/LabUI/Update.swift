@@ -61,7 +61,8 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .listed(let report): state.problems.show(report)
   case .checked(let report): state.show(report)
   case .measured(let study): state.show(study)
-  case .studied(let study): state.openBelow(.menu(state.menu(study)))
+  case .studied(let study): if !state.refreshMenu(of: study) { state.openBelow(.menu(state.menu(study))) }
+  case .studyGrew(let study): _ = state.refreshMenu(of: study)
   case .lesson(let play, let turn): state.turn(to: play, turn)
   case .searched(let lines): state.openBelow(.menu(AppState.searchPage(lines)))
   case .found(let finding): state.selectCulprit(of: finding)
@@ -258,7 +259,7 @@ extension AppState {
     layers.append(named(layer))
   }
 
-  private func named(_ layer: Layer) -> Layer {
+  func named(_ layer: Layer) -> Layer {
     guard case .menu(var menu) = layer else { return layer }
     for position in menu.items.indices {
       menu.items[position].label = machineNames(menu.items[position].label)

@@ -8,6 +8,7 @@ import Stepping
 extension AppState {
   mutating func press(_ key: Key, in menu: Menu) -> [Command] {
     if menu.passesOn(key) { return closeLayer() + press(key) }
+    if key == .escape, menu.awaitsRemedies || menu.isLoadStudy, !busy.isEmpty { return closeLayer() + [.letGo] }
     if let commands = pressAmongFixes(key, in: menu) { return commands }
     var menu = menu
     if !menu.page.isEmpty, menu.scroll(key, extent(of: menu)) {

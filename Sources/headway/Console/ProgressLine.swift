@@ -35,13 +35,14 @@ final class ProgressLine: Sendable {
     guard !isSilent else { return }
     let now = Self.milliseconds()
     line.withLock { line in
+      if !line.pending.isEmpty, now - started >= Self.longWork {
+        for text in exchange(&line.pending, with: []) {
+          Console.write(Array("\(isRedrawn ? "\r\u{1B}[K" : "")\(text)\n".utf8), to: STDERR_FILENO)
+        }
+      }
       guard now - line.shown >= (isRedrawn ? 100 : 10_000) else { return }
       line.shown = now
       if isRedrawn {
-        if now - started >= Self.longWork {
-          for text in line.pending { Console.write(Array("\r\u{1B}[K\(text)\n".utf8), to: STDERR_FILENO) }
-          line.pending = []
-        }
         // One column stays free: a line that fills the last one scrolls.
         let shown = text().prefix(Console.columns(of: STDERR_FILENO) - 1)
         Console.write(Array("\r\u{1B}[K\(shown)".utf8), to: STDERR_FILENO)
@@ -55,7 +56,7 @@ final class ProgressLine: Sendable {
   /// Whether somebody watches it in a terminal.
   var isWatched: Bool { isRedrawn && !isSilent }
 
-  /// In a terminal, prints each text that is new above the line, where it stays.
+  /// Prints each text that is new above the line, where it stays.
   func announce(_ texts: [String]) {
     line.withLock { line in
       for text in texts where line.announced.insert(text).inserted { line.pending.append(Notes.oneLine(text)) }

@@ -91,8 +91,10 @@ struct FixCommand: ParsableCommand {
       line.update("trying remedies: \(runs) runs, \(count) found")
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
-    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) { _ in
+    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) {
+      fix in
       found.add(1, ordering: .relaxed)
+      if !fix.changes.isEmpty { line.announce(["verified: \(fix.sizeWords): \(fix.title)"]) }
     }
     line.finish("tried \(plan.drafts) designs in \(plan.runs) runs")
     return plan

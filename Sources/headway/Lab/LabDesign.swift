@@ -28,7 +28,9 @@ struct LabDesign: Sendable {
     let question = LoadQuestion(options)
     if let obstacle = question.obstacle(in: graph) { return .event(.failed(obstacle)) }
     return .studied(
-      Lab.study(loaded, question, crew: SideWork.crew) { work.pace($0.words(at: $1, of: $2)) })
+      Lab.study(
+        loaded, question, crew: SideWork.crew, onResult: { work.publish($0) },
+        progress: { work.pace($0.words(at: $1, of: $2)) }))
   }
 
   /// Saves the run that a session shows, in the fewest actions, where `headway check` replays it first.

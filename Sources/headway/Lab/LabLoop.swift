@@ -45,6 +45,8 @@ final class LabLoop {
   /// The runs behind the views of coupling.
   var measuring: SideWork?
   private var studied: LoadStudy?
+  /// The load search whose first results have been shown, while it runs.
+  private weak var shownSearch: SideWork?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
   /// Nil for a lab without one.
@@ -160,6 +162,7 @@ final class LabLoop {
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
     case .startScenario(let position): return perform(.start(plan(at: position)))
     case .start(let plan):
+      if let work, work === shownSearch { performBeside(.letGo) }
       return begin("running \(plan.name)") { [session] _ in
         var copy = session
         copy.start(plan)
@@ -349,6 +352,10 @@ final class LabLoop {
       return state.busy == waiting ? () : handle(.busy(waiting))
     }
     if let result = work.result() { return finish(result) }
+    if let study = work.takeStudy() {
+      handle(work === shownSearch ? .studyGrew(study) : .studied(study))
+      shownSearch = work
+    }
     if state.busy != work.words { handle(.busy(work.words)) }
   }
 

@@ -25,6 +25,7 @@ final class SideWork: Sendable {
     var words: String
     var result: Result?
     var findings: [ViolationReport]?
+    var study: LoadStudy?
     var isLetGo = false
   }
   private let desk: Mutex<Desk>
@@ -60,6 +61,12 @@ final class SideWork: Sendable {
 
   /// Nil if nothing was published since the last call.
   func takeFindings() -> [ViolationReport]? { desk.withLock { $0.findings.take() } }
+
+  /// Offers the results of a load search that is still running.
+  func publish(_ study: LoadStudy) { desk.withLock { $0.study = study } }
+
+  /// Nil if nothing was published since the last call.
+  func takeStudy() -> LoadStudy? { desk.withLock { $0.study.take() } }
 
   func letGo() { desk.withLock { $0.isLetGo = true } }
 

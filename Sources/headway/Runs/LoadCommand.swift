@@ -69,7 +69,8 @@ struct LoadCommand: ParsableCommand {
 
     let (line, limit) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget))
     var study = Lab.study(request.loaded, question, crew: Workers(jobs: jobs ?? Workers.processors)) {
-      part, piece, count in
+      line.announce($0.headlines)
+    } progress: { part, piece, count in
       line.update(part.words(at: piece, of: count))
       return limit.allowsMore() ? .goOn : .stop
     }

@@ -4,6 +4,7 @@ public import LabEngine
 public import Primitives
 public import ProgressGraph
 public import Results
+import Synchronization
 
 /// The parameters of `headway load`.
 public struct LoadQuestion: Sendable {
@@ -47,15 +48,19 @@ public struct LoadQuestion: Sendable {
 extension Lab {
   /// Runs the load search. Precondition: `obstacle(in:)` found no reason against it.
   ///
-  /// - Parameter progress: called often, from any worker, with the phase, the job's index and the number of jobs.
+  /// - Parameters:
+  ///   - onResult: called serially with the study so far: once the sustained rate is known, and after each fault.
+  ///   - progress: called often, from any worker, with the phase, the job's index and the number of jobs.
   public static func study(
     _ loaded: LoadedGraph, _ question: LoadQuestion, crew: any Crew = OneByOne(),
+    onResult: @escaping @Sendable (LoadStudy) -> Void = { _ in },
     progress: @escaping @Sendable (LoadStudy.Part, Int, Int) -> Pace = { _, _, _ in .goOn }
   ) -> LoadStudy {
     let study = LoadStudy(file: loaded.file, options: question.options, changes: question.changes, at: question.at)
     guard let graph = loaded.graph else { return study }
     var search = LoadSearch(
-      loaded: loaded, graph: graph, question: question, crew: crew, progress: progress, study: study)
+      loaded: loaded, graph: graph, question: question, crew: crew, onResult: onResult, progress: progress, study: study
+    )
     try? search.run()
     return search.study
   }
@@ -76,6 +81,7 @@ private struct LoadSearch {
   let graph: Graph
   let question: LoadQuestion
   let crew: any Crew
+  let onResult: @Sendable (LoadStudy) -> Void
   let progress: @Sendable (LoadStudy.Part, Int, Int) -> Pace
   var study: LoadStudy
 
@@ -95,6 +101,7 @@ private struct LoadSearch {
     }
     let top = question.at ?? highest * 0.95
     study.unfinished.removeFirst()
+    onResult(study)
     try tryDisturbances(at: top)
     let tipping = study.staysDown.filter { $0.trial.result == .down }
     if question.at == nil { try findThresholds(below: top) }
@@ -160,7 +167,7 @@ private struct LoadSearch {
       question.faults.isEmpty
       ? Disturbance.all(in: graph) : question.faults.map { Disturbance(kind: .given($0), place: "") }
     let (seeds, isFixed, margin) = (seeds, question.at != nil, graph.recovers.microseconds / 2)
-    let trials = each(disturbances) { rig, disturbance -> Trial in
+    @Sendable func worstTrial(of disturbance: Disturbance, on rig: inout LoadRig) throws -> Trial {
       let first = try rig.disturb(top, by: disturbance, seed: seeds[0])
       guard case .served(let time) = first.result else { return first }
       // Retest with other random seeds only if recovery took over half the allowed time, since a seed rarely doubles
@@ -173,6 +180,15 @@ private struct LoadSearch {
         if !trial.isServed { return trial }
       }
       return first
+    }
+    let soFar = Mutex(study)
+    let trials = each(disturbances) { [onResult] rig, disturbance in
+      let trial = try worstTrial(of: disturbance, on: &rig)
+      soFar.withLock {
+        $0.findings.append(LoadStudy.Finding(disturbance: disturbance, trial: trial))
+        onResult($0)
+      }
+      return trial
     }
     study.findings = zip(disturbances, trials).map { LoadStudy.Finding(disturbance: $0, trial: $1) }
     _ = try whole(trials)

@@ -209,6 +209,12 @@ public struct LoadStudyText {
 }
 
 extension LoadStudy {
+  /// The results of a search that still runs, one line each: the sustained rate, then the faults that keep it down.
+  public var headlines: [String] {
+    let capacity = sustained.map { ["sustains \($0.rate.written) without a fault"] } ?? []
+    return capacity + staysDown.map { "\(words(for: $1)): \($0.words)" }
+  }
+
   public func words(for trial: Trial) -> String {
     switch trial.result {
     case .late, .down:

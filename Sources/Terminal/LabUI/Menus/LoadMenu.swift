@@ -35,11 +35,33 @@ extension AppState {
       items.append(item("sustains \(sustained.rate.written) without a fault", sustained))
     }
     if let failed = study.notSustained { items.append(item("does not sustain \(failed.rate.written)", failed)) }
-    for rank in items.indices {
+    // While the search runs, new lines would change what a digit chooses.
+    for rank in items.indices where study.unfinished.isEmpty {
       items[rank].key = Self.digit(rank)
       items[rank].keyName = items[rank].key?.name ?? ""
     }
-    return Menu(title: "Under load: it sustains \(study.sustained?.rate.written ?? "nothing")", items: items)
+    let title = "Under load: it sustains \(study.sustained?.rate.written ?? "nothing")"
+    var menu = Menu(title: title + (study.unfinished.isEmpty ? "" : " (searching; Enter or Esc stops)"), items: items)
+    menu.isLoadStudy = true
+    return menu
+  }
+
+  /// Updates the menu of a load search, whose cursor stays at the top or on its fault. Returns false if it is not open.
+  mutating func refreshMenu(of study: LoadStudy) -> Bool {
+    for position in layers.indices {
+      guard case .menu(let old) = layers[position], old.isLoadStudy, case .menu(var new) = named(.menu(menu(study)))
+      else { continue }
+      if old.cursor > 0, let selected = old.selected {
+        // The rate before the colon changes when the search narrows it down.
+        let fault = selected.label.drop { $0 != ":" }
+        new.cursor =
+          new.items.firstIndex { $0.label == selected.label }
+          ?? new.items.lastIndex { $0.label.hasSuffix(fault) } ?? 0
+      }
+      layers[position] = .menu(new)
+      return true
+    }
+    return false
   }
 
   /// With 1,000 requests or more, the only one that the Events pane shows: that of the latest event, or else the first.

@@ -85,6 +85,7 @@ public struct Menu: Sendable {
   var awaitsRemedies = false
   var placement = Placement.floating
   var isExplanation = false
+  var isLoadStudy = false
   /// Lines that cannot be used now. They are not shown, but their keys give the reason.
   public internal(set) var hiddenItems: [Item] = []
   /// True if the lines are laid out in as many columns as they need and the screen has.

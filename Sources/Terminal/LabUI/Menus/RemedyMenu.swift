@@ -42,7 +42,6 @@ extension AppState {
 
   /// The keys that work wherever the cursor is in an explanation; nil for any other key.
   mutating func pressAmongFixes(_ key: Key, in menu: Menu) -> [Command]? {
-    if key == .escape, menu.awaitsRemedies, !busy.isEmpty { return closeLayer() + [.letGo] }
     let edits = menu.items.compactMap(\.reviewedEdit)
     guard key == Self.writeKey, let first = edits.first else { return nil }
     // After trying one beside the design, that is the one to write, unless the cursor was moved to another.

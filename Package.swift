@@ -19,7 +19,7 @@ let layers: [[Module]] = [
     hot("Kernel/MachineContract", "Primitives"),
     hot("Logs/Quorums", "Primitives"),
     hot("Terminal/Screen", "Text"),
-    cold("Formats/Documents", "CLibYAML"),
+    warm("Formats/Documents", "CLibYAML"),
     clang("Terminal/CNcurses"),
     clang("CMain"),
   ],
@@ -32,6 +32,9 @@ let layers: [[Module]] = [
     warm("Terminal/GraphDrawing", "Primitives ProgressGraph Screen"),
   ],
   [
+    hot("Logs/IdealLog", "LogContract MachineContract Primitives")
+  ],
+  [
     hot("Kernel/Simulation", "ClusterModel MachineContract Primitives ProgressGraph"),
     hot("Kernel/Exploration", "ClusterModel MachineContract Primitives"),
     hot("Logs/RaftLog", "LogContract MachineContract Primitives Quorums"),
@@ -41,8 +44,7 @@ let layers: [[Module]] = [
     hot("Logs/VirtualLog", "LogContract MachineContract Primitives Quorums"),
     cold("Logs/SequencedLog", "LogContract MachineContract Primitives Quorums"),
     cold("Logs/ObjectLog", "LogContract MachineContract Primitives"),
-    hot("Logs/IdealLog", "LogContract MachineContract Primitives"),
-    hot("Engine/GraphNodes", "LogContract MachineContract Primitives ProgressGraph"),
+    hot("Engine/GraphNodes", "IdealLog LogContract MachineContract Primitives ProgressGraph"),
     hot("Engine/Properties", "MachineContract Primitives ProgressGraph"),
     cold("Design/Infrastructure", "Documents GraphFile Primitives ProgressGraph Text"),
     cold("Design/DesignRules", "CouplingAnalysis Documents GraphFile Primitives ProgressGraph Text"),
@@ -257,7 +259,7 @@ struct Module {
 /// Runs, searches and `observe` spend their time here, so every release build optimizes it.
 func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
 
-/// Loops over the cells of each frame of the lab, so every release build optimizes it, for size.
+/// Loops over the bytes of each draft or the cells of each frame, so every release build optimizes it, for size.
 func warm(_ folder: String, _ imports: String = "") -> Module { Module(kind: .warm, folder: folder, imports: imports) }
 
 /// Reads, analyzes, prints, or directs runs that hot modules execute. Only the full build optimizes it.

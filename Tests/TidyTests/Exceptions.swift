@@ -43,5 +43,11 @@ struct TidyException: Sendable {
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Work/EffectCatalogue.swift", count: 1,
       because: "only its initializer writes to it"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Work/WorkLedger.swift", count: 1,
+      because: "`CopyOnWrite` clones a shared ledger before it is written"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/ClusterModel/ActionRecord.swift", count: 1,
+      because: "a scratch replaces a shared record before an action writes to it"),
   ]
 }

@@ -35,11 +35,15 @@ public struct Graph: Equatable, Sendable {
 
   public init(name: String) { self.name = name }
 
-  public subscript(_ node: NodeID) -> Node { _read { yield nodes[node.index] } }
-  public subscript(_ channel: ChannelID) -> Channel { _read { yield channels[channel.index] } }
-  public subscript(_ handler: HandlerID) -> Handler { _read { yield handlers[handler.index] } }
-  public subscript(_ step: StepID) -> Step { _read { yield steps[step.index] } }
-  public subscript(_ name: NameID) -> String { _read { yield names[name.index] } }
+  public subscript(_ node: NodeID) -> Node { @inlinable @inline(__always) _read { yield nodes[node.index] } }
+  public subscript(_ channel: ChannelID) -> Channel {
+    @inlinable @inline(__always) _read { yield channels[channel.index] }
+  }
+  public subscript(_ handler: HandlerID) -> Handler {
+    @inlinable @inline(__always) _read { yield handlers[handler.index] }
+  }
+  public subscript(_ step: StepID) -> Step { @inlinable @inline(__always) _read { yield steps[step.index] } }
+  public subscript(_ name: NameID) -> String { @inlinable @inline(__always) _read { yield names[name.index] } }
 
   public var nodeIDs: [NodeID] { nodes.indices.map { NodeID($0) } }
   public var channelIDs: [ChannelID] { channels.indices.map { ChannelID($0) } }

@@ -12,7 +12,7 @@ extension Graph {
 
   /// A key that differs on every attempt, so that no receiver ever recognises it (HW203).
   public func isFresh(_ key: NameID) -> Bool {
-    // Runs ask with every effect, and nearly every key is in lower case already.
+    // Nearly every key is in lower case already.
     let isCapitalized = self[key].utf8.first ?? 0 < UInt8(ascii: "a")
     return switch isCapitalized ? self[key].lowercased() : self[key] {
     case "uuid", "now", "random", "attempt": true

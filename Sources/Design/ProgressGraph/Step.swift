@@ -38,7 +38,8 @@ public struct Step: Equatable, Sendable {
 /// What a step does.
 public enum Verb: Hashable, Sendable {
   case compute(takes: DurationRange)
-  case call(Call)
+  // Large payloads are indirect, because every `switch` copies the verb.
+  indirect case call(Call)
   case send(Send)
   case publish(Publish)
   /// A write to the node's own database; with `version`, older writes are rejected.
@@ -49,8 +50,8 @@ public enum Verb: Hashable, Sendable {
   case effect(effect: NameID, key: NameID?)
   case transaction(steps: [StepID], dedup: Bool)
   case checkpoint
-  case wait(Wait)
-  case choose(Choose)
+  indirect case wait(Wait)
+  indirect case choose(Choose)
   case parallel(branches: [[StepID]], join: Join)
   case each(count: Int, steps: [StepID], join: Join)
   case signal(name: NameID, key: NameID?)

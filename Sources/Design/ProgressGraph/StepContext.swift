@@ -70,7 +70,11 @@ public struct StepContext: Sendable {
 
 extension Graph {
   /// The step and its enclosing steps, innermost first.
-  public func nesting(of step: StepID) -> [StepID] { Array(sequence(first: step) { self[$0].parent }) }
+  public func nesting(of step: StepID) -> [StepID] {
+    var nesting = [step]
+    while let parent = self[nesting[nesting.count - 1]].parent { nesting.append(parent) }
+    return nesting
+  }
 
   /// True if the step is in a parallel branch that may not be awaited, so it can run after its handler has finished.
   public func isLeftBehind(_ id: StepID) -> Bool {

@@ -65,6 +65,6 @@ extension Graph {
 
   /// True if the step is a transaction (`tx`) or is nested in one.
   public func isInTransaction(_ id: StepID) -> Bool {
-    sequence(first: id) { self[$0].parent }.contains { if case .transaction = self[$0].verb { true } else { false } }
+    if case .transaction = self[id].verb { true } else { self[id].parent.map { isInTransaction($0) } ?? false }
   }
 }

@@ -37,12 +37,9 @@ public final class Deployment: Sendable {
   public let hasRows: Bool
   /// Indexed by `NodeID`.
   private let instances: [[MachineID]]
-  /// Indexed by `NodeID`: the most units that one instance works on at once.
-  private let concurrency: [Int]
+  let rows: DesignRows
   let waits: WaitIndex
   private let placementsByOwner: [LogOwner: LogPlacement]
-  /// Effects of externals without steps, by handler.
-  private let impliedEffects: [HandlerID: NameID]
   /// Indexed by `NameID`: true for a field with one value for all triggers of the load.
   let isShared: [Bool]
   /// True where machines tell of their lines.
@@ -97,7 +94,6 @@ public final class Deployment: Sendable {
     self.logs = logs
     self.engine = engine
     self.tableJobs = tableJobs
-    impliedEffects = implied
     let index = GraphIndex(graph)
     waits = WaitIndex(index)
     programs = graph.handlerIDs.map { Program(handler: $0, in: graph) }
@@ -116,10 +112,8 @@ public final class Deployment: Sendable {
     placements = Self.place(graph, logs: logs, from: next)
     placementsByOwner = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0) })
     consumers = graph.channelIDs.map(index.consumingNodes)
-    readers = zip(graph.channelIDs, consumers).map { channel, nodes in nodes.map { graph.reader($0, of: channel) } }
-    concurrency = graph.nodes.map { node in
-      node.handlers.flatMap { graph[$0].readers }.compactMap(\.concurrency).reduce(node.concurrency, max)
-    }
+    rows = DesignRows(graph, consumers: consumers, impliedEffects: implied)
+    readers = rows.consumers.map { $0.map(\.reader) }
     subscribers = graph.channelIDs.map(index.subscribers)
     catchesByName = graph.steps.contains { step in
       guard case .call(let call) = step.verb else { return false }
@@ -142,11 +136,10 @@ public final class Deployment: Sendable {
     firstReplica = other.firstReplica
     consumers = other.consumers
     channelNames = other.channelNames
-    impliedEffects = other.impliedEffects
     waits = other.waits
     placementsByOwner = other.placementsByOwner
     (readers, subscribers, catchesByName) = (other.readers, other.subscribers, other.catchesByName)
-    (instances, concurrency, hasRows) = (other.instances, other.concurrency, other.hasRows)
+    (instances, rows, hasRows) = (other.instances, other.rows, other.hasRows)
     var isShared = other.isShared
     for field in fields where field.index < isShared.count { isShared[field.index] = true }
     self.isShared = isShared
@@ -229,36 +222,29 @@ public final class Deployment: Sendable {
   public func program(of handler: HandlerID) -> Program { programs[handler.index] }
 
   /// What a call to a handler without steps counts as; nil for a handler with steps.
-  public func impliedEffect(of handler: HandlerID) -> NameID? { impliedEffects[handler] }
+  public func impliedEffect(of handler: HandlerID) -> NameID? { rows.handlers[handler.index].impliedEffect }
 
   /// How many units one machine of a node works on at once. The last one runs all instances that have none of their
   /// own.
   public func capacity(of node: NodeID, instance: Int = 0) -> Int {
     let isLast = instance == instances[node.index].count - 1
-    return holdsNoThread(node) ? .max : concurrency[node.index] * (isLast ? graph[node].instances - instance : 1)
-  }
-
-  /// How many deliveries a node holds at once for one of its readers.
-  func capacity(of node: NodeID, reading concurrency: Int?, prefetch: Int) -> Int {
-    if holdsNoThread(node), concurrency == nil { return .max }
-    return ((concurrency ?? graph[node].concurrency) + prefetch) * graph[node].instances
+    return rows.nodes[node.index].holdsNoThread
+      ? .max : rows.nodes[node.index].concurrency * (isLast ? graph[node].instances - instance : 1)
   }
 
   /// How much work all instances of a node do at once; nil for no limit.
   public func places(of node: NodeID) -> Int? {
     let isLimited =
-      graph[node].work == .durable ? graph[node].statesConcurrency && rules != .release1 : !holdsNoThread(node)
-    return isLimited ? concurrency[node.index] * graph[node].instances : nil
+      graph[node].work == .durable
+      ? graph[node].statesConcurrency && rules != .release1 : !rows.nodes[node.index].holdsNoThread
+    return isLimited ? rows.nodes[node.index].concurrency * graph[node].instances : nil
   }
 
-  func client(of log: LogOwner, incarnation: UInt32) -> LogClient<Record> {
+  func client<User>(of log: LogOwner, incarnation: UInt32) -> LogClient<User> {
     LogClient(
       replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: rules != .release1,
       batchingWait: placementsByOwner[log]?.specification.batchingWait)
   }
-
-  /// A person does not queue behind another, and a suspended durable run holds no thread.
-  private func holdsNoThread(_ node: NodeID) -> Bool { graph[node].kind == .client || graph[node].work == .durable }
 
   /// How many machines there are.
   public var machineCount: Int { placements.last.flatMap { $0.replicas.last.map { $0.index + 1 } } ?? firstReplica }

@@ -19,38 +19,40 @@ public struct DedupKey: Hashable, Fingerprintable, Sendable {
 
 /// Keys that a receiver has seen: for look-up, never for iteration.
 public struct KeySet: Equatable, Sendable {
-  private var members: Set<UInt64> = []
-  /// Those whose time is over: the receiver takes them for new ones, and only who tells the trace knows better.
-  private var expired: Set<UInt64> = []
-  /// Fed instead of the keys, whose order changes with every process.
+  /// False for a key whose time is over: the receiver takes it for a new one, and only the trace knows better.
+  private var isMember = LookupTable<UInt64, Bool>()
+  private var count = 0
+  /// Fed instead of the keys, whose order decides nothing.
   private var sum: UInt64 = 0
 
   public init() {}
 
-  public func contains(_ key: UInt64) -> Bool { members.contains(key) }
+  public func contains(_ key: UInt64) -> Bool { isMember[key] == true }
 
   /// True for a key that was here once and is unknown by now.
-  func hasForgotten(_ key: UInt64) -> Bool { expired.contains(key) && !members.contains(key) }
+  func hasForgotten(_ key: UInt64) -> Bool { isMember[key] == false }
 
   /// Returns false when the key was there already.
   @discardableResult
   public mutating func insert(_ key: UInt64) -> Bool {
-    guard members.insert(key).inserted else { return false }
+    guard isMember.updateValue(true, forKey: key) != true else { return false }
+    count += 1
     sum &+= key.fingerprint
     return true
   }
 
   mutating func expire(_ key: UInt64) {
-    guard members.remove(key) != nil else { return }
+    guard contains(key) else { return }
+    isMember[key] = false
+    count -= 1
     sum &-= key.fingerprint
-    expired.insert(key)
   }
 }
 
 extension KeySet: Fingerprintable {
   /// Left out: keys whose time is over. They decide nothing.
   public func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(members.count)
+    fingerprinter.feed(count)
     fingerprinter.feed(sum)
   }
 }

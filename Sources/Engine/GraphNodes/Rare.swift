@@ -5,10 +5,14 @@ import Primitives
 struct Rare<Wrapped> {
   private var box: Boxed<Wrapped?>?
 
+  /// Without a copy of the value.
+  var exists: Bool { box != nil }
+
+  @inline(__always)
   init(wrappedValue: Wrapped?) { box = wrappedValue.map { Boxed(wrappedValue: $0) } }
 
   var wrappedValue: Wrapped? {
-    get { box?.wrappedValue }
+    @inline(__always) get { box?.wrappedValue }
     _modify {
       // Swapped out, so that its arrays stay uniquely referenced.
       var value = box?.wrappedValue.take()

@@ -2,30 +2,30 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// What the logs under channels and journals hold.
+/// What the logs under channels and journals hold. Large cases are indirect, since a record is copied often.
 public enum Record: LogPayload {
   /// A trigger, stored.
-  case message(ChannelMessage)
+  indirect case message(ChannelMessage)
   /// The same trigger once more, under the same id: what the fault `duplicate: CHANNEL` leaves behind.
-  case repeated(ChannelMessage)
+  indirect case repeated(ChannelMessage)
   /// Acknowledged by a consumer: a queue's ack, a topic's offset commit, an engine's completed invocation. `failure` is
   /// the invocation's result, nil for success.
   case acknowledged(message: UInt64, consumer: NodeID, failure: FailureReason? = nil)
   /// A delivery has begun or come back, in a channel that `remembers`.
-  case delivery(DeliveryNote)
+  indirect case delivery(DeliveryNote)
   /// Given up for this consumer.
   case retired(message: UInt64, consumer: NodeID, as: Retirement)
   /// A table's snapshot, and the source offsets it goes up to.
-  case snapshot(Snapshot)
+  indirect case snapshot(Snapshot)
   /// A durable run exists from here on.
-  case runStarted(RunStart)
+  indirect case runStarted(RunStart)
   /// A step of a run is done; replay goes on at `next`. `strand` is the strand's path, empty for the run itself.
   /// `number` counts the steps of the run, or strand, from 1: a log that changes its leader can hold an append twice.
   case stepDone(run: UInt64, strand: [UInt64] = [], step: StepID, next: Int, number: Int)
   /// A run, or a strand of it, waits from here on.
   case waiting(run: UInt64, strand: [UInt64] = [], step: StepID)
   /// A signal or reply that a run waits for, or will.
-  case signalled(Signal)
+  indirect case signalled(Signal)
   /// A terminal error: from here on these compensations run, in this order.
   case compensating(run: UInt64, undos: [Undo], reason: FailureReason)
   /// Nil is success.

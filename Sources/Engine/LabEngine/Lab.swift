@@ -3,7 +3,6 @@ import DesignRules
 package import GraphFile
 import GraphNodes
 import Infrastructure
-import LabWorld
 import Primitives
 public import ProgressGraph
 import Properties

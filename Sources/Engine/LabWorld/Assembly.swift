@@ -30,7 +30,7 @@ extension LabMachine {
   fileprivate static func group(of placement: Deployment.LogPlacement) -> [(machine: LabMachine, store: LabStore)] {
     let log = placement.specification
     guard let descriptor = log.protocol.descriptor else {
-      return [(.ideal(IdealMachine(latency: log.duration("latency") ?? .milliseconds(2))), .ideal(IdealStore()))]
+      return [(LabMachine(IdealMachine(latency: log.duration("latency") ?? .milliseconds(2))), .ideal(IdealStore()))]
     }
     let group = descriptor.init(placement).replicas()
     precondition(group.count == placement.replicas.count, "a log is laid out on the machines that its protocol has")
@@ -45,8 +45,8 @@ extension LabMachine {
 
   /// Tells the writes that may wait for the next sync of a log.
   public static func deferredWrites(of log: LogSpecification) -> @Sendable (LabWrite) -> Bool {
-    let kind = log.protocol
-    return { if case .replica(let write) = $0 { kind.descriptor?.isDeferred(erased: write) ?? false } else { false } }
+    let descriptor = log.protocol.descriptor
+    return { if case .replica(let write) = $0 { descriptor?.isDeferred(erased: write) ?? false } else { false } }
   }
 }
 

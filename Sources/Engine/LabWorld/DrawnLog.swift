@@ -28,7 +28,7 @@ extension Cluster where M == LabMachine {
     if let descriptor = log.runs.descriptor { return snapshot(descriptor) }
     let ideal: Cluster<IdealMachine<Record>> = part(log.replicas) { machine, store in
       guard case .ideal(let machine) = machine, case .ideal(let store) = store else { mistaken() }
-      return (machine, store)
+      return (machine.wrappedValue, store)
     }
     return IdealPicture(log.replicas[0], of: ideal, word: word).picture()
   }

@@ -23,6 +23,7 @@ package struct Series: Equatable, Codable, Sendable {
   }
 
   /// Adds a value that stays constant over an interval, weighted by time.
+  @inline(__always)
   package mutating func add(_ level: Int, from start: SimInstant, to end: SimInstant) {
     var (time, end) = (start.microseconds, min(limit, end.microseconds))
     while time < end, level > 0 {
@@ -45,7 +46,14 @@ package struct Series: Equatable, Codable, Sendable {
     return sum
   }
 
+  @inline(__always)
   private mutating func slot(of time: Int64) -> Int {
+    let slot = Int(time / slotLength)
+    return slot < sums.count ? slot : addSlot(for: time)
+  }
+
+  @inline(never)
+  private mutating func addSlot(for time: Int64) -> Int {
     while time / slotLength >= 2 * Self.slots {
       sums = stride(from: 0, to: sums.count, by: 2).map { first in
         sums[first...].prefix(2).reduce(SimDuration.zero) { $0 + .microseconds($1) }.microseconds

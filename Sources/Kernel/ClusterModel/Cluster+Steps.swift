@@ -12,7 +12,9 @@ extension Cluster {
     var scratch = Scratch()
     let isAlone = machine(of: action).map { instances(of: $0).isEmpty } ?? true
     guard apply(action, into: &scratch) else { return nil }
-    return (scratch.events, isAlone && !scratch.hasSentInstant && !scratch.events.contains(where: involvesOthers))
+    return (
+      scratch.events, isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
+    )
   }
 
   /// The machine at which an action happens: for a message, its receiver. Nil if the message is no longer in flight.

@@ -32,8 +32,10 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   public internal(set) var machine: M
   /// What is durable.
   public internal(set) var store: M.Store
-  public internal(set) var status = Status.up
-  public internal(set) var isPaused = false
+  public internal(set) var status = Status.up { didSet { isRunning = status == .up && !isPaused } }
+  public internal(set) var isPaused = false { didSet { isRunning = status == .up && !isPaused } }
+  /// Able to take an input now. Stored, because the compiler copies the whole slot for a computed property.
+  public private(set) var isRunning = true
   public internal(set) var isRefusing = false
   public internal(set) var incarnation: UInt32 = 0
   var timerTable = TimerTable<M>()
@@ -44,7 +46,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   /// Oldest first; they become durable in this order.
   var pending = Deque<PendingWrite>()
   /// In the order in which they were sent.
-  var held: [HeldMessage] = []
+  var held = Deque<HeldMessage>()
   var writesCompleted: UInt32 = 0
   var nextGeneration: UInt32 = 0
 
@@ -55,9 +57,12 @@ public struct Slot<M: Machine>: Equatable, Sendable {
 
   /// In the order in which they were armed.
   public var timers: [ArmedTimer<M>] { timerTable.all }
-  /// Nil once it has fired or was disarmed.
-  public func timer(generation: UInt32) -> ArmedTimer<M>? { timerTable[generation: generation] }
-
+  /// Nil once it has fired or was disarmed. O(n).
+  public func timer(generation: UInt32) -> M.Timer? {
+    var found: M.Timer?
+    timerTable.visit { if $0.generation == generation { found = $0.timer } }
+    return found
+  }
   /// In the order in which they were opened.
   public var choices: [OpenChoice<M>] { Array(openChoices) }
   /// Nil once it was made or taken back.
@@ -75,16 +80,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
     held.contains { $0.receiver == receiver && isMeant($0.message) }
   }
 
-  /// Able to take an input now.
-  public var isRunning: Bool { status == .up && !isPaused }
-
   // Mutating, because the cluster then works on the slot where it lies: read from outside, it would be copied whole.
-
-  /// Forgets the timer, also one that has fired; nil where it is not armed.
-  mutating func disarm(_ timer: M.Timer) -> ArmedTimer<M>? {
-    if !ripe.isEmpty { removeRipe(timer) }
-    return timerTable.remove(timer)
-  }
 
   /// Removes the open choice; nil where there is none under this token, or none with this option.
   mutating func takeChoice(_ token: M.Timer, offering option: Int? = nil) -> OpenChoice<M>? {
@@ -94,21 +90,15 @@ public struct Slot<M: Machine>: Equatable, Sendable {
     return openChoices.remove(at: position)
   }
 
-  @inline(never)
-  mutating func pacing(of timer: M.Timer) -> Pacing { machine.pacing(of: timer) }
-
   /// Precondition: the timer is not armed.
-  mutating func arm(_ timer: M.Timer, _ range: DurationRange, _ purpose: TimerPurpose, isDurable: Bool) -> ArmedTimer<M>
-  {
+  @inline(__always)
+  mutating func arm(_ request: TimerRequest<M>, isDurable: Bool, at machine: MachineID) -> TimerID {
     let armed = ArmedTimer<M>(
-      timer: timer, range: range, purpose: purpose, isDurable: isDurable, generation: nextGeneration)
+      timer: request.timer, range: request.range, purpose: request.purpose, isDurable: isDurable,
+      generation: nextGeneration)
     nextGeneration &+= 1
-    timerTable.insert(armed)
-    return armed
+    return TimerID(slot: timerTable.insert(armed), generation: armed.generation, machine: machine)
   }
-
-  /// Removes a timer that fires; nil where it is not armed, or the machine takes no input.
-  mutating func takeDue(_ timer: M.Timer) -> ArmedTimer<M>? { isRunning ? timerTable.remove(timer) : nil }
 
   /// Forgets that a durable timer has fired; false where it had not.
   @discardableResult
@@ -137,7 +127,7 @@ extension Slot: Fingerprintable {
     }
     // A sum, because the order in which timers were armed and choices opened decides nothing.
     var armed: UInt64 = 0
-    for timer in timers { armed &+= fingerprinter.fingerprint(ofPart: timer.timer) }
+    timerTable.visit { armed &+= fingerprinter.fingerprint(ofPart: $0.timer) }
     for choice in openChoices {
       var one = Fingerprinter(seed: 1, renaming: fingerprinter.renaming)
       one.feed(choice.token)

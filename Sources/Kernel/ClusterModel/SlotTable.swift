@@ -73,13 +73,16 @@ extension SlotTable: RandomAccessCollection {
 
   /// Lent where it lies: a slot is large.
   public internal(set) subscript(position: Int) -> Slot<M> {
-    _read { yield places[position].slot.pointee }
-    _modify {
-      if !isKnownUniquelyReferenced(&places[position]) { places[position] = Place(places[position].slot.pointee) }
+    @inline(__always) unsafeAddress { UnsafePointer(places[position].slot) }
+    @inline(__always) unsafeMutableAddress {
+      if !isKnownUniquelyReferenced(&places[position]) { unshare(position) }
       places[position].knownFingerprint.store(0, ordering: .relaxed)
-      yield &places[position].slot.pointee
+      return places[position].slot
     }
   }
+
+  @inline(never)
+  private mutating func unshare(_ position: Int) { places[position] = Place(places[position].slot.pointee) }
 }
 
 extension SlotTable: Equatable {

@@ -1,115 +1,135 @@
 import MachineContract
-import Primitives
+public import Primitives
 
-/// The armed timers of one machine. No timer appears twice.
+/// One arming of a timer. A slot of the machine's table is used again, so the generation tells two armings apart.
+public struct TimerID: Hashable, Sendable {
+  let slot: Int32
+  let generation: UInt32
+  public let machine: MachineID
+}
+
+/// The armed timers of one machine: a slab, in which the scheduler finds a timer by slot and the machine by value.
 ///
-/// Most machines have a handful of timers, for which a linear scan is fastest. A broker has one per waiting record and
-/// consumer group, tens of thousands on an event bus, so all but the latest timers are indexed.
+/// Invariants: no timer appears twice; each row is either in the chain of its bucket or in the free list.
 struct TimerTable<M: Machine>: Equatable, Sendable {
-  /// The latest timers, in arming order. All were armed after those in `older`.
-  private var recent = Deque<ArmedTimer<M>>()
-  /// A few fingerprint bits of each timer in `recent`, the latest in the lowest bits. Comparing these bits avoids most
-  /// full comparisons: a timer is looked up before it is armed, and is usually not found.
-  private var tags: UInt64 = 0
-  private var older: Index?
-
-  private struct Index: Sendable {
-    var generationOf = LookupTable<M.Timer, UInt32>()
-    /// The serial number (generation) of each entry of `timers`, ascending. A removed timer leaves nil in `timers`.
-    var generations = Deque<UInt32>()
-    var timers = Deque<ArmedTimer<M>?>()
-
-    subscript(generation: UInt32) -> ArmedTimer<M>? {
-      let position = generations.rank(of: generation)
-      return position < generations.count && generations[position] == generation ? timers[position] : nil
-    }
-
-    mutating func append(_ armed: ArmedTimer<M>) {
-      generationOf[armed.timer] = armed.generation
-      generations.append(armed.generation)
-      timers.append(armed)
-    }
-
-    mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
-      guard let generation = generationOf.removeValue(forKey: timer) else { return nil }
-      let armed = timers[generations.rank(of: generation)].take()
-      while case .some(.none) = timers.first {
-        generations.remove(at: 0)
-        timers.remove(at: 0)
-      }
-      if timers.count > 2 * generationOf.count { closeGaps() }
-      return armed
-    }
-
-    private mutating func closeGaps() {
-      let former = timers
-      (generations, timers) = (Deque(), Deque())
-      for case let armed? in former {
-        generations.append(armed.generation)
-        timers.append(armed)
-      }
-    }
+  /// A slot, and also a bucket of the hash index, so that a copy of the table is one allocation. -1 ends a chain.
+  private struct Row: Sendable {
+    /// Stale in a free row.
+    var armed: ArmedTimer<M>
+    var isUsed = false
+    var hash: UInt32 = 0
+    var next: Int32
+    var firstOfBucket: Int32 = -1
   }
 
-  private static var longestScan: Int { 12 }
-  private static var tagWidth: Int { UInt64.bitWidth / longestScan }
-  private static var tagMask: UInt64 { 1 << tagWidth - 1 }
+  /// The count is zero or a power of two.
+  private var rows: [Row] = []
+  private var firstFree: Int32 = -1
+  private var count: Int32 = 0
 
-  /// All timers, in arming order.
+  /// In arming order.
   var all: [ArmedTimer<M>] {
-    guard let older else { return Array(recent) }
-    return older.timers.compactMap { $0 } + recent
+    var all: [ArmedTimer<M>] = []
+    all.reserveCapacity(Int(count))
+    visit { all.append($0) }
+    if count > 1 { all.sort { $0.generation < $1.generation } }
+    return all
   }
 
-  subscript(generation generation: UInt32) -> ArmedTimer<M>? {
-    recent.last { $0.generation == generation } ?? older?[generation]
+  /// In slot order, which is no part of the state.
+  @inline(__always)
+  func visit(_ body: (ArmedTimer<M>) -> Void) {
+    for slot in rows.indices where rows[slot].isUsed { body(rows[slot].armed) }
   }
 
-  func contains(_ timer: M.Timer) -> Bool {
-    position(ofRecent: timer) != nil || older?.generationOf[timer] != nil
+  @inline(__always)
+  func contains(_ id: TimerID) -> Bool {
+    Int(id.slot) < rows.count && rows[Int(id.slot)].isUsed && rows[Int(id.slot)].armed.generation == id.generation
   }
 
-  /// Adds a newly armed timer. Precondition: the timer is not in the table.
-  mutating func insert(_ armed: ArmedTimer<M>) {
-    if recent.count == Self.longestScan { indexRecent() }
-    tags = tags &<< Self.tagWidth | armed.timer.fingerprint & Self.tagMask
-    recent.append(armed)
+  subscript(slot: Int32) -> ArmedTimer<M> { @inline(__always) get { rows[Int(slot)].armed } }
+
+  @inline(__always)
+  func slot(of timer: M.Timer) -> Int32? {
+    guard count > 0 else { return nil }
+    let hash = M.hash(of: timer)
+    var slot = rows[Int(hash) & (rows.count - 1)].firstOfBucket
+    while slot >= 0, rows[Int(slot)].hash != hash { slot = rows[Int(slot)].next }
+    return slot < 0 ? nil : find(timer, from: slot)
   }
 
-  /// Removes a timer from the table and returns it; nil if the timer is not armed.
-  mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
-    if let position = position(ofRecent: timer) {
-      let later: UInt64 = 1 &<< ((recent.count - 1 - position) * Self.tagWidth) - 1
-      tags = tags &>> Self.tagWidth & ~later | tags & later
-      return recent.remove(at: position)
+  @inline(never)
+  private func find(_ timer: M.Timer, from first: Int32) -> Int32? {
+    var slot = first
+    while slot >= 0, rows[Int(slot)].armed.timer != timer { slot = rows[Int(slot)].next }
+    return slot < 0 ? nil : slot
+  }
+
+  /// Returns the timer's slot. Precondition: the timer is not in the table.
+  @inline(__always)
+  mutating func insert(_ armed: ArmedTimer<M>) -> Int32 {
+    if firstFree < 0 { grow(filling: armed) }
+    let (slot, hash) = (Int(firstFree), M.hash(of: armed.timer))
+    firstFree = rows[slot].next
+    count += 1
+    var rows = rows.mutableSpan
+    let bucket = Int(hash) & (rows.count - 1)
+    rows[slot].armed = armed
+    rows[slot].isUsed = true
+    rows[slot].hash = hash
+    rows[slot].next = rows[bucket].firstOfBucket
+    rows[bucket].firstOfBucket = Int32(slot)
+    return Int32(slot)
+  }
+
+  mutating func remove(at slot: Int32) {
+    count -= 1
+    // After a burst, copies and scans should not pay for its rows. Only an empty table can shrink: ids name slots.
+    if count == 0, rows.count > 64 {
+      self = TimerTable()
+      return
     }
-    defer { if older?.timers.isEmpty == true { older = nil } }
-    return older?.remove(timer)
+    let nextFree = exchange(&firstFree, with: slot)
+    var rows = rows.mutableSpan
+    let (bucket, next) = (Int(rows[Int(slot)].hash) & (rows.count - 1), rows[Int(slot)].next)
+    var previous = Int(rows[bucket].firstOfBucket)
+    if previous == slot {
+      rows[bucket].firstOfBucket = next
+    } else {
+      while rows[previous].next != slot { previous = Int(rows[previous].next) }
+      rows[previous].next = next
+    }
+    rows[Int(slot)].isUsed = false
+    rows[Int(slot)].next = nextFree
   }
 
-  /// Keeps only the timers that survive a crash.
+  /// Keeps only the timers that survive a crash, each in its slot.
   mutating func keepDurable() {
-    let durable = all.filter { $0.isDurable }
-    self = TimerTable()
-    for armed in durable { insert(armed) }
-  }
-
-  private func position(ofRecent timer: M.Timer) -> Int? {
-    var (position, rest) = (recent.count, tags)
-    guard position > 0 else { return nil }
-    let fingerprint = timer.fingerprint
-    while position > 0 {
-      position -= 1
-      if (rest ^ fingerprint) & Self.tagMask == 0, recent[position].timer == timer { return position }
-      rest &>>= Self.tagWidth
+    for slot in rows.indices where count > 0 && rows[slot].isUsed && !rows[slot].armed.isDurable {
+      remove(at: Int32(slot))
     }
-    return nil
   }
 
-  private mutating func indexRecent() {
-    var index = older.take() ?? Index()
-    while !recent.isEmpty { index.append(recent.remove(at: 0)) }
-    older = index
+  var isConsistent: Bool {
+    let used = rows.indices.filter { rows[$0].isUsed }
+    let free = sequence(first: firstFree) { rows[Int($0)].next }.lazy.prefix { $0 >= 0 }.prefix(rows.count + 1)
+    return used.count == count && used.allSatisfy { slot(of: rows[$0].armed.timer) == Int32($0) }
+      && free.count { !rows[Int($0)].isUsed } == rows.count - used.count
+  }
+
+  /// Precondition: every row is used.
+  @inline(never)
+  private mutating func grow(filling armed: ArmedTimer<M>) {
+    let (used, capacity) = (rows.count, max(2, 2 * rows.count))
+    rows.reserveCapacity(capacity)
+    for slot in used..<capacity { rows.append(Row(armed: armed, next: slot + 1 < capacity ? Int32(slot + 1) : -1)) }
+    firstFree = Int32(used)
+    for slot in 0..<used { rows[slot].firstOfBucket = -1 }
+    for slot in 0..<used {
+      let bucket = Int(rows[slot].hash) & (capacity - 1)
+      rows[slot].next = rows[bucket].firstOfBucket
+      rows[bucket].firstOfBucket = Int32(slot)
+    }
   }
 
   static func == (left: TimerTable, right: TimerTable) -> Bool { left.all == right.all }

@@ -15,10 +15,14 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// What the outside may ask of the machine directly: a client's request, an operator's command.
   associatedtype Operation: Fingerprintable, Equatable, Sendable
   /// Room that nested machines reuse between steps, so that a step allocates nothing. Never part of the state.
-  associatedtype Workspace: Sendable = Void
+  associatedtype Workspace = Void
 
   /// Reacts to one input. Never throws: what is impossible traps with context, what is possible is an output.
   mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>)
+
+  /// The same as `step` for the two most frequent inputs. A machine may implement them to avoid building an `Input`.
+  mutating func step(receiving message: Message, from sender: MachineID, into out: inout Outbox<Self>)
+  mutating func step(firing timer: Timer, into out: inout Outbox<Self>)
 
   /// Applies one write, now durable, to the store.
   static func absorb(_ write: Write, into store: inout Store)
@@ -42,7 +46,14 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// Whether somebody waits for what this message sets off, whatever set off the message itself.
   static func isWork(_ message: Message) -> Bool
 
+  /// The work that a request, record or trigger brings; nil for a reply, an acknowledgement or a command.
+  static func work(in message: Message) -> (root: UInt64, path: UInt64)?
+  static func root(of operation: Operation) -> UInt64?
+
   static func makeWorkspace() -> Workspace
+
+  /// An invariant of its state that does not hold between two steps; nil if all do. For tests.
+  var brokenInvariant: String? { get }
 
   // MARK: Connections
 
@@ -79,6 +90,9 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
 
   // MARK: Time
 
+  /// For finding an armed timer. Equal timers have equal hashes.
+  static func hash(of timer: Timer) -> UInt32
+
   /// - Parameter timer: one that is armed.
   func role(of timer: Timer) -> TimerRole
 
@@ -87,7 +101,15 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
 }
 
 extension Machine {
+  public mutating func step(receiving message: Message, from sender: MachineID, into out: inout Outbox<Self>) {
+    step(.message(message, from: sender), into: &out)
+  }
+
+  public mutating func step(firing timer: Timer, into out: inout Outbox<Self>) { step(.timer(timer), into: &out) }
+
   public static func isWork(_ message: Message) -> Bool { false }
+  public static func work(in message: Message) -> (root: UInt64, path: UInt64)? { nil }
+  public static func root(of operation: Operation) -> UInt64? { nil }
   public static func refusal(of message: Message) -> Message? { nil }
   public static func miss(_ operation: Operation) -> MissedOperation<Self>? { nil }
   public static func isInstant(_ message: Message) -> Bool { false }
@@ -98,7 +120,9 @@ extension Machine {
   public mutating func learn(_ write: Write) {}
   public func catchUp(afterCrash: Bool) -> Timer? { nil }
   public func catchUpAfterPause() -> Timer? { nil }
+  public var brokenInvariant: String? { nil }
   public var isIdle: Bool { true }
+  public static func hash(of timer: Timer) -> UInt32 { timer.lookupHash }
   public func role(of timer: Timer) -> TimerRole { .housekeeping }
   public func pacing(of timer: Timer) -> Pacing { .fixed }
 }
@@ -132,7 +156,7 @@ public enum Input<M: Machine>: Equatable, Sendable {
   case invoke(M.Operation)
 }
 
-/// What a machine asks of its driver.
+/// What a machine asks of its driver. An `Outbox` has a method for each case.
 public enum Output<M: Machine>: Equatable, Sendable {
   /// Leaves once every earlier write of this machine, from any step, is durable.
   case send(M.Message, to: MachineID)
@@ -190,73 +214,4 @@ public enum Pacing: Sendable {
 
   /// So many attempts are always made.
   public static let attemptsBeforePolling = 64
-}
-
-/// Where a machine puts its outputs, in order, and its driver takes them out.
-///
-/// Outputs are moved in and out, never copied: destroying and copying values as large as these was a third of what an
-/// action cost.
-public struct Outbox<M: Machine>: Sendable {
-  private var waiting = Deque<Output<M>>()
-  public var workspace: M.Workspace
-  /// False where a run is only measured: observations that are details are then left out where they arise. A machine
-  /// passes it on to those inside it.
-  public var takesDetails = true
-
-  public init() { workspace = M.makeWorkspace() }
-
-  /// What was put in and not taken out, in order.
-  public var outputs: [Output<M>] { Array(waiting) }
-  public var isEmpty: Bool { waiting.count == 0 }
-
-  @inlinable
-  public mutating func send(_ message: consuming M.Message, to peer: MachineID) { append(.send(message, to: peer)) }
-  @inlinable
-  public mutating func sendAhead(_ message: consuming M.Message, to peer: MachineID) {
-    append(.sendAhead(message, to: peer))
-  }
-  @inlinable
-  public mutating func arm(_ timer: M.Timer, after range: DurationRange, purpose: TimerPurpose = .work) {
-    append(.arm(timer, after: range, purpose: purpose))
-  }
-  @inlinable
-  public mutating func armDurably(_ timer: M.Timer, after range: DurationRange, purpose: TimerPurpose = .work) {
-    append(.armDurably(timer, after: range, purpose: purpose))
-  }
-  @inlinable
-  public mutating func disarm(_ timer: M.Timer) { append(.disarm(timer)) }
-  @inlinable
-  public mutating func choose(_ token: M.Timer, weights: [UInt32]) {
-    append(.choose(token, weights: weights))
-  }
-  @inlinable
-  public mutating func persist(_ write: consuming M.Write) { append(.persist(write)) }
-  @inlinable
-  public mutating func commit(_ write: consuming M.Write) { append(.commit(write)) }
-  @inlinable
-  public mutating func observe(_ observation: Observation) { append(.observe(observation)) }
-  @inlinable @inline(__always)
-  public mutating func observe(_ observation: WorkObservation) {
-    if takesDetails || !observation.isDetail { append(.observe(.work(observation))) }
-  }
-  @inlinable @inline(__always)
-  public mutating func observe(_ observation: LogObservation) {
-    if takesDetails || !observation.isDetail { append(.observe(.log(observation))) }
-  }
-
-  public mutating func observe(_ observation: LoadObservation) { append(.observe(.load(observation))) }
-
-  /// Tells of the state that a step leaves. It goes before the last output, which a driver may take as the step
-  /// boundary.
-  public mutating func report(_ observation: LoadObservation) {
-    guard !isEmpty else { return observe(observation) }
-    let last = waiting.remove(at: waiting.count - 1)
-    observe(observation)
-    append(last)
-  }
-
-  public mutating func append(_ output: consuming Output<M>) { waiting.append(output) }
-
-  /// Precondition: it is not empty.
-  public mutating func removeFirst() -> Output<M> { waiting.removeFirst() }
 }

@@ -1,3 +1,5 @@
+import Primitives
+
 // Conversions for a machine that steps a nested machine. All are inlined where both types are known, because generic
 // code would copy every message through run-time type lookups.
 
@@ -19,22 +21,37 @@ extension Input {
   }
 }
 
-extension Output {
-  /// Converts an output of a nested machine into an output of the machine that encloses it.
-  @inlinable @inline(__always)
-  public consuming func map<Outer: Machine>(
-    message: (M.Message) -> Outer.Message, timer: (M.Timer) -> Outer.Timer, write: (M.Write) -> Outer.Write
-  ) -> Output<Outer> {
-    switch consume self {
-    case .send(let content, let receiver): .send(message(content), to: receiver)
-    case .sendAhead(let content, let receiver): .sendAhead(message(content), to: receiver)
-    case .arm(let name, let range, let purpose): .arm(timer(name), after: range, purpose: purpose)
-    case .armDurably(let name, let range, let purpose): .armDurably(timer(name), after: range, purpose: purpose)
-    case .disarm(let name): .disarm(timer(name))
-    case .choose(let token, let weights): .choose(timer(token), weights: weights)
-    case .persist(let record): .persist(write(record))
-    case .commit(let record): .commit(write(record))
-    case .observe(let observation): .observe(observation)
+/// The reusable outbox of a nested machine, kept in the workspace of the enclosing one. It is empty between steps.
+public final class NestedOutbox<M: Machine> {
+  public var outbox = Outbox<M>()
+
+  public init() {}
+}
+
+extension Outbox {
+  /// Moves the outputs of a nested machine to this outbox.
+  @inline(__always)
+  public mutating func take<Inner: Machine>(
+    from inner: inout Outbox<Inner>, withObservations: Bool = true, message: (Inner.Message) -> M.Message,
+    timer: (Inner.Timer) -> M.Timer, write: (Inner.Write) -> M.Write
+  ) {
+    for index in inner.entries.indices {
+      let entry = inner.entries[index]
+      switch entry.kind {
+      case .send, .sendAhead: enter(entry.kind, messages.append(message(inner.messages.removeFirst())), entry.peer)
+      case .arm, .armDurably, .disarm:
+        let asked = inner.timers[entry.position]
+        let request = TimerRequest<M>(timer: timer(asked.timer), range: asked.range, purpose: asked.purpose)
+        enter(entry.kind, timers.append(request))
+      case .choose:
+        let choice = inner.choices.removeFirst()
+        choose(timer(choice.token), weights: choice.weights)
+      case .persist, .commit: enter(entry.kind, writes.append(write(inner.writes.removeFirst())))
+      case .work: if withObservations { observe(inner.work[entry.position]) }
+      case .load: if withObservations { observe(inner.load[entry.position]) }
+      case .log: if withObservations { observe(inner.log[entry.position]) }
+      }
     }
+    inner.reset()
   }
 }

@@ -91,6 +91,16 @@ extension Fingerprintable {
   }
 }
 
+extension Fingerprintable {
+  /// A hash for lookup tables. It omits the final mixing of a fingerprint.
+  @inlinable @inline(__always)
+  public var lookupHash: UInt32 {
+    var fingerprinter = Fingerprinter()
+    feed(into: &fingerprinter)
+    return UInt32(truncatingIfNeeded: (fingerprinter.state &* 0xBF58_476D_1CE4_E5B9) >> 32)
+  }
+}
+
 extension UInt64: Fingerprintable {
   @inlinable
   public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(self) }

@@ -62,7 +62,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
       if case .parked(let since) = statuses[clock] { current.stop(for: standstill - since) }
       return current
     }
-    _modify {
+    @inline(__always) _modify {
       dequeue(clock)
       yield &stored[clock]
     }
@@ -82,6 +82,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
   // MARK: Next item
 
   /// A quick test: false means that no background clock has anything due at or before `instant`.
+  @inline(__always)
   func mayBeDue(by instant: SimInstant) -> Bool {
     !changed.isEmpty || !disturbed.isEmpty && disturbed[0].turn.instant <= instant
       || !quiet.isEmpty && quiet[0].turn.instant <= instant || !parked.isEmpty && turn(ofParked: 0).instant <= instant
@@ -89,16 +90,21 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   /// The first background timer that is due before `next`, the next foreground work, and its clock. A clock
   /// with only routine activity is stopped until that work instead of being returned.
+  @inline(__always)
   mutating func first(before next: Turn?, now: SimInstant) -> (clock: Int, turn: Turn)? {
+    if let next, !mayBeDue(by: next.instant) { return nil }
+    return findFirst(before: next, now: now)
+  }
+
+  private mutating func findFirst(before next: Turn?, now: SimInstant) -> (clock: Int, turn: Turn)? {
     guard let next else {
       enqueueChanged()
       return disturbed.first.map { ($0.clock, $0.turn) }
     }
-    guard mayBeDue(by: next.instant) else { return nil }
     // Background clocks do not stop for work that is scheduled at the end of time, since that wait would never end.
     let gap = next.instant > now && next.instant < .distantFuture ? next.instant - now : nil
-    stopParked(before: next, now: now, for: gap)
-    enqueueChanged()
+    if !parked.isEmpty { stopParked(before: next, now: now, for: gap) }
+    if !changed.isEmpty { enqueueChanged() }
     while let gap, !quiet.isEmpty, quiet[0].turn < next {
       let clock = quiet.remove(at: 0).clock
       while let first = stored[clock].first, first < next { stored[clock].stop(for: gap) }
@@ -112,14 +118,17 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   /// Delays all parked clocks by `gap` in one addition, after unparking each clock that needs a different delay.
   private mutating func stopParked(before next: Turn, now: SimInstant, for gap: SimDuration?) {
-    while !parked.isEmpty, turn(ofParked: 0) < next, gap == nil || turn(ofParked: 0).instant <= now {
+    while !parked.isEmpty, case let first = turn(ofParked: 0), first < next {
+      if let gap, first.instant > now {
+        while turn(ofParked: parked.count - 1) > next { dequeue(parked[parked.count - 1].clock) }
+        standstill = standstill + gap
+        return
+      }
       dequeue(parked[0].clock)
     }
-    guard let gap, !parked.isEmpty, turn(ofParked: 0) < next else { return }
-    while turn(ofParked: parked.count - 1) > next { dequeue(parked[parked.count - 1].clock) }
-    standstill = standstill + gap
   }
 
+  @inline(__always)
   private func turn(ofParked position: Int) -> Turn {
     Turn(instant: parked[position].turn.instant + standstill, sequence: parked[position].turn.sequence)
   }

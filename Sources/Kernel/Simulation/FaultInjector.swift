@@ -9,6 +9,8 @@ import ProgressGraph
 public struct FaultInjector<M: Machine>: Sendable {
   struct Entry: Sendable {
     let fault: PlannedFault<M>
+    /// The trigger, if that is an observation. A plain copy, because every observation is compared with it.
+    fileprivate var point: (pattern: ObservationPattern, nth: Int)?
     /// The number of messages or observations that have matched this fault's trigger so far.
     var matches = 0
     var injectedAt: SimInstant?
@@ -54,6 +56,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   /// Adds a fault to the plan, and returns its index there.
   mutating func add(_ fault: PlannedFault<M>, matches: Int) -> Int {
     entries.append(Entry(fault: fault, matches: matches))
+    if case .observed(let pattern, let nth) = fault.trigger { entries[entries.count - 1].point = (pattern, nth) }
     reviewWatches()
     return entries.count - 1
   }
@@ -86,7 +89,7 @@ public struct FaultInjector<M: Machine>: Sendable {
 
   /// Counts an observation if it matches the fault's trigger. Returns true if it is the match that sets off the fault.
   mutating func isTriggered(_ fault: Int, by observation: WorkObservation, at machine: MachineID) -> Bool {
-    guard case .observed(let pattern, let nth) = entries[fault].fault.trigger, entries[fault].matches < nth,
+    guard let (pattern, nth) = entries[fault].point, entries[fault].matches < nth,
       pattern.machine ?? machine == machine, pattern.fits(observation)
     else { return false }
     entries[fault].matches += 1

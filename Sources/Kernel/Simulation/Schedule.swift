@@ -6,6 +6,9 @@ struct Turn: Comparable, Sendable {
   /// Breaks ties: of two things due at one instant the one scheduled first comes first.
   let sequence: UInt64
 
+  /// Later than all that is scheduled.
+  static var never: Turn { Turn(instant: .distantFuture, sequence: .max) }
+
   static func < (left: Turn, right: Turn) -> Bool {
     left.instant != right.instant ? left.instant < right.instant : left.sequence < right.sequence
   }
@@ -30,113 +33,141 @@ struct Due<Content: Sendable>: Sendable {
   }
 }
 
-/// What is due, earliest first: a binary heap, and apart from it what was known from the start, which would only make
-/// the heap deep.
+/// What is due, earliest first.
+///
+/// A binary heap would do, but most entries would pass through all its levels. So three sorted lists take the common
+/// cases. Which of the four holds an entry decides nothing but the speed.
 struct Schedule<Content: Sendable>: Sendable {
-  private var heap: [Due<Content>] = []
-  /// A few that are due soon, latest first. Most of what is scheduled comes soon, and would pass through every level of
-  /// a heap that is deep with time-outs.
+  private enum Source { case heap, ascending, foreseen }
+
+  /// A few entries that are due soon, latest first.
   private var soon: [Due<Content>] = []
-  /// Up to when something counts as due soon. It decides nothing but the speed.
   private var soonEnds = SimInstant.start
-  /// Latest first.
+  /// Entries that came in the order in which they are due, as timeouts of one length do.
+  private var ascending = Deque<Due<Content>>()
+  /// What was known from the start, earliest first. Copies share it, since only `foreseenTaken` changes.
   private var foreseen: [Due<Content>] = []
+  private var foreseenTaken = 0
+  private var heap: [Due<Content>] = []
+  /// The earliest entry outside `soon`.
+  private var later = (turn: Turn.never, source: Source.heap)
+  /// The earliest of all.
+  private var earliest = Turn.never
 
-  /// Nil where nothing is due. The turn alone: what is due is large, and this is asked several times an action.
-  var first: Turn? { isForeseenFirst ? foreseen.last?.turn : firstInserted }
-  private var firstInserted: Turn? { isSoonFirst ? soon.last?.turn : heap.first?.turn }
+  /// Nil where nothing is due.
+  var first: Turn? { @inline(__always) get { isEmpty ? nil : earliest } }
 
-  var isEmpty: Bool { count == 0 }
-  var count: Int { heap.count + foreseen.count + soon.count }
+  var isEmpty: Bool { @inline(__always) get { earliest.sequence == Turn.never.sequence } }
+  var count: Int { soon.count + ascending.count + foreseen.count - foreseenTaken + heap.count }
 
   /// Everything in the order in which it is due. O(n log n).
-  var inOrder: [Due<Content>] { (heap + foreseen + soon).sorted { $0.precedes($1) } }
-
-  private var isSoonFirst: Bool { !soon.isEmpty && (heap.isEmpty || soon[soon.count - 1].precedes(heap[0])) }
-
-  private var isForeseenFirst: Bool {
-    guard let next = foreseen.last else { return false }
-    return firstInserted.map { next.turn < $0 } ?? true
+  var inOrder: [Due<Content>] {
+    var all: [Due<Content>] = []
+    all.reserveCapacity(count)
+    for due in soon.reversed() { all.append(due) }
+    for due in foreseen[foreseenTaken...] { all.append(due) }
+    for due in heap { all.append(due) }
+    for due in ascending { all.append(due) }
+    all.sort { $0.precedes($1) }
+    return all
   }
 
   /// Adds many at once: costs a sort, and nothing when others come and go.
-  mutating func foresee(_ dues: [Due<Content>]) {
-    foreseen = (foreseen + dues).sorted { $1.precedes($0) }
-  }
+  mutating func foresee(_ dues: [Due<Content>]) { replaceAll(with: inOrder + dues) }
 
   mutating func insert(_ due: Due<Content>) {
-    guard due.turn.instant <= soonEnds, soon.count < 32 else { return push(due) }
-    soon.append(due)
-    soon.withUnsafeMutableBufferPointer { soon in
-      var hole = soon.count - 1
-      while hole > 0, soon[hole - 1].precedes(due) {
-        soon[hole] = soon[hole - 1]
-        hole -= 1
-      }
-      soon[hole] = due
-    }
+    if due.turn < earliest { earliest = due.turn }
+    if due.turn.instant <= soonEnds, soon.count < 32 { return insertSoon(due) }
+    let isAscending = ascending.isEmpty || ascending[ascending.count - 1].precedes(due)
+    if isAscending { ascending.append(due) } else { push(due) }
+    if due.turn < later.turn { later = (due.turn, isAscending ? .ascending : .heap) }
   }
 
-  private mutating func clearSoon() {
-    while let due = soon.popLast() { push(due) }
-  }
-
-  private mutating func push(_ due: Due<Content>) {
-    heap.append(due)
-    var hole = heap.count - 1
-    while hole > 0 {
-      let parent = (hole - 1) / 2
-      guard due.precedes(heap[parent]) else { break }
-      heap[hole] = heap[parent]
-      hole = parent
-    }
-    heap[hole] = due
-  }
-
+  @inline(__always)
   mutating func popFirst() -> Due<Content>? {
-    guard let due = isForeseenFirst ? foreseen.popLast() : isSoonFirst ? soon.popLast() : popHeap() else { return nil }
+    guard !isEmpty else { return nil }
+    let due = earliest == later.turn ? popLater() : soon.removeLast()
+    earliest = soon.isEmpty ? later.turn : min(later.turn, soon[soon.count - 1].turn)
     soonEnds = due.turn.instant + .milliseconds(50)
     return due
   }
 
-  private mutating func popHeap() -> Due<Content>? {
-    guard let first = heap.first, let last = heap.popLast() else { return nil }
-    if !heap.isEmpty { settle(last, at: 0) }
-    return first
-  }
-
   /// Takes out what is meant, in the order in which it was due. O(n log n).
   mutating func remove(where isMeant: (Due<Content>) -> Bool) -> [Due<Content>] {
-    let taken = inOrder.filter(isMeant)
-    guard !taken.isEmpty else { return [] }
-    clearSoon()
-    // What is sorted is a heap.
-    heap = heap.filter { !isMeant($0) }.sorted { $0.precedes($1) }
-    foreseen.removeAll(where: isMeant)
+    var (taken, kept): ([Due<Content>], [Due<Content>]) = ([], [])
+    for due in inOrder { if isMeant(due) { taken.append(due) } else { kept.append(due) } }
+    if !taken.isEmpty { replaceAll(with: kept) }
     return taken
   }
 
-  /// Moves everything to another instant, to which the order is kept. O(n).
+  /// Moves everything to another instant. O(n log n).
   mutating func move(_ instant: (Due<Content>) -> SimInstant) {
-    clearSoon()
-    for position in heap.indices { heap[position].turn.instant = instant(heap[position]) }
-    for position in stride(from: heap.count / 2 - 1, through: 0, by: -1) { settle(heap[position], at: position) }
-    for position in foreseen.indices { foreseen[position].turn.instant = instant(foreseen[position]) }
-    foreseen.sort { $1.precedes($0) }
+    replaceAll(with: inOrder.map { Due(instant: instant($0), sequence: $0.turn.sequence, content: $0.content) })
   }
 
-  private mutating func settle(_ due: Due<Content>, at position: Int) {
-    heap.withUnsafeMutableBufferPointer { heap in
-      var hole = position
-      while true {
-        var child = 2 * hole + 1
-        guard child < heap.count else { break }
-        if child + 1 < heap.count, heap[child + 1].turn < heap[child].turn { child += 1 }
-        guard heap[child].turn < due.turn else { break }
-        heap[hole] = heap[child]
-        hole = child
-      }
-      heap[hole] = due
+  private mutating func replaceAll(with dues: [Due<Content>]) {
+    self = Schedule()
+    foreseen = dues.sorted { $0.precedes($1) }
+    findLater()
+    earliest = later.turn
+  }
+
+  @inline(__always)
+  private mutating func insertSoon(_ due: Due<Content>) {
+    var hole = soon.count
+    soon.append(due)
+    guard hole > 0, soon[hole - 1].precedes(due) else { return }
+    var soon = soon.mutableSpan
+    while hole > 0, soon[hole - 1].precedes(due) {
+      soon[hole] = soon[hole - 1]
+      hole -= 1
     }
+    soon[hole] = due
+  }
+
+  private mutating func popLater() -> Due<Content> {
+    defer { findLater() }
+    switch later.source {
+    case .heap: return popHeap()
+    case .ascending: return ascending.removeFirst()
+    case .foreseen:
+      foreseenTaken += 1
+      return foreseen[foreseenTaken - 1]
+    }
+  }
+
+  @inline(__always)
+  private mutating func findLater() {
+    later = (heap.isEmpty ? .never : heap[0].turn, .heap)
+    if !ascending.isEmpty, ascending[0].turn < later.turn { later = (ascending[0].turn, .ascending) }
+    if foreseenTaken < foreseen.count, foreseen[foreseenTaken].turn < later.turn {
+      later = (foreseen[foreseenTaken].turn, .foreseen)
+    }
+  }
+
+  private mutating func push(_ due: Due<Content>) {
+    heap.append(due)
+    var heap = heap.mutableSpan
+    var hole = heap.count - 1
+    while hole > 0, due.precedes(heap[(hole - 1) / 2]) {
+      heap[hole] = heap[(hole - 1) / 2]
+      hole = (hole - 1) / 2
+    }
+    heap[hole] = due
+  }
+
+  private mutating func popHeap() -> Due<Content> {
+    let (first, last) = (heap[0], heap.removeLast())
+    guard !heap.isEmpty else { return first }
+    var heap = heap.mutableSpan
+    var hole = 0
+    while case var child = 2 &* hole &+ 1, child < heap.count {
+      if child &+ 1 < heap.count, heap[child &+ 1].turn < heap[child].turn { child &+= 1 }
+      guard heap[child].turn < last.turn else { break }
+      heap[hole] = heap[child]
+      hole = child
+    }
+    heap[hole] = last
+    return first
   }
 }

@@ -141,7 +141,7 @@ extension Simulator {
   private mutating func jumpClock(of machine: MachineID, by distance: SimDuration) {
     let now = now
     let moved: (Due<Content>) -> SimInstant = { due in
-      guard case .fire(machine, _) = due.content else { return due.turn.instant }
+      guard case .fire(let id) = due.content, id.machine == machine else { return due.turn.instant }
       return max(now, due.turn.instant + (.zero - distance))
     }
     work.move(moved)

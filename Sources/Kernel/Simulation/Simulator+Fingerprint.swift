@@ -69,11 +69,11 @@ extension Simulator: Fingerprintable {
     case .deliver(let id):
       fingerprinter.feed(1 as UInt64)
       feed(envelope: id, into: &fingerprinter)
-    case .fire(let machine, let generation):
+    case .fire(let id):
       fingerprinter.feed(2 as UInt64)
-      fingerprinter.feed(machine)
+      fingerprinter.feed(id.machine)
       // A timer that is no longer armed fires for nobody.
-      let armed = cluster[machine].timer(generation: generation)
+      let armed = cluster[id]
       fingerprinter.feed(armed.map { $0.timer })
     case .completeWrite(let machine, let incarnation):
       fingerprinter.feed(3 as UInt64)

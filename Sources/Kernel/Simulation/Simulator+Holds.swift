@@ -1,10 +1,10 @@
-public import ClusterModel
+import ClusterModel
 public import MachineContract
 public import Primitives
 public import ProgressGraph
 
 /// A planned race (a `hold` fault): the piece of work to delay, and the events that must happen before it continues.
-public struct PlannedHold<M: Machine>: Sendable {
+public final class PlannedHold<M: Machine>: Sendable {
   /// A kind of event whose occurrences are counted, to decide when a `hold` fault starts and stops delaying work.
   public enum Sign: Sendable {
     /// A request, record or trigger reaches one of the machines that the `hold` fault watches.
@@ -19,15 +19,11 @@ public struct PlannedHold<M: Machine>: Sendable {
   let nth: Int
   let end: Sign
   let times: Int
-  /// Whether an action delivers a request, record or trigger, as opposed to a reply or an acknowledgement.
-  let bringsWork: @Sendable (Action<M>, Cluster<M>) -> Bool
 
   public init(
-    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int,
-    bringsWork: @escaping @Sendable (Action<M>, Cluster<M>) -> Bool
+    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int
   ) {
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
-    self.bringsWork = bringsWork
   }
 }
 
@@ -40,6 +36,12 @@ extension PlannedHold.Sign {
     case (.access(let step), .row(let event)): event.step == step && event.outcome != .stale
     case (.access, _), (.arrival, _): false
     }
+  }
+}
+
+extension Cluster {
+  fileprivate func isDeadline(_ timer: ArmedTimer<M>, of machine: MachineID) -> Bool {
+    timer.purpose == .expiry || self[machine].machine.role(of: timer.timer) == .deadline
   }
 }
 
@@ -67,50 +69,47 @@ extension Simulator {
     var point: WorkObservation?
     var held: (content: Content, left: SimDuration)?
 
-    var freezes: Bool { held.map { !$0.content.comesFromOutside } ?? false }
+    /// True while it holds work for which a caller may be waiting.
+    var freezes = false
   }
 
   /// The most actions for which a `hold` fault delays work. After that, the awaited event is assumed to need that work.
   private static var longestHold: Int { 20_000 }
 
   /// The number of planned `hold` faults that have started to delay work.
-  public var begunHolds: Int { holds.count { $0.stage != .watching } }
+  public var begunHolds: Int { @inline(__always) get { holds.indices.count { holds[$0].stage != .watching } } }
 
   /// Whether the last planned `hold` fault ended as planned, because the event that it waited for happened.
   public var isLastHoldOvertaken: Bool { holds.last.map { $0.overtakers >= $0.plan.times } ?? false }
 
-  private var isFrozen: Bool { holds.contains { $0.freezes } }
+  private var isFrozen: Bool { @inline(__always) get { holds.indices.contains { holds[$0].freezes } } }
 
   mutating func watchIfHold(_ fault: Int) {
     guard case .hold(let plan) = injector.entries[fault].fault.trigger else { return }
     holds.append(Hold(fault: fault, plan: plan, matches: injector.entries[fault].matches))
+    hasOpenHolds = true
   }
 
   // MARK: Counting arrivals
 
-  struct ArrivalCounter: Sendable {
-    let bringsWork: @Sendable (Action<M>, Cluster<M>) -> Bool
-    /// Indexed by machine.
-    var counts: [Int]
-  }
-
-  var watchesArrivals: Bool { !holds.isEmpty || arrivalCounter != nil }
+  var watchesArrivals: Bool { @inline(__always) get { hasOpenHolds || arrivalCounts != nil } }
 
   /// Counts arrivals exactly as a `hold` fault at the end of the plan would, so that one can be included later.
-  public mutating func countArrivals(where bringsWork: @escaping @Sendable (Action<M>, Cluster<M>) -> Bool) {
-    arrivalCounter = ArrivalCounter(bringsWork: bringsWork, counts: Array(repeating: 0, count: cluster.slots.count))
-  }
+  public mutating func countArrivals() { arrivalCounts = Array(repeating: 0, count: cluster.slots.count) }
+
+  public mutating func stopCountingArrivals() { arrivalCounts = nil }
 
   /// The arrivals since `countArrivals` at the machines that a hold watches.
+  @inline(__always)
   public func arrivalCount(for hold: PlannedHold<M>) -> Int {
-    guard let arrivalCounter else { preconditionFailure("arrivals are not counted") }
-    return hold.machines.reduce(0) { $0 + arrivalCounter.counts[$1.index] }
+    guard let arrivalCounts else { preconditionFailure("arrivals are not counted") }
+    return hold.machines.reduce(0) { $0 + arrivalCounts[$1.index] }
   }
 
   // MARK: Holding
 
   mutating func showHolds(_ observation: WorkObservation, at machine: MachineID) {
-    for hold in holds.indices {
+    for hold in holds.indices where holds[hold].stage != .over {
       if holds[hold].stage == .holding, holds[hold].plan.end.fits(observation) { overtake(hold) }
       guard holds[hold].stage == .watching, holds[hold].plan.start.fits(observation), isDue(hold, at: machine)
       else { continue }
@@ -119,12 +118,10 @@ extension Simulator {
   }
 
   /// Withholds a timer, returning true, if it would resume work that a `hold` fault delays, or is a frozen deadline.
-  mutating func isHeld(_ timer: ArmedTimer<M>, of machine: MachineID, for wait: SimDuration) -> Bool {
-    let content = Content.fire(machine, generation: timer.generation)
-    guard timer.purpose != .background, cluster[machine].timer(generation: timer.generation) != nil else {
-      return false
-    }
-    if isDeadline(timer, of: machine) {
+  mutating func isHeld(_ id: TimerID, for wait: SimDuration) -> Bool {
+    let (content, machine) = (Content.fire(id), id.machine)
+    guard let timer = cluster[id], timer.purpose != .background else { return false }
+    if cluster.isDeadline(timer, of: machine) {
       if isFrozen { frozen.append((content, wait)) }
       return isFrozen
     }
@@ -136,10 +133,10 @@ extension Simulator {
 
   /// Returns true, and withholds the work, if a `hold` fault delays this work as it arrives at the machine.
   mutating func isHeld(_ content: Content, _ action: Action<M>, at machine: MachineID) -> Bool {
-    guard cluster[machine].isRunning else { return false }
-    let concerned = holds.indices.filter {
-      holds[$0].stage != .over && holds[$0].plan.machines.contains(machine)
-        && holds[$0].plan.bringsWork(action, cluster)
+    guard cluster[machine].isRunning, cluster.bringsWork(action) else { return false }
+    var concerned = SmallList<Int>()
+    for hold in holds.indices where holds[hold].stage != .over && holds[hold].plan.machines.contains(machine) {
+      concerned.append(hold)
     }
     for hold in concerned where holds[hold].stage == .watching && holds[hold].plan.start.isArrival {
       guard isDue(hold, at: machine) else { continue }
@@ -147,7 +144,7 @@ extension Simulator {
       return true
     }
     for hold in concerned where holds[hold].stage == .holding && holds[hold].plan.end.isArrival { overtake(hold) }
-    if arrivalCounter?.bringsWork(action, cluster) == true { arrivalCounter?.counts[machine.index] += 1 }
+    arrivalCounts?[machine.index] += 1
     return false
   }
 
@@ -161,20 +158,16 @@ extension Simulator {
   private mutating func begin(_ hold: Int, _ content: Content, left: SimDuration) {
     let wasFrozen = isFrozen
     (holds[hold].stage, holds[hold].held) = (.holding, (content, left))
+    holds[hold].freezes = !content.comesFromOutside
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
     guard isFrozen, !wasFrozen else { return }
     // Unschedule deadlines, and also disarmed timers: simulated time would jump to those once nothing else is due.
-    let deadlines = work.inOrder.filter { due in
-      guard case .fire(let machine, let generation) = due.content else { return false }
-      return cluster[machine].timer(generation: generation).map { isDeadline($0, of: machine) } ?? true
+    let deadlines = work.remove { [cluster] due in
+      guard case .fire(let id) = due.content else { return false }
+      return cluster[id].map { cluster.isDeadline($0, of: id.machine) } ?? true
     }
-    let sequences = Set(deadlines.map { $0.turn.sequence })
-    frozen = work.remove { sequences.contains($0.turn.sequence) }.map { ($0.content, $0.turn.instant - now) }
-  }
-
-  private func isDeadline(_ timer: ArmedTimer<M>, of machine: MachineID) -> Bool {
-    timer.purpose == .expiry || cluster[machine].machine.role(of: timer.timer) == .deadline
+    frozen = deadlines.map { ($0.content, $0.turn.instant - now) }
   }
 
   // MARK: Releasing
@@ -199,6 +192,8 @@ extension Simulator {
 
   mutating func release(_ hold: Int) {
     holds[hold].stage = .over
+    holds[hold].freezes = false
+    hasOpenHolds = holds.contains { $0.stage != .over }
     guard let held = holds[hold].held.take() else { return }
     lastDelayed = max(lastDelayed, now)
     interfere(.releasedWork(holds[hold].machine, holds[hold].point))

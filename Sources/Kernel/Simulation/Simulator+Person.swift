@@ -56,10 +56,10 @@ extension Simulator {
     case .deliver(let id):
       guard let envelope = cluster[id], !cluster[envelope.to].isPaused else { return [] }
       return [(content, .deliver(id))]
-    case .fire(let machine, let generation):
-      let armed = cluster[machine].timer(generation: generation)
-      guard let armed, cluster[machine].isRunning else { return [] }
-      return [(content, .fire(machine, armed.timer))]
+    case .fire(let id):
+      let armed = cluster[id]
+      guard let armed, cluster[id.machine].isRunning else { return [] }
+      return [(content, .fire(id.machine, armed.timer))]
     case .completeWrite(let machine, let incarnation):
       guard cluster[machine].incarnation == incarnation, cluster[machine].isRunning else { return [] }
       return [(content, .completeWrite(machine))]
@@ -102,8 +102,8 @@ extension Simulator {
   private mutating func take(_ upcoming: Upcoming) {
     let isMeant: (Due<Content>) -> Bool = { $0.turn == upcoming.turn }
     outstanding -= work.remove(where: isMeant).count { $0.content.comesFromOutside }
-    guard case .fire(let machine, _) = upcoming.content, upcoming.purpose == .background else { return }
-    background[background.clock(of: machine)].remove(where: isMeant)
+    guard case .fire(let id) = upcoming.content, upcoming.purpose == .background else { return }
+    background[background.clock(of: id.machine)].remove(where: isMeant)
   }
 
   // MARK: Healing and breaking by hand

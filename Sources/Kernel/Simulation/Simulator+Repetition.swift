@@ -58,8 +58,8 @@ extension Simulator {
 
   /// False for a timer that was disarmed, which stays in the schedule until it is due.
   private func isPending(_ content: Content) -> Bool {
-    guard case .fire(let machine, let generation) = content else { return true }
-    return cluster[machine].timer(generation: generation) != nil
+    guard case .fire(let id) = content else { return true }
+    return cluster.isArmed(id)
   }
 }
 

@@ -55,7 +55,8 @@ extension Simulator {
     lazyDisks[disk].unsynced = []
   }
 
-  private func lazyDisk(of machine: MachineID) -> Int? { lazyDisks.firstIndex { $0.machine == machine } }
+  @inline(__always)
+  private func lazyDisk(of machine: MachineID) -> Int? { lazyDisks.indices.first { lazyDisks[$0].machine == machine } }
 
   /// Schedules the completion of all unsynced writes.
   private mutating func sync(_ disk: Int) {

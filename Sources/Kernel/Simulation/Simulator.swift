@@ -44,7 +44,7 @@ public struct Simulator<M: Machine>: Sendable {
   /// Small, because schedules move it about: what is large is named by where it stands.
   enum Content: Sendable {
     case deliver(EnvelopeID)
-    case fire(MachineID, generation: UInt32)
+    case fire(TimerID)
     case completeWrite(MachineID, incarnation: UInt32)
     case choose(MachineID, generation: UInt32, option: Int)
     /// A planned action.
@@ -95,8 +95,10 @@ public struct Simulator<M: Machine>: Sendable {
   var slowness: [SimDuration]
   /// In the order of the plan.
   var holds: [Hold] = []
-  /// Nil unless `countArrivals` was called.
-  var arrivalCounter: ArrivalCounter?
+  /// True while one of `holds` is not over.
+  var hasOpenHolds = false
+  /// Indexed by machine; nil unless `countArrivals` was called.
+  var arrivalCounts: [Int]?
   /// The deadlines that stand still while a hold lasts, each with the time that it has left.
   var frozen: [(content: Content, left: SimDuration)] = []
   /// Machines that a deploy waits for.
@@ -105,9 +107,9 @@ public struct Simulator<M: Machine>: Sendable {
   /// What came due while its machine was paused, and durable timers of machines that are down, by machine.
   private(set) var deferred: [[Content]]
   /// Pieces of work in flight: messages, writes, armed timers.
-  private var workInFlight = 0
+  private(set) var workInFlight = 0
   /// Armed timers that nobody waits for, and that keep to the clock of the work all the same.
-  private var expiriesInFlight = 0
+  private(set) var expiriesInFlight = 0
   /// What is yet to come from outside: the rest of the load, and of the faults whose time is known.
   var outstanding = 0
 
@@ -152,8 +154,11 @@ public struct Simulator<M: Machine>: Sendable {
   /// How much longer each piece of work takes at a machine now.
   public func slowness(of machine: MachineID) -> SimDuration { slowness[machine.index] }
 
-  /// What the last action did, in order.
+  /// What the last action did, in order. Incomplete after `hurry`.
   public var events: [Event<M>] { scratch.events }
+
+  /// The last action's cues and outputs, also after `hurry`.
+  public var record: ActionRecord<M> { @inline(__always) get { scratch.record } }
 
   /// Why a simulation does not go on.
   public enum Rest: Equatable, Sendable {
@@ -174,25 +179,35 @@ public struct Simulator<M: Machine>: Sendable {
   ///
   /// - Parameter limit: nothing later than this happens.
   public mutating func advance(until limit: SimInstant) -> Advance {
+    var action: Action<M>?
+    if let rest = act(until: limit, naming: &action) { return .rested(rest) }
+    guard let action else { preconditionFailure("`slowDown` comes between `hurry` and `advance`") }
+    return .acted(action)
+  }
+
+  /// - Parameter action: what was done. An untraced run does not name its deliveries and timers.
+  /// - Returns: nil if there was an action to do.
+  private mutating func act(until limit: SimInstant, naming action: inout Action<M>?) -> Rest? {
     // Those of the start, before any action, are told with the first one.
-    if steps > 0, !interferences.isEmpty { interferences.removeAll() }
+    if !interferences.isEmpty, steps > 0 { interferences.removeAll() }
     while true {
-      if !decisions.isEmpty {
-        if let action = carryOut(decisions.removeFirst()), perform(action) { return .acted(action) }
-        continue
+      if !decisions.isEmpty || injector.isInjecting {
+        if perform(nextUrgent(), naming: &action) { return nil }
+      } else if let content = nextDue(until: limit) {
+        if perform(content, naming: &action) { return nil }
+      } else if !abandonHold() {
+        return rest(at: limit)
       }
-      if injector.isInjecting {
-        let (fault, operation) = injector.dequeue()
-        noteInjection(of: fault)
-        if let action = carryOut(operation), perform(action) { return .acted(action) }
-        continue
-      }
-      guard let content = nextDue(until: limit) else {
-        if abandonHold() { continue }
-        return .rested(rest(at: limit))
-      }
-      if let action = action(for: content), perform(action) { return .acted(action) }
     }
+  }
+
+  /// What a person has decided, or else a fault that has just become due.
+  @inline(never)
+  private mutating func nextUrgent() -> Action<M>? {
+    guard decisions.isEmpty else { return carryOut(decisions.removeFirst()) }
+    let (fault, operation) = injector.dequeue()
+    noteInjection(of: fault)
+    return carryOut(operation)
   }
 
   /// What is left runs out unnoticed.
@@ -205,13 +220,31 @@ public struct Simulator<M: Machine>: Sendable {
     return .stuck
   }
 
+  @inline(__always)
+  private mutating func perform(_ content: Content, naming action: inout Action<M>?) -> Bool {
+    if case .fire(let id) = content {
+      guard cluster.isArmed(id) else { return false }
+      if !scratch.options.isTraced, cluster.fire(id, into: &scratch) { return endAction() }
+    } else if case .deliver(let id) = content, !scratch.options.isTraced, !watchesArrivals {
+      if cluster.deliver(id, into: &scratch) { return endAction() }
+    }
+    return perform(self.action(for: content), naming: &action)
+  }
+
   /// Returns false for what is void by now, such as the second crash of a machine that is down: it is no step of the
   /// run, because a replay could not do it.
-  private mutating func perform(_ action: Action<M>) -> Bool {
-    guard cluster.apply(action, into: &scratch) else { return false }
+  @inline(never)
+  private mutating func perform(_ next: Action<M>?, naming action: inout Action<M>?) -> Bool {
+    guard let next, cluster.apply(next, into: &scratch) else { return false }
+    action = next
+    return endAction()
+  }
+
+  @inline(__always)
+  private mutating func endAction() -> Bool {
     steps += 1
     takeInEvents()
-    if !holds.isEmpty { reviewHolds() }
+    if hasOpenHolds { reviewHolds() }
     if !draining.isEmpty { hastenDrains() }
     return true
   }
@@ -220,20 +253,27 @@ public struct Simulator<M: Machine>: Sendable {
 // MARK: - Runs that nobody looks into
 
 extension Simulator {
-  /// Does the action that `advance` would do, and tells of it by `cues`. Where nothing else is due between two steps of
+  /// Does the action that `advance` would do, and leaves its `record`. Where nothing else is due between two steps of
   /// a handler, their boundary is neither armed nor scheduled.
   ///
   /// The cluster may lack that timer afterwards: call `slowDown` before looking at it, or going on in any other way.
-  /// - Parameter tellsDetails: false leaves those observations out, as long as no fault waits for one.
+  /// - Parameters:
+  ///   - limit: nothing later than this happens.
+  ///   - tellsDetails: false omits the observations with `isDetail`, unless a fault waits for one.
+  ///   - keepsCause: fills in `record.cause`.
   /// - Returns: nil where there was an action to do.
-  public mutating func hurry(until limit: SimInstant, tellsDetails: Bool = true) -> Rest? {
-    (scratch.isHurried, scratch.takesDetails) = (true, tellsDetails || injector.watchesWork || !holds.isEmpty)
-    guard let machine = scratch.boundary?.machine, now <= limit, slowness[machine.index] == .zero,
+  public mutating func hurry(until limit: SimInstant, tellsDetails: Bool = true, keepsCause: Bool = false) -> Rest? {
+    scratch.options.isTraced = false
+    scratch.options.defersBoundary = !hasOpenHolds
+    scratch.options.keepsCause = keepsCause
+    scratch.options.detail = tellsDetails || injector.watchesWork || !holds.isEmpty ? .work : .measures
+    guard let machine = scratch.boundary, now <= limit, slowness[machine.index] == .zero,
       !injector.isInjecting, decisions.isEmpty, work.first?.instant ?? .distantFuture > now,
-      !background.mayBeDue(by: now), holds.isEmpty, draining.isEmpty
+      !background.mayBeDue(by: now), !hasOpenHolds, draining.isEmpty
     else {
       armBoundary()
-      return if case .rested(let rest) = advance(until: limit) { rest } else { nil }
+      var action: Action<M>?
+      return act(until: limit, naming: &action)
     }
     sequence += 1
     steps += 1
@@ -242,15 +282,13 @@ extension Simulator {
     return nil
   }
 
-  /// What the last action of `hurry` did, in order.
-  public var cues: [Cue<M>] { scratch.cues }
-
   /// Leaves the run as `advance` would have left it, but for the events of its last action.
   public mutating func slowDown() {
     armBoundary()
-    (scratch.isHurried, scratch.takesDetails) = (false, true)
+    scratch.options = .init()
   }
 
+  @inline(__always)
   mutating func armBoundary() {
     guard scratch.boundary != nil else { return }
     cluster.armBoundary(into: &scratch)
@@ -283,14 +321,16 @@ extension Simulator {
   }
 
   /// The action that is now due; nil where it became void in the meantime, or waits for a paused machine.
+  @inline(never)
   mutating func action(for content: Content) -> Action<M>? {
     switch content {
     case .deliver(let id):
       guard let receiver = cluster.receiver(of: id) else { return nil }
       if watchesArrivals, isHeld(content, .deliver(id), at: receiver) { return nil }
       return unlessPaused(receiver, content, .deliver(id))
-    case .fire(let machine, let generation):
-      guard let armed = cluster[machine].timer(generation: generation) else { return nil }
+    case .fire(let id):
+      guard let armed = cluster[id] else { return nil }
+      let machine = id.machine
       // Only a durable timer is still armed where its machine is down.
       if cluster[machine].status == .crashed { return putOff(content, until: machine) }
       return unlessPaused(machine, content, .fire(machine, armed.timer))
@@ -337,77 +377,60 @@ extension Simulator {
 
 extension Simulator {
   private mutating func takeInEvents() {
-    defer { if !lazyDisks.isEmpty { syncForHeldMessages() } }
-    guard scratch.isHurried else {
-      for event in scratch.events { takeIn(event) }
-      return
-    }
-    for position in scratch.cues.indices {
-      switch scratch.cues[position] {
+    let record = scratch.record
+    workInFlight -= record.ended.work
+    expiriesInFlight -= record.ended.expiries
+    for position in record.cues.indices {
+      switch record.cues[position] {
+      case .work(let position, let machine):
+        if injector.watchesWork { planFaults(triggeredBy: record.outbox.work[position], at: machine) }
+        if hasOpenHolds { showHolds(record.outbox.work[position], at: machine) }
+      case .load: break
       case .sent(let id, let purpose): sent(id, purpose)
-      case .delivered(let purpose): if purpose == .work { workInFlight -= 1 }
-      case .armed(let machine, let timer): armed(timer, of: machine)
-      case .timerEnded(let purpose): count(purpose, -1)
-      case .observed(let machine, let observation): observed(observation, of: machine)
-      case .event(let position): takeIn(scratch.events[position])
+      case .armed(let request, let id): armed(record.outbox.timers[request], as: id)
+      case .choiceOpened(let position, let machine): opened(record.choices[position], at: machine)
+      case .writeStarted(let machine, let purpose): startWrite(at: machine, purpose)
+      case .crashed(let machine): crashed(machine)
+      case .recovered(let machine): resume(machine)
+      case .disturbed(let machine): background.disturb(machine, at: now)
+      // A log that starts with its leader has nothing to recover from.
+      case .newEpoch(let machine): if steps > 0 { background.disturb(machine, at: now) }
       }
     }
+    if record.waitsForDisk, !lazyDisks.isEmpty { syncForHeldMessages() }
   }
 
-  private mutating func takeIn(_ event: Event<M>) {
-    switch event {
-    case .sent(let id): if let purpose = cluster[id]?.purpose { sent(id, purpose) }
-    case .armed(let machine, let timer): armed(timer, of: machine)
-    case .disarmed(_, let timer), .fired(_, let timer):
-      count(timer.purpose, -1)
-    case .choiceOpened(let machine, let choice):
-      if choice.purpose == .work { workInFlight += 1 }
-      let option = decide(choice)
-      schedule(.choose(machine, generation: choice.generation, option: option), at: now)
-    case .chosen(_, let choice, _), .choiceAbandoned(_, let choice):
-      if choice.purpose == .work { workInFlight -= 1 }
-    case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope):
-      if envelope.purpose == .work { workInFlight -= 1 }
-    case .writeStarted(let machine, let purpose): startWrite(at: machine, purpose)
-    case .writeCompleted(_, let purpose), .writeAbandoned(_, let purpose):
-      if purpose == .work { workInFlight -= 1 }
-    case .resumed(let machine):
-      background.disturb(machine, at: now)
-      resume(machine)
-    case .observed(let machine, let observation): observed(observation, of: machine)
-    case .crashed(let machine, _, _):
-      background.disturb(machine, at: now)
-      forgetUnsynced(at: machine)
-      deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
-      // A crash ends a pause: what waited for its end arrives at a machine that is down.
-      resume(machine)
-    case .restarted(let machine):
-      background.disturb(machine, at: now)
-      resume(machine)
-    case .paused(let machine): background.disturb(machine, at: now)
-    case .severed(let from, let to), .healed(let from, let to):
-      background.disturb(from, at: now)
-      background.disturb(to, at: now)
-    case .refusing, .accepting: break
-    }
+  @inline(never)
+  private mutating func opened(_ choice: OpenChoice<M>, at machine: MachineID) {
+    if choice.purpose == .work { workInFlight += 1 }
+    let option = decide(choice)
+    schedule(.choose(machine, generation: choice.generation, option: option), at: now)
   }
 
-  private mutating func armed(_ timer: ArmedTimer<M>, of machine: MachineID) {
+  @inline(never)
+  private mutating func crashed(_ machine: MachineID) {
+    forgetUnsynced(at: machine)
+    deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
+    // A crash ends a pause: what waited for its end arrives at a machine that is down.
+    resume(machine)
+  }
+
+  private mutating func armed(_ timer: TimerRequest<M>, as id: TimerID) {
     count(timer.purpose, 1)
     if timer.purpose != .background, timer.range.isRandom { lastRandomTimer = steps }
-    let wait = paced(timers.draw(timer.range), timer, of: machine)
-    if !holds.isEmpty, isHeld(timer, of: machine, for: wait) { return }
-    schedule(.fire(machine, generation: timer.generation), at: now + wait, timer.purpose)
+    let wait = paced(timers.draw(timer.range), timer, of: id.machine)
+    if hasOpenHolds, isHeld(id, for: wait) { return }
+    schedule(.fire(id), at: now + wait, timer.purpose)
   }
 
   /// A day of attempts every few milliseconds shows no more than its first and its last ones. So polling thins out away
   /// from the beginning and the end of faults, and has its true rhythm around them.
-  private mutating func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
+  private mutating func paced(_ wait: SimDuration, _ timer: TimerRequest<M>, of machine: MachineID) -> SimDuration {
     guard timer.purpose == .work else { return wait }
-    let calm = SimDuration(microseconds: injector.calm(around: now).microseconds / 4)
-    let thinned = wait == .zero || now < pollsFullyUntil ? wait : calm
+    let isThinned = wait != .zero && now >= pollsFullyUntil
+    let thinned = isThinned ? SimDuration(microseconds: injector.calm(around: now).microseconds / 4) : wait
     guard thinned > wait || slowness[machine.index] > .zero else { return wait }
-    switch cluster.pacing(of: timer.timer, at: machine) {
+    switch cluster[machine].machine.pacing(of: timer.timer) {
     case .fixed: return wait
     case .processing:
       if slowness[machine.index] > .zero { lastDelayed = max(lastDelayed, now + slowness[machine.index]) }
@@ -434,7 +457,7 @@ extension Simulator {
   /// Timers and writes die with their machine, durable timers excepted; messages to it are still on the wire.
   private func diesWithMachine(_ content: Content) -> Bool {
     switch content {
-    case .fire(let machine, let generation): cluster[machine].timer(generation: generation) == nil
+    case .fire(let id): !cluster.isArmed(id)
     case .completeWrite, .choose: true
     case .deliver, .act, .arrival, .inject, .release, .sync: false
     }
@@ -450,6 +473,7 @@ extension Simulator {
   }
 
   private mutating func resume(_ machine: MachineID) {
+    background.disturb(machine, at: now)
     let waiting = deferred[machine.index]
     deferred[machine.index].removeAll()
     for content in waiting { schedule(content, at: now) }
@@ -471,21 +495,10 @@ extension Simulator {
     if content.comesFromOutside { outstanding += 1 }
     // Only timers stop with a quiet group's clock. A replica may be waiting for a background message or write, as a
     // Kafka follower does for its fetch, and would never take part in an append again.
-    if purpose == .background, case .fire(let machine, _) = content {
-      background[background.clock(of: machine)].insert(due)
+    if purpose == .background, case .fire(let id) = content {
+      background[background.clock(of: id.machine)].insert(due)
     } else {
       work.insert(due)
-    }
-  }
-
-  private mutating func observed(_ observation: Observation, of machine: MachineID) {
-    switch observation {
-    case .work(let observation):
-      if injector.watchesWork { planFaults(triggeredBy: observation, at: machine) }
-      if !holds.isEmpty { showHolds(observation, at: machine) }
-    // A log that starts with its leader has nothing to recover from.
-    case .log(.becameLeader), .log(.adoptedEpoch): if steps > 0 { background.disturb(machine, at: now) }
-    case .log, .load: break
     }
   }
 }

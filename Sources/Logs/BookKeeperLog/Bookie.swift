@@ -134,7 +134,7 @@ public struct Bookie: Equatable, Sendable {
 
   private func announce(_ ledger: LedgerID, _ entry: EntryID, _ payload: Payload, into out: inout Out) {
     out.observe(
-      .appended(index: observedIndex(ledger, entry), epoch: UInt64(ledger), entry: payload.fingerprint))
+      detail: .appended(index: observedIndex(ledger, entry), epoch: UInt64(ledger), entry: payload.fingerprint))
   }
 }
 

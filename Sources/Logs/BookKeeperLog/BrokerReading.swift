@@ -150,7 +150,7 @@ extension Broker {
     else { return }
     let place = reader.found.firstIndex { $0.id > question.entry } ?? reader.found.count
     reader.found.insert(.init(id: question.entry, payload: payload), at: place)
-    out.observe(.read(index: observedIndex(question.ledger, question.entry), entry: payload.fingerprint))
+    out.observe(detail: .read(index: observedIndex(question.ledger, question.entry), entry: payload.fingerprint))
     let isComplete = reader.found.count == window.count
     if isComplete { advance(&reader, past: window) }
     self.reader = reader

@@ -96,9 +96,9 @@ extension Broker {
     _ append: TakenAppend, as entry: EntryID, of ledger: LedgerID, into out: inout Out
   ) {
     let index = observedIndex(ledger, entry)
-    let fingerprint = append.payload.fingerprint
-    out.observe(.committed(index: index, epoch: UInt64(ledger), entry: fingerprint))
-    out.observe(.acknowledged(request: append.request, index: index, entry: fingerprint))
+    lazy var fingerprint = append.payload.fingerprint
+    out.observe(detail: .committed(index: index, epoch: UInt64(ledger), entry: fingerprint))
+    out.observe(detail: .acknowledged(request: append.request, index: index, entry: fingerprint))
     guard let client = append.client else { return }
     let position = chain.entries(before: ledger) + UInt64(entry) + 1
     out.send(.client(.appended(request: append.request, index: position)), to: client)

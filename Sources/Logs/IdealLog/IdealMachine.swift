@@ -108,9 +108,9 @@ public struct IdealMachine<Payload: LogPayload>: Machine {
 
   /// One log that never elects anybody: it is always epoch 1.
   private func announce(_ index: UInt64, into out: inout Outbox<Self>) {
-    let entry = log.payloads[Int(index) - 1].fingerprint
-    out.observe(.appended(index: index, epoch: 1, entry: entry))
-    out.observe(.committed(index: index, epoch: 1, entry: entry))
+    var entry: UInt64 { log.payloads[Int(index) - 1].fingerprint }
+    out.observe(detail: .appended(index: index, epoch: 1, entry: entry))
+    out.observe(detail: .committed(index: index, epoch: 1, entry: entry))
   }
 
   /// Says what the disk holds, because observers cannot know what a crash left of it.
@@ -135,8 +135,8 @@ public struct IdealMachine<Payload: LogPayload>: Machine {
   private func answer(_ answer: PendingAnswer, into out: inout Outbox<Self>) {
     switch answer.kind {
     case .appended(let index):
-      let entry = log.payloads[Int(index) - 1].fingerprint
-      out.observe(.acknowledged(request: answer.request, index: index, entry: entry))
+      var entry: UInt64 { log.payloads[Int(index) - 1].fingerprint }
+      out.observe(detail: .acknowledged(request: answer.request, index: index, entry: entry))
       out.send(.appended(request: answer.request, index: index), to: answer.client)
     case .entries(let position):
       out.observe(.readAnswered(request: answer.request, tail: UInt64(log.payloads.count)))

@@ -169,6 +169,7 @@ extension KafkaBroker {
   }
 
   func announceAppended(from first: UInt64, into out: inout Out) {
+    guard out.detail == .all else { return }
     for offset in first..<max(first, log.endOffset) {
       let record = log[offset]
       let entry = record.payload.fingerprint
@@ -181,6 +182,7 @@ extension KafkaBroker {
     let before = highWatermark
     guard end != before else { return }
     highWatermark = end
+    guard out.detail == .all else { return }
     for offset in min(before, end)..<end {
       let record = log[offset]
       let entry = record.payload.fingerprint

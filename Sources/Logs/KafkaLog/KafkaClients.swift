@@ -71,8 +71,8 @@ extension KafkaBroker {
   }
 
   private func acknowledge(_ append: KafkaPendingAppend, into out: inout Out) {
-    let entry = log[append.offset].payload.fingerprint
-    out.observe(.acknowledged(request: append.request, index: append.offset + 1, entry: entry))
+    var entry: UInt64 { log[append.offset].payload.fingerprint }
+    out.observe(detail: .acknowledged(request: append.request, index: append.offset + 1, entry: entry))
     guard let client = append.client else { return }
     // Ahead of the own disk: what has to be durable was waited for already.
     out.sendAhead(.client(.appended(request: append.request, index: append.offset + 1)), to: client)

@@ -9,8 +9,6 @@ import Quorums
 public enum KafkaMachine: Machine {
   case broker(KafkaBroker)
   case controller(KafkaController)
-  /// Only while a step is at work on what was here, so that nothing is copied.
-  case stepping
 
   public typealias Message = KafkaMessage
   public typealias Timer = KafkaTimer
@@ -19,17 +17,14 @@ public enum KafkaMachine: Machine {
   public typealias Operation = KafkaOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
-    switch self {
+    // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
+    switch consume self {
     case .broker(var broker):
-      self = .stepping
       broker.step(input, into: &out)
       self = .broker(broker)
     case .controller(var controller):
-      self = .stepping
       controller.step(input, into: &out)
       self = .controller(controller)
-    case .stepping:
-      preconditionFailure("a step within a step")
     }
   }
 
@@ -40,7 +35,7 @@ public enum KafkaMachine: Machine {
     case (.broker(let broker), .broker(let store)): .broker(KafkaBroker(restarting: broker, from: store))
     case (.controller(let controller), .controller(let store)):
       .controller(KafkaController(restarting: controller, from: store))
-    case (.broker, .controller), (.controller, .broker), (.stepping, _):
+    case (.broker, .controller), (.controller, .broker):
       preconditionFailure("a machine starts from its own kind of disk")
     }
   }
@@ -58,7 +53,6 @@ public enum KafkaMachine: Machine {
     switch self {
     case .broker(let broker): fingerprinter.feed(broker)
     case .controller(let controller): fingerprinter.feed(controller)
-    case .stepping: preconditionFailure("looked at within a step")
     }
   }
 }

@@ -64,7 +64,7 @@ public struct KafkaRecords: Equatable, Sendable {
   /// By offset.
   private var slots: [Slot] = []
   /// Where each producer's record is; of repeated ones the last.
-  private var offsets: [KafkaProduced: UInt64] = [:]
+  private var offsets = LookupTable<KafkaProduced, UInt64>()
 
   public init() {}
 

@@ -70,7 +70,7 @@ final class BenchClock {
     switch content {
     case .deliver(let id): cluster[id] == nil ? nil : .deliver(id)
     case .fire(let machine, let generation):
-      cluster[machine].timer(generation: generation).map { .fire(machine, $0.timer) }
+      cluster[machine].timer(generation: generation).map { .fire(machine, $0) }
     case .completeWrite(let machine, let incarnation):
       cluster[machine].incarnation == incarnation && cluster[machine].status == .up ? .completeWrite(machine) : nil
     }

@@ -10,17 +10,18 @@ public struct ErasedTimer<Storage: TimerStorage>: Erasable {
   /// Erases a timer's type. Precondition: the timer holds no reference, and fits in `Storage`.
   public init<Timer: Erasable>(_ timer: Timer) {
     precondition(_isPOD(Timer.self), "the timer of a replica is plain data")
-    self = withUnsafePointer(to: timer) { Self(TimerType<Timer>.self, at: $0) }
+    let layout = (MemoryLayout<Timer>.size, MemoryLayout<Timer>.alignment)
+    self = withUnsafePointer(to: timer) { Self(TimerType<Timer>.self, layout, at: $0) }
   }
 
   /// Copies a type-erased timer into larger or smaller storage. Precondition: the timer fits in `Storage`.
   public init(resizing other: ErasedTimer<some TimerStorage>) {
-    self = withUnsafePointer(to: other.storage) { Self(other.type, at: $0) }
+    self = withUnsafePointer(to: other.storage) { Self(other.type, other.type.layout, at: $0) }
   }
 
   @inline(__always)
-  private init(_ type: AnyTimerType.Type, at timer: UnsafeRawPointer) {
-    let (size, alignment) = type.layout
+  private init(_ type: AnyTimerType.Type, _ layout: (Int, Int), at timer: UnsafeRawPointer) {
+    let (size, alignment) = layout
     precondition(
       size <= MemoryLayout<Storage>.size && alignment <= MemoryLayout<Storage>.alignment, "a timer fits its storage")
     self.type = type

@@ -1,13 +1,15 @@
 public import MachineContract
 public import Primitives
 
-/// A machine that talks to a log through a `LogClient`.
-public protocol LogUser: Machine {
+/// A machine, or a part of one, that talks to a log through a `LogClient`.
+public protocol LogUser: Sendable {
+  /// The machine into whose outbox it writes.
+  associatedtype Host: Machine
   associatedtype Payload: LogPayload
   /// How the machine's messages carry the log's.
-  static func wrap(_ message: LogMessage<Payload>) -> Message
+  static func wrap(_ message: LogMessage<Payload>) -> Host.Message
   /// The timer after which the client asks again.
-  static var logRetryTimer: Timer { get }
+  static var logRetryTimer: Host.Timer { get }
 
   /// Several payloads as one entry of the log.
   static func group(_ payloads: [Payload]) -> Payload
@@ -19,7 +21,9 @@ public protocol LogUser: Machine {
 /// at a time, in order, and repeated with the same request id until a replica confirms them, so that the log holds them
 /// in the order in which they were asked for; a repeat can leave a second copy behind the first, which the reader drops
 /// by `request`-independent identity of the payload. What has waited meanwhile goes in one append (group commit).
-public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendable {
+public struct LogClient<User: LogUser>: Equatable, Fingerprintable, Sendable {
+  public typealias Payload = User.Payload
+
   /// What became of a request.
   public enum Outcome: Equatable, Sendable {
     case appended(Payload, index: UInt64)
@@ -72,22 +76,21 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
     return (nextRequest >> 32) << 32 | 1 << 31 | reads
   }
 
-  public mutating func append<User: LogUser>(_ payload: Payload, into out: inout Outbox<User>)
-  where User.Payload == Payload {
+  public mutating func append(_ payload: Payload, into out: inout Outbox<User.Host>) {
     waiting.append(.append(payload))
     if waiting.count == 1 { ask(into: &out) }
   }
 
   /// Asks for everything from the first position to the committed tail.
-  public mutating func readAll<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
+  public mutating func readAll(into out: inout Outbox<User.Host>) {
     waiting.append(.read)
     if waiting.count == 1 { ask(into: &out) }
   }
 
   /// Takes in a message of the log; answers to older requests are ignored.
-  public mutating func receive<User: LogUser>(
-    _ message: LogMessage<Payload>, from replica: MachineID, into out: inout Outbox<User>
-  ) -> Outcome? where User.Payload == Payload {
+  public mutating func receive(
+    _ message: LogMessage<Payload>, from replica: MachineID, into out: inout Outbox<User.Host>
+  ) -> Outcome? {
     guard let head = waiting.first else { return nil }
     switch message {
     case .appended(let request, let index):
@@ -108,17 +111,17 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   }
 
   /// The retry timer fired: ask the next replica.
-  public mutating func retry<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
+  public mutating func retry(into out: inout Outbox<User.Host>) {
     guard !waiting.isEmpty else { return }
     target = (target + 1) % replicas.count
     ask(into: &out)
   }
 
-  private mutating func advance<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
+  private mutating func advance(into out: inout Outbox<User.Host>) {
     if let count = reads, case .read? = waiting.first { reads = count + 1 } else { nextRequest += 1 }
     waiting.remove(at: 0)
     attempts = 0
-    if groupsAppends, waiting.count > 1 { groupWaiting(by: User.group) }
+    if groupsAppends, waiting.count > 1 { groupWaiting() }
     if waiting.isEmpty {
       out.disarm(User.logRetryTimer)
     } else {
@@ -126,27 +129,27 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
     }
   }
 
-  private mutating func groupWaiting(by group: ([Payload]) -> Payload) {
+  private mutating func groupWaiting() {
     var payloads: [Payload] = []
     while case .append(let payload)? = waiting.first {
       payloads.append(payload)
       waiting.remove(at: 0)
     }
     guard let first = payloads.first else { return }
-    waiting.insert(.append(payloads.count == 1 ? first : group(payloads)), at: 0)
+    waiting.insert(.append(payloads.count == 1 ? first : User.group(payloads)), at: 0)
   }
 
   /// Follows a hint at once; without one, waits for the timer, because an election is probably going on.
-  private mutating func redirect<User: LogUser>(
-    to hint: MachineID?, awayFrom replica: MachineID, into out: inout Outbox<User>
-  ) where User.Payload == Payload {
+  private mutating func redirect(
+    to hint: MachineID?, awayFrom replica: MachineID, into out: inout Outbox<User.Host>
+  ) {
     guard replicas[target] == replica, let hint, hint != replica, let position = replicas.firstIndex(of: hint)
     else { return }
     target = position
     ask(into: &out)
   }
 
-  private mutating func ask<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
+  private mutating func ask(into out: inout Outbox<User.Host>) {
     guard let head = waiting.first else { return }
     let message: LogMessage<Payload> =
       switch head {

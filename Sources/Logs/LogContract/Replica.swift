@@ -40,8 +40,7 @@ public struct Replica: Machine {
   let group: any AnyReplicaGroup.Type
   public internal(set) var state: Erased
 
-  /// Creates the scratch storage for steps, which will hold one reusable outbox for each log protocol in use.
-  public static func makeWorkspace() -> [Erased] { [] }
+  public static func makeWorkspace() -> ProtocolOutboxes { ProtocolOutboxes() }
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     group.step(&state, input, into: &out)

@@ -47,17 +47,10 @@ extension ReplicaGroup {
         }
       }, timer: { $0[as: M.Timer.self] }, write: { $0[as: M.Write.self] },
       operation: { $0[as: M.Operation.self] })
-    let spare = out.workspace.firstIndex { $0.holds(Spare<M>.self) } ?? out.workspace.count
-    if spare == out.workspace.count { out.workspace.append(Erased(Spare<M>())) }
-    // Move the reusable outbox out of `out.workspace` for the step, because `out` itself is mutated meanwhile.
-    var own = Outbox<M>()
-    swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
-    own.takesDetails = out.takesDetails
-    state[as: M.self].step(input, into: &own)
-    while !own.isEmpty {
-      out.append(own.removeFirst().map(message: erase, timer: { Replica.Timer($0) }, write: { Erased($0) }))
-    }
-    swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
+    let nested = out.workspace.outbox(for: M.self)
+    nested.outbox.detail = out.detail
+    state[as: M.self].step(input, into: &nested.outbox)
+    out.take(from: &nested.outbox, message: erase, timer: { Replica.Timer($0) }, write: { Erased($0) })
   }
 
   public static func absorb(_ write: Erased, into disk: inout Erased) {
@@ -81,10 +74,19 @@ extension ReplicaGroup {
   }
 }
 
-/// A reusable outbox. It is empty between steps, so all instances are equal.
-private struct Spare<M: Machine>: Erasable {
-  var outbox = Outbox<M>()
+/// One reusable outbox for each log protocol in use.
+public final class ProtocolOutboxes {
+  private var types: [ObjectIdentifier] = []
+  /// Indexed like `types`.
+  private var outboxes: [AnyObject] = []
 
-  func feed(into fingerprinter: inout Fingerprinter) {}
-  static func == (left: Self, right: Self) -> Bool { true }
+  @inline(__always)
+  fileprivate func outbox<M: Machine>(for type: M.Type) -> NestedOutbox<M> {
+    let position = types.firstIndex(of: ObjectIdentifier(type)) ?? types.count
+    if position == types.count {
+      types.append(ObjectIdentifier(type))
+      outboxes.append(NestedOutbox<M>())
+    }
+    return unsafeDowncast(outboxes[position], to: NestedOutbox<M>.self)
+  }
 }

@@ -45,7 +45,7 @@ struct KafkaDescriptor: LogDescriptor {
     switch (machine, disk) {
     case (.broker(let broker), .broker(let disk)): broker.words(disk)
     case (.controller(let controller), _): controller.image.partition.words(controller.group)
-    case (.broker, _), (.stepping, _): nil
+    case (.broker, _): nil
     }
   }
 }

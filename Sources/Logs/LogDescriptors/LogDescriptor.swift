@@ -16,6 +16,8 @@ public protocol LogDescriptor: ReplicaGroup {
 
   /// True for a disk write that the writing machine does not wait for when `fsync` is off. False by default.
   static func isDeferred(_ write: M.Write) -> Bool
+  /// A requirement, so that it is specialized for each protocol.
+  static func isDeferred(erased write: Erased) -> Bool
 
   /// - Parameters:
   ///   - committed: the entries that the machines have reported as committed so far.

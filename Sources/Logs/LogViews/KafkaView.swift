@@ -58,7 +58,7 @@ public struct KafkaView {
     switch (slot.status, slot.machine, slot.store) {
     case (.up, .broker(let broker), _): return broker.log
     case (.crashed, _, .broker(let store)): return store.log
-    case (_, .controller, _), (_, .stepping, _), (_, _, .controller): preconditionFailure("the brokers come first")
+    case (_, .controller, _), (_, _, .controller): preconditionFailure("the brokers come first")
     }
   }
 

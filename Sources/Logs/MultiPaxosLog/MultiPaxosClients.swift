@@ -76,8 +76,9 @@ extension MultiPaxosCompute {
     for append in pendingAppends {
       guard append.lsn < commitLsn else { break }
       answered += 1
-      let entry = buffer[append.lsn].payload.fingerprint
-      out.observe(.acknowledged(request: append.request, index: append.lsn, entry: entry))
+      out.observe(
+        detail: .acknowledged(request: append.request, index: append.lsn, entry: buffer[append.lsn].payload.fingerprint)
+      )
       guard let client = append.client else { continue }
       out.send(.client(.appended(request: append.request, index: append.lsn)), to: client)
     }

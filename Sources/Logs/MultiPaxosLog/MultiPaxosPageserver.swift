@@ -73,7 +73,7 @@ public struct MultiPaxosPageserver: Equatable, Sendable {
     guard start <= wal.end, start + UInt64(records.count) > wal.end else { return }
     let (end, news) = (wal.end, Array(records[Int(wal.end - start)...]))
     for record in news {
-      out.observe(.read(index: wal.end, entry: record.payload.fingerprint))
+      out.observe(detail: .read(index: wal.end, entry: record.payload.fingerprint))
       wal.append(record)
     }
     upload(news, at: end, into: &out)

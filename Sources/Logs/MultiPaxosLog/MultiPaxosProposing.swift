@@ -117,7 +117,7 @@ extension MultiPaxosCompute {
     commitLsn = lsn
     if last < lsn {
       for lsn in last..<lsn {
-        out.observe(.committed(index: lsn, epoch: buffer[lsn].term, entry: buffer[lsn].payload.fingerprint))
+        out.observe(detail: .committed(index: lsn, epoch: buffer[lsn].term, entry: buffer[lsn].payload.fingerprint))
       }
     }
     if isSyncing {

@@ -179,7 +179,7 @@ public struct MultiPaxosSafekeeper: Equatable, Sendable {
   func announceAppended(from first: UInt64, into out: inout Out) {
     guard first < wal.end else { return }
     for lsn in max(first, wal.start)..<wal.end {
-      out.observe(.appended(index: lsn, epoch: wal[lsn].term, entry: wal[lsn].payload.fingerprint))
+      out.observe(detail: .appended(index: lsn, epoch: wal[lsn].term, entry: wal[lsn].payload.fingerprint))
     }
   }
 }

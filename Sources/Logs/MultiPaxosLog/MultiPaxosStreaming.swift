@@ -60,7 +60,7 @@ extension MultiPaxosSafekeeper {
     let last = commitLsn
     commitLsn = known
     for lsn in last..<known {
-      out.observe(.committed(index: lsn, epoch: wal[lsn].term, entry: wal[lsn].payload.fingerprint))
+      out.observe(detail: .committed(index: lsn, epoch: wal[lsn].term, entry: wal[lsn].payload.fingerprint))
     }
     // The first time that a term's start is committed here: a compute that syncs waits for it to be on the disk.
     let start = control.history.last.lsn

@@ -174,7 +174,7 @@ public struct Broker: Equatable, Sendable {
   }
 
   private func acknowledge(_ entry: Batch.Entry, index: UInt64, into out: inout Out) {
-    out.observe(.acknowledged(request: entry.request.number, index: index, entry: entry.payload.fingerprint))
+    out.observe(detail: .acknowledged(request: entry.request.number, index: index, entry: entry.payload.fingerprint))
     guard let client = entry.request.client else { return }
     out.send(.client(.appended(request: entry.request.number, index: index)), to: client)
   }

@@ -77,7 +77,7 @@ extension Broker {
     _ request: ClientRequest, with entries: [Batch.Entry?], of found: PointerRange, into out: inout Out
   ) {
     for case (let offset, let entry?) in entries.enumerated() {
-      out.observe(.read(index: UInt64(found.first + offset + 1), entry: entry.payload.fingerprint))
+      out.observe(detail: .read(index: UInt64(found.first + offset + 1), entry: entry.payload.fingerprint))
     }
     out.observe(.readAnswered(request: request.number, tail: UInt64(found.end)))
     guard let client = request.client else { return }

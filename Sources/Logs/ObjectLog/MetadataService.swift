@@ -114,6 +114,6 @@ public struct MetadataService: Equatable, Sendable {
   }
 
   private func announce(_ checksum: UInt64, at position: Int, into out: inout Out) {
-    out.observe(.committed(index: UInt64(position + 1), epoch: 1, entry: checksum))
+    out.observe(detail: .committed(index: UInt64(position + 1), epoch: 1, entry: checksum))
   }
 }

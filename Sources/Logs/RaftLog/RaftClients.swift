@@ -31,8 +31,9 @@ extension RaftMachine {
     for append in pendingAppends {
       guard append.index <= commitIndex else { break }
       answered += 1
-      let entry = log[append.index].content.entryFingerprint
-      out.observe(.acknowledged(request: append.request, index: append.index, entry: entry))
+      out.observe(
+        detail: .acknowledged(
+          request: append.request, index: append.index, entry: log[append.index].content.entryFingerprint))
       guard let client = append.client else { continue }
       let position = log.position(ofIndex: append.index)
       // Ahead of the own disk: the entry is durable on a quorum, which need not include this server.

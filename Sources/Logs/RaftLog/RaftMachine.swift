@@ -253,7 +253,7 @@ extension RaftMachine {
     guard first <= log.lastIndex else { return }
     for index in first...log.lastIndex {
       let entry = log[index]
-      out.observe(.appended(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
+      out.observe(detail: .appended(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
     }
   }
 
@@ -261,7 +261,7 @@ extension RaftMachine {
     guard last < commitIndex else { return }
     for index in (last + 1)...commitIndex {
       let entry = log[index]
-      out.observe(.committed(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
+      out.observe(detail: .committed(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
     }
   }
 }

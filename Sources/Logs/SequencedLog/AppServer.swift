@@ -134,9 +134,9 @@ public struct AppServer: Equatable, Sendable {
   mutating func decide(_ content: Content, at position: Int, into out: inout Out) {
     let index = UInt64(position + 1)
     if detector.retries != nil { detector.retries = 0 }
-    out.observe(.committed(index: index, epoch: UInt64(layout.epoch), entry: content.digest))
+    out.observe(detail: .committed(index: index, epoch: UInt64(layout.epoch), entry: content.digest))
     for append in appends where append.position == position && append.content == content {
-      out.observe(.acknowledged(request: append.request.number, index: index, entry: content.digest))
+      out.observe(detail: .acknowledged(request: append.request.number, index: index, entry: content.digest))
       if let client = append.request.client {
         out.send(.client(.appended(request: append.request.number, index: index)), to: client)
       }

@@ -128,7 +128,7 @@ extension AppServer {
     func isDone(_ read: Read) -> Bool { read.isFetching && !read.contents.contains { $0 == nil } }
     for read in reads where isDone(read) {
       for case (let offset, let content?) in read.contents.enumerated() {
-        out.observe(.read(index: UInt64(read.first + offset + 1), entry: content.digest))
+        out.observe(detail: .read(index: UInt64(read.first + offset + 1), entry: content.digest))
       }
       out.observe(.readAnswered(request: read.request.number, tail: UInt64(read.tail ?? 0)))
       guard let client = read.request.client else { continue }

@@ -44,7 +44,7 @@ public struct StorageServer: Equatable, Sendable {
       guard position >= disk.log.first else { return .trimmed(below: disk.log.first) }
       if takes(content, of: rank, over: disk.log[position]) {
         change(.cell(position: position, Cell(content: content, rank: rank, promised: rank)), into: &out)
-        out.observe(.appended(index: UInt64(position + 1), epoch: UInt64(epoch), entry: content.digest))
+        out.observe(detail: .appended(index: UInt64(position + 1), epoch: UInt64(epoch), entry: content.digest))
       }
       let cell = disk.log[position]
       let isThere = cell.content == content && (rules.isChain || cell.rank == rank)

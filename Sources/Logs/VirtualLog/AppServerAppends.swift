@@ -49,7 +49,7 @@ extension AppServer {
   private mutating func acknowledge(_ index: Int, at position: UInt64, into out: inout Out) {
     let entry = appends.remove(at: index).entry
     out.observe(
-      .acknowledged(request: entry.request.number, index: position + 1, entry: entry.payload.fingerprint))
+      detail: .acknowledged(request: entry.request.number, index: position + 1, entry: entry.payload.fingerprint))
     if let client = entry.request.client {
       // Ahead of the disk: the entry is durable on a quorum.
       out.sendAhead(.client(.appended(request: entry.request.number, index: position + 1)), to: client)

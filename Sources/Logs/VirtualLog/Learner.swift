@@ -147,7 +147,7 @@ extension AppServer {
     var next: VirtualLogEntry? = entry
     while let entry = next {
       learner.apply(entry)
-      out.observe(.read(index: learner.end, entry: entry.payload.fingerprint))
+      out.observe(detail: .read(index: learner.end, entry: entry.payload.fingerprint))
       next = learner.takeEarly()
     }
   }

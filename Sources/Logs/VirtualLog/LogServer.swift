@@ -118,7 +118,7 @@ public struct LogServer: Equatable, Sendable, Fingerprintable {
   func announce(_ copy: LogletCopy, _ position: UInt64, into out: inout Out) {
     guard let entry = copy[position] else { return }
     let index = copy.start + copy.id.offset(of: position) + 1
-    out.observe(.appended(index: index, epoch: copy.id.version, entry: entry.payload.fingerprint))
+    out.observe(detail: .appended(index: index, epoch: copy.id.version, entry: entry.payload.fingerprint))
   }
 
   public func feed(into fingerprinter: inout Fingerprinter) {

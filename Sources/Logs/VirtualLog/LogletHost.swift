@@ -45,18 +45,13 @@ public enum HostTimerKind: Sendable {
 extension VirtualLogMachine {
   static func step(_ replica: inout Replica, _ input: Input<Self>, into out: inout Outbox<Self>) {
     guard let input = hostInput(input) else { return }
-    // Move the reusable outbox out of `out.workspace` for the step, because `out` itself is mutated meanwhile.
-    var own = Outbox<Replica>()
-    swap(&own, &out.workspace)
-    own.takesDetails = out.takesDetails
-    replica.step(input, into: &own)
-    while !own.isEmpty {
-      let output = own.removeFirst()
-      // Drop the host protocol's observations: they describe its own log, but the invariants check the virtual log.
-      if case .observe = output { continue }
-      out.append(output.map(message: embed, timer: { .replica(.init(resizing: $0)) }, write: { .replica($0) }))
-    }
-    swap(&own, &out.workspace)
+    let nested = out.workspace
+    nested.outbox.detail = .measures
+    replica.step(input, into: &nested.outbox)
+    // The host protocol's observations describe its own log, but the invariants check the virtual log.
+    out.take(
+      from: &nested.outbox, withObservations: false, message: embed, timer: { .replica(.init(resizing: $0)) },
+      write: { .replica($0) })
   }
 
   private static func hostInput(_ input: Input<Self>) -> Input<Replica>? {

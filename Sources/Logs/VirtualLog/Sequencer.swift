@@ -177,7 +177,7 @@ extension LogServer {
   private mutating func announce(_ committed: Sequencer.Outstanding, of loglet: Loglet, into out: inout Out) {
     if loglet.id.stripe == nil, let entry = memory[loglet.id]?[committed.position] {
       let index = loglet.start + committed.position + 1
-      out.observe(.committed(index: index, epoch: loglet.id.version, entry: entry.payload.fingerprint))
+      out.observe(detail: .committed(index: index, epoch: loglet.id.version, entry: entry.payload.fingerprint))
     }
     answer(
       .appended(loglet.id, committed.request, position: committed.position), to: committed.asker, into: &out)

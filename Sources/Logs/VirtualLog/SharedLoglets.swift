@@ -116,7 +116,7 @@ extension AppServer {
     let end = segment.stop ?? .max
     for entry in contents?.entries.dropFirst(Int(learner.end - segment.start)) ?? [] where learner.end < end {
       learner.apply(entry)
-      out.observe(.read(index: learner.end, entry: entry.payload.fingerprint))
+      out.observe(detail: .read(index: learner.end, entry: entry.payload.fingerprint))
     }
     if learner.end > before {
       settleAppends(into: &out)

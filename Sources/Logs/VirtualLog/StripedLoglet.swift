@@ -166,8 +166,8 @@ extension LogServer {
 
   private mutating func announce(_ dealt: Dealer.Dealt, of loglet: Loglet, into out: inout Out) {
     guard let position = dealt.position else { return }
-    let (index, entry) = (loglet.start + position + 1, dealt.entry.payload.fingerprint)
-    out.observe(.committed(index: index, epoch: loglet.id.version, entry: entry))
+    let index = loglet.start + position + 1
+    out.observe(detail: .committed(index: index, epoch: loglet.id.version, entry: dealt.entry.payload.fingerprint))
     answer(.appended(loglet.id, dealt.entry.request, position: position), to: dealt.asker, into: &out)
   }
 

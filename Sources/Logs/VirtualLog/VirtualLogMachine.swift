@@ -22,7 +22,7 @@ public enum VirtualLogMachine: Machine {
   public typealias Store = VirtualLogStore
   public typealias Operation = VirtualLogOperation
 
-  public static func makeWorkspace() -> Outbox<Replica> { Outbox() }
+  public static func makeWorkspace() -> NestedOutbox<Replica> { NestedOutbox() }
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.

@@ -16,7 +16,7 @@ final class BrokerBench {
   private(set) var records: [Record] = []
   private var unanswered: [NodeMessage] = []
   /// What left the broker since it was last looked at.
-  fileprivate(set) var outputs: [Output<BrokerMachine>] = []
+  fileprivate(set) var outputs: [Output<LabMachine>] = []
 
   init(_ text: String, channel name: String) throws {
     deployment = Deployment(try GraphNodesTests.graph(text), logs: .ideal)
@@ -25,11 +25,23 @@ final class BrokerBench {
     step(.start(incarnation: 0))
   }
 
-  func step(_ input: Input<BrokerMachine>) {
-    var out = Outbox<BrokerMachine>()
-    broker.step(input, into: &out)
+  enum BrokerInput {
+    case start(incarnation: UInt32)
+    case message(NodeMessage, from: MachineID)
+    case timer(BrokerTimer)
+    case invoke(NodeOperation)
+  }
+
+  func step(_ input: BrokerInput) {
+    var out = LabOutbox()
+    switch input {
+    case .start(let incarnation): if incarnation > 0 { broker.restart(incarnation, into: &out) }
+    case .message(let message, let sender): broker.receive(.node(message), from: sender, into: &out)
+    case .timer(let timer): broker.fire(timer, into: &out)
+    case .invoke(let operation): broker.invoke(operation, into: &out)
+    }
     outputs += out.outputs
-    for case .send(.log(let message), _) in out.outputs {
+    for case .send(.node(.log(let message)), _) in out.outputs {
       switch message {
       case .append(let request, let record):
         records.append(record)
@@ -71,7 +83,7 @@ final class BrokerBench {
   /// The deliveries since the last look, oldest first.
   func deliveries() -> [Delivery] {
     defer { outputs = [] }
-    return outputs.compactMap { if case .send(.deliver(let delivery), _) = $0 { delivery } else { nil } }
+    return outputs.compactMap { if case .send(.node(.deliver(let delivery)), _) = $0 { delivery } else { nil } }
   }
 
   /// The confirmations since the last look, with their receivers.
@@ -79,9 +91,9 @@ final class BrokerBench {
     defer { outputs = [] }
     return outputs.compactMap { output in
       switch output {
-      case .send(.stored(let message), let sender): "stored \(message) to \(sender.raw)"
-      case .send(.acknowledged(_, let lease), let consumer): "acknowledged \(lease) to \(consumer.raw)"
-      case .send(.leaseOver(_, let lease), let consumer): "lease \(lease) over for \(consumer.raw)"
+      case .send(.node(.stored(let message)), let sender): "stored \(message) to \(sender.raw)"
+      case .send(.node(.acknowledged(_, let lease)), let consumer): "acknowledged \(lease) to \(consumer.raw)"
+      case .send(.node(.leaseOver(_, let lease)), let consumer): "lease \(lease) over for \(consumer.raw)"
       default: nil
       }
     }
@@ -92,7 +104,7 @@ final class BrokerBench {
   }
 
   func crashAndRestart(incarnation: UInt32) {
-    broker = BrokerMachine.restart(from: NoStore(), previous: broker)
+    broker = BrokerMachine.restart(previous: broker)
     unanswered = []
     step(.start(incarnation: incarnation))
     answerLog()
@@ -182,10 +194,11 @@ final class BrokerBench {
       #expect(bench.deliveries().isEmpty, "giving up ends no lease")
       bench.step(.timer(.lease(delivery.lease)))
     }
-    let parked = bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put } else { nil } }
+    let parked = bench.outputs.compactMap { if case .send(.node(.put(let put)), _) = $0 { put } else { nil } }
     #expect(parked.count == 1 && parked[0].channel != bench.channel && parked[0].root == 7)
     bench.step(.timer(.parking(parked[0].id)))
-    #expect(bench.outputs.count { if case .send(.put, _) = $0 { true } else { false } } == 2, "not confirmed: again")
+    #expect(
+      bench.outputs.count { if case .send(.node(.put), _) = $0 { true } else { false } } == 2, "not confirmed: again")
     bench.step(.message(.stored(message: parked[0].id), from: bench.deployment.broker(of: parked[0].channel)))
     bench.answerLog()
     #expect(bench.announced { if case .parked = $0 { true } else { false } })
@@ -200,10 +213,10 @@ final class BrokerBench {
       let delivery = try #require(bench.deliveries().first)
       bench.step(.timer(.lease(delivery.lease)))
     }
-    let parked = bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put } else { nil } }
+    let parked = bench.outputs.compactMap { if case .send(.node(.put(let put)), _) = $0 { put } else { nil } }
     for _ in 1...67 { bench.step(.timer(.parking(try #require(parked.first).id))) }
     let pauses = bench.outputs.compactMap { output in
-      if case .arm(.parking, after: let pause, purpose: _) = output { pause } else { nil }
+      if case .arm(.broker(.parking), after: let pause, purpose: _) = output { pause } else { nil }
     }
     let seconds = Array(repeating: 1, count: 60) + [2, 4, 8, 16, 32, 64, 64, 64]
     #expect(pauses == seconds.map { .exactly(.seconds(Int64($0))) })
@@ -282,7 +295,8 @@ final class BrokerBench {
     let again = bench.deliveries()
     #expect(again.map(\.message.id) == [1] && again[0].attempt == 2)
     bench.step(.timer(.lease(again[0].lease)))
-    let put = try #require(bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put } else { nil } }.first)
+    let put = try #require(
+      bench.outputs.compactMap { if case .send(.node(.put(let put)), _) = $0 { put } else { nil } }.first)
     #expect(bench.deliveries().isEmpty, "nor does it overtake one that is on its way to the dead letters")
     bench.step(.message(.stored(message: put.id), from: bench.deployment.broker(of: put.channel)))
     bench.answerLog()
@@ -360,7 +374,7 @@ final class BrokerBench {
     bench.acknowledge(first[0].lease)
     bench.answerLog()
     #expect(
-      bench.outputs.contains { if case .disarm(.retention(lane: 0, offset: 0)) = $0 { true } else { false } },
+      bench.outputs.contains { if case .disarm(.broker(.retention(lane: 0, offset: 0))) = $0 { true } else { false } },
       "what is done needs no timer")
     bench.acknowledge(try #require(bench.deliveries().first).lease)
     bench.answerLog()
@@ -401,7 +415,7 @@ final class BrokerBench {
         bench.step(.message(.instant(.liveness(.gone, lease: delivery.lease, isDue: true)), from: MachineID(0)))
       }
     }
-    let puts = bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put.id } else { nil } }
+    let puts = bench.outputs.compactMap { if case .send(.node(.put(let put)), _) = $0 { put.id } else { nil } }
     #expect(Set(puts).count == 2)
     for id in puts { bench.step(.message(.stored(message: id), from: MachineID(0))) }
     bench.answerLog()
@@ -413,7 +427,7 @@ final class BrokerBench {
     bench.put(7)
     bench.answerLog()
     _ = bench.deliveries()
-    bench.broker = BrokerMachine.restart(from: NoStore(), previous: bench.broker)
+    bench.broker = BrokerMachine.restart(previous: bench.broker)
     bench.step(.start(incarnation: 1))
     bench.put(8)
     #expect(bench.records.count == 1 && bench.deliveries().isEmpty)
@@ -480,7 +494,7 @@ extension BrokerBench {
   /// The attempts of the requests since the last look.
   func requests() -> [Int] {
     defer { outputs = [] }
-    return outputs.compactMap { if case .send(.request(let request), _) = $0 { request.attempt } else { nil } }
+    return outputs.compactMap { if case .send(.node(.request(let request)), _) = $0 { request.attempt } else { nil } }
   }
 
   /// What was deleted since the last look.
@@ -492,7 +506,7 @@ extension BrokerBench {
   func replies() -> [FailureReason?] {
     defer { outputs = [] }
     return outputs.compactMap { output -> FailureReason?? in
-      if case .send(.reply(let reply), _) = output { .some(reply.failure) } else { nil }
+      if case .send(.node(.reply(let reply)), _) = output { .some(reply.failure) } else { nil }
     }
   }
 }

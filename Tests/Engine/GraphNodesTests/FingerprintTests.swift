@@ -20,7 +20,7 @@ import Testing
   }
 
   /// Changes a copy, and checks that `init(copying:)` and `==` both know the changed field.
-  private static func clone<Object: Cloneable>(_ plain: Object, _ change: (Object) -> Void) -> Object {
+  private static func clone<Object: Cloneable & Equatable>(_ plain: Object, _ change: (Object) -> Void) -> Object {
     var copy = CopyOnWrite(plain)
     copy.update { change($0) }
     #expect(copy.shared != plain && Object(copying: copy.shared) == copy.shared)
@@ -31,7 +31,9 @@ import Testing
   private static func fields(of value: Any, parts: [String] = []) -> [String] {
     Mirror(reflecting: value).children.flatMap { label, child in
       let name = String((label ?? "").trimmingPrefix("_"))
-      return parts.contains(name) ? fields(of: (child as? Boxed<StreamJob>)?.wrappedValue ?? child) : [name]
+      guard parts.contains(name) else { return [name] }
+      if let replay = child as? Boxed<Unit.Replay> { return fields(of: replay.wrappedValue) }
+      return fields(of: (child as? Boxed<StreamJob>)?.wrappedValue ?? child)
     }
   }
 
@@ -212,15 +214,15 @@ import Testing
       ("invokedRuns", changed { $0.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
       ("closedChannels", changed { $0.closedChannels = [ChannelID(0)] }),
       ("intake", changed { $0.intake.peersWithLine = 2 }),
-      ("guards", changed { $0[guardOf: StepID(0)].saved = 0 }),
-      ("guards, breaker", changed { $0[guardOf: StepID(0)].circuit = .open }),
-      ("guards, cache", changed { $0[guardOf: StepID(0)].cached = KeySet() }),
+      ("guards", changed { $0.guards[StepID(0)].saved = 0 }),
+      ("guards, breaker", changed { $0.guards[StepID(0)].circuit = .open }),
+      ("guards, cache", changed { $0.guards[StepID(0)].cached = KeySet() }),
       ("epoch, keys", changed { $0.job.epoch.keys = [1] }),
       ("epoch, rows", changed { $0.job.epoch.rows = [RowVersion(row: 1, version: 1)] }),
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
     ]
     Self.expectAllDiffer(changes, plain)
-    let constant = ["deployment", "instance", "hasWorkers"]
+    let constant = ["deployment", "instance", "hasWorkers", "capacity"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
     let renamed = [changed { $0.incarnation = 1 }, changed { $0.nextSerial = 1 }, changed { $0.freshIDs = 1 }]
     #expect(renamed.allSatisfy { $0.fingerprint == plain.fingerprint })

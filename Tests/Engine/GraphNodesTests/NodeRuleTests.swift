@@ -1,5 +1,4 @@
 import ClusterModel
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph

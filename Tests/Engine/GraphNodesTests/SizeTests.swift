@@ -1,5 +1,4 @@
 import GraphNodes
-import LabWorld
 import Testing
 
 /// Every action moves a machine out of its slot and back, and moves messages: none of them may grow because a protocol

@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import Primitives
 import ProgressGraph
 import Results

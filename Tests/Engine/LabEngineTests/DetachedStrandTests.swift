@@ -102,7 +102,7 @@ import Testing
     let one = Load(count: 1, every: .zero)
     func patience(_ steps: String) throws -> Int {
       let graph = try graph("name: p\nnodes: {a: {do: [\(steps)]}, web: {kind: client, do: [{call: a}]}}").graph
-      return try #require(Execution.patience(with: one, in: graph))
+      return try #require(Patience(with: one, in: graph).steps)
     }
     let flat = try patience("{write: x}")
     #expect(try patience("{each: 10000, do: [{write: x}]}") > flat + 10_000 * 11)

@@ -18,7 +18,7 @@ import Testing
     let (loaded, graph) = try graph("name: endless\n\(design)")
     guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else { throw Unread() }
     var run = Execution(Deployment(graph, logs: .ideal), load: load, faults: plan.faults, seed: 1)
-    run.patience = patience
+    run.patience.steps = patience
     run.finish()
     return run
   }
@@ -63,7 +63,7 @@ import Testing
     func cut(_ design: String) throws -> Execution {
       let graph = try graph("name: cut\n\(design)").graph
       var run = Execution(Deployment(graph, logs: .ideal), load: .single, faults: [], seed: 1)
-      run.patience = 3_000
+      run.patience.steps = 3_000
       for _ in 0..<3 { _ = run.advance() }
       return LabBranch.end(of: run)
     }
@@ -92,7 +92,7 @@ import Testing
     var run = Execution(
       Deployment(try graph(design).graph, logs: .ideal), load: .single, faults: [],
       choices: try #require(ForcedChoices("1=1 2=1 3=2")), seed: 1)
-    run.patience = 600
+    run.patience.steps = 600
     run.finish()
     #expect(run.rest == .settled && run.simulator.steps > 900 && run.simulator.choiceCount == 3)
   }
@@ -133,7 +133,7 @@ import Testing
     let slowed = try run(Self.retry, faults: ["{slow: slow, by: 1ms, at: 0s, for: 60s}"], patience: 200)
     #expect(slowed.isEndless && slowed.simulator.now >= .start + .seconds(60))
     let graph = try #require(Lab.load(Array(Self.retry.utf8), file: "retry.yaml").graph)
-    #expect(Execution.patience(with: Load(count: 50_000, every: .zero), in: graph) == nil)
+    #expect(Patience(with: Load(count: 50_000, every: .zero), in: graph).steps == nil)
   }
 
   /// Method: while a load goes on no run is endless for being busy; the chains of these calls would grow to the step

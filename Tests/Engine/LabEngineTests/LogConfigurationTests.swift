@@ -3,6 +3,7 @@ import BookKeeperLog
 import KafkaLog
 import LabEngine
 import LabWorld
+import GraphNodes
 import LogContract
 import MultiPaxosLog
 import ObjectLog

@@ -200,7 +200,7 @@ import Testing
     var ids: Set<UInt64> = []
     for slot in cluster.slots {
       guard case .ideal(let log) = slot.machine.honest else { continue }
-      for case .message(let message) in log.payloads { ids.insert(message.id) }
+      for case .message(let message) in log.wrappedValue.payloads { ids.insert(message.id) }
     }
     return ids
   }

@@ -97,7 +97,7 @@ import Testing
       nodes: {web: {kind: client, do: [{publish: ticks}]}, relay: {trigger: ticks, do: [{publish: ticks}]}}
       """)
     var run = Execution(Deployment(graph, logs: .ideal), load: .single, faults: [], seed: 1)
-    run.patience = 3_000
+    run.patience.steps = 3_000
     run.finish()
     let workflow = try #require(run.judge.workflows(in: graph).first)
     #expect(workflow.isCut && !workflow.isComplete)

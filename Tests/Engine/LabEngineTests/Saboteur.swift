@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import LogContract
 import MachineContract
 import Primitives

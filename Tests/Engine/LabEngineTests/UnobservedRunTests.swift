@@ -1,7 +1,6 @@
 import ClusterModel
 import GraphNodes
 import LabTesting
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -41,12 +40,30 @@ import Testing
     var stepped = try randomRun(seed, load: load, logs: seed % 4 < 2 ? .replicated : .ideal)
     var hurried = stepped
     for last in [3, 7, 20, 50, 150, 600] {
-      while stepped.simulator.steps < last, stepped.advance() != nil {}
+      while stepped.simulator.steps < last, stepped.advance() != nil {
+        try #require(stepped.simulator.brokenInvariant == nil, "step \(stepped.simulator.steps)")
+      }
       hurried.finish(atStep: last)
+      #expect(hurried.simulator.brokenInvariant == nil)
       #expect(hurried.simulator.steps == stepped.simulator.steps && hurried.simulator.now == stepped.simulator.now)
       #expect(hurried.simulator.cluster == stepped.simulator.cluster && hurried.fingerprint == stepped.fingerprint)
     }
     #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
+  }
+
+  /// A clone that lacked a field, or shared one, would let a snapshot differ from the run that it was taken of.
+  @Test(arguments: 1...UInt64(Sweep.count(40)))
+  func `snapshots change neither the run nor each other`(seed: UInt64) throws {
+    let load = Load(count: 3, every: .milliseconds(5))
+    var (alone, copied) = (try randomRun(seed, load: load, logs: .ideal), try randomRun(seed, load: load, logs: .ideal))
+    alone.finish(atStep: 300)
+    while copied.simulator.steps < 300 {
+      let (snapshot, fingerprint, events) = (copied, copied.fingerprint, copied.simulator.events)
+      guard copied.advance(pace: { .goOn }) != nil else { break }
+      try #require(snapshot.fingerprint == fingerprint && snapshot.simulator.events == events)
+    }
+    #expect(copied.fingerprint == alone.fingerprint && copied.stateHash == alone.stateHash)
+    #expect(copied.judgement == alone.judgement && copied.judge.deepestCalls == alone.judge.deepestCalls)
   }
 
   /// Shows the run to cohorts of one root beside its own judge.

@@ -44,7 +44,7 @@ struct SchemaKeys {
     }
   }
 
-  private mutating func add(_ table: Table, in item: Item?, noun: (String) -> String) {
+  private mutating func add(_ table: GraphFile.Table, in item: Item?, noun: (String) -> String) {
     for key in table.keys where (item == nil || item?[key.name] != nil) && !Self.inert.contains(key.name) {
       found.insert("\(noun(key.name)): \(key.name)")
       add(key.shape, in: item?[key.name])

@@ -16,12 +16,12 @@ import Testing
 
   @Test func everyFieldIsDecidedOn() {
     #expect(
-      Self.fields(of: WorkRecord(unit: Self.unit)) == [
+      Self.fields(of: WorkRecord(unit: Self.unit)).union(Self.fields(of: WorkRecord.RareParts())) == [
         "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
         "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut",
-        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt",
+        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "_rare",
       ])
     #expect(
       Self.fields(
@@ -50,11 +50,13 @@ import Testing
       Self.fields(of: RootRecord(root: 1)) == ["root", "node", "startedAt", "timer", "work", "isLost", "effects"])
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
-        "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "requested", "lookUps",
+        "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "lookUps",
         "_rows",
         // Found again from the records, or in the sum.
         "applied", "deepest", "workIndex", "effectIndex", "storedIndex", "messageIndex", "rootIndex", "signalIndex",
-        "announced", "triggered", "latest",
+        "triggered", "latest",
+        // Constant.
+        "catalogue",
         // For `origin`, which is only told.
         "origins",
         // Counts only where verdicts depend on the time.

@@ -3,7 +3,7 @@ import MachineContract
 import Primitives
 import Testing
 
-/// Method: more timers than are ever scanned are armed, fired and disarmed by chance, beside a plain list.
+/// Method: many timers are armed, fired and disarmed by chance, beside a plain list.
 @Suite struct TimerTableTests {
   @Test func manyTimersKeepTheOrderOfTheirArming() {
     let stage = Stage()
@@ -20,9 +20,8 @@ import Testing
         stage.tell(one, .arm(timer, after: .immediately, purpose: .work))
         list.append(timer)
       }
-      #expect(stage.cluster[one].timers.map(\.timer) == list)
+      #expect(stage.cluster[one].timers.map(\.timer) == list && stage.cluster.brokenInvariant == nil)
     }
-    let slot = stage.cluster[one]
-    #expect(list.count > 50 && slot.timers.allSatisfy { slot.timer(generation: $0.generation) == $0 })
+    #expect(list.count > 50)
   }
 }

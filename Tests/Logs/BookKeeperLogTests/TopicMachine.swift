@@ -9,6 +9,7 @@ enum TopicMachine: Machine, LogUser {
   case log(BookKeeper)
   case client(TopicClient)
 
+  typealias Host = Self
   typealias Payload = BenchPayload
   typealias Message = BookKeeperMessage
   typealias Write = BookKeeperWrite
@@ -109,7 +110,7 @@ enum TopicMachine: Machine, LogUser {
 
 /// Appends and reads, and keeps what it was told.
 struct TopicClient: Equatable, Sendable {
-  var log: LogClient<BenchPayload>
+  var log: LogClient<TopicMachine>
   private(set) var appended: [Answer] = []
   private(set) var entries: [BenchPayload]?
 
@@ -118,7 +119,7 @@ struct TopicClient: Equatable, Sendable {
     var index: UInt64
   }
 
-  mutating func note(_ outcome: LogClient<BenchPayload>.Outcome?) {
+  mutating func note(_ outcome: LogClient<TopicMachine>.Outcome?) {
     switch outcome {
     case nil: break
     case .appended(let payload, let index): appended.append(Answer(payload: payload, index: index))

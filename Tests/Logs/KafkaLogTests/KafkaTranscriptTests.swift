@@ -93,7 +93,6 @@ import Testing
         let role = broker.leadership == nil ? "\(broker.status)" : "leads"
         return "\(role) e\(broker.image.partition.leaderEpoch) LEO \(broker.log.endOffset) hw \(broker.highWatermark)"
       case .controller(let controller): return bench.words(for: .metadata(controller.image))
-      case .stepping: return "at work"
       }
     }
 

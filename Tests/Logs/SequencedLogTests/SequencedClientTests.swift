@@ -15,7 +15,8 @@ import Testing
   private let entry = BenchPayload(1)
 
   private func replies(to messages: [(Log.Message, sender: MachineID)]) -> [LogMessage<BenchPayload>] {
-    var (server, out) = (Log.appServer(AppServer(group: group, number: 0)), Outbox<Log>())
+    var server = Log.appServer(AppServer(group: group, number: 0))
+    var out = Outbox<Log>()
     for (message, sender) in messages { server.step(.message(message, from: sender), into: &out) }
     return out.outputs.compactMap { if case .send(.client(let reply), client) = $0 { reply } else { nil } }
   }

@@ -2,7 +2,6 @@ import ClusterModel
 import GraphFile
 import GraphNodes
 public import LabEngine
-import LabWorld
 import Primitives
 import ProgressGraph
 import Properties

@@ -2,7 +2,6 @@ import ClusterModel
 import GraphNodes
 import Infrastructure
 import LabEngine
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph

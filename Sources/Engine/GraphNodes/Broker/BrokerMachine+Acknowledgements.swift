@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// Handles consumers' acknowledgements and failure reports.
 extension BrokerMachine {
-  func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+  func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout LabOutbox) {
     let consumer = node(at: sender)
     if commitProcessed(lease, of: consumer, into: &out) { return }
     guard let found = leased(lease, by: consumer) else {
@@ -15,20 +15,21 @@ extension BrokerMachine {
       return serve(consumer, into: &out)
     }
     // Under `ack: before`, one acknowledgement covers the whole batch.
-    let batch = deployment.graph[consumer].acknowledgement == .before ? batch(lease) : []
-    for (lane, entry) in batch.isEmpty ? [found] : batch { commit(lane, entry, into: &out) }
+    let batch = deployment[consumer].acknowledgement == .before ? batch(lease) : []
+    if batch.isEmpty { commit(found.lane, found.entry, into: &out) }
+    for (lane, entry) in batch { commit(lane, entry, into: &out) }
     offerUntaken(to: consumer, into: &out)
     serve(consumer, into: &out)
   }
 
-  func commit(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func commit(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     out.disarm(.lease(lease))
     commit(lane, entry, lease: lease, by: consumer, into: &out)
   }
 
   private func commit(
-    _ lane: Int, _ entry: Int, lease: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, lease: UInt64, by consumer: NodeID, into out: inout LabOutbox
   ) {
     move(lane, entry, to: .acknowledging(number: lease, consumer: consumer))
     lanes[lane].entries[entry].lease = LeaseState()
@@ -36,7 +37,7 @@ extension BrokerMachine {
   }
 
   /// Marks a record as processed but not yet committed, so that the broker can deliver the next record.
-  func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func processed(_ lease: UInt64, into out: inout LabOutbox) {
     guard let (lane, entry) = leased(lease),
       case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state,
       isHeld || !isStream(consumer)
@@ -50,7 +51,7 @@ extension BrokerMachine {
 
   /// Handles a delivery that the consumer failed or refused.
   func release(
-    _ lease: UInt64, by holder: NodeID, wasRefused: Bool, into out: inout Outbox<BrokerMachine>
+    _ lease: UInt64, by holder: NodeID, wasRefused: Bool, into out: inout LabOutbox
   ) {
     let entries = wasRefused ? batch(lease) : (leased(lease) ?? successor(of: lease, at: holder)).map { [$0] } ?? []
     for (lane, entry) in entries where lanes[lane].entries[entry].lease.end == nil {
@@ -70,13 +71,13 @@ extension BrokerMachine {
   }
 
   /// Redelivers at once the records that the consumer refused, because one of its instances has capacity again.
-  private func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  private func offerUntaken(to consumer: NodeID, into out: inout LabOutbox) {
     if deployment.machines(of: consumer).count > 1 || reader(of: consumer).pulls {
       revokeUntaken(of: consumer, into: &out)
     }
   }
 
-  func revokeUntaken(of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func revokeUntaken(of consumer: NodeID, into out: inout LabOutbox) {
     for lane in lanes(of: consumer) {
       for entry in lanes[lane].entries.positions(.untaken, 0) {
         revoke(lane, entry, into: &out)
@@ -92,7 +93,7 @@ extension BrokerMachine {
       let (lease, consumer) = entry.holder, !isStream(consumer)
     else { return }
     // Skip it: a hung consumer never fetched this delivery, and under `ack: before` processes only the redelivery.
-    if entry.lease.isUnreceived, deployment.graph[consumer].acknowledgement == .before { return }
+    if entry.lease.isUnreceived, deployment[consumer].acknowledgement == .before { return }
     lateLeases.set(RowVersion(row: lease, version: entry.message.id))
   }
 
@@ -100,7 +101,7 @@ extension BrokerMachine {
   /// Redeliveries in flight are not recalled, and an `ack: before` consumer processes each of them.
   ///
   /// - Returns: false if the acknowledgement is not accepted.
-  private func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+  private func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout LabOutbox)
     -> Bool
   {
     guard let message = lateLeases[lease] else { return false }
@@ -125,7 +126,7 @@ extension BrokerMachine {
   }
 
   /// Answers a repeated or late acknowledgement. Only an `ack: before` consumer is told that its lease has expired.
-  private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+  private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout LabOutbox) {
     if acknowledgedLeases.contains(lease) {
       out.send(.acknowledged(channel: channel, lease: lease), to: sender)
     } else if deployment.graph[node(at: sender)].acknowledgement == .before, !isAcknowledging(lease) {
@@ -137,7 +138,7 @@ extension BrokerMachine {
     entry(.lease, lease) { $0.stage == .acknowledging } != nil
   }
 
-  func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout LabOutbox) {
     let found = entry(.message, message, of: consumer) { entry in
       if case .acknowledging(_, consumer) = entry.state { true } else { false }
     }

@@ -9,7 +9,7 @@ extension BrokerMachine {
     var backlog = undelivered
     var prefetched = 0
     for consumer in readers.indices where readers[consumer].prefetch > 0 {
-      let places = deployment.capacity(of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: 0)
+      let places = deployment.rows.consumers[channel.index][consumer].places
       let extra = max(0, busy[consumer] - places)
       prefetched = settings.kind == .topic ? max(prefetched, extra) : prefetched + extra
     }
@@ -38,7 +38,7 @@ extension BrokerMachine {
     return undelivered.waiting + storing.count >= limit
   }
 
-  func dropOverflow(into out: inout Outbox<BrokerMachine>) {
+  func dropOverflow(into out: inout LabOutbox) {
     guard let limit = settings.maxWaiting, settings.overflow == .dropOldest else { return }
     for group in settings.kind == .topic ? consumers.map(Optional.some) : [consumers.first] {
       while lanes(of: group).reduce(0, { $0 + lanes[$1].waitingCount }) > limit, let (lane, entry) = oldest(of: group) {
@@ -63,16 +63,16 @@ extension BrokerMachine {
 
   // MARK: Rate
 
-  private func rate(of consumer: Int) -> Rate? { deployment.graph[consumers[consumer]].admission.rate }
+  private func rate(of consumer: Int) -> Rate? { deployment[consumers[consumer]].admission.rate }
 
   func hasToken(for consumer: Int) -> Bool { rate(of: consumer).map { buckets[consumer].hasToken(at: $0) } ?? true }
 
-  func takeToken(for consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func takeToken(for consumer: Int, into out: inout LabOutbox) {
     guard let rate = rate(of: consumer), let wait = buckets[consumer].take(at: rate) else { return }
     out.arm(.refill(consumer: consumer), after: wait)
   }
 
-  func refill(_ consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func refill(_ consumer: Int, into out: inout LabOutbox) {
     guard let rate = rate(of: consumer) else { return }
     if let wait = buckets[consumer].refill(at: rate) { out.arm(.refill(consumer: consumer), after: wait) }
     serve(consumers[consumer], into: &out)

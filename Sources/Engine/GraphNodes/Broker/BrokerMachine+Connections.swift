@@ -5,7 +5,7 @@ import ProgressGraph
 /// Handles a consumer's closed connection, which tells the broker at once that the consumer lost its deliveries.
 extension BrokerMachine {
   func connectionClosed(
-    of consumer: NodeID, working: [UInt64], waiting: [UInt64], into out: inout Outbox<BrokerMachine>
+    of consumer: NodeID, working: [UInt64], waiting: [UInt64], into out: inout LabOutbox
   ) {
     let failing = settings.onCrash == .fail ? working : []
     for lease in settings.onCrash == .fail ? waiting : working + waiting { requeue(lease, of: consumer, into: &out) }
@@ -13,7 +13,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  private func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  private func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout LabOutbox) {
     guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if settings.onCrash == .fail {
@@ -29,7 +29,7 @@ extension BrokerMachine {
   }
 
   /// Under `on_timeout: stop`, disconnects the consumer instance that has held a delivery for longer than `max_hold`.
-  func disconnect(_ consumer: NodeID, holding lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func disconnect(_ consumer: NodeID, holding lease: UInt64, into out: inout LabOutbox) {
     guard settings.onTimeout == .stop, !isStream(consumer) else { return }
     out.send(.instant(.disconnect(channel, lease: lease)), to: deployment.machine(of: consumer))
   }

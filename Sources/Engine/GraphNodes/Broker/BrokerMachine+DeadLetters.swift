@@ -6,7 +6,7 @@ import ProgressGraph
 /// Redelivery, dead-lettering and dropping of records whose deliveries fail.
 extension BrokerMachine {
   /// Requeues a record after an unsuccessful delivery, or dead-letters, drops or deletes it at its limit.
-  func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout LabOutbox) {
     let fate = fate(of: lanes[lane].entries[entry], at: consumer)
     if !counts(lanes[lane].entries[entry].lease) { lanes[lane].entries[entry].uncounted += 1 }
     lanes[lane].entries[entry].lease = LeaseState()
@@ -20,10 +20,9 @@ extension BrokerMachine {
 
   /// What to do with a record whose delivery failed: `block` (redeliver) until its delivery limit, then its policy.
   func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
-    guard counts(entry.lease), let limit = reader(of: consumer).limit(at: deployment.graph[consumer]) else {
-      return .block
-    }
-    return entry.deliveries - entry.uncounted >= limit.deliveries ? limit.then : .block
+    let row = deployment.consumer(consumer, of: channel)
+    guard counts(entry.lease), let limit = row.deliveryLimit else { return .block }
+    return entry.deliveries - entry.uncounted >= limit ? row.fateAtLimit : .block
   }
 
   /// True if this delivery counts towards the record's delivery limit. A refused delivery is subtracted elsewhere.
@@ -37,7 +36,7 @@ extension BrokerMachine {
 
   /// Sends a record to the dead-letter queue, and retries with backoff until the queue confirms it.
   func park(
-    _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout LabOutbox
   ) {
     if lanes[lane].entries[entry].hasAgedOut, repeats == 0 {
       return retire(lane, entry, by: consumer, as: .expired, into: &out)
@@ -52,12 +51,12 @@ extension BrokerMachine {
     out.arm(.parking(parked.id), after: .exactly(NodeMachine.pause(after: repeats)))
   }
 
-  func parkAgain(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func parkAgain(_ parkedID: UInt64, into out: inout LabOutbox) {
     guard let (lane, entry, consumer, repeats) = parking(parkedID) else { return }
     park(lane, entry, by: consumer, repeats: min(repeats + 1, NodeMachine.mostRepeats), into: &out)
   }
 
-  func parked(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func parked(_ parkedID: UInt64, into out: inout LabOutbox) {
     guard let (lane, entry, consumer, _) = parking(parkedID) else { return }
     out.disarm(.parking(parkedID))
     retire(lane, entry, by: consumer, as: .parked, into: &out)
@@ -86,14 +85,14 @@ extension BrokerMachine {
   }
 
   func retire(
-    _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout LabOutbox
   ) {
     lanes[lane].set(entry, to: .retiring(consumer: consumer, as: retirement))
     log.append(
       .retired(message: lanes[lane].entries[entry].message.id, consumer: consumer, as: retirement), into: &out)
   }
 
-  func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func retired(_ message: UInt64, by consumer: NodeID, into out: inout LabOutbox) {
     let found = entry(.message, message, of: consumer) { entry in
       if case .retiring(consumer, _) = entry.state { true } else { false }
     }
@@ -102,7 +101,7 @@ extension BrokerMachine {
     announce(retirement, of: trigger, into: &out)
   }
 
-  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout Outbox<BrokerMachine>) {
+  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout LabOutbox) {
     switch retirement {
     case .parked: out.observe(.parked(trigger))
     case .dropped: out.observe(.dropped(trigger))

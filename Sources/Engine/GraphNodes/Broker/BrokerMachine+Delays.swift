@@ -9,7 +9,7 @@ import ProgressGraph
 extension BrokerMachine {
   /// Hides an entry for the `delay` of the step that sent it, except a dead letter, which has already waited. A
   /// restarted broker does not know the elapsed time, and restarts the delay unless it remembers a delivery.
-  func hide(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func hide(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard let step = lanes[lane].entries[entry].message.effect?.step,
       case .send(let send) = deployment.graph[step].verb,
       send.delay > .zero, lanes[lane].entries[entry].deliveries == 0
@@ -19,20 +19,20 @@ extension BrokerMachine {
 
   /// True for a delay or retry backoff that is longer than a consumer may hold a record.
   func outlastsHold(_ length: SimDuration) -> Bool {
-    settings.delays == .consumer && length > settings.hold && consumers.first.map(isStream) == false
+    settings.delays == .consumer && length > hold && consumers.first.map(isStream) == false
   }
 
   func delay(
-    _ lane: Int, _ entry: Int, by length: SimDuration, timeouts: UInt8 = 0, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, by length: SimDuration, timeouts: UInt8 = 0, into out: inout LabOutbox
   ) {
     // As with unlimited retries, only the first timeouts are simulated.
-    let wait = outlastsHold(length) && timeouts < Pacing.attemptsBeforePolling ? settings.hold : length
+    let wait = outlastsHold(length) && timeouts < Pacing.attemptsBeforePolling ? hold : length
     lanes[lane].set(entry, to: .delayed)
     lanes[lane].entries[entry].lease = LeaseState(timeouts: timeouts, restOfDelay: length - wait)
     out.arm(.visible(lanes[lane].entries[entry].message.id), after: .exactly(wait))
   }
 
-  func delayEnded(_ message: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func delayEnded(_ message: UInt64, into out: inout LabOutbox) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.positions(.message, message)
       where lanes[lane].entries[entry].state == .delayed {
@@ -48,7 +48,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  private func timeOutDelayed(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func timeOutDelayed(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     let state = lanes[lane].entries[entry].lease
     out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumers[0])))
     disconnect(consumers[0], holding: newLease(), into: &out)
@@ -61,7 +61,7 @@ extension BrokerMachine {
   }
 
   /// Delivers one copy per timeout: those deliveries are still in the consumer's memory, and all of them run.
-  private func sendCopies(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func sendCopies(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     let record = lanes[lane].entries[entry]
     let position = RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset)
     for _ in 0..<record.lease.timeouts {

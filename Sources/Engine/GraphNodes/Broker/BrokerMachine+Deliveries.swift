@@ -8,7 +8,7 @@ extension BrokerMachine {
   /// Delivers all ready records, as far as consumers have capacity.
   ///
   /// - Parameter consumer: limits the pass to this consumer's records, if no other consumer's state has changed.
-  func serve(_ consumer: NodeID? = nil, into out: inout Outbox<BrokerMachine>) {
+  func serve(_ consumer: NodeID? = nil, into out: inout LabOutbox) {
     guard !isReading else { return }
     for lane in lanes(of: consumer) where !lanes[lane].entries.isEmpty {
       if channel == deployment.engine {
@@ -37,7 +37,7 @@ extension BrokerMachine {
   /// awaiting redelivery or being dead-lettered. A processed record blocks nothing.
   ///
   /// - Returns: true if delivery stopped because a batch became full, so that the caller should call again.
-  private func serve(lane: Int, into out: inout Outbox<BrokerMachine>) -> Bool {
+  private func serve(lane: Int, into out: inout LabOutbox) -> Bool {
     var next = lanes[lane].first(.ready)
     guard next != nil, lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
     let order = order(of: lane)
@@ -105,7 +105,7 @@ extension BrokerMachine {
   }
 
   private func deliver(
-    _ lane: Int, _ entry: Int, to consumer: Int, following: UInt64?, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, to consumer: Int, following: UInt64?, into out: inout LabOutbox
   ) {
     let number = newLease()
     lanes[lane].entries[entry].deliveries += 1
@@ -134,7 +134,7 @@ extension BrokerMachine {
     noteDelivery(lane, entry, into: &out)
   }
 
-  func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func send(_ delivery: Delivery, to consumer: Int, into out: inout LabOutbox) {
     // Prefetched records that must stay in order wait at the broker and skip the network, which could reorder them.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
@@ -144,7 +144,7 @@ extension BrokerMachine {
     // Probe whether the consumer got the delivery only if deliveries can run out, pile up, or be acknowledged late.
     guard settings.counts != .calls,
       delivery.attempt > 1 || settings.acceptsLateAcks
-        || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
+        || deployment.rows.consumers[channel.index][consumer].deliveryLimit != nil
     else { return }
     out.send(.instant(.offer(lease: delivery.lease)), to: machine)
   }
@@ -161,7 +161,7 @@ extension BrokerMachine {
   }
 
   private func fill(
-    _ lane: Int, with delivery: Delivery, for consumer: Int, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, with delivery: Delivery, for consumer: Int, into out: inout LabOutbox
   ) {
     if lanes[lane].filling == nil {
       lanes[lane].filling = OpenBatch(consumer: consumer, delivery: delivery)
@@ -173,7 +173,7 @@ extension BrokerMachine {
     if lanes[lane].filling?.delivery.others.count == readers[consumer].batch - 1 { closeBatch(lane, into: &out) }
   }
 
-  func closeBatch(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func closeBatch(_ lane: Int, into out: inout LabOutbox) {
     guard let batch = lanes[lane].filling.take() else { return }
     out.disarm(.window(lane: lane))
     send(batch.delivery, to: batch.consumer, into: &out)
@@ -205,8 +205,7 @@ extension BrokerMachine {
   }
 
   private func capacity(of consumer: Int) -> Int {
-    deployment.capacity(
-      of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: readers[consumer].prefetch)
+    deployment.rows.consumers[channel.index][consumer].capacity
   }
 
   /// True if exactly one worker pulls from this record sequence (`lane`) and may acknowledge late. Lease expiry then

@@ -15,11 +15,11 @@ extension BrokerMachine {
     return call
   }
 
-  func invokeReady(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func invokeReady(_ lane: Int, into out: inout LabOutbox) {
     for entry in lanes[lane].all(.ready) { invoke(lane, entry, into: &out) }
   }
 
-  private func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func invoke(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
     let call = call(of: invocation)
@@ -39,7 +39,7 @@ extension BrokerMachine {
   }
 
   /// The target answered.
-  func complete(_ reply: Reply, into out: inout Outbox<BrokerMachine>) {
+  func complete(_ reply: Reply, into out: inout LabOutbox) {
     let found = entry(.message, reply.request) { $0.isHeld }
     guard let (lane, entry) = found, case .leased(let number, let target, _) = lanes[lane].entries[entry].state
     else { return }
@@ -55,7 +55,7 @@ extension BrokerMachine {
   }
 
   /// No answer within the call's time-out, or the wait after a failed attempt is over.
-  func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard case .leased(_, let target, let isHeld) = lanes[lane].entries[entry].state else { return }
     if isHeld {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: target)))
@@ -67,7 +67,7 @@ extension BrokerMachine {
   }
 
   /// A target that comes up again has forgotten what it was asked: the attempt is over.
-  func targetRestarted(_ target: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func targetRestarted(_ target: NodeID, into out: inout LabOutbox) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.indices {
         guard case .leased(let number, target, true) = lanes[lane].entries[entry].state else { continue }
@@ -78,7 +78,7 @@ extension BrokerMachine {
   }
 
   private func waitBeforeNextAttempt(
-    _ lane: Int, _ entry: Int, after kind: ErrorKind, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, after kind: ErrorKind, into out: inout LabOutbox
   ) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
@@ -95,7 +95,7 @@ extension BrokerMachine {
   }
 
   func answerCaller(
-    of message: ChannelMessage, _ failure: FailureReason?, into out: inout Outbox<BrokerMachine>
+    of message: ChannelMessage, _ failure: FailureReason?, into out: inout LabOutbox
   ) {
     guard let invocation = message.invocation, invocation.isAwaited else { return }
     out.send(

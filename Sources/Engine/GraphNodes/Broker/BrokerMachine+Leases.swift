@@ -11,24 +11,24 @@ extension BrokerMachine {
   /// The longest time that the broker waits before it redelivers a record that a consumer refused.
   private static let pollInterval = SimDuration.seconds(60)
 
-  private func isRenewed(by consumer: NodeID) -> Bool { settings.hold != settings.lease || isFetched(by: consumer) }
+  private func isRenewed(by consumer: NodeID) -> Bool { hold != settings.lease || isFetched(by: consumer) }
   private func isProbed(_ consumer: NodeID) -> Bool {
     isRenewed(by: consumer) || settings.counts == .crashes || settings.onTimeout == .stop
   }
 
-  func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
+  func isFetched(by consumer: NodeID) -> Bool { deployment[consumer].acknowledgement == .fetch }
 
   /// The time until the broker next checks a delivered record's lease, for expiry or for a heartbeat.
   private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
     if isFetched(by: consumer) { return min(settings.lease, Self.pollInterval) }
     guard isRenewed(by: consumer), entry.isHeld || entry.isProcessed else { return settings.lease }
-    let untilHold = entry.lease.age < settings.hold ? settings.hold - entry.lease.age : .forever
+    let untilHold = entry.lease.age < hold ? hold - entry.lease.age : .forever
     guard let lease = settings.lease.finite else { return untilHold }
     return min(SimDuration(microseconds: (lease.microseconds + 2) / 3), lease - entry.lease.silence, untilHold)
   }
 
   /// - Parameter isResumed: true after a broker restart, which does not move a remembered deadline.
-  func armLease(_ lane: Int, _ entry: Int, isResumed: Bool = false, into out: inout Outbox<BrokerMachine>) {
+  func armLease(_ lane: Int, _ entry: Int, isResumed: Bool = false, into out: inout LabOutbox) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     guard let interval = interval(of: lanes[lane].entries[entry], at: consumer).finite else {
       return out.disarm(.lease(lease))
@@ -39,7 +39,7 @@ extension BrokerMachine {
   }
 
   /// Schedules the redelivery of a record that its consumer gave back: after the backoff, or else when the lease ends.
-  func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     let record = lanes[lane].entries[entry]
     guard let (lease, consumer) = record.holder else { return }
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
@@ -70,12 +70,12 @@ extension BrokerMachine {
     if record.isBuffered, record.lease.end == nil { return .pollingInOutage }
     if record.isHeld, record.lease.age > .zero, !isProbed(consumer) { return .pollingInOutage }
     // Heartbeat checks on a held record can go on forever if no `max_hold` applies, so treat them as polling.
-    if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
+    if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && hold == .forever {
       return .pollingInOutage
     }
     guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling else { return .fixed }
     let reader = reader(of: consumer)
-    let isUnlimited = reader.limit(at: deployment.graph[consumer]) == nil || !counts(record.lease)
+    let isUnlimited = deployment.consumer(consumer, of: channel).deliveryLimit == nil || !counts(record.lease)
     if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil {
       return .polling
     }
@@ -84,7 +84,7 @@ extension BrokerMachine {
 
   // MARK: Heartbeats
 
-  func leaseTimerFired(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func leaseTimerFired(_ lease: UInt64, into out: inout LabOutbox) {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if channel == deployment.engine { return invocationTimedOut(lane, entry, into: &out) }
     if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
@@ -99,7 +99,7 @@ extension BrokerMachine {
     out.send(.instant(.probe(channel, lease: lease, isDue: true)), to: deployment.machine(of: consumer))
   }
 
-  func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>) {
+  func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout LabOutbox) {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if liveness == .gone, !isDue || isFetched(by: consumer) {
       abandon(lane, entry, into: &out)
@@ -122,13 +122,13 @@ extension BrokerMachine {
     var state = lanes[lane].entries[entry].lease
     let passed = interval(of: lanes[lane].entries[entry], at: consumer)
     // Without a `max_hold` limit, tracking a delivery's age would only make equivalent states differ.
-    if settings.hold != .forever { state.age = state.age + passed }
+    if hold != .forever { state.age = state.age + passed }
     state.silence = liveness == .holding ? .zero : state.silence + passed
     lanes[lane].entries[entry].lease = state
     let isInWork = liveness == .holding && !(lanes[lane].entries[entry].isProcessed && isRenewed(by: consumer))
     if state.silence >= settings.lease {
       expireLease(lane, entry, as: .lapsed, into: &out)
-    } else if isInWork, state.age >= settings.hold {
+    } else if isInWork, state.age >= hold {
       expireLease(lane, entry, as: .overdue, into: &out)
     } else {
       armLease(lane, entry, into: &out)
@@ -136,7 +136,7 @@ extension BrokerMachine {
   }
 
   /// Releases the deliveries that a crashed consumer held. Its other instances keep theirs.
-  func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout LabOutbox) {
     if channel == deployment.engine { return targetRestarted(consumer, into: &out) }
     guard consumers.contains(consumer) else { return }
     if isStream(consumer) { return begin(session, of: consumer, into: &out) }
@@ -156,7 +156,7 @@ extension BrokerMachine {
   }
 
   /// Handles a delivery lost by its consumer. Under `ack: fetch` the record is gone; otherwise the lease must expire.
-  private func abandon(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func abandon(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if lanes[lane].entries[entry].isProcessed { return rewindGroup(lane, entry, into: &out) }
@@ -167,7 +167,7 @@ extension BrokerMachine {
   // MARK: Ending
 
   private func expireLease(
-    _ lane: Int, _ entry: Int, as end: LeaseState.End, into out: inout Outbox<BrokerMachine>
+    _ lane: Int, _ entry: Int, as end: LeaseState.End, into out: inout LabOutbox
   ) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if end == .overdue { disconnect(consumer, holding: lease, into: &out) }
@@ -185,7 +185,7 @@ extension BrokerMachine {
   }
 
   /// Redelivers, in order, all uncommitted records of `first`'s ordering group, because a commit stores only an offset.
-  private func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
+  private func rewindGroup(_ lane: Int, _ first: Int, into out: inout LabOutbox) {
     let order = order(of: lane)
     let lost = group(of: lanes[lane].entries[first], in: order)
     for entry in lost == nil ? [first] : lanes[lane].out
@@ -195,7 +195,7 @@ extension BrokerMachine {
     }
   }
 
-  func revoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func revoke(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if lanes[lane].entries[entry].lease.isCommitted { return commit(lane, entry, into: &out) }
     keepAnswerable(lanes[lane].entries[entry])

@@ -8,10 +8,10 @@ import ProgressGraph
 /// Deliveries are noted in the channel's log, so they are as durable as its records and are lost with them. A delivery
 /// does not wait for its note: a crash right after it can lose the note, and the record is redelivered.
 extension BrokerMachine {
-  func noteDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func noteDelivery(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard settings.remembers != .nothing, case let record = lanes[lane].entries[entry],
       let (lease, consumer) = record.holder, !isStream(consumer),
-      settings.remembers == .deliveries || reader(of: consumer).limit(at: deployment.graph[consumer]) != nil
+      settings.remembers == .deliveries || deployment.consumer(consumer, of: channel).deliveryLimit != nil
     else { return }
     let note = DeliveryNote(
       message: record.message.id, consumer: consumer, lease: lease, deliveries: record.deliveries,
@@ -31,7 +31,7 @@ extension BrokerMachine {
   }
 
   /// Resumes a delivery that was in flight, after log replay.
-  func resumeDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func resumeDelivery(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder,
       let position = consumers.firstIndex(of: consumer)
     else { return }

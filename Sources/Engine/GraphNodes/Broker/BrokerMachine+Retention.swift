@@ -16,7 +16,7 @@ extension BrokerMachine {
     return settings.retention.flatMap { isDeadLetters && $0 <= deployment.graph.horizon ? $0 : nil }
   }
 
-  func keep(_ entry: LaneEntry, _ lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func keep(_ entry: LaneEntry, _ lane: Int, into out: inout LabOutbox) {
     if let (_, _, kept) = deadLetters(of: lane) {
       // A retention longer than the run's time limit (`horizon`) must not count as pending work and prolong the run.
       let purpose: TimerPurpose = kept <= deployment.graph.horizon ? .work : .expiry
@@ -27,7 +27,7 @@ extension BrokerMachine {
   }
 
   /// Removes a finished record from a broker's record sequence (`lane`), and cancels its retention timers.
-  func remove(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) -> LaneEntry {
+  func remove(_ lane: Int, _ entry: Int, into out: inout LabOutbox) -> LaneEntry {
     let entry = lanes[lane].entries.remove(at: entry)
     if retention != nil { out.disarm(.retention(lane: lane, offset: entry.offset)) }
     if case .retiring(_, .parked) = entry.state { return entry }
@@ -36,7 +36,7 @@ extension BrokerMachine {
   }
 
   /// Deletes a record whose retention is over. A leased record is deleted only if that delivery fails.
-  func expire(_ lane: Int, _ offset: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func expire(_ lane: Int, _ offset: UInt64, into out: inout LabOutbox) {
     guard let entry = lanes[lane].entry(at: offset) else { return }
     switch lanes[lane].entries[entry].state {
     case .ready, .delayed:
@@ -51,7 +51,7 @@ extension BrokerMachine {
     }
   }
 
-  func delete(_ lane: Int, _ entry: Int, for consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func delete(_ lane: Int, _ entry: Int, for consumer: NodeID, into out: inout LabOutbox) {
     if settings.parksExpired, reader(of: consumer).deadLetters != nil {
       park(lane, entry, by: consumer, repeats: 0, into: &out)
     } else {
@@ -70,7 +70,7 @@ extension BrokerMachine {
     return deployment.graph[queue].retention.map { (queue, consumer, $0) }
   }
 
-  func ageOut(_ message: UInt64, of lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func ageOut(_ message: UInt64, of lane: Int, into out: inout LabOutbox) {
     guard let (queue, consumer, _) = deadLetters(of: lane) else { return }
     if let entry = lanes[lane].entries.firstIndex(.message, message) {
       lanes[lane].entries[entry].hasAgedOut = true
@@ -78,7 +78,7 @@ extension BrokerMachine {
     out.send(.instant(.agedOut(message: parkedID(of: message, by: consumer))), to: deployment.broker(of: queue))
   }
 
-  func expire(parked message: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func expire(parked message: UInt64, into out: inout LabOutbox) {
     for lane in lanes.indices {
       guard let entry = lanes[lane].entries.firstIndex(.message, message) else { continue }
       expire(lane, lanes[lane].entries[entry].offset, into: &out)

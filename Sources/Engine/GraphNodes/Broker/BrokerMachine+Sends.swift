@@ -6,7 +6,7 @@ import ProgressGraph
 /// Accepts records: deduplicates repeated sends, and forwards copies to subscribed queues.
 extension BrokerMachine {
   /// Stores a sent record. A resend that arrives while the original is still being written is always deduplicated.
-  func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+  func store(_ message: ChannelMessage, for sender: MachineID, into out: inout LabOutbox) {
     if let position = storing.firstIndex(.sentID, message.id) {
       if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
     } else if recognises(message) {
@@ -24,7 +24,7 @@ extension BrokerMachine {
   }
 
   /// Stores a record whose sender is not part of the design. Until it is in the log, nothing is owed for it.
-  func storeFromOutside(root: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func storeFromOutside(root: UInt64, into out: inout LabOutbox) {
     guard !isReading, case .channel(channel, let event) = deployment.graph.entryPoint(ofRoot: root)?.source else {
       return
     }
@@ -45,7 +45,7 @@ extension BrokerMachine {
     }
   }
 
-  func remember(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  func remember(_ message: ChannelMessage, into out: inout LabOutbox) {
     switch memory(for: message) {
     case .none, .forever: break
     case .session: recent.insert(message.sentID ^ message.session)
@@ -58,13 +58,14 @@ extension BrokerMachine {
   /// How long the broker deduplicates a send: forever for reliable calls, forwarded records and exactly-once streams.
   private func memory(for message: ChannelMessage) -> SendMemory {
     guard let sender = message.effect?.unit.node else { return .forever }
-    return isStream(sender) && deployment.graph[sender].guarantee == .exactlyOnce ? .forever : settings.sendMemory
+    return isStream(sender) && deployment.graph[sender].guarantee == .exactlyOnce
+      ? .forever : deployment[channel].sendMemory
   }
 
   // MARK: Copies
 
   /// Copies a topic's record to subscribed queues, in order to FIFO ones. The queues deduplicate resent copies.
-  func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  func forward(_ message: ChannelMessage, into out: inout LabOutbox) {
     for queue in deployment.subscribers[channel.index] {
       var copy = message
       (copy.id, copy.channel, copy.effect) = ((message.id ^ queue.fingerprint).fingerprint, queue, nil)
@@ -79,7 +80,7 @@ extension BrokerMachine {
     }
   }
 
-  func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func forwarded(_ id: UInt64, into out: inout LabOutbox) {
     guard let position = forwarding.firstIndex(.id, id) else { return }
     forwardingRepeats = 0
     let queue = forwarding.remove(at: position).channel
@@ -87,12 +88,12 @@ extension BrokerMachine {
     if forwarding.isEmpty { out.disarm(.forwarding) }
   }
 
-  func forwardAgain(into out: inout Outbox<BrokerMachine>) {
+  func forwardAgain(into out: inout LabOutbox) {
     forwardingRepeats = min(forwardingRepeats + 1, NodeMachine.mostRepeats)
     for queue in deployment.subscribers[channel.index] { forwardNext(to: queue, into: &out) }
   }
 
-  private func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
+  private func forwardNext(to queue: ChannelID, into out: inout LabOutbox) {
     guard let next = forwarding.firstIndex(.channel, UInt64(queue.raw)) else { return }
     for copy in deployment.graph[queue].isFifo ? [next] : forwarding.positions(.channel, UInt64(queue.raw)) {
       out.send(.put(forwarding[copy]), to: deployment.broker(of: queue))

@@ -8,11 +8,11 @@ import ProgressGraph
 /// What a job has processed comes again when its session ends, because the job goes back to its last checkpoint then;
 /// what that checkpoint holds already, the job recognises by its offset.
 extension BrokerMachine {
-  func isStream(_ consumer: NodeID) -> Bool { deployment.graph[consumer].kind == .stream }
+  func isStream(_ consumer: NodeID) -> Bool { deployment[consumer].kind == .stream }
 
   /// The job's checkpoint holds it, and with it everything before it in its lane: an offset says up to where. Returns
   /// false where no job has processed it under this lease.
-  func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {
+  func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout LabOutbox) -> Bool {
     guard isStream(holder) else { return false }
     let found = entry(.lease, lease, of: holder) { $0.isProcessed }
     guard let (lane, last) = found else { return false }
@@ -35,7 +35,7 @@ extension BrokerMachine {
   ///
   /// A job asks for its session until that is confirmed, and the network may tell it twice: what has begun does not
   /// begin again, or it would take back what the job has in hand by now.
-  func begin(_ session: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func begin(_ session: UInt64, of consumer: NodeID, into out: inout LabOutbox) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     out.send(.subscribed(channel: channel, session: session), to: deployment.machine(of: consumer))
     guard session > sessions[position] else { return }

@@ -1,5 +1,5 @@
 public import LogContract
-public import MachineContract
+import MachineContract
 public import Primitives
 import ProgressGraph
 
@@ -11,10 +11,10 @@ import ProgressGraph
 /// partition, the engine one lane whose entries are invocations.
 ///
 /// Owner: `LabMachine`, which gives it value semantics through `CopyOnWrite`.
-public final class BrokerMachine: Cloneable, @unchecked Sendable {
+public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   let deployment: Deployment
   public let channel: ChannelID
-  var log: LogClient<Record>
+  var log: LogClient<BrokerMachine>
   /// The log is being read; nothing is served.
   var isReading = false
   public internal(set) var lanes: [Lane]
@@ -58,6 +58,7 @@ public final class BrokerMachine: Cloneable, @unchecked Sendable {
   var absent: [NodeID] = []
 
   var settings: Channel { @inline(__always) unsafeAddress { deployment.address(of: channel) } }
+  var hold: SimDuration { deployment[channel].hold }
   var consumers: [NodeID] { deployment.consumers[channel.index] }
   var readers: [Reader] { deployment.readers[channel.index] }
 
@@ -67,7 +68,7 @@ public final class BrokerMachine: Cloneable, @unchecked Sendable {
     enum Column: Int, CaseIterable { case sentID }
 
     let message: ChannelMessage
-    var senders: [MachineID]
+    var senders: SmallList<MachineID>
 
     func key(_ column: Column) -> UInt64? { message.sentID }
   }
@@ -135,67 +136,52 @@ public final class BrokerMachine: Cloneable, @unchecked Sendable {
   public func lacks(_ message: UInt64) -> Bool { !isReading && !known.contains(message) }
 }
 
-/// A broker keeps nothing of its own.
-public struct NoStore: Equatable, Sendable, Fingerprintable {
-  public init() {}
-  public func feed(into fingerprinter: inout Fingerprinter) {}
-}
-
-public enum NoWrite: Equatable, Sendable, Fingerprintable {
-  public func feed(into fingerprinter: inout Fingerprinter) {}
-}
-
 extension BrokerMachine: LogUser {
+  public typealias Host = LabMachine
   public typealias Payload = Record
-  public static func wrap(_ message: LogMessage<Record>) -> NodeMessage { .log(message) }
+  public static func wrap(_ message: LogMessage<Record>) -> LabMessage { .node(.log(message)) }
   public static func group(_ records: [Record]) -> Record { .group(records) }
 
-  public static var logRetryTimer: BrokerTimer { .log }
+  public static var logRetryTimer: LabTimer { .broker(.log) }
 }
 
-extension BrokerMachine: Machine {
-  public typealias Message = NodeMessage
-  public typealias Timer = BrokerTimer
-  public typealias Write = NoWrite
-  public typealias Store = NoStore
-  public typealias Operation = NodeOperation
-
-  public func step(_ input: Input<BrokerMachine>, into out: inout Outbox<BrokerMachine>) {
-    switch input {
-    case .start(let incarnation):
-      guard incarnation > 0 else { return }
-      log = deployment.client(of: .channel(channel), incarnation: incarnation)
-      nextLease = UInt64(incarnation) << 32
-      isReading = true
-      log.readAll(into: &out)
-    case .message(let message, let sender): receive(message, from: sender, into: &out)
-    case .timer(let timer): fire(timer, into: &out)
-    case .persisted: preconditionFailure("a broker writes nothing")
-    case .chosen: preconditionFailure("a broker leaves nothing open")
-    case .invoke(.storeTwice(let nth)): untilRepeat = nth
-    case .invoke(.startLate(let subscriber, let delay)):
-      absent.append(subscriber)
-      out.armDurably(.firstStart(subscriber), after: .exactly(delay))
-    case .invoke(.trigger(let root)): storeFromOutside(root: root, into: &out)
-    case .invoke: preconditionFailure("an operation of nodes at a broker")
-    }
+extension BrokerMachine: Fingerprintable {
+  /// Takes one step, and reports the backlog in a measured run.
+  @inline(__always)
+  func measuring(into out: inout LabOutbox, _ step: (BrokerMachine, inout LabOutbox) -> Void) {
+    step(self, &out)
     if deployment.isMeasured, !isReading { out.report(.backlog(channel, backlog)) }
   }
 
-  public static func absorb(_ write: NoWrite, into store: inout NoStore) {}
+  func restart(_ incarnation: UInt32, into out: inout LabOutbox) {
+    log = deployment.client(of: .channel(channel), incarnation: incarnation)
+    nextLease = UInt64(incarnation) << 32
+    isReading = true
+    log.readAll(into: &out)
+  }
 
-  public static func restart(from store: NoStore, previous: BrokerMachine) -> BrokerMachine {
+  func invoke(_ operation: NodeOperation, into out: inout LabOutbox) {
+    switch operation {
+    case .storeTwice(let nth): untilRepeat = nth
+    case .startLate(let subscriber, let delay):
+      absent.append(subscriber)
+      out.armDurably(.firstStart(subscriber), after: .exactly(delay))
+    case .trigger(let root): storeFromOutside(root: root, into: &out)
+    case .tick, .poison, .signal, .change, .owner: preconditionFailure("an operation of nodes at a broker")
+    }
+  }
+
+  static func restart(previous: BrokerMachine) -> BrokerMachine {
     let broker = BrokerMachine(previous.channel, in: previous.deployment)
     // That is a fact about the subscribers.
     broker.absent = previous.absent
     return broker
   }
 
-  public static func wiped(_ store: NoStore) -> NoStore { store }
-
-  private func receive(
-    _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<BrokerMachine>
+  func receive(
+    _ message: LabMessage, from sender: MachineID, into out: inout LabOutbox
   ) {
+    guard case .node(let message) = message else { misrouted() }
     if case .log(let message) = message {
       if let outcome = log.receive(message, from: sender, into: &out) { take(outcome, into: &out) }
       return
@@ -235,7 +221,7 @@ extension BrokerMachine: Machine {
     }
   }
 
-  private func fire(_ timer: BrokerTimer, into out: inout Outbox<BrokerMachine>) {
+  func fire(_ timer: BrokerTimer, into out: inout LabOutbox) {
     switch timer {
     case .lease(let number): leaseTimerFired(number, into: &out)
     case .visible(let message): delayEnded(message, into: &out)
@@ -262,7 +248,7 @@ extension BrokerMachine: Machine {
 // MARK: - Storing
 
 extension BrokerMachine {
-  private func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<BrokerMachine>) {
+  private func take(_ outcome: LogClient<BrokerMachine>.Outcome, into out: inout LabOutbox) {
     switch outcome {
     case .entries(let records):
       isReading = false
@@ -281,7 +267,7 @@ extension BrokerMachine {
     }
   }
 
-  private func appended(_ record: Record, into out: inout Outbox<BrokerMachine>) {
+  private func appended(_ record: Record, into out: inout LabOutbox) {
     switch record {
     case .message(let message):
       if message.id != message.sentID { out.disarm(.dedup(message.sentID)) }
@@ -309,7 +295,7 @@ extension BrokerMachine {
   }
 
   /// Reads one record of the log again. What is announced twice is counted once by its id.
-  private func replay(_ record: Record, into out: inout Outbox<BrokerMachine>) {
+  private func replay(_ record: Record, into out: inout LabOutbox) {
     switch record {
     case .message(let message):
       // A repeated append left a second copy.
@@ -332,7 +318,7 @@ extension BrokerMachine {
     }
   }
 
-  private func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+  private func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout LabOutbox)
     -> LaneEntry?
   {
     guard let found = entry(.message, message, of: consumer) else { return nil }
@@ -340,7 +326,7 @@ extension BrokerMachine {
     return lanes[found.lane].entries.remove(at: found.entry)
   }
 
-  private func announce(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  private func announce(_ message: ChannelMessage, into out: inout LabOutbox) {
     known.insert(message.id)
     remember(message, into: &out)
     forward(message, into: &out)
@@ -348,7 +334,7 @@ extension BrokerMachine {
     out.observe(.stored(trigger(message, consumer: target(of: message))))
   }
 
-  private func enqueue(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  private func enqueue(_ message: ChannelMessage, into out: inout LabOutbox) {
     for lane in enqueue(message) {
       let last = lanes[lane].entries.count - 1
       keep(lanes[lane].entries[last], lane, into: &out)
@@ -361,16 +347,19 @@ extension BrokerMachine {
 
   /// Returns the lanes that got it.
   @discardableResult
-  private func enqueue(_ message: ChannelMessage) -> [Int] {
+  private func enqueue(_ message: ChannelMessage) -> SmallList<Int> {
     let partition = partition(of: message)
-    let receiving = lanes.indices.filter { lanes[$0].partition == (order(of: $0) == .partition ? partition : 0) }
-    for lane in receiving { lanes[lane].append(message, number: storedCount) }
+    var receiving = SmallList<Int>()
+    for lane in lanes.indices where lanes[lane].partition == (order(of: lane) == .partition ? partition : 0) {
+      lanes[lane].append(message, number: storedCount)
+      receiving.append(lane)
+    }
     storedCount += 1
     return receiving
   }
 
   private func partition(of message: ChannelMessage) -> Int {
-    let count = deployment.graph[channel].partitions
+    let count = settings.partitions
     guard let key = message.key else {
       defer { nextPartition = (nextPartition + 1) % count }
       return nextPartition
@@ -398,7 +387,7 @@ extension BrokerMachine {
 
   /// The lanes that a consumer may be served from; all of them for nil.
   func lanes(of consumer: NodeID?) -> Range<Int> {
-    guard let consumer, lanes.first?.group != nil, let position = consumers.firstIndex(of: consumer) else {
+    guard let consumer, settings.kind == .topic, let position = consumers.firstIndex(of: consumer) else {
       return lanes.indices
     }
     let partitions = lanes.count / consumers.count
@@ -415,7 +404,7 @@ extension BrokerMachine {
     fingerprinter.feed(storing.count)
     for put in storing {
       fingerprinter.feed(put.message)
-      fingerprinter.feed(put.senders)
+      fingerprinter.feed(Array(put.senders))
     }
     for (count, bucket) in zip(busy, buckets) { fingerprinter.feed(count | bucket.spent << 32) }
     for flag in hasLapsed { fingerprinter.feed(flag) }
@@ -427,7 +416,7 @@ extension BrokerMachine {
     fingerprinter.feed(results)
     if deployment.catchesByName { fingerprinter.feed(errors) }
     // Within a session it follows from the log.
-    if case .window = settings.sendMemory { fingerprinter.feed(recent) }
+    if case .window = deployment[channel].sendMemory { fingerprinter.feed(recent) }
     if !forwarding.isEmpty || !absent.isEmpty {
       fingerprinter.feed(forwarding)
       fingerprinter.feed(forwardingRepeats)
@@ -437,9 +426,11 @@ extension BrokerMachine {
       settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
         || readers.contains(where: { $0.backoff != nil || $0.pulls })
         || consumers.contains(where: {
-          deployment.graph[$0].instances > 1 || deployment.graph[$0].acknowledgement == .fetch
+          deployment[$0].instances > 1 || deployment[$0].acknowledgement == .fetch
         })
     else { return }
-    for entry in lanes.flatMap(\.entries) { fingerprinter.feed(entry.lease.end?.rawValue) }
+    for lane in lanes.indices {
+      for entry in lanes[lane].entries { fingerprinter.feed(entry.lease.end?.rawValue) }
+    }
   }
 }

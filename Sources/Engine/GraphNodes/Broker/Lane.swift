@@ -8,7 +8,7 @@ public struct Lane: Equatable, Sendable {
   public internal(set) var entries = IndexedList<LaneEntry>()
   /// The offset that the next record appended to this sequence will get.
   var nextOffset: UInt64 = 0
-  var filling: OpenBatch?
+  @Rare var filling: OpenBatch?
 
   mutating func append(_ message: ChannelMessage, number: Int) {
     entries.append(LaneEntry(message: message, offset: nextOffset, number: number))
@@ -116,6 +116,7 @@ extension LaneEntry: Indexed {
     }
   }
 
+  @inline(__always)
   public func key(_ column: Column) -> UInt64? {
     switch column {
     case .stage: stage.rawValue

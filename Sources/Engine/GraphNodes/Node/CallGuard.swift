@@ -20,6 +20,38 @@ struct CallGuard: Equatable, Sendable {
   var recent = Deque<Bool>()
   /// The keys that the call's cache holds; nil if the cache is fully warm and holds every key.
   var cached: KeySet?
+
+  /// Adds this share of a retry to the budget.
+  mutating func earn(_ share: Double) {
+    saved = min(Self.mostSaved, saved + Int((share * Double(Self.retry)).rounded()))
+  }
+
+  /// Returns false if the budget is used up.
+  mutating func spendRetry() -> Bool {
+    guard saved >= Self.retry else { return false }
+    saved -= Self.retry
+    return true
+  }
+
+  /// Opens or closes the circuit after an attempt of the unit with this serial.
+  mutating func update(_ breaker: Breaker, serial: UInt32, hasFailed: Bool, into out: inout LabOutbox) {
+    switch circuit {
+    case .closed:
+      recent.append(hasFailed)
+      while recent.count > breaker.window || recent.first == false { recent.remove(at: 0) }
+      guard hasFailed, Double(recent.count { $0 }) / Double(breaker.window) >= breaker.failures else { return }
+    case .halfOpen(probe: serial):
+      guard hasFailed else {
+        circuit = .closed
+        return out.observe(.breakerClosed(step))
+      }
+    case .open, .halfOpen: return
+    }
+    circuit = .open
+    recent = Deque()
+    out.observe(.breakerOpened(step))
+    out.arm(.breaker(step), after: .exactly(breaker.length), purpose: .expiry)
+  }
 }
 
 extension CallGuard: Fingerprintable {
@@ -37,8 +69,11 @@ extension CallGuard: Fingerprintable {
   }
 }
 
-extension NodeMachine {
-  subscript(guardOf step: StepID) -> CallGuard {
+/// The guards of the calls that have needed one, in step order.
+struct CallGuards: Equatable, Sendable, Fingerprintable {
+  private var guards: [CallGuard] = []
+
+  subscript(step: StepID) -> CallGuard {
     get { guards.first { $0.step == step } ?? CallGuard(step: step) }
     _modify {
       let position = guards.firstIndex { $0.step.index >= step.index } ?? guards.count
@@ -49,19 +84,22 @@ extension NodeMachine {
     }
   }
 
+  func feed(into fingerprinter: inout Fingerprinter) { if !guards.isEmpty { fingerprinter.feed(guards) } }
+}
+
+extension NodeMachine {
   /// Updates a call's retry budget, breaker and cache after an attempt. A callee's `fail` step counts as no failure.
   func noteResult(
-    _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout LabOutbox
   ) {
-    guard case .call(let call) = graph.steps[step.index].verb else { return }
+    guard deployment[step].call?.isGuarded == true, case .call(let call) = graph.steps[step.index].verb else { return }
     let hasFailed = failure?.isTerminal == false
-    if let share = call.policy.budget, !hasFailed {
-      let earned = Int((share * Double(CallGuard.retry)).rounded())
-      self[guardOf: step].saved = min(CallGuard.mostSaved, self[guardOf: step].saved + earned)
+    if let share = call.policy.budget, !hasFailed { guards[step].earn(share) }
+    if let breaker = call.policy.breaker {
+      guards[step].update(breaker, serial: units[unit].serial, hasFailed: hasFailed, into: &out)
     }
-    if let breaker = call.policy.breaker { update(breaker, of: step, unit, hasFailed: hasFailed, into: &out) }
     if let cache = call.cache, failure == nil, case let key = lookUp(in: cache, of: step, unit).key,
-      self[guardOf: step].cached?.insert(key) == true
+      guards[step].cached?.insert(key) == true
     {
       tellPeers(.cached(step, key: key), into: &out)
     }
@@ -72,50 +110,29 @@ extension NodeMachine {
   /// Takes one retry from the call's retry budget, if it has one. Returns false if the budget is used up.
   func spendRetry(of step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb, call.policy.budget != nil else { return true }
-    guard self[guardOf: step].saved >= CallGuard.retry else { return false }
-    self[guardOf: step].saved -= CallGuard.retry
-    return true
+    return guards[step].spendRetry()
   }
 
   // MARK: Breaker
 
   func passesBreaker(of step: StepID, _ unit: Int) -> Bool {
-    switch self[guardOf: step].circuit {
+    switch guards[step].circuit {
     case .closed: return true
     case .open: return false
     case .halfOpen(let probe):
       // Refuse while the breaker's trial call is in progress. If that call was killed, this call becomes the trial.
       if let probe = probe.flatMap(position), units[probe].phase == .calling { return false }
-      self[guardOf: step].circuit = .halfOpen(probe: units[unit].serial)
+      guards[step].circuit = .halfOpen(probe: units[unit].serial)
       return true
     }
   }
 
-  private func update(
-    _ breaker: Breaker, of step: StepID, _ unit: Int, hasFailed: Bool, into out: inout Outbox<NodeMachine>
-  ) {
-    switch self[guardOf: step].circuit {
-    case .closed:
-      self[guardOf: step].recent.append(hasFailed)
-      while self[guardOf: step].recent.count > breaker.window || self[guardOf: step].recent.first == false {
-        self[guardOf: step].recent.remove(at: 0)
-      }
-      guard hasFailed, Double(self[guardOf: step].recent.count { $0 }) / Double(breaker.window) >= breaker.failures
-      else { return }
-    case .halfOpen(probe: units[unit].serial):
-      guard hasFailed else {
-        self[guardOf: step].circuit = .closed
-        return out.observe(.breakerClosed(step))
-      }
-    case .open, .halfOpen: return
-    }
-    self[guardOf: step].circuit = .open
-    self[guardOf: step].recent = Deque()
-    out.observe(.breakerOpened(step))
-    out.arm(.breaker(step), after: .exactly(breaker.length), purpose: .expiry)
-  }
-
   // MARK: Cache
+
+  func isCached(_ step: StepID, _ unit: Int) -> Bool {
+    guard case .call(let call) = graph[step].verb, let cache = call.cache else { return false }
+    return lookUp(in: cache, of: step, unit).isHit
+  }
 
   var cachedCalls: [StepID] {
     graph.stepIDs.filter { step in
@@ -125,9 +142,9 @@ extension NodeMachine {
   }
 
   /// Empties this instance's call caches after a restart, and asks the node's other instances to refill them.
-  func emptyCaches(into out: inout Outbox<NodeMachine>) {
+  func emptyCaches(into out: inout LabOutbox) {
     let calls = cachedCalls
-    for step in calls { self[guardOf: step].cached = KeySet() }
+    for step in calls { guards[step].cached = KeySet() }
     if !calls.isEmpty { tellPeers(.restarted, into: &out) }
   }
 
@@ -138,6 +155,6 @@ extension NodeMachine {
     var generator = SeededGenerator(seed: root.fingerprint ^ pathBelow(step, unit))
     let key = generator.next(below: UInt64(cache.keys))
     let isFresh = generator.nextUnit() < cache.hits && RootNumber(root).ordinal > 2
-    return (key, isFresh && self[guardOf: step].cached?.contains(key) != false)
+    return (key, isFresh && guards[step].cached?.contains(key) != false)
   }
 }

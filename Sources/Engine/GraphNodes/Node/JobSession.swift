@@ -18,7 +18,7 @@ struct JobSession: Equatable, Sendable {
 
 extension NodeMachine {
   /// Tells every channel that the job begins again at its last checkpoint.
-  func beginSession(into out: inout Outbox<NodeMachine>) {
+  func beginSession(into out: inout LabOutbox) {
     let first = UInt64(incarnation) << 32
     job.session = JobSession(
       number: max(job.session.number, first) + 1,
@@ -27,7 +27,7 @@ extension NodeMachine {
   }
 
   /// Asks every channel that has not confirmed the session, and again, ever later, until all have.
-  func askForSession(into out: inout Outbox<NodeMachine>) {
+  func askForSession(into out: inout LabOutbox) {
     for channel in job.session.unconfirmed {
       out.send(.subscribe(channel: channel, session: job.session.number), to: deployment.broker(of: channel))
     }
@@ -36,7 +36,7 @@ extension NodeMachine {
     job.session.repeats = min(job.session.repeats + 1, Self.mostRepeats)
   }
 
-  func takeSession(_ number: UInt64, at channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+  func takeSession(_ number: UInt64, at channel: ChannelID, into out: inout LabOutbox) {
     guard number == job.session.number else { return }
     job.session.unconfirmed.removeAll { $0 == channel }
     if job.session.unconfirmed.isEmpty { out.disarm(.subscription) }

@@ -10,13 +10,13 @@ extension NodeMachine {
   // MARK: The server's side
 
   /// Schedules a step's first attempt, or after a worker crash resumes from the workflow engine's attempt count.
-  func beginAttempts(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginAttempts(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
     let execution = fingerprinter.value | 1
     units[unit].attempts.execution = execution
     units[unit].next = units[unit].position + 1
-    register(undo: graph[step].undo, of: step, unit)
+    register(undo: deployment[step].undo, of: step, unit)
     guard let stored = database.versions[execution], stored != 0 else { return schedule(unit, into: &out) }
     units[unit].attempts.retries = Int(stored >> 1)
     units[unit].attempts.errors = ErrorKind.allCases.flatMap { kind in
@@ -36,12 +36,12 @@ extension NodeMachine {
       }
   }
 
-  func storeAttempts(of unit: Int, isRunning: Bool, into out: inout Outbox<NodeMachine>) {
+  func storeAttempts(of unit: Int, isRunning: Bool, into out: inout LabOutbox) {
     commit(.transaction(keys: [], rows: storedAttempts(of: unit, isRunning: isRunning), messages: []), into: &out)
   }
 
   /// Clears a completed step's stored attempt counts, so that states which differ only in past attempts are equal.
-  func closeAttempts(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func closeAttempts(of unit: Int, into out: inout LabOutbox) {
     out.disarm(deadline(of: unit))
     let cleared = storedAttempts(of: unit, isRunning: false).map { RowVersion(row: $0.row, version: 0) }
     commit(.transaction(keys: [], rows: cleared, messages: []), into: &out)
@@ -64,7 +64,7 @@ extension NodeMachine {
   }
 
   /// Handles the end of an attempt's timeout or backoff. If journal replay has not reached that step, it fires again.
-  func passDeadline(of execution: UInt64, in run: UInt64, into out: inout Outbox<NodeMachine>) {
+  func passDeadline(of execution: UInt64, in run: UInt64, into out: inout LabOutbox) {
     guard let unit = position(ofExecution: execution, in: run), let step = currentStep(of: unit) else { return }
     switch units[unit].phase {
     case .backingOff:
@@ -80,7 +80,7 @@ extension NodeMachine {
     }
   }
 
-  private func timeOut(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func timeOut(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let isCall = graph[step].verb.callee != nil
     let hasActed = units[unit].phase != .attempt(.started) && units[unit].phase != .attempt(.working)
     if isCall, units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
@@ -100,17 +100,17 @@ extension NodeMachine {
 
   // MARK: The worker's side
 
-  private func schedule(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func schedule(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .attempt(.scheduled)
     spend(.immediately, unit, into: &out)
   }
 
-  func end(_ stage: Unit.AttemptStage, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func end(_ stage: Unit.AttemptStage, _ unit: Int, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { preconditionFailure("an attempt belongs to a step") }
     switch stage {
     case .scheduled:
       storeAttempts(of: unit, isRunning: true, into: &out)
-      if let timeout = graph.serverTimeout(of: step)?.finite {
+      if let timeout = deployment[step].serverTimeout?.finite {
         out.armDurably(deadline(of: unit), after: .exactly(timeout))
       }
       out.observe(.began(units[unit].work, step))
@@ -122,7 +122,7 @@ extension NodeMachine {
     }
   }
 
-  private func startWork(on step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func startWork(on step: StepID, _ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .attempt(.working)
     // Use the unit of work's serial number as the attempt's id, unless a timed-out attempt still runs with that id.
     var ticket = units[unit].serial
@@ -134,7 +134,7 @@ extension NodeMachine {
     out.arm(.attempt(ticket), after: graph.workTime(ofAttemptAt: step))
   }
 
-  func endWork(_ ticket: UInt32, into out: inout Outbox<NodeMachine>) {
+  func endWork(_ ticket: UInt32, into out: inout LabOutbox) {
     releaseWorker(into: &out)
     if let straggler = stragglers.firstIndex(where: { $0.attempts.ticket == ticket }) {
       return finish(stragglers.remove(at: straggler), into: &out)
@@ -145,7 +145,7 @@ extension NodeMachine {
   }
 
   /// Records a completed step in the journal, after a reporting delay if the workflow engine counts its attempts.
-  func report(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func report(_ unit: Int, into out: inout LabOutbox) {
     guard units[unit].attempts.execution != 0 else { return recordStep(unit, into: &out) }
     units[unit].phase = .attempt(.reporting)
     endPhaseNext(unit, into: &out)
@@ -154,7 +154,7 @@ extension NodeMachine {
   // MARK: Stragglers
 
   /// Stops waiting for a step's current attempt. An attempt that has not taken effect keeps running in the background.
-  func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
     out.disarm(.unit(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -162,7 +162,7 @@ extension NodeMachine {
     if units[unit].phase == .attempt(.working) { stragglers.append(units[unit]) }
   }
 
-  private func finish(_ straggler: Unit, into out: inout Outbox<NodeMachine>) {
+  private func finish(_ straggler: Unit, into out: inout LabOutbox) {
     // Only work listed in `units` can perform a step, so add a temporary entry for the timed-out attempt.
     var visitor = straggler
     visitor.serial = nextSerial
@@ -180,12 +180,12 @@ extension NodeMachine {
   }
 
   /// Performs a timed-out attempt's step. Returns true if that completes it, false if it failed or awaits a reply.
-  private func act(asStraggler unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  private func act(asStraggler unit: Int, into out: inout LabOutbox) -> Bool {
     guard let step = currentStep(of: unit), !isPoisoned(step, unit, into: &out),
       !isCancelled(step, root: units[unit].work.root)
     else { return false }
     let verb = graph[step].verb
-    if case .call(let call) = verb {
+    if let call = deployment[step].call {
       out.send(.request(request(call, step, unit)), to: deployment.machine(of: call.target))
       return !call.isAwaited
     }

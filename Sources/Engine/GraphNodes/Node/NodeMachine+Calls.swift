@@ -6,9 +6,9 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Calling
 
-  func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performCall(_ call: CallRow, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let isRepeat = units[unit].attempts.awaited != 0
-    if let cache = call.cache, !isRepeat, lookUp(in: cache, of: step, unit).isHit {
+    if call.isGuarded, !isRepeat, isCached(step, unit) {
       out.observe(.cacheHit(step, root: units[unit].work.root))
       return completeStep(unit, into: &out)
     }
@@ -18,7 +18,7 @@ extension NodeMachine {
     }
     let request = request(call, step, unit)
     out.observe(.called(units[unit].work, step, request: request.id, attempt: request.attempt))
-    if call.policy.breaker != nil, !passesBreaker(of: step, unit) {
+    if call.hasBreaker, !passesBreaker(of: step, unit) {
       out.observe(.shortCircuited(step))
       out.observe(.callFailed(units[unit].work, step, request: request.id, .refused))
       return failStep(step, unit, .refused, into: &out)
@@ -32,12 +32,12 @@ extension NodeMachine {
 
   /// Every attempt has the same id, by which a callee with a `work` control knows it. Only one that the caller's engine
   /// runs knows it without.
-  func request(_ call: Call, _ step: StepID, _ unit: Int) -> Request {
+  func request(_ call: CallRow, _ step: StepID, _ unit: Int) -> Request {
     var request = Request(
       id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
       root: units[unit].work.root,
       path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
-      isReliable: node.work == .durable && call.lateResult == .joins && graph[step].isRecorded,
+      isReliable: node.work == .durable && call.joinsEarlierAttempt && deployment[step].isRecorded,
       isCompensation: units[unit].isUndoing, countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
     if !acceptsLateResult(of: unit) { request.retry = attemptNumber(of: unit) }
     return request
@@ -45,7 +45,7 @@ extension NodeMachine {
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
   private func invokeReliably(
-    _ call: Call, _ step: StepID, _ unit: Int, isRepeat: Bool, into out: inout Outbox<NodeMachine>
+    _ call: CallRow, _ step: StepID, _ unit: Int, isRepeat: Bool, into out: inout LabOutbox
   ) {
     guard let engine = deployment.engine else { preconditionFailure("no engine is deployed for a reliable call") }
     let key = sentKey(call.key, unit)
@@ -83,17 +83,24 @@ extension NodeMachine {
   /// True where the result of any attempt at the step in hand counts. Every other caller has closed that connection.
   func acceptsLateResult(of unit: Int) -> Bool {
     guard node.work == .durable, let step = currentStep(of: unit) else { return deployment.rules == .release1 }
-    if case .call(let call) = graph[step].verb { return call.lateResult != .ignored }
+    if let call = deployment[step].call { return call.acceptsLateResult }
     return node.policy.late != .ignored
   }
 
-  func callers(awaiting reply: Reply) -> [UInt32] {
-    let waiting = serials(awaiting: reply.request) {
-      $0 == .calling || $0 == .backingOff || $0 == .storing || $0.isBeforeActing
+  /// The serials of the units that take this reply, and whether one waits for it as the confirmation of a signal.
+  func callers(awaiting reply: Reply) -> (serials: SmallList<UInt32>, isSignal: Bool) {
+    var found = (serials: SmallList<UInt32>(), isSignal: false)
+    var start = 0
+    while let unit = units.firstIndex(awaiting: reply.request, from: start) {
+      start = unit + 1
+      let phase = units[unit].phase
+      if phase == .replying { found.isSignal = true }
+      guard phase == .calling || phase == .backingOff || phase == .storing || phase.isBeforeActing else { continue }
+      if attemptNumber(of: unit) == reply.retry || acceptsLateResult(of: unit) {
+        found.serials.append(units[unit].serial)
+      }
     }
-    return waiting.filter { serial in
-      position(of: serial).map { attemptNumber(of: $0) == reply.retry || acceptsLateResult(of: $0) } ?? false
-    }
+    return found
   }
 
   /// Tells the attempts at a call apart. The retries of a reliable call are the engine's, so that it stays at its
@@ -102,10 +109,10 @@ extension NodeMachine {
     UInt32(truncatingIfNeeded: units[unit].attempts.retries) &+ (node.work == .durable ? incarnation &<< 24 : 0)
   }
 
-  func take(_ reply: Reply, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
-    let waiting = callers(awaiting: reply)
+  func take(_ reply: Reply, from sender: MachineID, into out: inout LabOutbox) {
+    let (waiting, isSignal) = callers(awaiting: reply)
     // A node that refuses a signal is asked again when it is time to.
-    if !serials(awaiting: reply.request, in: { $0 == .replying }).isEmpty { return }
+    if isSignal { return }
     if waiting.isEmpty { out.observe(.replyIgnored(id, request: reply.request)) }
     if waiting.isEmpty, deployment.isMeasured, reply.failure != .refused, let server = deployment.node(at: sender) {
       out.observe(.servedInVain(server))
@@ -116,7 +123,7 @@ extension NodeMachine {
     }
   }
 
-  private func take(_ reply: Reply, for unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func take(_ reply: Reply, for unit: Int, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { return }
     if let failure = reply.failure {
       // The answer to an attempt that was given up is no news; only success still counts.
@@ -134,7 +141,7 @@ extension NodeMachine {
   }
 
   /// This attempt at the call got an error, or no answer in time.
-  func failCall(_ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+  func failCall(_ unit: Int, _ reason: FailureReason, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { return }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -146,7 +153,7 @@ extension NodeMachine {
 
   // MARK: Sending
 
-  func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     let message = message(on: channel, step, unit)
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
@@ -177,9 +184,9 @@ extension NodeMachine {
       replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
   }
 
-  func send(_ message: ChannelMessage, into out: inout Outbox<NodeMachine>) {
+  func send(_ message: ChannelMessage, into out: inout LabOutbox) {
     var message = message
-    if graph[message.channel].sendMemory == .session { message.session = life }
+    if deployment[message.channel].sendMemory == .session { message.session = life }
     out.send(.put(message), to: deployment.broker(of: message.channel))
   }
 
@@ -188,7 +195,7 @@ extension NodeMachine {
     max(Self.pause(after: repeats), graph.networkLatency.typical * 16)
   }
 
-  func repeatLater(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func repeatLater(_ unit: Int, into out: inout LabOutbox) {
     out.arm(.resend(units[unit].serial), after: .exactly(resendInterval(after: units[unit].attempts.repeats)))
     units[unit].attempts.repeats = min(units[unit].attempts.repeats + 1, Self.mostRepeats)
   }
@@ -202,7 +209,7 @@ extension NodeMachine {
   static let mostRepeats = 65
 
   /// Says again, with the same id, what was not confirmed in time.
-  func resend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func resend(_ unit: Int, into out: inout LabOutbox) {
     switch units[unit].phase {
     case .acknowledging:
       guard let lease = units[unit].trigger.lease else { return }
@@ -218,7 +225,7 @@ extension NodeMachine {
     }
   }
 
-  func takeConfirmation(of message: UInt64, into out: inout Outbox<NodeMachine>) {
+  func takeConfirmation(of message: UInt64, into out: inout LabOutbox) {
     let storing = serials(awaiting: message) { $0 == .storing || $0 == .replying }
     if storing.isEmpty { relayed(message, into: &out) }
     for storing in storing {
@@ -226,11 +233,9 @@ extension NodeMachine {
     }
   }
 
-  private func takeConfirmation(for unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func takeConfirmation(for unit: Int, into out: inout LabOutbox) {
     out.disarm(.resend(units[unit].serial))
-    if units[unit].phase == .storing, let step = currentStep(of: unit), case .call(let call) = graph[step].verb,
-      call.isAwaited
-    {
+    if units[unit].phase == .storing, let step = currentStep(of: unit), deployment[step].call?.isAwaited == true {
       units[unit].phase = .calling
     } else {
       signalArrived(unit, into: &out)

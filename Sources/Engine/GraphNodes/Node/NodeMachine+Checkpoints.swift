@@ -7,7 +7,7 @@ import ProgressGraph
 extension NodeMachine {
   /// In a durable node every step is a resume point already; in a transaction nothing is one, and a stream job goes
   /// back to its own checkpoint, with all that its strands did since.
-  func passCheckpoint(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func passCheckpoint(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let isKept = node.work != .durable && !isStream && transaction(of: unit) == nil
     if isKept, let top = top(of: unit), !units[top].compensation.isRunning {
       let checkpoint = Checkpoint(
@@ -20,7 +20,8 @@ extension NodeMachine {
   }
 
   /// Lets an attempt begin behind the last checkpoint that an earlier one passed.
-  func resumeAtCheckpoint(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func resumeAtCheckpoint(_ unit: Int, into out: inout LabOutbox) {
+    guard !database.progress.isEmpty else { return }
     let work = progressKey(of: unit)
     guard let checkpoint = database.progress.checkpoint(of: work, strand: units[unit].path) else { return }
     units[unit].position = checkpoint.position
@@ -48,7 +49,7 @@ extension NodeMachine {
     return database.progress.decision(of: progressKey(of: unit), decisionKey(of: step, unit))
   }
 
-  func keep(_ option: Int, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func keep(_ option: Int, of step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let decision = Decision(occurrence: decisionKey(of: step, unit), option: option)
     commit(.decided(work: progressKey(of: unit), decision), into: &out)
   }
@@ -64,7 +65,8 @@ extension NodeMachine {
   // MARK: Forgetting
 
   /// The work is done, or undone: the next attempt at it, if any, is another piece of work.
-  func forgetProgress(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func forgetProgress(of unit: Int, into out: inout LabOutbox) {
+    guard !database.progress.isEmpty else { return }
     let key = progressKey(of: unit)
     if database.progress.contains(key) { commit(.forgotten(work: key), into: &out) }
   }

@@ -7,13 +7,13 @@ extension NodeMachine {
   // MARK: Transient failures
 
   /// Leaves open whether the attempt fails before its first step. Option 1 is failure.
-  func tryToBegin(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func tryToBegin(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .trying
     let share = UInt32((node.failureShare * 1_000_000).rounded())
     out.choose(.unit(units[unit].serial), weights: [1_000_000 - share, share])
   }
 
-  func take(_ option: Int, of token: NodeTimer, into out: inout Outbox<NodeMachine>) {
+  func take(_ option: Int, of token: NodeTimer, into out: inout LabOutbox) {
     guard case .unit(let serial) = token, let unit = position(of: serial) else {
       preconditionFailure("only a unit leaves something open, and takes it back when it ends")
     }
@@ -33,8 +33,8 @@ extension NodeMachine {
 
   // MARK: Branches
 
-  func choose(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let decision = program(of: unit).decision(of: step)
+  func choose(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+    let decision = self[programOf: unit].decision(of: step)
     if let option = keptDecision(of: step, unit), decision.targets.indices.contains(option) {
       out.observe(.replayed(units[unit].work, step))
       units[unit].next = decision.targets[option]
@@ -45,9 +45,9 @@ extension NodeMachine {
       .unit(units[unit].serial), weights: units[unit].turn(of: step) > 1 ? decision.weightsAgain : decision.weights)
   }
 
-  private func decide(_ option: Int, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func decide(_ option: Int, _ unit: Int, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { preconditionFailure("a decision belongs to a `choose`") }
-    units[unit].next = program(of: unit).decision(of: step).targets[option]
+    units[unit].next = self[programOf: unit].decision(of: step).targets[option]
     out.observe(.chose(units[unit].work, step, option: option, turn: units[unit].turn(of: step)))
     if keepsDecision(of: step, unit) { keep(option, of: step, unit, into: &out) }
     completeStep(unit, into: &out)

@@ -8,7 +8,7 @@ extension NodeMachine {
   // MARK: Trying again
 
   /// Handles a failed attempt: retries, recovers as the step specifies, or fails the whole unit of work.
-  func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+  func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout LabOutbox) {
     if units[unit].attempts.execution != 0 { out.disarm(deadline(of: unit)) }
     if !reason.isTerminal {
       if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
@@ -25,34 +25,35 @@ extension NodeMachine {
       let fallback = call.catches.isEmpty
         ? 0 : named ?? call.catches.firstIndex(where: { $0.error == .kind(reason.kind) })
     else { return failUnit(unit, step, reason, into: &out) }
-    units[unit].next = program(of: unit).errorTarget(of: step, fallback) ?? units[unit].next
+    units[unit].next = self[programOf: unit].errorTarget(of: step, fallback) ?? units[unit].next
     recordStep(unit, into: &out)
   }
 
   private func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
     // The workflow engine has already retried a `reliable` call, so a non-durable caller does not retry it again.
     if case .call(let call) = graph[step].verb, call.isReliable, node.work != .durable { return false }
-    let retry = graph.retry(of: step, after: kind)
-    guard graph.policy(of: step).byKind != nil, retry != .forever else {
+    let retry = deployment[retriesOf: step].byKind[kind.caseIndex]
+    guard deployment[retriesOf: step].countsKindsApart, retry != .forever else {
       return retry.allowsAnother(after: units[unit].attempts.retries)
     }
     defer { units[unit].attempts.errors.append(kind) }
     return retry.allowsAnother(after: units[unit].attempts.errors.count { $0 == kind })
   }
 
-  private func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func backOff(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     // Wait at least 10 µs, or a step that always fails would be retried forever at one simulated instant.
-    let wait = max(.microseconds(10), graph.backoff(of: step).wait(afterRetries: units[unit].attempts.retries))
+    let wait = max(
+      .microseconds(10), deployment[retriesOf: step].backoff.wait(afterRetries: units[unit].attempts.retries))
     units[unit].attempts.retries += 1
     units[unit].phase = .backingOff
     out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
-    let range = graph.policy(of: step).jitter.range(around: wait)
+    let range = deployment[retriesOf: step].backoff.jitter.range(around: wait)
     guard units[unit].attempts.execution != 0 else { return out.arm(.unit(units[unit].serial), after: range) }
     storeAttempts(of: unit, isRunning: false, into: &out)
     out.armDurably(deadline(of: unit), after: range)
   }
 
-  func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performAgain(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .ready
     performInstruction(unit, into: &out)
   }
@@ -66,7 +67,7 @@ extension NodeMachine {
     return true
   }
 
-  private func recordSuspension(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func recordSuspension(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
@@ -77,7 +78,7 @@ extension NodeMachine {
     return units[top].replay.openWaits.contains(units[unit].path)
   }
 
-  func suspend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func suspend(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .suspended
     if let step = currentStep(of: unit) { out.observe(.suspended(units[unit].work, step)) }
   }
@@ -86,7 +87,7 @@ extension NodeMachine {
 
   /// Stores a terminal error's name in a database row, so that a repeated request gets the same error, even after a
   /// crash.
-  func note(error: NameID?, of work: WorkUnit, into out: inout Outbox<NodeMachine>) {
+  func note(error: NameID?, of work: WorkUnit, into out: inout LabOutbox) {
     guard deployment.catchesByName, error != self.error(of: work) else { return }
     commit(
       .versioned(RowVersion(row: errorRow(of: work), version: error.map { UInt64($0.index + 1) } ?? 0)), into: &out)
@@ -98,8 +99,7 @@ extension NodeMachine {
 
   private func errorRow(of work: WorkUnit) -> UInt64 { work.root.fingerprint ^ work.path }
 
-  func reply(to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, into out: inout Outbox<NodeMachine>)
-  {
+  func reply(to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, into out: inout LabOutbox) {
     let error = failure == .terminal ? error(of: work) : nil
     var reply = Reply(request: waiter.request, failure: failure, error: error)
     reply.retry = waiter.retry
@@ -110,7 +110,7 @@ extension NodeMachine {
 
   /// Fails a parallel branch or the whole unit of work. Registered compensations run first, in reverse order.
   func failUnit(
-    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
+    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
     if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
     if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
@@ -128,15 +128,15 @@ extension NodeMachine {
     }
   }
 
-  func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginCompensation(_ unit: Int, into out: inout LabOutbox) {
     units[unit].compensation.isRunning = true
     if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
     compensate(unit, into: &out)
   }
 
-  func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func compensate(_ unit: Int, into out: inout LabOutbox) {
     if let undo = units[unit].compensation.undos.first {
-      units[unit].position = program(of: unit).start(ofUndo: undo.step)
+      units[unit].position = self[programOf: unit].start(ofUndo: undo.step)
       advance(unit, into: &out)
     } else {
       endCompensation(unit, into: &out)
@@ -144,8 +144,8 @@ extension NodeMachine {
   }
 
   /// Moves on to the next compensation after one has failed permanently. A non-durable node tries each only once.
-  private func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let program = program(of: unit)
+  private func abandonUndo(_ unit: Int, into out: inout LabOutbox) {
+    let program = self[programOf: unit]
     units[unit].next = program.endOfUndo(around: units[unit].position)
     // Move back to the start of the open transaction, because a transaction is recorded as one step even if it fails.
     if let transaction = units[unit].buffer?.step {
@@ -155,7 +155,7 @@ extension NodeMachine {
     recordStep(unit, into: &out)
   }
 
-  private func endCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func endCompensation(_ unit: Int, into out: inout LabOutbox) {
     if node.work == .durable {
       recordEnd(unit, into: &out)
     } else {

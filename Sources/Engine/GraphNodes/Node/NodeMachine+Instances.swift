@@ -4,8 +4,6 @@ import ProgressGraph
 
 /// The callbacks with which the simulated cluster routes messages to a node and balances work among its instances.
 extension NodeMachine {
-  public static func isInstant(_ message: NodeMessage) -> Bool { if case .instant = message { true } else { false } }
-
   /// The automatic reply to a message that a crashed or unavailable node cannot receive. A delivery counts as refused.
   public static func bounce(_ message: NodeMessage, hasCrashed: Bool) -> NodeMessage? {
     if case .deliver = message { return refusal(of: message) }
@@ -28,7 +26,7 @@ extension NodeMachine {
 
   public func claim(on message: NodeMessage?) -> Claim {
     let load = Claim.load(
-      units.count - strandCount + inbox.count, capacity: deployment.capacity(of: id, instance: instance))
+      units.count - strandCount + inbox.count, capacity: capacity)
     switch message {
     case .deliver(let delivery) where closedChannels.contains(delivery.message.channel): return Self.lastResort
     case .instant(.disconnect(let channel, let lease)):
@@ -47,7 +45,7 @@ extension NodeMachine {
     case .signal(let signal):
       return units.contains { $0.work.root == signal.root || isWaiting($0, for: signal) }
         ? .owner : affinity(to: signal.root) ?? load
-    case .reply(let reply): return callers(awaiting: reply).isEmpty ? load : .owner
+    case .reply(let reply): return callers(awaiting: reply).serials.isEmpty ? load : .owner
     case .acknowledged(let channel, let lease), .instant(.probe(let channel, let lease, _)):
       return holds(Unit.Lease(channel: channel, number: lease)) ? .owner : load
     case .instant(.overdue(let root)): return has(trigger: root) ? .owner : load
@@ -64,18 +62,18 @@ extension NodeMachine {
 
   /// Picks the instance by key for work that must share one instance's memory: `serial` work, or a wait and its signal.
   func affinity(to root: UInt64) -> Claim? {
-    guard routesBySerial || node.handlers.contains(where: { deployment.program(of: $0).waitsForSignals }) else {
+    guard routesBySerial || node.handlers.contains(where: { deployment.programs[$0.index].waitsForSignals }) else {
       return nil
     }
-    let first = Int((deployment.value(of: node.serial, root: root).root &- 1) % UInt64(node.machineCount))
-    return .preferred(rank: (instance - first + node.machineCount) % node.machineCount)
+    let first = Int((deployment.value(of: node.serial, root: root).root &- 1) % UInt64(machineCount))
+    return .preferred(rank: (instance - first + machineCount) % machineCount)
   }
 
   func has(trigger: UInt64) -> Bool {
     units.contains { $0.work.trigger == trigger } || inbox.contains { $0.work.trigger == trigger }
   }
 
-  func share(_ reply: Reply, into out: inout Outbox<NodeMachine>) {
+  func share(_ reply: Reply, into out: inout LabOutbox) {
     for (other, machine) in deployment.machines(of: id).enumerated() where other != instance {
       out.send(.instant(.result(reply)), to: machine)
     }
@@ -124,7 +122,7 @@ extension NodeMachine {
     guard units[unit].phase == .backingOff, units[unit].attempts.retries > Pacing.attemptsBeforePolling,
       let step = currentStep(of: unit)
     else { return .fixed }
-    return units[unit].attempts.retries > graph.limitedRetries(of: step) ?? 0 ? .polling : .fixed
+    return units[unit].attempts.retries > deployment[retriesOf: step].limitedRetries ?? 0 ? .polling : .fixed
   }
 
   /// The index of the unit of work that is waiting for this timer; nil for other kinds of timer.

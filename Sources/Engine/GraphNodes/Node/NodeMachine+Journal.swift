@@ -35,7 +35,7 @@ struct EndedRuns: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   // MARK: Recording
 
-  func recordStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordStart(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.start)
     let start = RunStart(
       run: units[unit].identity, unit: units[unit].work, event: units[unit].trigger.event,
@@ -44,7 +44,7 @@ extension NodeMachine {
   }
 
   /// Records the step in hand, and where the run goes on; a node without a journal is at the step's end at once.
-  func recordStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordStep(_ unit: Int, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit), isRecorded(step, unit) else { return endStep(unit, into: &out) }
     units[unit].phase = .journaling(.step)
     units[unit].replay.recordedSteps += 1
@@ -55,7 +55,7 @@ extension NodeMachine {
       into: &out)
   }
 
-  func recordCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordCompensation(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.compensation)
     journal?.append(
       .compensating(
@@ -64,14 +64,14 @@ extension NodeMachine {
   }
 
   /// The run is over. Without a journal it is answered at once.
-  func recordEnd(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordEnd(_ unit: Int, into out: inout LabOutbox) {
     guard node.work == .durable else { return settle(unit, nil, into: &out) }
     units[unit].phase = .journaling(.end)
     let failure = units[unit].compensation.isRunning ? units[unit].compensation.cause : nil
     journal?.append(.runEnded(run: units[unit].identity, failure: failure), into: &out)
   }
 
-  func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<NodeMachine>) {
+  func take(_ outcome: LogClient<NodeMachine>.Outcome, into out: inout LabOutbox) {
     switch outcome {
     case .entries(let records) where isStream: recoverTable(from: records.flatMap(\.members), into: &out)
     case .entries(let records): recover(from: records, into: &out)
@@ -79,7 +79,7 @@ extension NodeMachine {
     }
   }
 
-  private func recorded(_ record: Record, into out: inout Outbox<NodeMachine>) {
+  private func recorded(_ record: Record, into out: inout LabOutbox) {
     switch record {
     case .runStarted(let start):
       guard let unit = position(run: start.run, .journaling(.start)) else { return }
@@ -115,7 +115,7 @@ extension NodeMachine {
   }
 
   /// From here on the journal, not the channel, is the trigger.
-  private func acknowledgeStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func acknowledgeStart(_ unit: Int, into out: inout LabOutbox) {
     closeTick(root: units[unit].work.trigger, into: &out)
     guard node.acknowledgement != .end, let lease = units[unit].trigger.lease.take() else { return }
     acknowledge(lease, for: units[unit].work.handler, into: &out)
@@ -124,13 +124,13 @@ extension NodeMachine {
   // MARK: Replaying after a wait
 
   private func keepForReplay(_ recorded: Unit.Recorded, _ unit: Int) {
-    if program(of: unit).hasUnrecordedSteps, let top = top(of: unit) { units[top].replay.journal.append(recorded) }
+    if self[programOf: unit].hasUnrecordedSteps, let top = top(of: unit) { units[top].replay.journal.append(recorded) }
   }
 
   /// A run that waits is unloaded, and comes back by a replay. Only steps that are not recorded show that. After a wait
   /// in a strand, the replay comes once the strands are joined.
   func replayIfDue(after step: StepID?, _ unit: Int) {
-    guard program(of: unit).hasUnrecordedSteps, let step, let top = top(of: unit), isRecorded(step, unit) else {
+    guard self[programOf: unit].hasUnrecordedSteps, let step, let top = top(of: unit), isRecorded(step, unit) else {
       return
     }
     if case .wait = graph[step].verb { units[top].replay.isDue = true }
@@ -145,7 +145,7 @@ extension NodeMachine {
 
   // MARK: Recovering
 
-  private func recover(from records: [Record], into out: inout Outbox<NodeMachine>) {
+  private func recover(from records: [Record], into out: inout LabOutbox) {
     for record in records { replay(record, into: &out) }
     phase = .serving
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
@@ -155,7 +155,7 @@ extension NodeMachine {
     admitWaiting(into: &out)
   }
 
-  func noteOwner(isAway: Bool, into out: inout Outbox<NodeMachine>) {
+  func noteOwner(isAway: Bool, into out: inout LabOutbox) {
     isOwnerAway = isAway
     guard !isAway else { return }
     for serial in units.filter({ $0.phase == .unclaimed }).map(\.serial) {
@@ -163,7 +163,7 @@ extension NodeMachine {
     }
   }
 
-  private func replay(_ record: Record, into out: inout Outbox<NodeMachine>) {
+  private func replay(_ record: Record, into out: inout LabOutbox) {
     switch record {
     case .group(let records): for record in records { replay(record, into: &out) }
     case .runStarted(let start): replayStart(start)
@@ -201,13 +201,14 @@ extension NodeMachine {
     let trigger = Arrival(
       work: start.unit, identity: start.run, event: start.event, isCompensation: start.isCompensation,
       replyTo: start.replyTo)
-    units.append(Unit(serial: nextSerial, trigger: trigger, replay: Unit.Replay(isResumed: true)))
+    units.append(Unit(serial: nextSerial, trigger: trigger))
+    units[units.count - 1].replay.isResumed = true
     nextSerial &+= 1
   }
 
   /// A repeated append can leave a step in the journal twice; two turns of a loop can do one step twice. The number
   /// tells them apart.
-  private func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout Outbox<NodeMachine>) {
+  private func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout LabOutbox) {
     guard let unit = units.firstIndex(ofRun: run), units[unit].lacks(recorded) else { return }
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
@@ -221,7 +222,7 @@ extension NodeMachine {
   /// goes on where it did then. Where the journal has another step here the run has lost its way.
   ///
   /// - Returns: false for a step that is to be done, because the history has come to its end or never has this step.
-  func skipRecorded(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  func skipRecorded(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
     guard let top = top(of: unit), !units[top].replay.history.isEmpty, isRecorded(step, unit) else { return false }
     let path = units[unit].path
     guard let position = units[top].replay.history.firstIndex(where: { $0.strand == path }) else {
@@ -231,13 +232,13 @@ extension NodeMachine {
     guard recorded.step == step else { return loseWay(step, unit, into: &out) }
     units[top].replay.history.remove(at: position)
     units[unit].replay.recordedSteps = max(units[unit].replay.recordedSteps, recorded.number)
-    register(undo: graph[step].undo, of: step, unit)
+    register(undo: deployment[step].undo, of: step, unit)
     if deployment.hasRows { restoreReads(at: step, unit) }
     units[unit].position = recorded.next
     return true
   }
 
-  private func loseWay(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  private func loseWay(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
     units[unit].phase = .lost
     out.observe(.failed(units[unit].work, step, .mismatched))
     return true
@@ -268,7 +269,7 @@ extension NodeMachine {
   // MARK: Changed code
 
   /// Marks a run whose journal has a step that a deploy has changed. Runs that come to the step later use the new code.
-  private func compareCode(at recorded: StepID, of run: UInt64, into out: inout Outbox<NodeMachine>) {
+  private func compareCode(at recorded: StepID, of run: UInt64, into out: inout LabOutbox) {
     // A transaction is recorded as a whole.
     let isChanged = database.changedSteps.contains { changed in
       graph.nesting(of: recorded).contains(changed)
@@ -281,7 +282,7 @@ extension NodeMachine {
   private func mismatchRow(of run: UInt64) -> UInt64 { (~run).fingerprint }
 
   /// Goes on where the journal ends. The handler's latency was spent before its first step.
-  private func resume(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func resume(_ unit: Int, into out: inout LabOutbox) {
     if let step = database.versions[mismatchRow(of: units[unit].identity)] {
       _ = loseWay(StepID(Int(step)), unit, into: &out)
     } else if units[unit].compensation.isRunning {

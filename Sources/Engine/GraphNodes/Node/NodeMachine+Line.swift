@@ -29,12 +29,13 @@ extension Intake: Fingerprintable {
 
 /// A node's request queue: admission to its concurrency slots, and load shedding.
 extension NodeMachine {
+  @inline(__always)
   var occupancy: (busy: Int, waiting: Int) {
     (hasWorkers ? intake.working : units.count - strandCount, inbox.count + intake.runnable.count)
   }
 
   /// Admits a request or a trigger, unless the node's `max_waiting` or `rate` limit refuses it.
-  func offer(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  func offer(_ arrival: __owned Arrival, into out: inout LabOutbox) {
     if intake.peersWithLine != 0, !hasRoom, !hasLine, isMovable(arrival) {
       let peer = intake.peersWithLine.trailingZeroBitCount
       return out.send(PeerNotice.Content.joins(arrival, lineAt: peer).message, to: deployment.machines(of: id)[peer])
@@ -52,14 +53,14 @@ extension NodeMachine {
     admit(arrival, into: &out)
   }
 
-  private func shed(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  private func shed(_ arrival: Arrival, into out: inout LabOutbox) {
     out.observe(.shed(arrival.work))
     for waiter in arrival.waiters { reply(to: waiter, .refused, of: arrival.work, into: &out) }
   }
 
   // MARK: Waiting
 
-  func joinLine(_ arrival: Arrival, atFront: Bool = false, into out: inout Outbox<NodeMachine>) {
+  func joinLine(_ arrival: __owned Arrival, atFront: Bool = false, into out: inout LabOutbox) {
     var arrival = arrival
     arrival.ticket = drawTicket(into: &out)
     if let limit = node.admission.maxWait, arrival.isRequest {
@@ -69,19 +70,19 @@ extension NodeMachine {
     if atFront { inbox.prepend(arrival) } else { inbox.append(arrival) }
   }
 
-  func leaveLine(at position: Int, into out: inout Outbox<NodeMachine>) -> Arrival {
+  func leaveLine(at position: Int, into out: inout LabOutbox) -> Arrival {
     let arrival = inbox.remove(at: position)
     if node.admission.maxWait != nil { out.disarm(.maxWait(ticket: arrival.ticket)) }
     if deployment.isMeasured { out.observe(.leftLine(id, ticket: arrival.ticket)) }
     return arrival
   }
 
-  func endWait(of ticket: UInt32, into out: inout Outbox<NodeMachine>) {
+  func endWait(of ticket: UInt32, into out: inout LabOutbox) {
     guard let position = inbox.firstIndex(where: { $0.ticket == ticket }) else { return }
     shed(leaveLine(at: position, into: &out), into: &out)
   }
 
-  private func drawTicket(into out: inout Outbox<NodeMachine>) -> UInt32 {
+  private func drawTicket(into out: inout LabOutbox) -> UInt32 {
     guard deployment.isMeasured || node.admission.maxWait != nil else { return 0 }
     intake.lastTicket &+= 1
     if deployment.isMeasured { out.observe(.joinedLine(id, ticket: intake.lastTicket)) }
@@ -90,12 +91,12 @@ extension NodeMachine {
 
   // MARK: Rate
 
-  func takeToken(into out: inout Outbox<NodeMachine>) {
+  func takeToken(into out: inout LabOutbox) {
     guard let rate = node.admission.rate, let wait = intake.bucket.take(at: rate) else { return }
     out.arm(.refill, after: wait, purpose: .expiry)
   }
 
-  func refill(into out: inout Outbox<NodeMachine>) {
+  func refill(into out: inout LabOutbox) {
     guard let rate = node.admission.rate, let wait = intake.bucket.refill(at: rate) else { return }
     out.arm(.refill, after: wait, purpose: .expiry)
   }
@@ -103,7 +104,7 @@ extension NodeMachine {
   // MARK: The workers of a durable node
 
   /// Starts a timer for a unit of work's processing time. On a durable node, only such time occupies a worker slot.
-  func spend(_ time: DurationRange, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func spend(_ time: DurationRange, _ unit: Int, into out: inout LabOutbox) {
     if hasWorkers {
       guard intake.working != deployment.places(of: id) else {
         let ticket = drawTicket(into: &out)
@@ -115,7 +116,7 @@ extension NodeMachine {
   }
 
   /// Cancels the processing time that `spend` started for a unit of work, and frees its worker slot or queue entry.
-  func stopSpending(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func stopSpending(_ unit: Int, into out: inout LabOutbox) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))
     guard let waiting = intake.runnable.firstIndex(where: { $0.serial == serial }) else {
@@ -125,7 +126,7 @@ extension NodeMachine {
     if deployment.isMeasured { out.observe(.leftLine(id, ticket: ticket)) }
   }
 
-  func releaseWorker(into out: inout Outbox<NodeMachine>) {
+  func releaseWorker(into out: inout LabOutbox) {
     guard hasWorkers else { return }
     guard !intake.runnable.isEmpty else {
       intake.working -= 1

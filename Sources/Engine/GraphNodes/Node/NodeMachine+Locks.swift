@@ -24,14 +24,14 @@ extension NodeMachine {
   // MARK: The lock of `serial`
 
   /// True if `serial` needs a database lock, because routing by key lets a second instance run while one is paused.
-  var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && node.machineCount > 1) }
+  var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && machineCount > 1) }
 
   func isLockedOut(_ arrival: Arrival) -> Bool {
     let key = serialKey(of: arrival.work)
     return database.locks.contains { $0.key == key && (node.work != .durable || $0.holder != arrival.identity) }
   }
 
-  func lock(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func lock(_ unit: Int, into out: inout LabOutbox) {
     let (work, holder) = (units[unit].work, lockHolder(unit))
     // A durable workflow may already hold the lock, if it crashed after locking but before its start was journaled.
     guard !deployment.waits.completesOwnWait(work.handler), !database.locks.contains(where: { $0.holder == holder })
@@ -47,7 +47,7 @@ extension NodeMachine {
 
   func lockHolder(_ unit: Int) -> UInt64 { node.work == .durable ? units[unit].identity : attemptID(of: unit) }
 
-  func expireLock(of holder: UInt64, into out: inout Outbox<NodeMachine>) {
+  func expireLock(of holder: UInt64, into out: inout LabOutbox) {
     out.disarm(.lockLease(holder: holder))
     unlock(holder: holder, .expired, into: &out)
     admitWaiting(into: &out)
@@ -55,14 +55,14 @@ extension NodeMachine {
 
   private func serialKey(of work: WorkUnit) -> UInt64 { deployment.value(of: node.serial, root: work.root).packed }
 
-  private func timeLease(of lock: StoredLock, into out: inout Outbox<NodeMachine>) {
+  private func timeLease(of lock: StoredLock, into out: inout LabOutbox) {
     guard lock.leasedTo != nil, let lease = node.lockLease?.finite else { return }
     out.armDurably(.lockLease(holder: lock.holder), after: .exactly(lease))
   }
 
   // MARK: Row locks
 
-  func lockRow(_ row: UInt64, for transaction: Int, into out: inout Outbox<NodeMachine>) {
+  func lockRow(_ row: UInt64, for transaction: Int, into out: inout LabOutbox) {
     let lock = StoredLock(key: row, holder: rowLockHolder(transaction), instance: instance, leasedTo: nil)
     if !database.locks.contains(lock) { commit(.locks(database.locks + [lock]), into: &out) }
   }
@@ -73,7 +73,7 @@ extension NodeMachine {
 
   func hasRowLocks(_ transaction: Int) -> Bool { database.locks.contains { $0.holder == rowLockHolder(transaction) } }
 
-  func unlockRows(of transaction: Int, into out: inout Outbox<NodeMachine>) {
+  func unlockRows(of transaction: Int, into out: inout LabOutbox) {
     guard hasRowLocks(transaction) else { return }
     unlock(holder: rowLockHolder(transaction), .released, into: &out)
     wakeBlocked(into: &out)
@@ -81,7 +81,7 @@ extension NodeMachine {
 
   private func rowLockHolder(_ transaction: Int) -> UInt64 { ~attemptID(of: transaction) }
 
-  private func wakeBlocked(into out: inout Outbox<NodeMachine>) {
+  private func wakeBlocked(into out: inout LabOutbox) {
     for unit in units.indices where units[unit].phase == .blocked {
       units[unit].phase = .ready
       endPhaseNext(unit, into: &out)
@@ -91,7 +91,7 @@ extension NodeMachine {
   // MARK: Releasing
 
   /// Releases the holder's lock; does nothing if its lease has already expired.
-  func unlock(holder: UInt64, _ change: LockChange, into out: inout Outbox<NodeMachine>) {
+  func unlock(holder: UInt64, _ change: LockChange, into out: inout LabOutbox) {
     guard let lock = database.locks.first(where: { $0.holder == holder }) else { return }
     commit(.locks(database.locks.filter { $0.holder != holder }), into: &out)
     if let work = lock.leasedTo {
@@ -102,7 +102,7 @@ extension NodeMachine {
   }
 
   /// Releases a crashed instance's locks without a lease, as a database does when a connection closes.
-  func unlock(heldBy crashed: Int, into out: inout Outbox<NodeMachine>) {
+  func unlock(heldBy crashed: Int, into out: inout LabOutbox) {
     for lock in database.locks where lock.instance == crashed && lock.leasedTo == nil {
       unlock(holder: lock.holder, .released, into: &out)
     }
@@ -114,14 +114,14 @@ extension NodeMachine {
   }
 
   /// Times the leases of all stored locks and wakes blocked work, after another instance took or released a lock.
-  func reviewLocks(into out: inout Outbox<NodeMachine>) {
+  func reviewLocks(into out: inout LabOutbox) {
     for lock in database.locks { timeLease(of: lock, into: &out) }
     wakeBlocked(into: &out)
     admitWaiting(into: &out)
   }
 
   public func catchUpAfterPause() -> NodeTimer? {
-    node.machineCount > 1 && (storesLock || deployment.hasRows) ? .reviewLocks : nil
+    machineCount > 1 && (storesLock || deployment.hasRows) ? .reviewLocks : nil
   }
 
   /// An id that is unique to each attempt of this node, across restarts.

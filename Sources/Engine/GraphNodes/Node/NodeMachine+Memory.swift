@@ -10,13 +10,13 @@ extension NodeMachine {
   /// Keeps the key of an effect together with it.
   ///
   /// - Returns: true where the receiver had the effect once and has forgotten its key since.
-  func remember(_ key: DedupKey, into out: inout Outbox<NodeMachine>) -> Bool {
+  func remember(_ key: DedupKey, into out: inout LabOutbox) -> Bool {
     let isForgotten = database.hasForgotten(key)
     commit(.applied(key), into: &out)
     return isForgotten
   }
 
-  func commit(_ write: NodeWrite, into out: inout Outbox<NodeMachine>) {
+  func commit(_ write: NodeWrite, into out: inout LabOutbox) {
     let newKeys = node.dedupWindow == nil ? [] : write.dedupKeys.filter { !database.remembers($0) }
     database.absorb(write)
     out.commit(write)
@@ -44,7 +44,7 @@ extension NodeMachine {
     graph.steps[step.index].cancelledBy.contains { rememberedKey(of: $0, root: root).map(database.remembers) ?? false }
   }
 
-  func forget(_ key: DedupKey, into out: inout Outbox<NodeMachine>) {
+  func forget(_ key: DedupKey, into out: inout LabOutbox) {
     out.disarm(.memory(key))
     commit(.expired(key), into: &out)
   }

@@ -40,10 +40,10 @@ extension NodeMachine {
 
   /// True for a request that any instance of the node can serve, because it is not routed by key.
   func isMovable(_ arrival: Arrival) -> Bool {
-    node.machineCount > 1 && arrival.isRequest && node.serial == nil && affinity(to: arrival.work.root) == nil
+    machineCount > 1 && arrival.isRequest && node.serial == nil && affinity(to: arrival.work.root) == nil
   }
 
-  func tellPeers(_ content: PeerNotice.Content, into out: inout Outbox<NodeMachine>) {
+  func tellPeers(_ content: PeerNotice.Content, into out: inout LabOutbox) {
     for (other, machine) in deployment.machines(of: id).enumerated() where other != instance {
       out.send(content.message, to: machine)
     }
@@ -51,19 +51,19 @@ extension NodeMachine {
 
   /// If this instance has a free slot, asks the other instances for queued requests. It does so through a notice to
   /// itself, because that notice is not delivered while a `down` fault affects the instance.
-  func lookForWork(into out: inout Outbox<NodeMachine>) {
+  func lookForWork(into out: inout LabOutbox) {
     guard intake.peersWithLine != 0, hasRoom else { return }
     // New requests join the first instance's queue, so ask the other instances first: their requests are older.
-    for peer in (0..<node.machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
+    for peer in (0..<machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
       out.send(PeerNotice.Content.lineWaits(at: peer).message, to: deployment.machines(of: id)[instance])
     }
   }
 
-  func take(_ notice: PeerNotice, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+  func take(_ notice: PeerNotice, from sender: MachineID, into out: inout LabOutbox) {
     switch notice.content {
     case .lineWaits(let peer):
       intake.peersWithLine |= 1 << peer
-      let vacancies = deployment.capacity(of: id, instance: instance) - occupancy.busy
+      let vacancies = capacity - occupancy.busy
       guard vacancies > 0 else { return }
       out.send(PeerNotice.Content.vacancies(vacancies).message, to: deployment.machines(of: id)[peer])
     case .joins(let arrival, let peer):
@@ -83,12 +83,12 @@ extension NodeMachine {
       for arrival in work { admit(arrival, into: &out) }
     case .tookToken: takeToken(into: &out)
     case .timerFired(let tick): fireInMemory(tick, into: &out)
-    case .cached(let step, let key): self[guardOf: step].cached?.insert(key)
+    case .cached(let step, let key): guards[step].cached?.insert(key)
     case .restarted:
       for step in cachedCalls {
-        out.send(PeerNotice.Content.cache(step, self[guardOf: step].cached).message, to: sender)
+        out.send(PeerNotice.Content.cache(step, guards[step].cached).message, to: sender)
       }
-    case .cache(let step, let keys): self[guardOf: step].cached = keys
+    case .cache(let step, let keys): guards[step].cached = keys
     case .locksChanged(let holder):
       if let holder { out.disarm(.lockLease(holder: holder)) }
       reviewLocks(into: &out)

@@ -32,9 +32,9 @@ struct Batch: Equatable, Sendable, Fingerprintable {
 
 /// A node as a consumer: accepts deliveries, and reports their results to the broker.
 extension NodeMachine {
-  func take(_ delivery: Delivery, into out: inout Outbox<NodeMachine>) {
+  func take(_ delivery: Delivery, into out: inout LabOutbox) {
     let channel = delivery.message.channel
-    guard let handler = node.handlers.first(where: { graph[$0].triggers.contains(.channel(channel)) })
+    guard let handler = deployment.consumer(id, of: channel).handler
     else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
     if closedChannels.contains(channel) || isFull(for: delivery, at: handler) {
@@ -60,11 +60,11 @@ extension NodeMachine {
   /// it counts unavailable instances, and the slots of timed-out deliveries.
   private func isFull(for delivery: Delivery, at handler: HandlerID) -> Bool {
     let channel = delivery.message.channel
-    guard node.machineCount > 1 || delivery.attempt > 1, !hasRoom, graph[channel].counts != .calls,
+    guard machineCount > 1 || delivery.attempt > 1, !hasRoom, graph[channel].counts != .calls,
       delivery.follows == nil
     else { return false }
-    let reader = graph.reader(handler, of: channel)
-    return (node.machineCount > 1 || reader.pulls) && inbox.count >= reader.prefetch
+    let reader = deployment.reader(handler, of: channel)
+    return (machineCount > 1 || reader.pulls) && inbox.count >= reader.prefetch
   }
 
   private func arrival(of delivery: Delivery, at handler: HandlerID) -> Arrival {
@@ -102,15 +102,15 @@ extension NodeMachine {
   /// Reports the result of a record's processing to the broker, or defers that to the end of its batch.
   ///
   /// - Returns: the next record of the batch.
-  func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
+  func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout LabOutbox) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
     // Under `ack: poll` the record's offset is already committed, so a failure is not reported to the broker.
     let hasFailed = hasFailed && node.acknowledgement != .poll
-    guard var batch = units[unit].trigger.batch.take() else {
+    guard units[unit].trigger.isInBatch, var batch = units[unit].trigger.batch.take() else {
       if let lease { if hasFailed { giveUp(lease, into: &out) } else { acknowledge(lease, for: handler, into: &out) } }
       return nil
     }
-    let reader = graph.reader(handler, of: batch.channel)
+    let reader = deployment.reader(handler, of: batch.channel)
     let key = batch.keys.popLast() ?? 0
     if hasFailed { batch.failedKeys.insert(key) }
     if let lease {
@@ -138,22 +138,22 @@ extension NodeMachine {
   }
 
   /// Splits a batch into single records, for when its current record joins an existing workflow and starts no work.
-  func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout Outbox<NodeMachine>) {
+  func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout LabOutbox) {
     guard let batch else { return }
     for lease in batch.done { acknowledge(lease, for: handler, into: &out) }
     for lease in batch.failed { giveUp(lease, into: &out) }
     for arrival in batch.rest.reversed() { admit(arrival, into: &out) }
   }
 
-  func giveUp(_ lease: Unit.Lease, into out: inout Outbox<NodeMachine>) {
+  func giveUp(_ lease: Unit.Lease, into out: inout LabOutbox) {
     out.send(
       .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false), to: deployment.broker(of: lease.channel))
   }
 
-  func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout Outbox<NodeMachine>) {
+  func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout LabOutbox) {
     let broker = deployment.broker(of: lease.channel)
-    let reader = graph.reader(handler, of: lease.channel)
-    if reader.prefetch > 0, graph[lease.channel].isOrdered {
+    let reader = deployment.reader(handler, of: lease.channel)
+    if reader.prefetch > 0, deployment[lease.channel].isOrdered {
       out.send(.instant(.done(lease: lease.number)), to: broker)
     }
     guard case .every(let interval) = reader.commit else {
@@ -165,7 +165,7 @@ extension NodeMachine {
     out.send(.processed(channel: lease.channel, lease: lease.number), to: broker)
   }
 
-  private func commit(_ lease: Unit.Lease, within interval: SimDuration, into out: inout Outbox<NodeMachine>) {
+  private func commit(_ lease: Unit.Lease, within interval: SimDuration, into out: inout LabOutbox) {
     if !uncommitted.contains(where: { $0.channel == lease.channel }) {
       out.arm(.commit(lease.channel), after: .exactly(interval))
     }
@@ -173,9 +173,9 @@ extension NodeMachine {
   }
 
   /// Under `ack: poll`, commits the offsets of records as their processing begins: at once, or at the next commit.
-  func storePositions(of arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  func storePositions(of arrival: Arrival, into out: inout LabOutbox) {
     for lease in arrival.leases {
-      if case .every(let interval) = graph.reader(arrival.work.handler, of: lease.channel).commit {
+      if case .every(let interval) = deployment.reader(arrival.work.handler, of: lease.channel).commit {
         commit(lease, within: interval, into: &out)
       } else {
         out.send(.instant(.committed(lease: lease.number)), to: deployment.broker(of: lease.channel))
@@ -183,7 +183,7 @@ extension NodeMachine {
     }
   }
 
-  func commitPositions(in channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+  func commitPositions(in channel: ChannelID, into out: inout LabOutbox) {
     for lease in uncommitted where lease.channel == channel {
       // Only commit a record that is still in progress: acknowledging it would release the partition's next record.
       let isInProgress = node.acknowledgement == .poll && worksOn(lease)
@@ -201,11 +201,11 @@ extension NodeMachine {
   var connectedChannels: [ChannelID] {
     guard !isStream else { return [] }
     return node.handlers.flatMap { handler in
-      graph[handler].channels.filter { graph.isConnected(graph.reader(handler, of: $0)) }
+      graph[handler].channels.filter { graph.isConnected(deployment.reader(handler, of: $0)) }
     }
   }
 
-  func announceAvailability(into out: inout Outbox<NodeMachine>) {
+  func announceAvailability(into out: inout LabOutbox) {
     for channel in connectedChannels { out.send(.instant(.available), to: deployment.broker(of: channel)) }
   }
 
@@ -224,7 +224,7 @@ extension NodeMachine {
   }
 
   /// Stops consuming a channel. Work in progress continues, but all deliveries return to the broker.
-  func stopReading(_ channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+  func stopReading(_ channel: ChannelID, into out: inout LabOutbox) {
     guard !closedChannels.contains(channel) else { return }
     closedChannels.append(channel)
     if let notice = closingNotice(for: channel) { out.send(notice, to: deployment.broker(of: channel)) }

@@ -13,7 +13,7 @@ extension NodeMachine {
 
   // MARK: Reading
 
-  func readRow(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func readRow(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let root = units[unit].work.root
     guard let row = rowKey(of: step, root: root) else { return }
     let count = database.versions[row] ?? 0
@@ -21,7 +21,7 @@ extension NodeMachine {
     let isFound = count > 0 || uncommitted.contains { rowKey(of: $0.step, root: root) == row }
     note(RowVersion(row: row, version: count), isRead: true, unit)
     observe(isFound ? .found : .missing, step, unit, into: &out)
-    if let target = program(of: unit).target(ofBranch: isFound ? 0 : 1, of: step) { units[unit].next = target }
+    if let target = self[programOf: unit].target(ofBranch: isFound ? 0 : 1, of: step) { units[unit].next = target }
   }
 
   /// Notes a row's version in a unit of work and its parents, so that a parallel branch's reads outlive the branch.
@@ -42,7 +42,7 @@ extension NodeMachine {
   // MARK: Writing
 
   /// Tests a conditional write (`if: unchanged`). Returns false if the work does not go on to write.
-  func passesCondition(of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  func passesCondition(of step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
     guard graph[step].row?.isConditional == true else { return true }
     let (condition, transaction) = (test(step, unit), transaction(of: unit))
     if condition == .passed {
@@ -77,26 +77,26 @@ extension NodeMachine {
     return units[unit].reads.contains { isLocked($0.row, against: transaction(of: unit)) } ? .undecided : .passed
   }
 
-  private func refuse(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func refuse(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     observe(.refused, step, unit, into: &out)
-    guard let target = program(of: unit).target(ofBranch: 0, of: step) else {
+    guard let target = self[programOf: unit].target(ofBranch: 0, of: step) else {
       return failInConflict(step, unit, into: &out)
     }
     units[unit].next = target
     completeStep(unit, into: &out)
   }
 
-  private func failInConflict(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func failInConflict(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     guard node.work == .durable else { return failUnit(unit, step, .conflict, into: &out) }
     // A durable workflow retries only the failed step (or transaction), and reuses the reads in its journal.
     guard let transaction = units[unit].buffer?.step else { return failStep(step, unit, .conflict, into: &out) }
     closeTransaction(of: unit, into: &out)
-    units[unit].position = program(of: unit).begin(of: transaction, before: units[unit].position)
+    units[unit].position = self[programOf: unit].begin(of: transaction, before: units[unit].position)
     failStep(transaction, unit, .conflict, into: &out)
   }
 
   /// Reports an applied effect, and increments the write count of its row, if any.
-  func announce(_ effect: AppliedEffect, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func announce(_ effect: AppliedEffect, _ unit: Int, into out: inout LabOutbox) {
     guard deployment.hasRows, let row = rowKey(of: effect.step, root: effect.unit.root) else {
       return out.observe(.effect(effect))
     }
@@ -114,14 +114,14 @@ extension NodeMachine {
   // MARK: After a crash
 
   /// Saves the row versions that an attempt read, so that an attempt resumed from this step after a crash has them.
-  func storeReads(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func storeReads(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
     let rows = units[unit].reads.map { RowVersion(row: storedRead(of: $0.row, at: step, unit), version: $0.version) }
     if !rows.isEmpty { commit(.transaction(keys: [], rows: rows, messages: []), into: &out) }
   }
 
   func restoreReads(at step: StepID, _ unit: Int) {
     let root = units[unit].work.root
-    for read in program(of: unit).rowReads {
+    for read in self[programOf: unit].rowReads {
       guard let row = rowKey(of: read, root: root), let count = database.versions[storedRead(of: row, at: step, unit)]
       else { continue }
       note(RowVersion(row: row, version: count), isRead: true, unit)
@@ -139,7 +139,7 @@ extension NodeMachine {
 
   /// A hash that identifies the database row that a step accesses for this trigger; nil for a step without `row`.
   private func rowKey(of step: StepID, root: UInt64) -> UInt64? {
-    guard let field = graph[step].row?.field, let name = graph[step].rowName else { return nil }
+    guard let (name, field, _, _) = deployment[step].row else { return nil }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(name: "row")
     fingerprinter.feed(name)
@@ -147,7 +147,7 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
-  func observe(_ outcome: RowEvent.Outcome, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func observe(_ outcome: RowEvent.Outcome, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
     let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
     out.observe(

@@ -10,7 +10,7 @@ extension NodeMachine {
   // MARK: Sending
 
   func performSignal(
-    _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout LabOutbox
   ) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     guard let target = deployment.waits.routes.target(of: name, from: id) else {
@@ -26,7 +26,7 @@ extension NodeMachine {
 
   /// The reply to the message that started the unit. It has an id of its own for each message, so that a redelivery
   /// replies the same again.
-  func sendReply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func sendReply(_ unit: Int, into out: inout LabOutbox) {
     guard let address = units[unit].trigger.replyTo ?? top(of: unit).flatMap({ units[$0].trigger.replyTo }) else {
       preconditionFailure("nobody asked for a reply")
     }
@@ -45,7 +45,7 @@ extension NodeMachine {
   }
 
   private func send(
-    _ signal: Signal, to target: NodeID, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ signal: Signal, to target: NodeID, _ unit: Int, into out: inout LabOutbox
   ) {
     if target == id { return accept(signal, from: .unit(units[unit].serial), into: &out) }
     out.send(.signal(signal), to: deployment.machine(of: target))
@@ -55,7 +55,7 @@ extension NodeMachine {
   // MARK: Confirmed
 
   /// The waiting node has what this unit sent.
-  func signalArrived(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func signalArrived(_ unit: Int, into out: inout LabOutbox) {
     if units[unit].phase == .replying {
       units[unit].hasReplied = true
       if let top = top(of: unit) { units[top].hasReplied = true }
@@ -71,7 +71,7 @@ extension NodeMachine {
 
   /// Everything is done. Before the end is recorded and the trigger acknowledged, whoever waits for this unit has what
   /// it waits for: the sender of its message a reply, and a run of the node itself its input.
-  func conclude(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func conclude(_ unit: Int, into out: inout LabOutbox) {
     if units[unit].trigger.replyTo != nil, !units[unit].hasReplied { return sendReply(unit, into: &out) }
     guard let name = deployment.waits.input(of: units[unit].work.handler) else {
       return recordEnd(unit, into: &out)
@@ -96,7 +96,7 @@ extension NodeMachine {
   public var unreadSignals: Int { signals.unread.count }
 
   /// Takes a signal in once, whoever sends it how often. A durable node confirms what its journal holds.
-  func accept(_ signal: Signal, from sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>) {
+  func accept(_ signal: Signal, from sender: SignalBox.Sender, into out: inout LabOutbox) {
     // Whoever is not told asks again.
     guard phase != .recovering else { return }
     if signals.isKnown(signal.id) { return confirm(signal, to: sender, into: &out) }
@@ -124,12 +124,12 @@ extension NodeMachine {
     }
   }
 
-  func recorded(_ signal: Signal, into out: inout Outbox<NodeMachine>) {
+  func recorded(_ signal: Signal, into out: inout LabOutbox) {
     receive(signal, signals.recorded(signal), into: &out)
   }
 
   private func receive(
-    _ signal: Signal, _ senders: [SignalBox.Sender], into out: inout Outbox<NodeMachine>
+    _ signal: Signal, _ senders: [SignalBox.Sender], into out: inout LabOutbox
   ) {
     if signals.insert(signal) { announce(signal, into: &out) }
     for sender in senders { confirm(signal, to: sender, into: &out) }
@@ -140,12 +140,12 @@ extension NodeMachine {
     }
   }
 
-  func announce(_ signal: Signal, into out: inout Outbox<NodeMachine>) {
+  func announce(_ signal: Signal, into out: inout LabOutbox) {
     out.observe(.signalled(ReceivedSignal(id: signal.id, name: signal.name, node: id, root: signal.root)))
   }
 
   private func confirm(
-    _ signal: Signal, to sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>
+    _ signal: Signal, to sender: SignalBox.Sender, into out: inout LabOutbox
   ) {
     switch sender {
     case .machine(let machine): out.send(.stored(message: signal.id), to: machine)

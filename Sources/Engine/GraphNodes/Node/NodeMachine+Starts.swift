@@ -37,7 +37,7 @@ extension NodeMachine {
     }
   }
 
-  func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout LabOutbox) {
     endedRuns.insert(run, failure)
     switch node.startMemory {
     case .none, .running, .forever: break
@@ -50,7 +50,7 @@ extension NodeMachine {
   }
 
   /// Joins a duplicate trigger to its existing durable workflow, whose result it shares. False if there is none.
-  func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
+  func attach(_ arrival: Arrival, into out: inout LabOutbox) -> Bool {
     let ended = endedRuns[arrival.identity]
     let running = units.firstIndex(ofRun: arrival.identity) { $0.strand == nil }
     guard ended != nil || running != nil else { return false }

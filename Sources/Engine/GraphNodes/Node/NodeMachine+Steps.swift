@@ -7,12 +7,11 @@ extension NodeMachine {
   // MARK: Between steps
 
   /// Goes on to the next instruction that takes an action of its own, and announces it.
-  func advance(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func advance(_ unit: Int, into out: inout LabOutbox) {
     if let blackBox = units[unit].trigger.blackBox { return applyOutside(blackBox, unit, into: &out) }
-    let instructions = program(of: unit).instructions
     while true {
       let position = units[unit].position
-      switch instructions[position] {
+      switch self[programOf: unit].instructions[position] {
       case .jump(let target):
         units[unit].position = target
       case .skipUnless(let event, let target):
@@ -28,7 +27,7 @@ extension NodeMachine {
         units[unit].enter(step)
         units[unit].position = position + 1
       case .endTurn(let step, let again):
-        let isLast = units[unit].turn(of: step) >= program(of: unit).decision(of: step).turns
+        let isLast = units[unit].turn(of: step) >= self[programOf: unit].decision(of: step).turns
         units[unit].position = isLast ? position + 1 : again
       case .leaveLoop(let step):
         units[unit].leave(step)
@@ -48,40 +47,41 @@ extension NodeMachine {
     }
   }
 
-  @inline(__always)
-  func program(of unit: Int) -> Program { deployment.programs[units[unit].trigger.work.handler.index] }
+  subscript(programOf unit: Int) -> Program {
+    @inline(__always) unsafeAddress { deployment.programs.address(at: units[unit].trigger.work.handler.index) }
+  }
 
-  func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginStep(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     units.update(at: unit) { $0.attempts = Unit.Attempts(isOutcomeUnknown: $0.replay.isResumed) }
-    if node.attemptKeeper == .server, graph.serverTimeout(of: step) != nil, !wasSuspended(at: step, unit) {
+    if node.attemptKeeper == .server, deployment[step].serverTimeout != nil, !wasSuspended(at: step, unit) {
       return beginAttempts(at: step, unit, into: &out)
     }
     out.observe(.began(units[unit].work, step))
     getReady(unit, into: &out)
   }
 
-  private func getReady(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func getReady(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .ready
     endPhaseNext(unit, into: &out)
   }
 
   /// The step in hand; nil between the first begin of a whole handler's transaction and its first step.
   func currentStep(of unit: Int) -> StepID? {
-    switch program(of: unit).instructions[units[unit].position] {
+    switch self[programOf: unit].instructions[units[unit].position] {
     case .perform(let step), .choose(let step), .fork(let step): step
     case .begin(let step), .commit(let step): step
     case .jump, .skipUnless, .enterLoop, .endTurn, .leaveLoop, .endStrand, .endUndo, .end: nil
     }
   }
 
-  func performInstruction(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performInstruction(_ unit: Int, into out: inout LabOutbox) {
     units[unit].next = units[unit].position + 1
-    switch program(of: unit).instructions[units[unit].position] {
+    switch self[programOf: unit].instructions[units[unit].position] {
     case .perform(let step), .choose(let step):
-      register(undo: graph.steps[step.index].undo, of: step, unit)
+      register(undo: deployment[step].undo, of: step, unit)
       perform(step, unit, into: &out)
     case .fork(let step):
-      units[unit].next = program(of: unit).fan(of: step).end
+      units[unit].next = self[programOf: unit].fan(of: step).end
       perform(step, unit, into: &out)
     case .begin(let step):
       beginTransaction(step, unit, into: &out)
@@ -101,7 +101,7 @@ extension NodeMachine {
 
   /// A step that certainly did not happen needs no compensation; an unknown outcome counts as happened.
   func withdrawUndo(of step: StepID, _ unit: Int) {
-    guard !units[unit].attempts.isOutcomeUnknown, let undo = graph[step].undo, let top = top(of: unit),
+    guard !units[unit].attempts.isOutcomeUnknown, let undo = deployment[step].undo, let top = top(of: unit),
       !units[top].compensation.isRunning
     else { return }
     let occurrence = occurrence(of: step, unit)
@@ -110,7 +110,7 @@ extension NodeMachine {
 
   // MARK: One step
 
-  private func perform(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func perform(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     if wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
     if isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
@@ -118,6 +118,7 @@ extension NodeMachine {
       out.disarm(.resend(units[unit].serial))
       return failStep(step, unit, .poisoned, into: &out)
     }
+    if let call = deployment[step].call { return performCall(call, step, unit, into: &out) }
     switch graph.steps[step.index].verb {
     // An attempt that the server times has spent its `takes` by now.
     case .compute(let takes) where takes == .immediately || units[unit].attempts.execution != 0:
@@ -125,8 +126,6 @@ extension NodeMachine {
     case .compute(let takes):
       units[unit].phase = .computing
       spend(takes, unit, into: &out)
-    case .call(let call):
-      performCall(call, step, unit, into: &out)
     case .send(let send):
       put(on: send.channel, step, unit, into: &out)
     case .publish(let publish):
@@ -158,13 +157,13 @@ extension NodeMachine {
       fork(step, unit, isJoined: false, into: &out)
     case .checkpoint:
       passCheckpoint(step, unit, into: &out)
-    case .transaction:
-      preconditionFailure("a transaction is laid out as its begin and its commit")
+    case .call, .transaction:
+      preconditionFailure("a call has its row, and a transaction is laid out as its begin and its commit")
     }
   }
 
   /// The step's effect is there; a durable node records it next.
-  func completeStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func completeStep(_ unit: Int, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
     guard isRecorded(step, unit) else { return endStep(unit, into: &out) }
@@ -174,21 +173,23 @@ extension NodeMachine {
   }
 
   /// The step is done and, where there is a record, recorded.
-  func endStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func endStep(_ unit: Int, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if units[unit].attempts.execution != 0 { closeAttempts(of: unit, into: &out) }
     if let step {
       out.observe(.ended(units[unit].work, step))
-      if case .wait = graph[step].verb { closeWait(unit, step, into: &out) }
+      if deployment[step].isWait { closeWait(unit, step, into: &out) }
     }
     // A decision made anew says nothing about the step behind it.
-    if node.work != .durable || isRecorded(step, unit) { units[unit].replay.isResumed = false }
+    if units[unit].replay.isResumed, node.work != .durable || isRecorded(step, unit) {
+      units[unit].replay.isResumed = false
+    }
     units[unit].position = units[unit].next
     replayIfDue(after: step, unit)
     advance(unit, into: &out)
   }
 
-  private func reply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func reply(_ unit: Int, into out: inout LabOutbox) {
     let top = top(of: unit)
     let isAsked = top.map { units[$0].trigger.replyTo != nil } ?? false
     if let transaction = transaction(of: unit) {
@@ -205,7 +206,7 @@ extension NodeMachine {
   // MARK: Effects
 
   private func perform(
-    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
+    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout LabOutbox
   ) {
     if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
     if deployment.hasRows, !passesCondition(of: step, unit, into: &out) { return }
@@ -215,7 +216,7 @@ extension NodeMachine {
 
   /// A write to the node's database, or an effect outside.
   func apply(
-    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
+    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout LabOutbox
   ) {
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
@@ -241,7 +242,7 @@ extension NodeMachine {
   /// A write to a stream job's keyed state. Its key names the row and recognises nothing: only `work: idempotent` makes
   /// the state remember which records it has taken in.
   private func applyToState(
-    _ effect: AppliedEffect, _ row: RowVersion?, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ effect: AppliedEffect, _ row: RowVersion?, _ unit: Int, into out: inout LabOutbox
   ) {
     var key: UInt64?
     if isIdempotent {
@@ -284,7 +285,7 @@ extension NodeMachine {
   }
 
   /// A call to an external without steps.
-  private func applyOutside(_ box: Unit.BlackBox, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func applyOutside(_ box: Unit.BlackBox, _ unit: Int, into out: inout LabOutbox) {
     let key = node.acceptsKeys && box.key != nil ? DedupKey(units[unit].identity) : nil
     if let key, database.remembers(key) {
       out.observe(.deduplicated(units[unit].work, box.step))
@@ -324,11 +325,11 @@ extension NodeMachine {
   private var isIdempotent: Bool { node.work == .idempotent || (node.kind == .external && node.acceptsKeys) }
 
   /// A key that differs on every attempt, so that no receiver ever recognises it (HW203).
-  func isFresh(_ key: NameID) -> Bool { graph.isFresh(key) }
+  func isFresh(_ key: NameID) -> Bool { deployment.rows.isFresh[key.index] }
 
   /// The id of what this step sends: the same on every attempt where the work has a control, else a new one.
   func derivedID(_ step: StepID, _ unit: Int) -> UInt64 {
-    guard node.work != .none || node.kind == .client, graph[step].isRecorded else { return freshID() }
+    guard node.work != .none || node.kind == .client, deployment[step].isRecorded else { return freshID() }
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
     return fingerprinter.value
@@ -357,7 +358,7 @@ extension NodeMachine {
 
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
-  func isPoisoned(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  func isPoisoned(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
     guard !database.poisons.isEmpty, let position = database.poisons.firstIndex(where: { $0.step == step })
     else { return false }
     let root = units[unit].work.root

@@ -11,8 +11,8 @@ extension NodeMachine {
   // MARK: Forking
 
   /// - Parameter isJoined: the journal says that the join is over; what was left behind then goes on.
-  func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout Outbox<NodeMachine>) {
-    let fan = program(of: unit).fan(of: step)
+  func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout LabOutbox) {
+    let fan = self[programOf: unit].fan(of: step)
     if !isJoined { units[unit].phase = .joining(Unit.Fork(needed: fan.needed, running: fan.targets.count)) }
     let parent = units[unit]
     let keys = strandKeys(of: step, unit)
@@ -32,9 +32,9 @@ extension NodeMachine {
   }
 
   /// A replay has come past a join that is over: only strands that nobody waited for can have anything left to do.
-  func leaveBehind(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func leaveBehind(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     guard units[unit].phase != .lost else { return }
-    let fan = program(of: unit).fan(of: step)
+    let fan = self[programOf: unit].fan(of: step)
     if fan.needed < fan.targets.count { return fork(step, unit, isJoined: true, into: &out) }
     for key in strandKeys(of: step, unit) { forgetHistory(below: units[unit].path + [key], of: unit) }
   }
@@ -42,7 +42,7 @@ extension NodeMachine {
   /// By strand, what names it in its run: the same in every life, and another in every turn around the fan-out.
   func strandKeys(of step: StepID, _ unit: Int) -> [UInt64] {
     let occurrence = occurrence(of: step, unit)
-    return program(of: unit).fan(of: step).targets.indices.map { position in
+    return self[programOf: unit].fan(of: step).targets.indices.map { position in
       var key = Fingerprinter()
       key.feed(occurrence)
       key.feed(step)
@@ -54,7 +54,7 @@ extension NodeMachine {
   // MARK: Joining
 
   /// The strand has come to its end, or failed for good.
-  func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout LabOutbox) {
     forgetHistory(below: units[unit].path, of: unit)
     guard let strand = units[unit].strand else { preconditionFailure("only a strand ends by itself") }
     closeTransaction(of: unit, into: &out)
@@ -78,7 +78,7 @@ extension NodeMachine {
   }
 
   func failStrand(
-    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
+    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
     out.observe(.strandFailed(units[unit].work, step, reason))
     withdrawUndo(of: step, unit)
@@ -86,7 +86,7 @@ extension NodeMachine {
   }
 
   /// Ends what is left of a unit that has run too long, after its own end.
-  func killStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
+  func killStrands(below top: UInt32, into out: inout LabOutbox) {
     for strand in units.indices where units[strand].strand?.top == top {
       if let step = currentStep(of: strand) { out.observe(.strandFailed(units[strand].work, step, .killed)) }
     }
@@ -95,7 +95,7 @@ extension NodeMachine {
   }
 
   /// Takes the strands of a unit that is killed along with it.
-  func removeStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
+  func removeStrands(below top: UInt32, into out: inout LabOutbox) {
     for strand in units.indices where units[strand].strand?.top == top { closeTransaction(of: strand, into: &out) }
     for strand in units where strand.strand?.top == top {
       out.disarm(.unit(strand.serial))
@@ -116,7 +116,7 @@ extension NodeMachine {
   /// The unit whose transaction collects what this one does; nil outside of every transaction.
   func transaction(of unit: Int) -> Int? {
     var unit = unit
-    while units[unit].buffer == nil {
+    while !units[unit].isInTransaction {
       guard let strand = units[unit].strand, !strand.isDetached, let parent = position(of: strand.parent) else {
         return nil
       }
@@ -191,7 +191,7 @@ extension Unit {
       work: work, identity: parent.identity, event: parent.trigger.event, isCompensation: parent.isUndoing,
       attempt: parent.trigger.attempt)
     self.init(serial: serial, trigger: trigger, position: position, strand: strand)
-    replay.isResumed = parent.replay.isResumed
+    if parent.replay.isResumed { replay.isResumed = true }
     reads = parent.reads
   }
 }

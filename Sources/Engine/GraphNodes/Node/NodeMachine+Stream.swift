@@ -24,7 +24,7 @@ extension NodeMachine {
 
   /// Whether a delivery is dealt with: it was processed, is in hand, or belongs to a session that is over.
   func recognises(
-    _ position: RecordPosition, _ delivery: Delivery, into out: inout Outbox<NodeMachine>
+    _ position: RecordPosition, _ delivery: Delivery, into out: inout LabOutbox
   ) -> Bool {
     // Without a session nothing is taken in; the subscription to come brings it again.
     if phase != .serving { return true }
@@ -52,7 +52,7 @@ extension NodeMachine {
   }
 
   /// Everything is done with a record but making it last.
-  func process(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func process(_ unit: Int, into out: inout LabOutbox) {
     guard let origin = units[unit].trigger.origin else {
       preconditionFailure("a stream job takes records of topics alone")
     }
@@ -69,13 +69,13 @@ extension NodeMachine {
   // MARK: State that is kept
 
   /// Makes writes take effect now, without the offsets that would stop a restart from repeating them.
-  func keep(_ change: Unit.Buffer, into out: inout Outbox<NodeMachine>) {
+  func keep(_ change: Unit.Buffer, into out: inout LabOutbox) {
     commit(.transaction(keys: change.keys, rows: change.rows, messages: []), into: &out)
     for effect in change.effects { out.observe(.effect(effect)) }
   }
 
   /// The same for all that a transaction has written, together with its inbox row.
-  func keepState(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func keepState(of unit: Int, into out: inout LabOutbox) {
     guard let transaction = transaction(of: unit), let buffer = units[transaction].buffer else { return }
     units[transaction].buffer = Unit.Buffer(step: buffer.step, messages: buffer.messages)
     keep(buffer, into: &out)
@@ -88,7 +88,7 @@ extension NodeMachine {
     !job.epoch.messages.isEmpty || units.contains { $0.buffer?.messages.isEmpty == false }
   }
 
-  func checkpoint(into out: inout Outbox<NodeMachine>) {
+  func checkpoint(into out: inout LabOutbox) {
     guard job.committing == nil else { return out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
     let done = job.epoch
     job.epoch = Epoch()
@@ -111,7 +111,7 @@ extension NodeMachine {
   }
 
   /// The table's snapshot is in its log.
-  func committed(into out: inout Outbox<NodeMachine>) {
+  func committed(into out: inout LabOutbox) {
     guard let done = job.committing else { preconditionFailure("a snapshot that nobody committed") }
     job.committing = nil
     database.absorb(.checkpoint(keys: done.keys, rows: done.rows, messages: done.messages, offsets: done.offsets))
@@ -120,7 +120,7 @@ extension NodeMachine {
 
   /// What was done since the last checkpoint is true from here on. The channels are told how far the job has come for
   /// their own sake: where it goes on after a crash is in the checkpoint.
-  private func tell(_ done: Epoch, into out: inout Outbox<NodeMachine>) {
+  private func tell(_ done: Epoch, into out: inout LabOutbox) {
     job.restarts = 0
     for effect in done.effects { out.observe(.effect(effect)) }
     for record in done.records {
@@ -137,7 +137,7 @@ extension NodeMachine {
     out.arm(.commitOutput, after: .immediately)
   }
 
-  func endTransaction(isCommitted: Bool, into out: inout Outbox<NodeMachine>) {
+  func endTransaction(isCommitted: Bool, into out: inout LabOutbox) {
     out.disarm(.commitOutput)
     out.disarm(.outputCommitted)
     out.disarm(.transactionTimeout)
@@ -153,7 +153,7 @@ extension NodeMachine {
   // MARK: Going back
 
   /// Forgets everything since the last checkpoint.
-  private func rewind(into out: inout Outbox<NodeMachine>) {
+  private func rewind(into out: inout LabOutbox) {
     for unit in units {
       for timer in [NodeTimer.unit(unit.serial), .timeout(unit.serial), .resend(unit.serial), .runtime(unit.serial)] {
         out.disarm(timer)
@@ -168,21 +168,21 @@ extension NodeMachine {
   }
 
   /// A record failed: the job goes down as a whole and comes up again, later each time until a checkpoint succeeds.
-  func restartJob(into out: inout Outbox<NodeMachine>) {
+  func restartJob(into out: inout LabOutbox) {
     rewind(into: &out)
     phase = .restarting
     out.arm(.restartJob, after: .exactly(.seconds(1 << Int64(min(job.restarts, 5)))))
     job.restarts += 1
   }
 
-  func jobRestarted(into out: inout Outbox<NodeMachine>) {
+  func jobRestarted(into out: inout LabOutbox) {
     phase = .serving
     subscribe(into: &out)
   }
 
   /// A table's job comes up where the last snapshot ends. A crash may have swallowed the news of it, so that it is told
   /// once more; observers know its rows by where their records lie.
-  func recoverTable(from records: [Record], into out: inout Outbox<NodeMachine>) {
+  func recoverTable(from records: [Record], into out: inout LabOutbox) {
     phase = .serving
     if case .snapshot(let snapshot)? = records.last {
       database.checkpoints = snapshot.number
@@ -200,7 +200,7 @@ extension NodeMachine {
   /// Reads the latest snapshot where it lies. Files that many share need no server of theirs: whether the table's own
   /// job is up does not matter.
   func read(
-    _ table: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ table: ChannelID, _ step: StepID, _ unit: Int, into out: inout LabOutbox
   ) {
     // A table without a source has no job and no log: there is nothing to wait for.
     guard let log = deployment.logFronts(of: .table(table)).first else {
@@ -213,7 +213,7 @@ extension NodeMachine {
     repeatLater(unit, into: &out)
   }
 
-  func takeSnapshot(_ message: LogMessage<Record>, into out: inout Outbox<NodeMachine>) {
+  func takeSnapshot(_ message: LogMessage<Record>, into out: inout LabOutbox) {
     guard case .entries(let request, _, let records) = message,
       let unit = units.firstIndex(where: { $0.phase == .reading && $0.attempts.awaited == request }),
       let step = currentStep(of: unit), case .read(_, let table?, _) = graph[step].verb

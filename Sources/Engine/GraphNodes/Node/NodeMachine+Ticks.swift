@@ -7,7 +7,7 @@ import ProgressGraph
 /// A durable timer is the schedule's: it fires late where the node is down, and again after a crash or a failed
 /// attempt, until the work is done or in a journal. A timer in memory fires once in each instance that is up.
 extension NodeMachine {
-  func take(_ tick: TimerFiring, into out: inout Outbox<NodeMachine>) {
+  func take(_ tick: TimerFiring, into out: inout LabOutbox) {
     if tick.isDurable, dueTick(tick.root) == nil { commit(.tickDue(tick), into: &out) }
     out.observe(.due(tick))
     guard !tick.isDurable, deployment.rules == .current else { return admit(tick, attempt: 1, into: &out) }
@@ -16,15 +16,15 @@ extension NodeMachine {
   }
 
   /// Fires once for each instance on this machine. The instances of a durable node start one run between them.
-  func fireInMemory(_ tick: TimerFiring, into out: inout Outbox<NodeMachine>) {
-    let isLast = instance == node.machineCount - 1 && node.work != .durable
+  func fireInMemory(_ tick: TimerFiring, into out: inout LabOutbox) {
+    let isLast = instance == machineCount - 1 && node.work != .durable
     for _ in 0..<(isLast ? node.instances - instance : 1) { admit(tick, attempt: 1, into: &out) }
   }
 
   /// Fires everything again that was due and is not done.
-  func refireTicks(into out: inout Outbox<NodeMachine>) {
+  func refireTicks(into out: inout LabOutbox) {
     for tick in database.dueTicks {
-      if node.machineCount == 1 {
+      if machineCount == 1 {
         refireTick(root: tick.root, into: &out)
       } else {
         out.send(.instant(.overdue(root: tick.root)), to: deployment.machine(of: id))
@@ -32,25 +32,25 @@ extension NodeMachine {
     }
   }
 
-  func refireTick(root: UInt64, into out: inout Outbox<NodeMachine>) {
+  func refireTick(root: UInt64, into out: inout LabOutbox) {
     guard let tick = dueTick(root), !has(trigger: root) else { return }
     admit(tick, attempt: 2, into: &out)
   }
 
-  private func admit(_ tick: TimerFiring, attempt: Int, into out: inout Outbox<NodeMachine>) {
+  private func admit(_ tick: TimerFiring, attempt: Int, into out: inout LabOutbox) {
     admit(arrival(root: tick.root, handler: tick.handler, attempt: attempt), into: &out)
   }
 
   func dueTick(_ root: UInt64) -> TimerFiring? { database.dueTicks.first { $0.root == root } }
 
   /// The work of a durable timer is done, or a journal has it.
-  func closeTick(root: UInt64, into out: inout Outbox<NodeMachine>) {
+  func closeTick(root: UInt64, into out: inout LabOutbox) {
     guard dueTick(root) != nil else { return }
     commit(.tickDone(root: root), into: &out)
   }
 
   /// An attempt at a durable timer's work failed: it comes again, as late as an unacknowledged message does.
-  func putOffTick(root: UInt64, into out: inout Outbox<NodeMachine>) {
+  func putOffTick(root: UInt64, into out: inout LabOutbox) {
     guard dueTick(root) != nil else { return }
     out.arm(.tick(root: root), after: .exactly(.seconds(30)))
   }

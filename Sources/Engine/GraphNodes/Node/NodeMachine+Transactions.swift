@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// One atomic commit of a node's own database: writes, inbox row and outbox; and the relay of the outbox.
 extension NodeMachine {
-  func beginTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginTransaction(_ step: StepID?, _ unit: Int, into out: inout LabOutbox) {
     let row = inboxRow(step, unit)
     if let row, remembers(row) { return skipTransaction(step, unit, hasStopped: remembers(~row), into: &out) }
     if isStream {
@@ -26,7 +26,7 @@ extension NodeMachine {
   ///
   /// - Parameter hasStopped: the committed attempt came to a `stop`, and so this one leaves by the commit of a `stop`.
   private func skipTransaction(
-    _ step: StepID?, _ unit: Int, hasStopped: Bool, into out: inout Outbox<NodeMachine>
+    _ step: StepID?, _ unit: Int, hasStopped: Bool, into out: inout LabOutbox
   ) {
     let rest = deployment.programs[units[unit].work.handler.index].instructions[units[unit].position...]
     guard let commit = hasStopped ? rest.firstIndex(of: .commit(step)) : rest.lastIndex(of: .commit(step))
@@ -51,7 +51,7 @@ extension NodeMachine {
     return false
   }
 
-  func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout LabOutbox) {
     if isStream {
       if node.state == .kept, step == nil || node.work != .transactional { keepState(of: unit, into: &out) }
       return completeStep(unit, into: &out)
@@ -83,13 +83,13 @@ extension NodeMachine {
   }
 
   /// Commit or rollback: its row locks end, and what it has not committed is gone.
-  func closeTransaction(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func closeTransaction(of unit: Int, into out: inout LabOutbox) {
     units[unit].buffer = nil
     if deployment.hasRows { unlockRows(of: unit, into: &out) }
   }
 
   /// Another attempt has committed meanwhile: its inbox row is there, and a second insert fails.
-  private func abort(_ buffer: Unit.Buffer, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func abort(_ buffer: Unit.Buffer, _ unit: Int, into out: inout LabOutbox) {
     for effect in buffer.effects + buffer.messages.compactMap(\.effect) {
       out.observe(.deduplicated(units[unit].work, effect.step))
     }
@@ -136,18 +136,18 @@ extension NodeMachine {
   // MARK: Outbox
 
   /// Sends the oldest committed message, and again, ever later, until its channel confirms it.
-  func relayOutbox(into out: inout Outbox<NodeMachine>) {
+  func relayOutbox(into out: inout LabOutbox) {
     guard let head = database.outbox.dropLast(database.uncommittedOutput).first else { return out.disarm(.relay) }
     send(head, into: &out)
     out.arm(.relay, after: .exactly(resendInterval(after: relayRepeats)))
   }
 
-  func relayAgain(into out: inout Outbox<NodeMachine>) {
+  func relayAgain(into out: inout LabOutbox) {
     relayRepeats += 1
     relayOutbox(into: &out)
   }
 
-  func relayed(_ message: UInt64, into out: inout Outbox<NodeMachine>) {
+  func relayed(_ message: UInt64, into out: inout LabOutbox) {
     guard database.outbox.first?.id == message else { return }
     relayRepeats = 0
     commit(.relayed(message: message), into: &out)

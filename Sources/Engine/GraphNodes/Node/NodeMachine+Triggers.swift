@@ -6,7 +6,7 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Arriving
 
-  func begin(root: UInt64, into out: inout Outbox<NodeMachine>) {
+  func begin(root: UInt64, into out: inout LabOutbox) {
     out.observe(.started(id, root: root))
     guard let handler = startHandler(for: root) else { return }
     offer(arrival(root: root, handler: handler, attempt: 1), into: &out)
@@ -21,11 +21,15 @@ extension NodeMachine {
   }
 
   private func startHandler(for root: UInt64) -> HandlerID? {
-    if case .handler(let handler) = graph.entryPoint(ofRoot: root)?.source, graph[handler].node == id { return handler }
-    return graph.startHandler(of: id)
+    if case .entry = RootNumber(root), case .handler(let handler) = graph.entryPoint(ofRoot: root)?.source,
+      graph[handler].node == id
+    {
+      return handler
+    }
+    return deployment.rows.nodes[id.index].startHandler
   }
 
-  func take(_ request: Request, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+  func take(_ request: Request, from sender: MachineID, into out: inout LabOutbox) {
     let work = WorkUnit(
       node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
       strand: request.strand)
@@ -52,7 +56,7 @@ extension NodeMachine {
   /// An invocation that the node has in hand, or completed since it came up, is not begun again: its caller gets the
   /// one result. Only a crash makes the node forget, and then nothing but its own work control protects it.
   private func rejoin(
-    _ request: Request, _ work: WorkUnit, _ waiter: Unit.Waiter, into out: inout Outbox<NodeMachine>
+    _ request: Request, _ work: WorkUnit, _ waiter: Unit.Waiter, into out: inout LabOutbox
   ) -> Bool {
     if let failure = servedInvocations[request.id] {
       out.observe(.replied(work, failure))
@@ -81,11 +85,10 @@ extension NodeMachine {
 
   /// Strands take no room of their own.
   var hasRoom: Bool {
-    let capacity = deployment.capacity(of: id, instance: instance)
-    return units.count < capacity || units.count - strandCount < capacity
+    units.count - strandCount < capacity
   }
 
-  func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  func admit(_ arrival: __owned Arrival, into out: inout LabOutbox) {
     guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
     var arrival = arrival
     if node.work == .durable { arrival.identity = assignRun(to: arrival) }
@@ -93,11 +96,12 @@ extension NodeMachine {
       return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
     }
     guard !isBlocked(arrival) else { return joinLine(arrival, into: &out) }
+    let lease = arrival.lease
     units.append(Unit(serial: nextSerial, trigger: arrival))
     nextSerial &+= 1
     if storesLock { lock(units.count - 1, into: &out) }
-    if node.acknowledgement == .poll { storePositions(of: arrival, into: &out) }
-    if let lease = arrival.lease, node.acknowledgement == .before {
+    if node.acknowledgement == .poll { storePositions(of: units[units.count - 1].trigger, into: &out) }
+    if let lease, node.acknowledgement == .before {
       units[units.count - 1].phase = .acknowledging
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(units.count - 1, into: &out)
@@ -122,7 +126,7 @@ extension NodeMachine {
   }
 
   func takeAcknowledged(
-    _ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>
+    _ channel: ChannelID, _ lease: UInt64, into out: inout LabOutbox
   ) {
     let wanted = Unit.Lease(channel: channel, number: lease)
     guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == wanted }) else {
@@ -134,7 +138,7 @@ extension NodeMachine {
   }
 
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
-  func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>) {
+  func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout LabOutbox) {
     let lost = Unit.Lease(channel: channel, number: lease)
     guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
     out.disarm(.resend(units[unit].serial))
@@ -142,13 +146,13 @@ extension NodeMachine {
     remove(unit, into: &out)
   }
 
-  private func arrive(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func arrive(_ unit: Int, into out: inout LabOutbox) {
     out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
     if node.failureShare > 0 { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
 
-  func begin(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func begin(_ unit: Int, into out: inout LabOutbox) {
     if node.work == .durable {
       units[unit].phase = .arrived
       endPhaseNext(unit, into: &out)
@@ -159,9 +163,9 @@ extension NodeMachine {
   }
 
   /// Spends the handler's latency, then comes its first step.
-  func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginWork(_ unit: Int, into out: inout LabOutbox) {
     units[unit].phase = .latency
-    if node.attemptKeeper == .server, !graph.stepsWithLatency(in: units[unit].work.handler).isEmpty {
+    if deployment.rows.handlers[units[unit].work.handler.index].hasLatencyInSteps {
       return advance(unit, into: &out)
     }
     spend(node.latency, unit, into: &out)
@@ -174,7 +178,7 @@ extension NodeMachine {
 
   // MARK: Ending
 
-  func finish(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func finish(_ unit: Int, into out: inout LabOutbox) {
     out.observe(.finished(units[unit].work))
     units[unit].phase = .finished
     endPhaseNext(unit, into: &out)
@@ -182,7 +186,7 @@ extension NodeMachine {
 
   /// Answers, acknowledges, and makes room for the next trigger.
   func settle(
-    _ unit: Int, _ failure: FailureReason?, isKilled: Bool = false, into out: inout Outbox<NodeMachine>
+    _ unit: Int, _ failure: FailureReason?, isKilled: Bool = false, into out: inout LabOutbox
   ) {
     if isStream {
       if failure != nil { return restartJob(into: &out) }
@@ -214,7 +218,7 @@ extension NodeMachine {
     arrive(unit, into: &out)
   }
 
-  func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func answer(_ unit: Int, _ failure: FailureReason?, into out: inout LabOutbox) {
     let waiters = units[unit].trigger.waiters
     if units[unit].trigger.isInvocation, failure?.isTerminal ?? true {
       servedInvocations.insert(units[unit].work.trigger, failure)
@@ -226,7 +230,7 @@ extension NodeMachine {
     for waiter in waiters { reply(to: waiter, failure, of: units[unit].work, into: &out) }
   }
 
-  private func remove(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func remove(_ unit: Int, into out: inout LabOutbox) {
     let serial = units[unit].serial
     units.remove(at: unit)
     // What a join left behind goes on, under the limit of the unit that began it.
@@ -235,7 +239,7 @@ extension NodeMachine {
     lookForWork(into: &out)
   }
 
-  func admitWaiting(into out: inout Outbox<NodeMachine>) {
+  func admitWaiting(into out: inout LabOutbox) {
     var position = 0
     while position < inbox.count, phase != .recovering, hasRoom {
       if isBlocked(inbox[position]) {
@@ -254,7 +258,7 @@ extension NodeMachine {
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.
-  func kill(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func kill(_ unit: Int, into out: inout LabOutbox) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))
     out.disarm(.timeout(serial))

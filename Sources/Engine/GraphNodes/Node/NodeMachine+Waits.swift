@@ -8,19 +8,19 @@ import ProgressGraph
 /// A durable run's wait is in its journal before it begins, and its deadline is kept outside the machine, through every
 /// crash. Any other node waits in memory, and a crash forgets both the wait and its timer.
 extension NodeMachine {
-  func performWait(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performWait(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
     if let top = top(of: unit), let open = units[top].replay.openWaits.firstIndex(of: units[unit].path) {
       units[top].replay.openWaits.remove(at: open)
       units[unit].replay.isWaitRecorded = true
     }
-    guard node.work == .durable, graph[step].isRecorded, !units[unit].replay.isWaitRecorded else {
+    guard node.work == .durable, deployment[step].isRecorded, !units[unit].replay.isWaitRecorded else {
       return beginWait(unit, into: &out)
     }
     units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
 
-  func beginWait(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginWait(_ unit: Int, into out: inout LabOutbox) {
     guard let (step, wait) = currentWait(of: unit) else { return }
     units[unit].phase = .waiting
     units[unit].replay.isWaitRecorded = node.work == .durable
@@ -59,7 +59,7 @@ extension NodeMachine {
     return signal.completes(name, root: unit.work.root, in: deployment)
   }
 
-  func endWait(_ unit: Int, with signal: Signal, into out: inout Outbox<NodeMachine>) {
+  func endWait(_ unit: Int, with signal: Signal, into out: inout LabOutbox) {
     guard let (step, _) = currentWait(of: unit) else { return }
     if node.work != .durable { out.disarm(.unit(units[unit].serial)) }
     out.observe(.signalTaken(units[unit].work, step, signal: signal.id))
@@ -68,7 +68,7 @@ extension NodeMachine {
 
   /// The engine's alarm for a wait. One that comes while the journal is read comes again when the run waits on.
   func soundAlarm(
-    run: UInt64, strand: UInt64, _ step: StepID, into out: inout Outbox<NodeMachine>
+    run: UInt64, strand: UInt64, _ step: StepID, into out: inout LabOutbox
   ) {
     let waiting = units.firstIndex(ofRun: run) { $0.phase == .waiting && ($0.path.last ?? 0) == strand }
     guard let unit = waiting, currentStep(of: unit) == step else { return }
@@ -76,7 +76,7 @@ extension NodeMachine {
   }
 
   /// The wait's time is up: that is what a timer waits for, and too late for a signal.
-  func wake(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func wake(_ unit: Int, into out: inout LabOutbox) {
     guard let (step, wait) = currentWait(of: unit) else { return }
     if wait.limitIsTimeout {
       out.observe(.timedOut(units[unit].work, step))
@@ -87,14 +87,14 @@ extension NodeMachine {
   }
 
   /// The end of a wait is recorded: its alarm has nothing left to say.
-  func closeWait(_ unit: Int, _ step: StepID, into out: inout Outbox<NodeMachine>) {
+  func closeWait(_ unit: Int, _ step: StepID, into out: inout LabOutbox) {
     units[unit].replay.isWaitRecorded = false
     if node.work == .durable { out.disarm(alarm(units[unit].identity, units[unit].path, step)) }
   }
 
   /// Reads the end of a wait from the journal.
   func replayWait(
-    _ wait: Wait, _ recorded: Unit.Recorded, _ unit: Int, into out: inout Outbox<NodeMachine>
+    _ wait: Wait, _ recorded: Unit.Recorded, _ unit: Int, into out: inout LabOutbox
   ) {
     units[unit].replay.openWaits.removeAll { $0 == recorded.strand }
     out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step))

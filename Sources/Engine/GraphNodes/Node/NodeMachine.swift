@@ -11,7 +11,7 @@ import ProgressGraph
 /// its journal, and the time between doing and recording is the point `during` (docs/graph-file.md#points).
 ///
 /// Owner: `LabMachine`, which gives it value semantics through `CopyOnWrite`.
-public final class NodeMachine: Cloneable, @unchecked Sendable {
+public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   enum Phase: Sendable {
     case serving
     /// The journal is being read; triggers wait.
@@ -26,6 +26,8 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
   let instance: Int
   /// Whether it is a durable node with a limited number of workers. Asked at every step under load.
   let hasWorkers: Bool
+  /// How many units it works on at once.
+  let capacity: Int
   /// The machine's copy of its durable store, changed together with it.
   @Boxed var database: NodeStore
   var incarnation: UInt32 = 0
@@ -36,7 +38,7 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
   /// Counts ids that must differ from every other: message ids of work without controls.
   var freshIDs: UInt64 = 0
   /// Of a durable node, and of a table's job: the log of its snapshots.
-  var journal: LogClient<Record>?
+  var journal: LogClient<NodeMachine>?
   var phase = Phase.serving
   /// True while the runs that it recovers belong to an instance that is away.
   var isOwnerAway = false
@@ -55,8 +57,7 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
   /// Channels that have disconnected this instance (`on_timeout: stop`).
   var closedChannels: [ChannelID] = []
   var intake = Intake()
-  /// Of the calls that have needed one, by step.
-  var guards: [CallGuard] = []
+  var guards = CallGuards()
   /// Attempts that have timed out and are still working, each as its unit was then.
   var stragglers: [Unit] = []
 
@@ -70,6 +71,7 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
     servedInvocations = EndedRuns()
     invokedRuns = RowVersions()
     signals = SignalBox()
+    capacity = deployment.capacity(of: id, instance: instance)
     hasWorkers = deployment.graph[id].work == .durable && deployment.places(of: id) != nil
   }
 
@@ -77,6 +79,7 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
     deployment = other.deployment
     id = other.id
     instance = other.instance
+    capacity = other.capacity
     hasWorkers = other.hasWorkers
     _database = other._database
     incarnation = other.incarnation
@@ -114,41 +117,30 @@ public final class NodeMachine: Cloneable, @unchecked Sendable {
   }
 
   // Lent, not copied: a graph and a node are large, and every step looks at them.
-  var graph: Graph { _read { yield deployment.graph } }
+  var graph: Graph { @inline(__always) _read { yield deployment.graph } }
+  var machineCount: Int { deployment.rows.nodes[id.index].machineCount }
   var node: Node { @inline(__always) unsafeAddress { deployment.address(of: id) } }
 }
 
 extension NodeMachine: LogUser {
+  public typealias Host = LabMachine
   public typealias Payload = Record
-  public static func wrap(_ message: LogMessage<Record>) -> NodeMessage { .log(message) }
+  public static func wrap(_ message: LogMessage<Record>) -> LabMessage { .node(.log(message)) }
   public static func group(_ records: [Record]) -> Record { .group(records) }
 
-  public static var logRetryTimer: NodeTimer { .log }
+  public static var logRetryTimer: LabTimer { .node(.log) }
 }
 
-extension NodeMachine: Machine {
-  public typealias Message = NodeMessage
-  public typealias Timer = NodeTimer
-  public typealias Write = NodeWrite
-  public typealias Store = NodeStore
-  public typealias Operation = NodeOperation
-
-  public func step(_ input: Input<NodeMachine>, into out: inout Outbox<NodeMachine>) {
+extension NodeMachine: Fingerprintable {
+  /// Takes one step, and reports a change of its occupancy in a measured run.
+  @inline(__always)
+  func measuring(into out: inout LabOutbox, _ step: (NodeMachine, inout LabOutbox) -> Void) {
     let before = deployment.isMeasured ? occupancy : nil
-    switch input {
-    case .start(let incarnation): start(incarnation, into: &out)
-    case .message(let message, let sender): receive(message, from: sender, into: &out)
-    case .timer(let timer): fire(timer, into: &out)
-    case .persisted: preconditionFailure("a node's database commits; nothing is left pending")
-    case .chosen(let token, let option): take(option, of: token, into: &out)
-    case .invoke(let operation): invoke(operation, into: &out)
-    }
+    step(self, &out)
     if let before, case let now = occupancy, now != before {
       out.report(.occupancy(id, busy: now.busy, waiting: now.waiting))
     }
   }
-
-  public static func absorb(_ write: NodeWrite, into store: inout NodeStore) { store.absorb(write) }
 
   public static func restart(from store: NodeStore, previous: NodeMachine) -> NodeMachine {
     NodeMachine(previous.id, instance: previous.instance, in: previous.deployment, store: store)
@@ -176,10 +168,10 @@ extension NodeMachine: Machine {
     }
   }
 
-  public static func miss(_ operation: NodeOperation) -> MissedOperation<NodeMachine>? {
+  public static func miss(_ operation: NodeOperation) -> MissedOperation<LabMachine>? {
     switch operation {
     case .tick(let firing) where firing.isDurable:
-      MissedOperation(write: .tickDue(firing), observation: .due(firing))
+      MissedOperation(write: .node(.tickDue(firing)), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
     case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change: nil
     }
@@ -206,7 +198,7 @@ extension NodeMachine: Machine {
     if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
     for channel in closedChannels { fingerprinter.feed(~channel.fingerprint) }
     fingerprinter.feed(intake)
-    if !guards.isEmpty { fingerprinter.feed(guards) }
+    fingerprinter.feed(guards)
     if invokedRuns != RowVersions() { fingerprinter.feed(invokedRuns) }
     if isOwnerAway { fingerprinter.feed(isOwnerAway) }
     if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
@@ -216,7 +208,7 @@ extension NodeMachine: Machine {
 // MARK: - Inputs
 
 extension NodeMachine {
-  private func start(_ incarnation: UInt32, into out: inout Outbox<NodeMachine>) {
+  func start(_ incarnation: UInt32, into out: inout LabOutbox) {
     self.incarnation = incarnation
     if let owner = deployment.journalOwner(of: id) {
       journal = deployment.client(of: owner, incarnation: incarnation)
@@ -239,7 +231,7 @@ extension NodeMachine {
   }
 
   /// Tells every channel, and the engine, that this node holds nothing of theirs.
-  func subscribe(into out: inout Outbox<NodeMachine>) {
+  func subscribe(into out: inout LabOutbox) {
     if isStream { return beginSession(into: &out) }
     for channel in graph.channelIDs where deployment.consumers[channel.index].contains(id) {
       out.send(.subscribe(channel: channel, session: 0), to: deployment.broker(of: channel))
@@ -249,19 +241,21 @@ extension NodeMachine {
     }
   }
 
-  private func receive(
-    _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<NodeMachine>
+  func receive(
+    _ message: LabMessage, from sender: MachineID, into out: inout LabOutbox
   ) {
+    guard case .node(let message) = message else { misrouted() }
     switch message {
     case .request(let request): take(request, from: sender, into: &out)
     case .deliver(let delivery), .instant(.prefetched(let delivery)): take(delivery, into: &out)
     case .instant(.peer(let notice)): take(notice, from: sender, into: &out)
     case .reply(let reply):
       take(reply, from: sender, into: &out)
-      if deployment.machines(of: id).count > 1, sender == deployment.engine.map(deployment.broker) {
+      if machineCount > 1, sender == deployment.engine.map(deployment.broker) {
         share(reply, into: &out)
       }
-    case .instant(.result(let reply)): if !callers(awaiting: reply).isEmpty { take(reply, from: sender, into: &out) }
+    case .instant(.result(let reply)):
+      if !callers(awaiting: reply).serials.isEmpty { take(reply, from: sender, into: &out) }
     case .stored(let message): takeConfirmation(of: message, into: &out)
     case .subscribed(let channel, let session): takeSession(session, at: channel, into: &out)
     case .acknowledged(let channel, let lease): takeAcknowledged(channel, lease, into: &out)
@@ -285,7 +279,7 @@ extension NodeMachine {
     }
   }
 
-  private func fire(_ timer: NodeTimer, into out: inout Outbox<NodeMachine>) {
+  func fire(_ timer: NodeTimer, into out: inout LabOutbox) {
     switch timer {
     case .unit(let serial):
       if let unit = position(of: serial) { endPhase(unit, into: &out) }
@@ -300,7 +294,7 @@ extension NodeMachine {
     case .attempt(let ticket): endWork(ticket, into: &out)
     case .maxWait(let ticket): endWait(of: ticket, into: &out)
     case .refill: refill(into: &out)
-    case .breaker(let step): self[guardOf: step].circuit = .halfOpen(probe: nil)
+    case .breaker(let step): guards[step].circuit = .halfOpen(probe: nil)
     case .tick(let root): refireTick(root: root, into: &out)
     case .memory(let key): forget(key, into: &out)
     case .commit(let channel): commitPositions(in: channel, into: &out)
@@ -326,7 +320,7 @@ extension NodeMachine {
     }
   }
 
-  private func invoke(_ operation: NodeOperation, into out: inout Outbox<NodeMachine>) {
+  func invoke(_ operation: NodeOperation, into out: inout LabOutbox) {
     switch operation {
     case .trigger(let root): begin(root: root, into: &out)
     case .tick(let tick): take(tick, into: &out)
@@ -341,7 +335,7 @@ extension NodeMachine {
   }
 
   /// The unit's timer fired: what it waited for is over.
-  private func endPhase(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func endPhase(_ unit: Int, into out: inout LabOutbox) {
     switch units[unit].phase {
     case .arrived: recordStart(unit, into: &out)
     case .latency:
@@ -368,8 +362,8 @@ extension NodeMachine {
   func position(of serial: UInt32) -> Int? { units.position(of: serial) }
 
   /// Of the units that wait for a request or message: what it leads to for one of them may move or end the others.
-  func serials(awaiting id: UInt64, in isFitting: (Unit.Phase) -> Bool) -> [UInt32] {
-    var serials: [UInt32] = []
+  func serials(awaiting id: UInt64, in isFitting: (Unit.Phase) -> Bool) -> SmallList<UInt32> {
+    var serials: SmallList<UInt32> = []
     var start = 0
     while let position = units.firstIndex(awaiting: id, from: start) {
       if isFitting(units[position].phase) { serials.append(units[position].serial) }
@@ -392,7 +386,7 @@ extension NodeMachine {
   }
 
   /// Lets a phase end at once, in an action of its own.
-  func endPhaseNext(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func endPhaseNext(_ unit: Int, into out: inout LabOutbox) {
     out.arm(.unit(units[unit].serial), after: .immediately)
   }
 }

@@ -28,6 +28,8 @@ public struct Progress: Equatable, Sendable {
     rows[work]?.decisions.first { $0.occurrence == occurrence }?.option
   }
 
+  var isEmpty: Bool { rows.isEmpty }
+
   func contains(_ work: UInt64) -> Bool { rows[work] != nil }
 
   mutating func set(_ checkpoint: Checkpoint, of work: UInt64) {

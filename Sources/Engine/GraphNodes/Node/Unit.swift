@@ -188,13 +188,16 @@ struct Unit: Equatable, Sendable {
   var turns: [Turn] = []
   var hasReplied = false
   var attempts = Attempts()
-  var replay = Replay()
+  @Boxed(sharing: Self.noReplay) var replay: Replay
   var compensation = Compensation()
   /// Only within a transaction.
   @Rare var buffer: Buffer?
   /// The rows that this attempt has read, each with the count of writes that it knows of.
   var reads: [RowVersion] = []
 
+  private static let noReplay = Boxed(wrappedValue: Replay())
+
+  var isInTransaction: Bool { _buffer.exists }
   var identity: UInt64 { trigger.identity }
   /// True where what it does undoes something: its own steps, or those of whoever triggered it.
   var isUndoing: Bool { trigger.isCompensation || compensation.isRunning }
@@ -319,7 +322,7 @@ struct Arrival: Equatable, Sendable {
   var isCompensation = false
   var attempt = 1
   /// At most one until it is admitted.
-  var waiters: [Unit.Waiter] = []
+  var waiters: SmallList<Unit.Waiter> = []
   var lease: Unit.Lease?
   /// Where its record lies; only of a stream job.
   @Rare var origin: RecordPosition?
@@ -334,9 +337,11 @@ struct Arrival: Equatable, Sendable {
   /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.
   var ticket: UInt32 = 0
 
+  var isInBatch: Bool { _batch.exists }
+
   /// True for what can be refused: a request, or a trigger of the load. Records and timers have to wait.
   var isRequest: Bool {
-    guard lease == nil, batch == nil else { return false }
+    guard lease == nil, !isInBatch else { return false }
     if case .tick = RootNumber(work.root), work.trigger == work.root { return false }
     return true
   }
@@ -349,7 +354,7 @@ extension Arrival: Indexed {
     switch column {
     case .invocation: isInvocation ? work.trigger : nil
     case .lease: lease?.number
-    case .batch: batch == nil ? nil : 0
+    case .batch: isInBatch ? 0 : nil
     }
   }
 }

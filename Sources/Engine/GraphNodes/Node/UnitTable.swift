@@ -10,13 +10,11 @@ struct UnitTable: Equatable, Sendable {
 
     let serial: UInt32
     var unit: Boxed<Unit>
+    /// Copies of the unit's keys, so that a scan reads no unit.
+    var identity: UInt64
+    var awaited: UInt64
 
-    func key(_ column: Column) -> UInt64? {
-      switch column {
-      case .identity: unit.wrappedValue.trigger.identity
-      case .awaited: unit.wrappedValue.attempts.awaited == 0 ? nil : unit.wrappedValue.attempts.awaited
-      }
-    }
+    func key(_ column: Column) -> UInt64? { column == .identity ? identity : awaited == 0 ? nil : awaited }
   }
 
   private var rows = IndexedList<Row>()
@@ -24,7 +22,8 @@ struct UnitTable: Equatable, Sendable {
 
   mutating func append(_ unit: consuming Unit) {
     if unit.strand != nil { strandCount += 1 }
-    rows.append(Row(serial: unit.serial, unit: Boxed(wrappedValue: unit)))
+    let (serial, identity, awaited) = (unit.serial, unit.trigger.identity, unit.attempts.awaited)
+    rows.append(Row(serial: serial, unit: Boxed(wrappedValue: unit), identity: identity, awaited: awaited))
   }
 
   mutating func remove(at position: Int) {
@@ -39,7 +38,11 @@ struct UnitTable: Equatable, Sendable {
 
   /// Changes a unit of work and re-indexes it. Use this for any change to its `identity` or awaited reply id.
   mutating func update(at position: Int, _ change: (inout Unit) -> Void) {
-    rows.update(at: position) { change(&$0.unit.wrappedValue) }
+    rows.update(at: position) { row in
+      change(&row.unit.wrappedValue)
+      row.identity = row.unit.wrappedValue.trigger.identity
+      row.awaited = row.unit.wrappedValue.attempts.awaited
+    }
   }
 
   mutating func setAwaited(_ id: UInt64, at position: Int) { update(at: position) { $0.attempts.awaited = id } }
@@ -47,6 +50,7 @@ struct UnitTable: Equatable, Sendable {
   /// The index of the unit of work with this serial number, by a binary search that consecutive serials narrow down.
   func position(of serial: UInt32) -> Int? {
     guard count > 0 else { return nil }
+    if rows[count - 1].serial == serial { return count - 1 }
     var low = Swift.max(0, count - 1 - (Int(rows[count - 1].serial) - Int(serial)))
     var high = Swift.min(count, Int(serial) - Int(rows[0].serial))
     while low < high {
@@ -59,6 +63,14 @@ struct UnitTable: Equatable, Sendable {
   /// The index of the first unit of work, parallel branches included, that has this workflow id and satisfies `fits`.
   func firstIndex(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> Int? {
     rows.firstIndex(.identity, identity) { fits($0.unit.wrappedValue) }
+  }
+
+  /// Serials ascend, `strandCount` counts the strands, and each row has its unit's keys.
+  var isConsistent: Bool {
+    zip(rows, rows.dropFirst()).allSatisfy { $0.serial < $1.serial } && strandCount == self.count { $0.strand != nil }
+      && zip(rows, self).allSatisfy {
+        ($0.serial, $0.identity, $0.awaited) == ($1.serial, $1.identity, $1.attempts.awaited)
+      }
   }
 
   func positions(ofRun identity: UInt64) -> [Int] { rows.positions(.identity, identity) }

@@ -1,6 +1,5 @@
 package import ClusterModel
 package import GraphNodes
-package import LabWorld
 import MachineContract
 package import Primitives
 import ProgressGraph
@@ -84,8 +83,8 @@ package struct AttemptRecorder {
     (acting, settling) = (nil, nil)
     var owners = events.map { WorkNote($0).flatMap { take($0) } }
     // A lock is reported before its attempt, and a send before its record.
-    for case (let position, .observed(let machine, .work(let observation))) in events.enumerated()
-    where owners[position] == nil {
+    for position in events.indices where owners[position] == nil {
+      guard case .observed(let machine, .work(let observation)) = events[position] else { continue }
       owners[position] = owner(of: observation, on: machine)
     }
     return owners

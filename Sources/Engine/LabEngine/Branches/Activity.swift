@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 package import Primitives
 import Results
 import Simulation

@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import Primitives
 
 /// Nodes and brokers as they were when they crashed. Until one has read its log again, only this says what is in it.

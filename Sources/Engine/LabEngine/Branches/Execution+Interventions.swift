@@ -1,6 +1,5 @@
 import ClusterModel
-import GraphNodes
-package import LabWorld
+package import GraphNodes
 import Primitives
 import ProgressGraph
 package import Simulation

@@ -196,7 +196,7 @@ package struct LabBranch: Sendable {
   /// A run that was cut may be one that is busy for ever. Whether it is shows behind the steps that are kept, and then
   /// it is judged as such, like everywhere else; a run that comes to rest behind them stays undecided.
   package static func end(of run: Execution) -> Execution {
-    guard run.rest == nil, run.patience != nil else { return run }
+    guard run.rest == nil, run.patience.steps != nil else { return run }
     var ahead = run
     while ahead.simulator.steps < judgedSteps, ahead.advance(pace: { .goOn }) != nil {}
     return ahead.isEndless ? ahead : run

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import LabWorld
+package import GraphNodes
 package import Primitives
 import Simulation
 

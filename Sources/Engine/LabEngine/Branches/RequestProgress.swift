@@ -1,6 +1,5 @@
 import ClusterModel
 package import GraphNodes
-import LabWorld
 import MachineContract
 package import Primitives
 import ProgressGraph

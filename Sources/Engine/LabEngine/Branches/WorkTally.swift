@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import MachineContract
 package import Primitives
 package import ProgressGraph

@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 package import MachineContract
 package import Primitives
 package import ProgressGraph
@@ -56,18 +55,29 @@ package struct AccessOrder: Sendable {
   package private(set) var events: [Event] = []
   /// The event with which each top-level trigger entered the system, by trigger id.
   package private(set) var triggers: [UInt64: Event] = [:]
-  private var arrivals: [MachineID: Int] = [:]
-  private var points: [FaultPoint: Int] = [:]
-  private var repeats: [UInt64: Int] = [:]
+  /// Indexed by machine.
+  private var arrivals: [Int]
+  /// Indexed by `position(of:)`.
+  private var points: [Int]
+  private var repeats = LookupTable<UInt64, Int>()
   /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
-  private var gates: [UInt64: Gate] = [:]
+  private var gates = LookupTable<UInt64, Gate>()
   private var readRows: [UInt32: [Resource]] = [:]
   private var holds = 0
 
-  init(_ deployment: Deployment) { self.deployment = deployment }
+  init(_ deployment: Deployment) {
+    self.deployment = deployment
+    arrivals = Array(repeating: 0, count: deployment.firstReplica)
+    points = Array(repeating: 0, count: 2 * deployment.graph.steps.count)
+  }
 
   /// How often work has passed a point before or after a step.
-  func passes(of point: FaultPoint) -> Int { points[point] ?? 0 }
+  func passes(of point: FaultPoint) -> Int { Self.position(of: point).map { points[$0] } ?? 0 }
+
+  private static func position(of point: FaultPoint) -> Int? {
+    if case .before(.step(let step)) = point { return 2 * step.index }
+    return if case .after(.step(let step)) = point { 2 * step.index + 1 } else { nil }
+  }
 
   // MARK: Conflicts
 
@@ -109,48 +119,63 @@ package struct AccessOrder: Sendable {
         return events[position].isNews
       }
       guard doors.contains(door), let node = deployment.node(at: door) else { return doors.contains(door) }
-      return deployment.graph[node].serial != nil || arrivals[door] ?? 0 > deployment.places(of: node) ?? .max
+      return deployment.graph[node].serial != nil || arrivals[door.index] > deployment.places(of: node) ?? .max
     }
   }
 
   // MARK: Reading
 
-  /// Records the row accesses and arrivals of the simulator's last action.
-  mutating func read(_ action: Action<LabMachine>, _ simulator: borrowing Simulator<LabMachine>) {
-    defer { holds = simulator.begunHolds }
-    if case .invoke(let machine, let operation) = action, let root = operation.root,
-      simulator.cluster[machine].isRunning
-    {
+  /// Records the row accesses and arrivals of one untraced action.
+  ///
+  /// - Parameter holds: how many holds have begun by the end of the action.
+  mutating func read(_ record: ActionRecord<LabMachine>, holds: Int, isRunning: (MachineID) -> Bool) {
+    defer { self.holds = holds }
+    for event in record.events {
+      if case .refused(let envelope) = event, let work = envelope.message.work { arrive(work, at: envelope.to) }
+      // A `hold` fault picks its target by counting arrivals, including messages lost to a partition, so count those.
+      if case .lost(let envelope, .linkSevered) = event, isRunning(envelope.to), envelope.message.work != nil {
+        arrivals[deployment.firstInstance(of: envelope.to).index] += 1
+      }
+    }
+    var gate = record.cause.flatMap { read($0.kind, at: $0.machine) }
+    for position in record.cues.indices {
+      if case .work(let position, let machine) = record.cues[position] {
+        gate = read(record.outbox.work[position], at: machine, behind: gate)
+      } else if case .armed(let request, let id) = record.cues[position], id.machine.index < deployment.firstReplica {
+        gates[Self.key(record.outbox.timers[request].timer, id.machine)] = gate
+      }
+    }
+    if let (request, machine) = record.boundary { gates[Self.key(record.outbox.timers[request].timer, machine)] = gate }
+  }
+
+  private static func key(_ timer: LabTimer, _ machine: MachineID) -> UInt64 {
+    timer.fingerprint &+ machine.fingerprint
+  }
+
+  /// Returns the last injection point of the work that a timer resumes.
+  private mutating func read(_ cause: ActionRecord<LabMachine>.Cause, at machine: MachineID) -> Gate? {
+    switch cause {
+    case .timer(let timer): return gates.removeValue(forKey: Self.key(timer, machine))
+    case .work(let root, let path): arrive((root, path), at: machine)
+    case .trigger(let root):
       arrive((root, 0), at: machine)
       triggers[root] = triggers[root] ?? events.last
     }
-    var gate: Gate?
-    for event in simulator.events {
-      switch event {
-      case .fired(let machine, let armed) where machine.index < deployment.firstReplica:
-        gate = gates.removeValue(forKey: armed.timer.fingerprint &+ machine.fingerprint)
-      case .armed(let machine, let armed) where machine.index < deployment.firstReplica:
-        gates[armed.timer.fingerprint &+ machine.fingerprint] = gate
-      case .delivered(let envelope), .refused(let envelope):
-        if let work = envelope.message.work { arrive(work, at: envelope.to) }
-      // A `hold` fault picks its target by counting arrivals, including messages lost to a partition, so count those.
-      case .lost(let envelope, .linkSevered) where simulator.cluster[envelope.to].isRunning:
-        if envelope.message.work != nil { arrivals[deployment.firstInstance(of: envelope.to), default: 0] += 1 }
-      case .observed(let machine, .work(.began(_, let step))): gate = pass(.before(.step(step)), at: machine)
-      case .observed(let machine, .work(.ended(_, let step))): gate = pass(.after(.step(step)), at: machine)
-      case .observed(_, .work(.row(let access))) where access.outcome != .stale: note(access, behind: gate)
-      case .observed, .sent, .lost, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted,
-        .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
-        .healed:
-        break
-      }
-    }
+    return nil
+  }
+
+  /// Returns the last injection point after the observation.
+  private mutating func read(_ observation: WorkObservation, at machine: MachineID, behind gate: Gate?) -> Gate? {
+    if case .began(_, let step) = observation { return pass(.before(.step(step)), at: machine) }
+    if case .ended(_, let step) = observation { return pass(.after(.step(step)), at: machine) }
+    if case .row(let access) = observation, access.outcome != .stale { note(access, behind: gate) }
+    return gate
   }
 
   private mutating func arrive(_ work: (root: UInt64, path: UInt64), at machine: MachineID) {
     let door = deployment.firstInstance(of: machine)
-    arrivals[door, default: 0] += 1
-    let gate = Gate(machine: door, point: .at(.start), nth: arrivals[door] ?? 1, position: events.count)
+    arrivals[door.index] += 1
+    let gate = Gate(machine: door, point: .at(.start), nth: arrivals[door.index], position: events.count)
     let isNews = count(work.root.fingerprint ^ work.path &+ door.fingerprint)
     events.append(
       Event(
@@ -158,26 +183,29 @@ package struct AccessOrder: Sendable {
   }
 
   private mutating func pass(_ point: FaultPoint, at machine: MachineID) -> Gate {
-    points[point, default: 0] += 1
+    if let position = Self.position(of: point) { points[position] += 1 }
     return Gate(
-      machine: deployment.firstInstance(of: machine), point: point, nth: points[point] ?? 1, position: events.count)
+      machine: deployment.firstInstance(of: machine), point: point, nth: passes(of: point), position: events.count)
   }
 
   private mutating func note(_ access: RowEvent, behind gate: Gate?) {
-    let (step, unit) = (deployment.graph[access.step], access.unit)
-    guard let name = step.rowName, let row = step.row else { return }
+    guard let row = deployment[access.step].row else { return }
+    let unit = access.unit
     let value = deployment.value(of: row.field, root: unit.root).packed
     let round = unit.root.fingerprint ^ unit.path &+ UInt64(access.step.index << 8 | Int(access.outcome.rawValue))
     var event = Event(
-      resource: .row(unit.node, name: name, value: value), access: access, root: unit.root, path: unit.path, gate: gate,
+      resource: .row(unit.node, name: row.name, value: value), access: access, root: unit.root, path: unit.path,
+      gate: gate,
       holds: holds, isNews: count(round))
-    if step.readsRow { readRows[access.attempt, default: []].append(event.resource) }
+    if row.isRead { readRows[access.attempt, default: []].append(event.resource) }
     if row.isConditional { event.reads = readRows[access.attempt] ?? [] }
     events.append(event)
   }
 
   private mutating func count(_ round: UInt64) -> Bool {
-    repeats[round, default: 0] += 1
-    return repeats[round] ?? 0 <= Self.rounds
+    repeats.update(round, default: 0) {
+      $0 += 1
+      return $0 <= Self.rounds
+    }
   }
 }

@@ -1,6 +1,5 @@
 import ClusterModel
 package import GraphNodes
-package import LabWorld
 package import Primitives
 package import ProgressGraph
 package import Simulation
@@ -88,15 +87,8 @@ package struct FaultPlanner {
     let end: Sign = until.map { graph[$0].row == nil ? .point(.after(.step($0))) : .access($0) } ?? .arrival
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times, bringsWork: Self.bringsWork)
+      until: end, times: times)
     return PlannedFault(.hold(hold))
-  }
-
-  /// Whether an action is an arrival that a hold can delay.
-  static func bringsWork(_ action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> Bool {
-    if case .invoke(_, let operation) = action { return operation.root != nil }
-    guard case .deliver(let id) = action else { return false }
-    return cluster[id]?.message.work != nil
   }
 
   private func trigger(of fault: Fault, countedAt machine: MachineID?) -> PlannedFault<LabMachine>.Trigger {

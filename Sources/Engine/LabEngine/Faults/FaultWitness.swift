@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -31,6 +30,7 @@ package struct FaultWitness: Sendable {
   /// The simulator's number for a fault, by its position in the plan.
   package func number(at position: Int) -> Int? { planned[position].number }
 
+  @inline(__always)
   mutating func observe(_ observation: WorkObservation) {
     guard countsRecords, case .stored(let trigger) = observation,
       !stored[trigger.channel.index].contains(trigger.message)

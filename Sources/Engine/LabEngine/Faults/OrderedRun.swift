@@ -1,5 +1,5 @@
+import ClusterModel
 import GraphNodes
-import LabWorld
 import Primitives
 package import ProgressGraph
 package import Results
@@ -14,17 +14,21 @@ package struct OrderedRun: Sendable {
   package init(_ start: Execution) {
     execution = start
     order = AccessOrder(start.deployment)
-    execution.decide { $0.countArrivals(where: FaultPlanner.bringsWork) }
+    execution.decide { $0.countArrivals() }
   }
 
   /// Runs to the end, or until step `last`.
   package mutating func finish(atStep last: Int = .max, pace: () -> Pace) {
-    while execution.simulator.steps < last, let action = execution.advance(pace: pace) {
-      order.read(action, execution.simulator)
+    while execution.simulator.steps < last, execution.hurry(keepsCause: true, pace: pace) {
+      order.read(execution.simulator.record, holds: execution.simulator.begunHolds) {
+        execution.simulator.cluster[$0].isRunning
+      }
     }
+    execution.simulator.slowDown()
   }
 
   /// The latest snapshot in which none of the holds would have begun, with them added as if planned from the start.
+  /// The result cannot serve as a snapshot itself.
   ///
   /// - Parameters:
   ///   - snapshots: of one run, in order, beginning with its start.
@@ -32,14 +36,23 @@ package struct OrderedRun: Sendable {
   package static func resuming(_ snapshots: [OrderedRun], under holds: [Fault]) -> OrderedRun {
     let planner = FaultPlanner(deployment: snapshots[0].execution.deployment)
     let plans = holds.compactMap { fault in planner.plan(fault).map { (fault, $0) } }
-    let usable = snapshots.indices.prefix { position in
-      plans.allSatisfy { snapshots[position].matches(of: $0, $1) < $0.nth }
+    // The counts only grow, so the usable snapshots come first.
+    var (usable, unusable) = (0, snapshots.count)
+    while unusable - usable > 1 {
+      let middle = (usable + unusable) / 2
+      if plans.allSatisfy({ snapshots[middle].matches(of: $0, $1) < $0.nth }) {
+        usable = middle
+      } else {
+        unusable = middle
+      }
     }
-    var run = snapshots[usable.upperBound - 1]
+    var run = snapshots[usable]
     for (fault, planned) in plans { run.execution.include(fault, planned, matched: run.matches(of: fault, planned)) }
+    run.execution.simulator.stopCountingArrivals()
     return run
   }
 
+  @inline(__always)
   private func matches(of fault: Fault, _ planned: PlannedFault<LabMachine>) -> Int {
     guard case .hold(let hold) = planned.trigger else { preconditionFailure("\(fault.text) is no hold") }
     return fault.point == .at(.start) ? execution.simulator.arrivalCount(for: hold) : order.passes(of: fault.point)

@@ -1,3 +1,4 @@
+import ClusterModel
 package import GraphNodes
 import MachineContract
 import Primitives
@@ -26,13 +27,13 @@ package struct LoadMeter: Sendable {
   var idleUsers: [SimDuration] = []
 
   /// For each node, the indices in `answers` of the meters that measure the node's latency.
-  private let answersOfNode: [[Int]]
+  private let answersOfNode: [SmallList<Int>]
   /// A copy of an open-loop load's arrival times, so that a trigger counts as started even if its node is down.
   private var arrivals: Arrivals
   private var nextArrival: SimInstant?
   private var lastFault: SimInstant
   /// The triggers that have started and not ended, by trigger id, each with its start time and its machine.
-  private var openTriggers: [UInt64: (since: SimInstant, machine: MachineID?)] = [:]
+  private var openTriggers = LookupTable<UInt64, (since: SimInstant, machine: MachineID?)>()
   /// The calls in progress. All attempts of a call count towards the report period in which its first one started.
   private var openCalls = LookupTable<UInt64, (since: SimInstant, period: Int)>()
   private var backingOff = LookupTable<UInt64, Int>()
@@ -65,13 +66,34 @@ package struct LoadMeter: Sendable {
 
   func countsTriggers(of node: NodeID) -> Bool { node == graph.workflow.start || graph[node].kind == .client }
 
+  /// Measures one action, and returns whether there are `idleUsers`.
+  mutating func observe(_ record: ActionRecord<LabMachine>, at step: RunStep, lastFault: SimInstant) -> Bool {
+    for position in record.cues.indices {
+      if case .work(let position, let machine) = record.cues[position] {
+        advance(to: step, lastFault: lastFault)
+        if !record.outbox.work[position].isDetail { observe(record.outbox.work[position], at: machine) }
+      } else if case .load(let position, let machine) = record.cues[position] {
+        advance(to: step, lastFault: lastFault)
+        observe(record.outbox.load[position], at: machine)
+      } else if case .crashed(let machine) = record.cues[position], let node = deployment.node(at: machine) {
+        advance(to: step, lastFault: lastFault)
+        noteCrash(of: machine, node)
+      }
+    }
+    return !idleUsers.isEmpty
+  }
+
   // MARK: Time
 
   /// Advances the meter's time. Must be called before the step's observations.
+  @inline(__always)
   mutating func advance(to step: RunStep, lastFault: SimInstant) {
     now = step
-    startTriggers(until: now.time)
-    guard lastFault > self.lastFault else { return }
+    if let nextArrival, nextArrival <= step.time { startTriggers(until: step.time) }
+    if lastFault > self.lastFault { noteFault(until: lastFault) }
+  }
+
+  private mutating func noteFault(until lastFault: SimInstant) {
     self.lastFault = lastFault
     phases.disturb(from: now.time, until: lastFault)
     for position in answers.indices { answers[position].judgeAnew() }
@@ -106,9 +128,9 @@ package struct LoadMeter: Sendable {
       endTrigger(of: unit, failure)
     } else if case .started(let node, let root) = observation {
       if load.isClosed { startTrigger(root, of: node, at: now.time) }
-      openTriggers[root]?.machine = machine
+      openTriggers.updateExisting(root) { $0.machine = machine }
     } else if case .arrived(let unit, _) = observation, unit.trigger == unit.root {
-      openTriggers[unit.root]?.machine = machine
+      openTriggers.updateExisting(unit.root) { $0.machine = machine }
     } else if case .due(let firing) = observation, countsTriggers(of: firing.node), openTriggers[firing.root] == nil {
       startTrigger(firing.root, of: firing.node, at: now.time)
     } else if case .acknowledged(let record) = observation {
@@ -135,7 +157,7 @@ package struct LoadMeter: Sendable {
   }
 
   private mutating func startCall(_ step: StepID, key: UInt64, attempt: Int) {
-    guard case .call(let call) = graph.steps[step.index].verb else { return }
+    guard let call = deployment[step].call else { return }
     // Resubmitting a `reliable` call to the workflow engine is not a new attempt, so do not count it again.
     if call.isReliable, openCalls[key] != nil { return }
     lastCall = (key, (attempt > 1 ? backingOff.removeValue(forKey: key) : nil) ?? phases.period(of: now.time))
@@ -146,7 +168,7 @@ package struct LoadMeter: Sendable {
   }
 
   private mutating func endCall(_ step: StepID, key: UInt64, _ failure: FailureReason?) {
-    guard case .call(let call) = graph.steps[step.index].verb, let (since, period) = openCalls.removeValue(forKey: key)
+    guard let call = deployment[step].call, let (since, period) = openCalls.removeValue(forKey: key)
     else {
       return
     }
@@ -201,6 +223,7 @@ package struct LoadMeter: Sendable {
     }
   }
 
+  @inline(__always)
   private func instance(_ machine: MachineID, of node: NodeID) -> Int {
     machine.raw == node.raw ? 0 : deployment.machines(of: node).firstIndex(of: machine) ?? 0
   }

@@ -26,7 +26,7 @@ package struct NodeMeter: Sendable {
 
   mutating func set(_ instance: Int, busy held: Int, waiting: Int, at now: SimInstant) {
     busy.set(busy.level + held - instances[instance].busy, at: now)
-    line.set(line.level + waiting - instances[instance].waiting, at: now)
+    if waiting > 0 || line.level > 0 { line.set(line.level + waiting - instances[instance].waiting, at: now) }
     (instances[instance].busy, instances[instance].waiting) = (held, waiting)
   }
 

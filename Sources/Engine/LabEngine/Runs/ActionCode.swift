@@ -1,6 +1,5 @@
 package import ClusterModel
-import GraphNodes
-package import LabWorld
+package import GraphNodes
 import MachineContract
 import Primitives
 

@@ -15,6 +15,9 @@ struct Horizon: Sendable {
   private(set) var start: SimInstant
   /// The longest lease that counts, of those that begin again when their consumer restarts.
   private let renewedLease: SimDuration
+  /// Whether some latency, computation or server timeout is long, and whether some message has a `delay`.
+  private let hasLongWork: Bool
+  private let hasDelayedSends: Bool
   private var begun: [Place: Int] = [:]
   private var delays: Set<UInt64> = []
   /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
@@ -35,7 +38,7 @@ struct Horizon: Sendable {
     }
   }
 
-  private var graph: Graph { _read { yield deployment.graph } }
+  private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
 
   init(_ deployment: Deployment, load: Load) {
     self.deployment = deployment
@@ -43,11 +46,16 @@ struct Horizon: Sendable {
     let lastFiring = TimerSchedule(deployment.graph, load: load).firings.last?.instant ?? .start
     start = max(lastTrigger, lastFiring)
     let graph = deployment.graph
+    hasLongWork =
+      graph.nodes.contains { Self.isLong($0.latency.typical) }
+      || graph.stepIDs.contains { Self.longWork(at: $0, in: deployment) != nil }
+    hasDelayedSends = graph.steps.contains { if case .send(let send) = $0.verb { send.delay > .zero } else { false } }
     let leases = graph.channels.filter { $0.hold != $0.lease && ($0.product != nil || Self.isLong($0.lease)) }
     renewedLease = leases.compactMap(\.lease.finite).filter { $0 * 2 > graph.horizon }.max() ?? .zero
   }
 
   /// When a run that has not settled is judged.
+  @inline(__always)
   func end(afterFaultsUntil endOfFaults: SimInstant) -> SimInstant {
     max(endOfFaults + renewedLease, start) + graph.horizon
   }
@@ -61,6 +69,28 @@ struct Horizon: Sendable {
   /// A short `horizon` is there to cut ordinary work and leases short.
   private static func isLong(_ length: SimDuration) -> Bool { length > .hours(12) }
 
+  private static func longWork(at step: StepID, in deployment: Deployment) -> SimDuration? {
+    if let timeout = deployment[step].serverTimeout?.finite, isLong(timeout) { return timeout }
+    guard case .compute(let takes) = deployment.graph[step].verb else { return nil }
+    return isLong(takes.typical) ? takes.typical : nil
+  }
+
+  /// False for an observation that `observe` would ignore.
+  @inline(__always)
+  func reads(_ observation: WorkObservation) -> Bool {
+    switch observation {
+    case .arrived, .began: hasLongWork
+    case .effect: hasDelayedSends
+    case .retrying, .delivered, .lock, .waiting: true
+    case .attached, .accepted, .performed, .ended, .replayed, .chose, .finished, .checkpointed, .rewound, .failed,
+      .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
+      .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
+      .dropped,
+      .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .row:
+      false
+    }
+  }
+
   /// - Parameters:
   ///   - isDisturbed: a fault is not over yet.
   ///   - hasComeRound: asks a judge that has seen the observation already.
@@ -68,8 +98,8 @@ struct Horizon: Sendable {
     _ observation: WorkObservation, at now: SimInstant, isDisturbed: Bool, hasComeRound: (WorkUnit) -> Bool
   ) {
     if isDisturbed, case .retrying(_, let step, let attempt) = observation {
-      let pause = graph.backoff(of: step).wait(afterRetries: attempt - 2)
-      start = max(start, now + graph.policy(of: step).jitter.range(around: pause).typical)
+      let pause = deployment[retriesOf: step].backoff.wait(afterRetries: attempt - 2)
+      start = max(start, now + deployment[retriesOf: step].backoff.jitter.range(around: pause).typical)
     }
     if isDisturbed, case .delivered(let record, let attempt) = observation, record.channel == deployment.engine {
       start = max(start, now + longestInvocation(of: record.consumer, attempt: attempt))
@@ -100,7 +130,8 @@ struct Horizon: Sendable {
   private func longestInvocation(of target: NodeID?, attempt: Int) -> SimDuration {
     zip(graph.stepIDs, graph.steps).reduce(.zero) { longest, step in
       guard case .call(let call) = step.1.verb, call.isReliable, call.target == target else { return longest }
-      return max(longest, (call.timeout.finite ?? .zero) + graph.backoff(of: step.0).wait(afterRetries: attempt - 1))
+      return max(
+        longest, (call.timeout.finite ?? .zero) + deployment[retriesOf: step.0].backoff.wait(afterRetries: attempt - 1))
     }
   }
 
@@ -113,26 +144,23 @@ struct Horizon: Sendable {
     if case .arrived(let unit, _) = observation, isLong(graph[unit.node].latency.typical) {
       return (graph[unit.node].latency.typical, id(0, unit.root, unit.handler.index))
     }
-    if case .began(let unit, let step) = observation, let timeout = graph.serverTimeout(of: step)?.finite,
-      isLong(timeout)
-    {
-      return (timeout, id(1, unit.root, step.index))
+    if case .began(let unit, let step) = observation {
+      return Self.longWork(at: step, in: deployment).map { ($0, id(1, unit.root, step.index)) }
     }
-    if case .began(let unit, let step) = observation, case .compute(let takes) = graph[step].verb, isLong(takes.typical)
+    if case .retrying(let unit, let step, let attempt) = observation,
+      attempt - 1 <= deployment[retriesOf: step].limitedRetries ?? 1
     {
-      return (takes.typical, id(1, unit.root, step.index))
-    }
-    if case .retrying(let unit, let step, let attempt) = observation, attempt - 1 <= graph.limitedRetries(of: step) ?? 1
-    {
-      let wait = graph.backoff(of: step).wait(afterRetries: attempt - 2)
-      return (graph.policy(of: step).jitter.range(around: wait).typical, id(2, unit.root, step.index, attempt))
+      let wait = deployment[retriesOf: step].backoff.wait(afterRetries: attempt - 2)
+      return (
+        deployment[retriesOf: step].backoff.jitter.range(around: wait).typical, id(2, unit.root, step.index, attempt)
+      )
     }
     if case .lock(let unit, .taken) = observation, let lease = graph[unit.node].lockLease?.finite {
       return (lease, id(0, unit.root, unit.handler.index, 1))
     }
     guard case .delivered(let record, let attempt) = observation, let consumer = record.consumer else { return nil }
-    let reader = graph.reader(consumer, of: record.channel)
-    let isCounted = attempt <= reader.limit(at: graph[consumer])?.deliveries ?? 1
+    let row = deployment.consumer(consumer, of: record.channel)
+    let (reader, isCounted) = (row.reader, attempt <= row.deliveryLimit ?? 1)
     let lease = graph[record.channel].lease.finite ?? .zero
     var wait = isCounted && (attempt > 1 || isLong(lease) || graph[record.channel].product != nil) ? lease : .zero
     if isCounted || isDisturbed, let backoff = reader.backoff {
@@ -143,20 +171,12 @@ struct Horizon: Sendable {
   }
 
   private func putOff(_ observation: WorkObservation) -> (WorkUnit, StepID, SimDuration)? {
-    switch observation {
-    case .waiting(let unit, let step):
-      guard case .wait(let wait) = graph[step].verb, let limit = wait.limit else { return nil }
-      return (unit, step, limit)
-    case .effect(let effect):
-      guard case .send(let send) = graph[effect.step].verb, send.delay > .zero else { return nil }
-      return (effect.unit, effect.step, send.delay)
-    case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
-      .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .timedOut, .signalled, .signalTaken,
-      .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .delivered,
-      .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .row, .lock:
-      return nil
+    if case .waiting(let unit, let step) = observation, case .wait(let wait) = graph[step].verb {
+      return wait.limit.map { (unit, step, $0) }
     }
+    guard case .effect(let effect) = observation, case .send(let send) = graph[effect.step].verb, send.delay > .zero
+    else { return nil }
+    return (effect.unit, effect.step, send.delay)
   }
 
   /// How often one unit can come to a step. A strand is a unit.

@@ -1,6 +1,6 @@
 package import ClusterModel
-import GraphNodes
-package import LabWorld
+package import GraphNodes
+import LabWorld
 package import MachineContract
 import Primitives
 
@@ -20,6 +20,7 @@ package struct LogPromises: Sendable, Fingerprintable {
   /// In the order in which they were made; a broker that comes up again makes some of them once more.
   private var promises: [Promise] = []
 
+  @inline(__always)
   package mutating func observe(_ observation: WorkObservation) {
     switch observation {
     case .stored(let trigger): promises.append(Promise(id: trigger.message, channel: trigger.channel))

@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -45,11 +44,18 @@ struct RedeliveryLoop: Sendable {
 
   init(_ deployment: Deployment) { self.deployment = deployment }
 
-  private var graph: Graph { _read { yield deployment.graph } }
+  private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
+
+  /// False for an observation that `observe` would ignore.
+  @inline(__always)
+  func reads(_ observation: WorkObservation) -> Bool {
+    if case .delivered = observation { true } else { round?.isRepeatable == true }
+  }
 
   mutating func observe(_ observation: WorkObservation, step: Int, at now: SimInstant) {
-    if round?.isRepeatable == true, var round = round.take() {
-      round.signature.feed(numbers: step - round.start.steps, Int((now - round.start.instant).microseconds))
+    if round?.isRepeatable == true, var round {
+      round.signature.feed(step - round.start.steps)
+      round.signature.feed(Int((now - round.start.instant).microseconds))
       round.isRepeatable = add(observation, to: &round)
       self.round = round
     }
@@ -87,18 +93,21 @@ struct RedeliveryLoop: Sendable {
   /// True if nothing depends on the number of the record's deliveries.
   private func isUnlimited(_ record: StoredTrigger) -> Bool {
     guard let consumer = record.consumer, record.channel != deployment.engine else { return false }
-    let reader = graph.reader(consumer, of: record.channel)
-    return reader.limit(at: graph[consumer]) == nil && reader.backoff == nil
+    let row = deployment.consumer(consumer, of: record.channel)
+    return row.deliveryLimit == nil && row.reader.backoff == nil
   }
 
   /// Adds an observation without its ids, which are new in each round. Returns false if it rules out skipping.
+  @inline(__always)
   private func add(_ observation: WorkObservation, to round: inout Round) -> Bool {
     func feed(_ kind: Int, _ unit: WorkUnit, _ step: StepID? = nil, _ detail: Int = 0) {
-      round.signature.feed(numbers: kind, unit.handler.index, step?.index ?? -1, detail)
+      round.signature.feed(kind | unit.handler.index << 8 | (step?.index ?? -1) << 24)
+      round.signature.feed(detail)
       round.signature.feed(unit.root ^ unit.path)
     }
     func feed(_ kind: Int, _ record: StoredTrigger, _ detail: Int = 0) {
-      round.signature.feed(numbers: kind, record.channel.index, record.consumer?.index ?? -1, detail)
+      round.signature.feed(kind | record.channel.index << 8 | (record.consumer?.index ?? -1) << 24)
+      round.signature.feed(detail)
       round.signature.feed(record.root ^ record.path)
     }
     switch observation {
@@ -124,12 +133,11 @@ struct RedeliveryLoop: Sendable {
     case .called(let unit, let step, _, let attempt):
       feed(11, unit, step, attempt)
       round.backlog.requests += 1
-      guard case .call(let call) = graph[step].verb else { return false }
-      return call.policy.breaker == nil && call.policy.budget == nil && call.cache == nil && !call.isReliable
+      return deployment[step].call.map { !$0.isGuarded && !$0.isReliable } ?? false
     case .answered(let unit, let step, _): feed(12, unit, step)
     case .callFailed(let unit, let step, _, let reason): feed(13, unit, step, Int(reason.rawValue))
     case .replied(let unit, let reason): feed(14, unit, nil, reason.map { Int($0.rawValue) } ?? -1)
-    case .replyIgnored(let node, _): round.signature.feed(numbers: 15, node.index)
+    case .replyIgnored(let node, _): round.signature.feed(15 | node.index << 8)
     case .stored(let record):
       feed(16, record)
       return addRecord(to: record.channel, &round.backlog.records)

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import LabWorld
+package import GraphNodes
 import Primitives
 package import Properties
 import Simulation
@@ -21,6 +21,6 @@ private func hash(of cluster: Cluster<LabMachine>, effects: UInt64) -> UInt64 {
 
 extension Execution {
   package var stateHash: UInt64 {
-    hash(of: simulator.cluster, effects: cohorts?.appliedEffects ?? judge.appliedEffects)
+    hash(of: simulator.cluster, effects: judging.appliedEffects)
   }
 }

@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 package import MachineContract
 package import Primitives
 package import ProgressGraph

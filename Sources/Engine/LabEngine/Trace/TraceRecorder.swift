@@ -1,6 +1,5 @@
 package import ClusterModel
 package import GraphNodes
-package import LabWorld
 package import Primitives
 package import Results
 package import Simulation

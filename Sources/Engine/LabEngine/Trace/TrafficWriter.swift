@@ -1,6 +1,5 @@
 package import ClusterModel
 import GraphNodes
-import LabWorld
 import Primitives
 import ProgressGraph
 

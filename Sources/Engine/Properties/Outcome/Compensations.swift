@@ -57,7 +57,7 @@ final class Compensations {
       ledger.calls[$0].step == undo && (strand == nil || ledger.calls[$0].strand == strand)
     }
     return calls.flatMap(evidence.effects(belowCall:)).map { ledger.effects[$0].lastAt }.max()
-      ?? work.undone.last { $0.step == undo && (strand == nil || $0.strand == strand) }?.at ?? never
+      ?? work.rare.undone.last { $0.step == undo && (strand == nil || $0.strand == strand) }?.at ?? never
   }
 
   /// To be sent or answered is not enough. Any effect of the undo may be the one that matters, so none may be lost.

@@ -148,7 +148,7 @@ struct Gaps {
     }
     return !works.isEmpty
       && works.allSatisfy {
-        ledger.works[$0].isFinished && ledger.works[$0].recognised.isEmpty && evidence.effects(below: $0).isEmpty
+        ledger.works[$0].isFinished && ledger.works[$0].rare.recognised.isEmpty && evidence.effects(below: $0).isEmpty
       }
   }
 
@@ -194,7 +194,9 @@ struct Gaps {
       let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position)
       let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
       guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { continue }
-      if work.recognised.contains(step), !work.outdated.contains(step), evidence.isKnown(step, in: work) { continue }
+      if work.rare.recognised.contains(step), !work.rare.outdated.contains(step), evidence.isKnown(step, in: work) {
+        continue
+      }
       add(gap(at: step, in: position), effects, to: work.unit.root)
     }
   }

@@ -7,13 +7,13 @@ extension Evidence {
   /// Nil if the work is unfinished, so that the step has the state of its holder.
   func state(of step: StepID, in position: Int) -> Gap.State? {
     let work = ledger.works[position]
-    if work.outdated.contains(step), graph[step].row?.otherwise == nil { return .superseded }
+    if work.rare.outdated.contains(step), graph[step].row?.otherwise == nil { return .superseded }
     // A transaction that is recognised as a whole names its fallback steps too.
     let isReached = catalogue.index[step].role == .forward || work.begun.contains(step)
-    if isReached, work.recognised.contains(step), graph[step].verb.callee == nil {
+    if isReached, work.rare.recognised.contains(step), graph[step].verb.callee == nil {
       return isKeyedByWork(step) || isRequestKeyedByWork(work) ? .superseded : .lost
     }
-    if work.outdated.contains(step) { return .skipped }
+    if work.rare.outdated.contains(step) { return .skipped }
     guard work.isFinished else { return nil }
     if hasHandledFailure(at: step, in: position) {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
@@ -58,7 +58,7 @@ extension Evidence {
     let queues = own.compactMap { graph[$0].verb.output }
     if queues.contains(where: { graph[$0].redrive != nil && graph[$0].keepsUnread && !isRead($0) }) { return .parked }
     let below = work.calls.filter { steps.contains(ledger.calls[$0].step) }.flatMap(effects(belowCall:))
-    return own.isEmpty && below.isEmpty && !(work.recognised + work.outdated).contains(where: steps.contains)
+    return own.isEmpty && below.isEmpty && !(work.rare.recognised + work.rare.outdated).contains(where: steps.contains)
       ? .ignored : .handled
   }
 
@@ -81,9 +81,9 @@ extension Evidence {
       guard let branch = catalogue.index[inner].branch else {
         return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position)
       }
-      if graph[parent].writesRow { return !work.outdated.contains(parent) }
+      if graph[parent].writesRow { return !work.rare.outdated.contains(parent) }
       guard graph[parent].readsRow else {
-        return work.decisions.contains { $0.choose == parent && $0.option != branch }
+        return work.rare.decisions.contains { $0.choose == parent && $0.option != branch }
       }
       let needsRow = branch == 0
       return ledger.rows.has(position, read: parent, isFound: !needsRow) && (needsRow || !misleads(parent))
@@ -120,7 +120,7 @@ extension Evidence {
       }
     }
     let isRead = graph[step].readsRow
-    guard isRead ? ledger.rows.has(position, read: step, isFound: true) : work.outdated.contains(step) else {
+    guard isRead ? ledger.rows.has(position, read: step, isFound: true) : work.rare.outdated.contains(step) else {
       return false
     }
     let handler = ledger.works[owner].unit.handler

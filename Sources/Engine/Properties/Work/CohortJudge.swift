@@ -10,15 +10,26 @@ public import ProgressGraph
 public struct CohortJudge: Sendable {
   private struct Cohort {
     /// The expectation checker for this group of triggers; nil once the group has finished and its state is freed.
-    var judge: Boxed<WorkJudge>?
+    var judge: WorkJudge?
     var lastSeenAt = never
     /// The number of this trigger group's call attempts that have received no reply yet, not even a late one.
     var unreplied = 0
     /// The verdict saved when this trigger group's checker was freed; nil if there was nothing to report.
     var verdict: Judgement?
+
+    /// Returns false if the group was freed too early.
+    @inline(__always)
+    mutating func observe(_ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant)
+      -> Bool
+    {
+      lastSeenAt = step
+      unreplied += observation.awaitedReplies
+      return judge?.observe(observation, on: machine, step: step, at: instant) != nil
+    }
   }
 
-  private let blank: Boxed<WorkJudge>
+  /// A judge that has seen nothing.
+  public let blank: WorkJudge
   private let size: Int
   private let facts: RunFacts
   private let progressLimit: Int
@@ -49,7 +60,7 @@ public struct CohortJudge: Sendable {
     progressLimit: Int = WorkflowProgress.usualLimit
   ) {
     guard same.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }
-    blank = Boxed(wrappedValue: WorkJudge(graph: graph))
+    blank = WorkJudge(graph: graph)
     self.size = size
     self.facts = facts
     self.progressLimit = progressLimit
@@ -62,22 +73,18 @@ public struct CohortJudge: Sendable {
   ) {
     if step - sweeps.last > 64 * size { sweep(at: step) }
     guard let cohort = cohort(of: observation) else { return }
-    cohorts[cohort].lastSeenAt = step
-    cohorts[cohort].unreplied += observation.awaitedReplies
-    if cohorts[cohort].judge?.wrappedValue.observe(observation, on: machine, step: step, at: instant) == nil {
-      isMistaken = true
-    }
+    if !cohorts[cohort].observe(observation, on: machine, step: step, at: instant) { isMistaken = true }
     if case .arrived = observation {
-      deepestCalls = max(deepestCalls, cohorts[cohort].judge?.wrappedValue.ledger.deepest ?? 0)
+      deepestCalls = max(deepestCalls, cohorts[cohort].judge?.ledger.deepest ?? 0)
     } else if case .signalTaken(let unit, _, let signal) = observation,
-      cohorts[cohort].judge?.wrappedValue.ledger.knows(signal: signal, at: unit.node) != true
+      cohorts[cohort].judge?.ledger.knows(signal: signal, at: unit.node) != true
     {
       isMistaken = true
     }
   }
 
   public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
-    for cohort in kept { cohorts[cohort].judge?.wrappedValue.noteLostMemory(of: node, on: machine, step: step) }
+    for cohort in kept { cohorts[cohort].judge?.noteLostMemory(of: node, on: machine, step: step) }
   }
 
   private mutating func cohort(of observation: WorkObservation) -> Int? {
@@ -93,17 +100,20 @@ public struct CohortJudge: Sendable {
   private mutating func cohort(ofRequest request: UInt64) -> Int? {
     for offset in kept.indices {
       let position = (max(0, lastIgnored - 1) + offset) % kept.count
-      guard cohorts[kept[position]].judge?.wrappedValue.ledger.request(request) != nil else { continue }
+      guard cohorts[kept[position]].judge?.ledger.request(request) != nil else { continue }
       lastIgnored = position
       return kept[position]
     }
     return nil
   }
 
+  @inline(never)
   private mutating func admit(_ root: UInt64) -> Int {
     if rootCount % size == 0 {
+      var judge = blank
+      if let model = cohorts.dropLast().last?.judge { judge.reserveCapacity(like: model) }
       kept.append(cohorts.count)
-      cohorts.append(Cohort(judge: blank))
+      cohorts.append(Cohort(judge: judge))
     }
     rootCount += 1
     cohortOfRoot[root] = cohorts.count - 1
@@ -113,23 +123,24 @@ public struct CohortJudge: Sendable {
   // MARK: Forgetting
 
   /// Frees the checkers of trigger groups that have finished. The first groups stay, as `progress()` reports on them.
+  @inline(never)
   private mutating func sweep(at step: Int) {
     var told = 0
     for cohort in kept where cohort < cohorts.count - 1 {
       guard let judge = cohorts[cohort].judge else { continue }
       if told < progressLimit {
-        told += judge.wrappedValue.ledger.roots.count { $0.work != nil }
+        told += judge.ledger.roots.count { $0.work != nil }
       } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt) {
-        let isQuiet = cohorts[cohort].unreplied == 0 && judge.wrappedValue.hasEndedAll
-        guard isQuiet || judge.wrappedValue.seemsOver, !judge.wrappedValue.mayWaitForever else { continue }
-        let verdict = judge.wrappedValue.verdict(settled: true, facts: facts)
+        let isQuiet = cohorts[cohort].unreplied == 0 && judge.hasEndedAll
+        guard isQuiet || judge.seemsOver, !judge.mayWaitForever else { continue }
+        let verdict = judge.verdict(settled: true, facts: facts)
         if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty || !verdict.violations.isEmpty {
           guard isQuiet else { continue }
           cohorts[cohort].verdict = verdict
         } else if !verdict.excused.isEmpty {
           cohorts[cohort].verdict = verdict
         }
-        applied &+= judge.wrappedValue.appliedEffects
+        applied &+= judge.appliedEffects
         reached.formUnion(verdict.reached)
         cohorts[cohort].judge = nil
       }
@@ -140,18 +151,18 @@ public struct CohortJudge: Sendable {
 
   // MARK: Results
 
-  private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge?.wrappedValue } }
+  private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge } }
 
   /// The number of triggers whose history the checker still holds in memory.
   public var rememberedRoots: Int { judges.reduce(0) { $0 + $1.ledger.roots.count } }
 
   public var dependsOnLogs: Bool { judges.contains(where: \.dependsOnLogs) }
   public var appliedEffects: UInt64 {
-    kept.reduce(applied) { $0 &+ (cohorts[$1].judge?.wrappedValue.appliedEffects ?? 0) }
+    kept.reduce(applied) { $0 &+ (cohorts[$1].judge?.appliedEffects ?? 0) }
   }
 
   public func hasComeRound(_ unit: WorkUnit) -> Bool {
-    cohortOfRoot[unit.root].flatMap { cohorts[$0].judge?.wrappedValue.hasComeRound(unit) } ?? false
+    cohortOfRoot[unit.root].flatMap { cohorts[$0].judge?.hasComeRound(unit) } ?? false
   }
 
   public func progress() -> [WorkflowProgress] {
@@ -162,14 +173,14 @@ public struct CohortJudge: Sendable {
   /// The verdict over all trigger groups. The run must terminate: otherwise STUCK depends on all triggers together.
   public func verdict(settled: Bool, facts: RunFacts) -> Judgement {
     precondition(!facts.isEndless, "an endless run is judged as a whole")
-    var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)
+    var whole = blank.verdict(settled: settled, facts: facts)
     var facts = facts
     facts.overloads = []
-    let waits = WaitGraph(judges.flatMap { $0.waiters(facts: facts) }, catalogue: blank.wrappedValue.catalogue)
+    let waits = WaitGraph(judges.flatMap { $0.waiters(facts: facts) }, catalogue: blank.catalogue)
     let parts =
       [whole]
       + cohorts.compactMap { cohort in
-        cohort.judge?.wrappedValue.verdict(settled: settled, facts: facts, waits: waits) ?? cohort.verdict
+        cohort.judge?.verdict(settled: settled, facts: facts, waits: waits) ?? cohort.verdict
       }
     whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
     whole.failures = parts.flatMap(\.failures)
@@ -178,7 +189,7 @@ public struct CohortJudge: Sendable {
         .sorted(by: ViolationCause.precedes)
       for excuse in parts.flatMap({ $0.expectations[position].excuses }) { whole.expectations[position].add(excuse) }
     }
-    whole.reached = Sometimes.all(in: blank.wrappedValue.catalogue.graph)
+    whole.reached = Sometimes.all(in: blank.catalogue.graph)
       .filter(reached.union(parts.flatMap(\.reached)).contains)
     return whole
   }

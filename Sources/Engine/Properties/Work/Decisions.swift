@@ -54,19 +54,19 @@ extension WorkRecord {
     _ choose: StepID, option: Int, turn: Int, in strand: StrandPath, within around: BranchPlace?
   ) {
     let outer = around.flatMap { place in decision(at: place, from: strand) }
-    decisions.removeAll { $0.choose == choose && $0.option == option && $0.strand == strand }
-    decisions.append(
+    rare.decisions.removeAll { $0.choose == choose && $0.option == option && $0.strand == strand }
+    rare.decisions.append(
       Decision(choose: choose, option: option, strand: strand, turns: (outer?.turns ?? []) + [turn]))
   }
 
   /// The latest turn at which the work took this branch, in the strand that this one descends from.
   func decision(at place: BranchPlace, from strand: StrandPath) -> Decision? {
     guard let forked = strand.dropping(place.fanOuts) else { return nil }
-    return decisions.first { $0.choose == place.choose && $0.option == place.option && $0.strand == forked }
+    return rare.decisions.first { $0.choose == place.choose && $0.option == place.option && $0.strand == forked }
   }
 
   mutating func noteBranchEffect(_ effect: Int, under decision: Decision, at step: EventStep) {
-    guard !branchEffects.contains(where: { $0.effect == effect && $0.decision == decision }) else { return }
-    branchEffects.append(BranchEffect(decision: decision, effect: effect, at: step))
+    guard !rare.branchEffects.contains(where: { $0.effect == effect && $0.decision == decision }) else { return }
+    rare.branchEffects.append(BranchEffect(decision: decision, effect: effect, at: step))
   }
 }

@@ -14,13 +14,13 @@ func divergentBranches(_ evidence: Evidence) -> [Anomaly] {
 
 extension Evidence {
   fileprivate func divergences() -> [Anomaly] {
-    ledger.works { !$0.branchEffects.isEmpty }.flatMap { work in
+    ledger.works { !$0.rare.branchEffects.isEmpty }.flatMap { work in
       var found: [Anomaly] = []
-      for first in work.branchEffects.indices {
-        let turn = work.branchEffects[first].decision
+      for first in work.rare.branchEffects.indices {
+        let turn = work.rare.branchEffects[first].decision
         // Each turn once, by the first effect of it.
-        guard !work.branchEffects[..<first].contains(where: { $0.decision.isSameTurn(as: turn) }) else { continue }
-        let effects = work.branchEffects[first...].filter { $0.decision.isSameTurn(as: turn) && stands($0.effect) }
+        guard !work.rare.branchEffects[..<first].contains(where: { $0.decision.isSameTurn(as: turn) }) else { continue }
+        let effects = work.rare.branchEffects[first...].filter { $0.decision.isSameTurn(as: turn) && stands($0.effect) }
         let options = effects.map(\.decision.option).withoutRepeats
         guard options.count > 1, let second = effects.first(where: { $0.decision.option == options[1] })
         else { continue }
@@ -41,8 +41,8 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
   guard !expected.impliesExclusive, !expected.exclusive.isEmpty else { return [] }
   let rows = evidence.catalogue.rows
   var decisions = [[Decision]](repeating: [], count: evidence.ledger.effects.count)
-  for work in evidence.ledger.works(where: { !$0.branchEffects.isEmpty }) {
-    for taken in work.branchEffects { decisions[taken.effect].append(taken.decision) }
+  for work in evidence.ledger.works(where: { !$0.rare.branchEffects.isEmpty }) {
+    for taken in work.rare.branchEffects { decisions[taken.effect].append(taken.decision) }
   }
   lazy var retried = evidence.retriedHandlers()
   func areDecidedApart(_ left: Int, _ right: Int) -> Bool {

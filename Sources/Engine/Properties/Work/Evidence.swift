@@ -5,9 +5,10 @@ import ProgressGraph
 /// What the predicates look at when a run is judged: the ledger, what the graph says, and which effects stand.
 ///
 /// Made afresh for every verdict. Cost: proportional to the effects of the run.
-struct Evidence {
+final class Evidence {
   let ledger: WorkLedger
   let catalogue: EffectCatalogue
+  let graph: Graph
   let facts: RunFacts
   /// Indexed by work: true for work that an `undo` started, at whatever distance.
   private(set) var isCompensatingWork: [Bool] = []
@@ -21,31 +22,26 @@ struct Evidence {
   let unfinished: [WorkRecord]
   /// By root, the writes that were rejected. For lookup only.
   private var outdatedSteps: [UInt64: [StepID]] = [:]
-  /// By root and name, for roots with too many effects to look through them with every question.
+  /// By root and name, for roots with too many effects to look through them with every question. Filled on demand.
   private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
   /// The same over all roots; empty unless they share a field.
-  private(set) var effectsByName: [NameID: [Int]] = [:]
+  private(set) lazy var effectsByName = catalogue.shared.isEmpty ? [:] : byName(Array(ledger.effects.indices))
 
   init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
     self.ledger = ledger
     self.catalogue = catalogue
+    graph = catalogue.graph
     self.facts = facts
     unfinished = ledger.works { !$0.isFinished }
     reachesEffect = Self.worksAboveEffects(ledger)
-    for work in ledger.works(where: { !$0.outdated.isEmpty }) {
-      outdatedSteps[work.unit.root, default: []] += work.outdated
-    }
-    for root in ledger.roots where root.effects.count > 32 { namedEffects[root.root] = byName(root.effects) }
-    if !catalogue.shared.isEmpty {
-      effectsByName = byName(Array(ledger.effects.indices))
+    for work in ledger.works(where: { !$0.rare.outdated.isEmpty }) {
+      outdatedSteps[work.unit.root, default: []] += work.rare.outdated
     }
     isCompensatingWork = worksStartedByUndo()
     isCompensation = ledger.effects.map { isCompensating($0) }
     isUndone = Array(repeating: false, count: ledger.effects.count)
     if catalogue.canUndo { isUndone = ledger.effects.map(Compensations(self).isUndone) }
   }
-
-  var graph: Graph { _read { yield catalogue.graph } }
 
   /// True for a forward effect that exists and was not compensated.
   func stands(_ effect: Int) -> Bool { !isUndone[effect] && !isCompensation[effect] }
@@ -54,7 +50,7 @@ struct Evidence {
   func effects(below start: Int) -> [Int] { effects(ofTree: [start]) }
 
   /// The same below one call, the caller's own effects left out.
-  func effects(belowCall call: Int) -> [Int] { effects(ofTree: ledger.calls[call].callees) }
+  func effects(belowCall call: Int) -> [Int] { effects(ofTree: Array(ledger.calls[call].callees)) }
 
   /// True when an effect that an expectation calls by this name stands under this root.
   func exists(_ name: NameID, under root: UInt64) -> Bool {
@@ -77,7 +73,9 @@ struct Evidence {
   func effects(named name: NameID, under root: UInt64) -> [Int] {
     if let index = namedEffects[root] { return index[name] ?? [] }
     guard let record = ledger.root(root) else { return [] }
-    return record.effects.filter { isNamed(name, $0) }
+    guard record.effects.count > 32 else { return record.effects.filter { isNamed(name, $0) } }
+    namedEffects[root] = byName(record.effects)
+    return namedEffects[root]?[name] ?? []
   }
 
   func isNamed(_ name: NameID, _ effect: Int) -> Bool {

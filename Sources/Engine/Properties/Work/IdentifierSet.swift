@@ -8,27 +8,45 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
   private var first: UInt64 = 0
   private var base = 0
   /// The words behind it, up to the last that holds any.
-  private var rest: [UInt64] = []
+  private var rest: [UInt64] {
+    get { overflow ?? [] }
+    set { overflow = newValue }
+  }
+  /// Nil rather than empty, which needs no reference counting.
+  private var overflow: [UInt64]?
 
-  init(_ elements: [Element] = []) { for element in elements { insert(element) } }
+  init() {}
 
+  init(_ elements: [Element]) { for element in elements { insert(element) } }
+
+  @inline(__always)
   mutating func insert(_ element: Element) { insert(1 << UInt64(element.index % 64), in: element.index / 64) }
 
   mutating func formUnion(_ other: IdentifierSet) {
     insert(other.first, in: other.base)
-    for (offset, bits) in other.rest.enumerated() { insert(bits, in: other.base + 1 + offset) }
+    guard let words = other.overflow else { return }
+    for (offset, bits) in words.enumerated() { insert(bits, in: other.base + 1 + offset) }
   }
 
+  @inline(__always)
   private mutating func insert(_ bits: UInt64, in word: Int) {
     guard bits != 0 else { return }
     if first == 0 || word == base {
       (first, base) = (first | bits, word)
-    } else if word < base {
+    } else {
+      insertIntoAnotherWord(bits, word)
+    }
+  }
+
+  private mutating func insertIntoAnotherWord(_ bits: UInt64, _ word: Int) {
+    if word < base {
       rest = Array(repeating: 0, count: base - word - 1) + [first] + rest
       (first, base) = (bits, word)
     } else {
-      while rest.count < word - base { rest.append(0) }
-      rest[word - base - 1] |= bits
+      var words = overflow.take() ?? []
+      while words.count < word - base { words.append(0) }
+      words[word - base - 1] |= bits
+      overflow = words
     }
   }
 

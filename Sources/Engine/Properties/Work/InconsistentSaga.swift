@@ -12,8 +12,10 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
       // Triggers that race through one handler with one key may each apply a part of the group.
       func isDeduplicated(_ name: NameID) -> Bool {
         evidence.catalogue.isLocalGroup[position] && !evidence.effects(named: name).isEmpty
-          && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap { evidence.ledger.works[$0].recognised }
-            .contains { evidence.catalogue.names[$0.index].contains(name) }
+          && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap {
+            evidence.ledger.works[$0].rare.recognised
+          }
+          .contains { evidence.catalogue.names[$0.index].contains(name) }
       }
       func applied(_ name: NameID) -> [Int] {
         // The row of the trigger that won the race is not the loser's.

@@ -31,43 +31,50 @@ struct WorkRecord: Sendable {
   /// Steps that some attempt began, performed or replayed.
   var begun = IdentifierSet<StepID>()
   /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.
-  var effects: [Int] = []
+  var effects = SmallList<Int>()
   /// Attempts that arrived.
   var arrivals = 0
   /// Steps of the latest attempt that came to their end.
   var ended = IdentifierSet<StepID>()
   /// The step in hand, by strand.
-  var current: [(strand: StrandPath, step: StepID)] = []
-  var waits = OpenWaits()
-  /// Attempts beyond the first at steps of the latest attempt.
-  var retries: [(step: StepID, count: Int)] = []
-  /// Steps whose receiver recognised the key: the effect stands, though this work may not have applied it.
-  var recognised: [StepID] = []
-  /// Steps whose write was rejected as old: a newer one stands in its place, and nobody owes it any more.
-  var outdated: [StepID] = []
-  /// What its latest attempt read of tables with a bound on their age.
-  var reads: [TableRead] = []
-  /// Decisions on old reads, the first for each table.
-  var stale: [StaleDecision] = []
+  var current = SmallList<(strand: StrandPath, step: StepID)>()
   /// Its calls, one per calling step: positions in `WorkLedger.calls`.
-  var calls: [Int] = []
-  /// Undo steps that are done, with the event that did them.
-  var undone: [(step: StepID, strand: StrandPath, at: EventStep)] = []
-  /// What it decided, the latest turn for each branch.
-  var decisions: [Decision] = []
-  /// Effects that its branches led to, in order.
-  var branchEffects: [BranchEffect] = []
+  var calls = SmallList<Int>()
   /// The call whose request started it; nil for work that a channel, a timer or the outside started.
   var parentCall: Int?
   /// How many calls lie between it and what started first.
   var depth = 0
+  @Boxed(sharing: RareParts.none) var rare: RareParts
+
+  /// Rarely used fields, boxed so that a record is cheap to make, copy and free.
+  struct RareParts: Sendable {
+    fileprivate static let none = Boxed(wrappedValue: RareParts())
+
+    var waits = OpenWaits()
+    /// Attempts beyond the first at steps of the latest attempt.
+    var retries: [(step: StepID, count: Int)] = []
+    /// Steps whose receiver recognised the key: the effect stands, though this work may not have applied it.
+    var recognised: [StepID] = []
+    /// Steps whose write was rejected as old: a newer one stands in its place, and nobody owes it any more.
+    var outdated: [StepID] = []
+    /// What its latest attempt read of tables with a bound on their age.
+    var reads: [TableRead] = []
+    /// Decisions on old reads, the first for each table.
+    var stale: [StaleDecision] = []
+    /// Undo steps that are done, with the event that did them.
+    var undone: [(step: StepID, strand: StrandPath, at: EventStep)] = []
+    /// What it decided, the latest turn for each branch.
+    var decisions: [Decision] = []
+    /// Effects that its branches led to, in order.
+    var branchEffects: [BranchEffect] = []
+  }
 
   /// A further attempt begins with its first step; what stands of the last one is told by its effects.
   mutating func noteArrival() {
     arrivals += 1
     ended = IdentifierSet()
-    while !current.isEmpty { current.removeLast() }
-    retries = []
+    current = SmallList()
+    if !rare.retries.isEmpty { rare.retries = [] }
   }
 
   mutating func noteBeginning(of step: StepID, in strand: StrandPath) {
@@ -91,8 +98,8 @@ struct WorkRecord: Sendable {
   }
 
   mutating func noteRetry(of step: StepID, count: Int) {
-    retries.removeAll { $0.step == step }
-    retries.append((step, count))
+    rare.retries.removeAll { $0.step == step }
+    rare.retries.append((step, count))
   }
 
   var isFinished: Bool { finishedAt >= 0 }
@@ -163,7 +170,17 @@ struct EffectRecord: Sendable {
   /// The receiver had forgotten the first by then.
   var isForgotten = false
   /// The works that applied it, each once, in order.
-  var works: [Int] = []
+  var works = SmallList<Int>()
+
+  mutating func noteApplication(_ effect: AppliedEffect, at step: EventStep) {
+    count += 1
+    if firstAt < 0 { firstAt = step }
+    lastAt = step
+    guard count == 2 else { return }
+    repeatedAt = step
+    repeatedBy = effect.unit
+    isForgotten = effect.isForgotten
+  }
 }
 
 /// One application of an effect.
@@ -201,9 +218,22 @@ struct CallRecord: Sendable {
   /// A request of it started nothing of its own: its target, or the engine, had a run or invocation under the same id.
   var sharesRun = false
   /// The works its requests started, each once, in order.
-  var callees: [Int] = []
+  var callees = SmallList<Int>()
 
   var hasFailed: Bool { if case .failed = outcome { true } else { false } }
+
+  mutating func noteAttempt(_ request: UInt64, at step: EventStep) {
+    outcome = .pending
+    self.request = request
+    calledAt = step
+    attempts += 1
+  }
+
+  mutating func noteAnswer(at step: EventStep, toAttemptAt start: EventStep?) {
+    outcome = .answered
+    answeredAt = step
+    answeredAttemptAt = start ?? calledAt
+  }
 }
 
 struct RequestRecord: Sendable {

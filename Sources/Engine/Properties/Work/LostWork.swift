@@ -28,7 +28,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       let work = evidence.ledger.work(of: record, at: node, handler: consumer)
       if let work, work.isFinished || evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
       if let work, evidence.isCancelled(work) { continue }
-      if let work, !work.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
+      if let work, !work.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       anomalies.append(Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt))
     }
   }
@@ -48,7 +48,7 @@ private func lostOutput(of work: WorkRecord, _ evidence: Evidence) -> [Anomaly] 
     graph[node].guarantee == .none || graph[node].transactionTimeout != nil
   else { return [] }
   return evidence.catalogue.index.steps(of: work.unit.handler).compactMap { step in
-    guard let channel = graph[step].verb.output, work.begun.contains(step), !work.recognised.contains(step),
+    guard let channel = graph[step].verb.output, work.begun.contains(step), !work.rare.recognised.contains(step),
       !work.effects.contains(where: { evidence.ledger.effects[$0].step == step })
     else { return nil }
     return Anomaly(.lost, about: .channel(channel), in: work.unit, step: work.finishedAt).because(.outputLost)
@@ -73,10 +73,10 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
     guard record.outcome == .answered, !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
     if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
-    guard let last = callees.last(where: \.hasAnswered), last.recognised.isEmpty, !evidence.isCancelled(last),
+    guard let last = callees.last(where: \.hasAnswered), last.rare.recognised.isEmpty, !evidence.isCancelled(last),
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
-    if !last.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
+    if !last.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
     return Anomaly(.lost, in: last.unit, step: last.lastSeenAt).because(.repliedEarly)
   }
 }

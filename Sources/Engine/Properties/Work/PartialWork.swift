@@ -61,7 +61,7 @@ extension Evidence {
   func standingEffects(ofWork index: Int) -> Int {
     let work = ledger.works[index]
     let applied = work.effects.filter { catalogue.index[ledger.effects[$0].step].role == .forward }
-    let elsewhere = work.recognised.reduce(0) { sum, step in
+    let elsewhere = work.rare.recognised.reduce(0) { sum, step in
       sum + catalogue.recognisedEffects(of: step).filter { own in
         !applied.contains { ledger.effects[$0].step == own }
       }.count
@@ -83,7 +83,7 @@ extension EffectCatalogue {
   /// How many effects of its own the work would have had, had it gone on along its path.
   func expectedEffects(of work: WorkRecord) -> Int {
     let path = WorkPath(work: work, isEnded: hasRefused(work))
-    return count(graph[work.unit.handler].steps, on: path) - work.outdated.count { index[$0].role == .forward }
+    return count(graph[work.unit.handler].steps, on: path) - work.rare.outdated.count { index[$0].role == .forward }
   }
 
   /// True when the work came to a `fail` or `stop` step of its own: its path ends there.
@@ -129,7 +129,7 @@ extension EffectCatalogue {
     var open = path.strands
     var expected = 0
     if path.strands > 1 {
-      let decided = path.work.decisions.filter { $0.choose == id }
+      let decided = path.work.rare.decisions.filter { $0.choose == id }
       for option in taken {
         expected += count(branches[option], on: path.with(strands: decided.count { $0.option == option }))
       }

@@ -82,7 +82,7 @@ extension Evidence {
   /// True for a step in a branch that the work did not take.
   private func isPassedBy(_ step: StepID, _ work: WorkRecord) -> Bool {
     catalogue.decisions[step.index].contains { place in
-      let taken = work.decisions.filter { $0.choose == place.choose }
+      let taken = work.rare.decisions.filter { $0.choose == place.choose }
       return !taken.isEmpty && !taken.contains { $0.option == place.option }
     }
   }

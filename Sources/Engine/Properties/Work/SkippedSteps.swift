@@ -48,9 +48,10 @@ extension Evidence {
 
   /// How many times the enclosing `each` steps run this step; 1 if a `stop` or `fail` inside them can prevent that.
   private func copies(of step: StepID) -> Int {
+    guard graph[step].parent != nil else { return 1 }
     let groups = graph.nesting(of: step).dropFirst().prefix(while: alwaysRunsItsSteps)
     // Iterations that share one idempotency key apply one effect between them, so they count as one.
-    guard let outermost = groups.last, graph[step].verb.key.map(graph.isFresh) ?? true else { return 1 }
+    guard let outermost = groups.last, graph[step].verb.key.map({ graph.isFresh($0) }) ?? true else { return 1 }
     let canEnd = catalogue.index.steps(of: graph[step].handler).contains {
       graph[$0].verb.endsHandler && graph.nesting(of: $0).contains(outermost)
     }
@@ -68,7 +69,7 @@ extension Evidence {
       }
       return made >= copies(of: step)
     }
-    if work.recognised.contains(step) || work.outdated.contains(step) { return true }
+    if work.rare.recognised.contains(step) || work.rare.outdated.contains(step) { return true }
     if let channel = graph[step].verb.output {
       let sent = ledger.effects.count { effect in
         graph[effect.step].verb.output == channel && graph[effect.step].verb.event == graph[step].verb.event
@@ -99,7 +100,9 @@ extension Evidence {
 
   /// The branches of a `choose` or a row read that this work took, numbered as in `StepContext.branch`.
   private func branches(of step: StepID, takenBy work: Int) -> [Int] {
-    guard graph[step].readsRow else { return ledger.works[work].decisions.filter { $0.choose == step }.map(\.option) }
+    guard graph[step].readsRow else {
+      return ledger.works[work].rare.decisions.filter { $0.choose == step }.map(\.option)
+    }
     return [0, 1].filter { ledger.rows.has(work, read: step, isFound: $0 == 0) }
   }
 }

@@ -48,7 +48,8 @@ private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
 
 /// Reliable calls of nodes without a journal: the engine keeps the invocation.
 private func stuckInvocations(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.calls.compactMap { record in
+  guard !evidence.ledger.stored.isEmpty else { return [] }
+  return evidence.ledger.calls.compactMap { record in
     guard case .call(let call) = evidence.graph[record.step].verb, evidence.isHeldByEngine(record),
       !evidence.facts.missing.contains(record.request)
     else { return nil }

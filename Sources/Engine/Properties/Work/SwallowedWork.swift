@@ -5,8 +5,8 @@ import ProgressGraph
 /// Work that finished because its receiver took its key for another trigger's: the key is too coarse.
 func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
-  for work in evidence.ledger.works(where: { $0.isFinished && !$0.recognised.isEmpty }) {
-    for step in work.recognised where evidence.bearsEffect(step, in: work) && !evidence.isKnown(step, in: work) {
+  for work in evidence.ledger.works(where: { $0.isFinished && !$0.rare.recognised.isEmpty }) {
+    for step in work.rare.recognised where evidence.bearsEffect(step, in: work) && !evidence.isKnown(step, in: work) {
       if evidence.isKeyedByWork(step) || evidence.isRequestKeyedByWork(work) { continue }
       let name = evidence.catalogue.names[step.index].first
       var anomaly = Anomaly(.lost, about: name.map { .effect($0) }, in: work.unit, step: work.finishedAt)
@@ -20,8 +20,8 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
 /// Calls that another trigger's run or invocation was taken for: under their own root the target did no work.
 func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
   lazy var worked = Set(evidence.ledger.works.map { [$0.unit.root, UInt64($0.unit.handler.raw)] })
-  return evidence.ledger.calls.compactMap { record in
-    guard record.sharesRun, case .call(let call) = evidence.graph[record.step].verb,
+  return evidence.ledger.calls.filter { $0.sharesRun }.compactMap { record in
+    guard case .call(let call) = evidence.graph[record.step].verb,
       evidence.catalogue.bearsWork[call.handler.index], !evidence.isKeyedByWork(record.step)
     else { return nil }
     let caller = evidence.ledger.works[record.work]

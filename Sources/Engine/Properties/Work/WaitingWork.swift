@@ -104,7 +104,7 @@ extension Evidence {
       let unit = ledger.works[work].unit
       var waiter = Waiter(unit: unit, step: wait.step, attempts: max(1, waits.count { $0.strand == unit.strand }))
       waiter.isRetried =
-        ledger.works[work].retries.contains { $0.step == wait.step }
+        ledger.works[work].rare.retries.contains { $0.step == wait.step }
         && graph.retriesInMemoryForever(wait.step) && !hasNoTimeout(wait.step, in: work)
       waiter.callee = waitingCallee(wait).map { ledger.works[$0].unit }
       if let call = call(of: work, at: wait) {
@@ -117,15 +117,19 @@ extension Evidence {
   /// True if this work is waiting at `step` for the reply to a call that has no timeout.
   private func hasNoTimeout(_ step: StepID, in work: Int) -> Bool {
     guard case .call(let call) = graph[step].verb, call.timeout == .forever else { return false }
-    return ledger.works[work].waits.entries.contains { $0.step == step && !$0.isBackingOff }
+    return ledger.works[work].rare.waits.entries.contains { $0.step == step && !$0.isBackingOff }
   }
 
   func endlessWaits(of work: Int) -> [(step: StepID, strand: StrandPath)] {
-    guard !ledger.works[work].waits.entries.isEmpty else { return facts.neverHeals ? unconfirmedSends(of: work) : [] }
+    guard !ledger.works[work].rare.waits.entries.isEmpty else {
+      return facts.neverHeals ? unconfirmedSends(of: work) : []
+    }
     let record = ledger.works[work]
     // After the work has ended, ignore waits in its unfinished parallel branches, because they block nothing.
     let hasEnded = record.isFinished || record.isAborted || record.lastAttemptFailed
-    return record.waits.entries.filter { !hasEnded || $0.strand == record.unit.strand }.map { ($0.step, $0.strand) }
+    return record.rare.waits.entries.filter { !hasEnded || $0.strand == record.unit.strand }.map {
+      ($0.step, $0.strand)
+    }
   }
 
   /// The steps at which this work resends a message until it is confirmed: forever, if the receiver never recovers.
@@ -140,7 +144,7 @@ extension Evidence {
   }
 
   fileprivate func call(of work: Int, at wait: (step: StepID, strand: StrandPath)) -> CallRecord? {
-    ledger.works[work].calls.lazy.map { ledger.calls[$0] }.first { ($0.step, $0.strand) == wait }
+    ledger.works[work].calls.lazy.map { self.ledger.calls[$0] }.first { ($0.step, $0.strand) == wait }
   }
 }
 
@@ -159,7 +163,7 @@ extension WorkJudge {
   /// True while some work may turn out to wait forever, or to be blocked by work that does.
   var mayWaitForever: Bool {
     guard !catalogue.endlessSteps.isEmpty else { return false }
-    return ledger.works.indices.contains { !ledger.works[$0].waits.entries.isEmpty }
+    return ledger.works.indices.contains { !ledger.works[$0].rare.waits.entries.isEmpty }
       || ledger.roots.contains { catalogue.queuedHandler(of: $0) != nil }
   }
 }

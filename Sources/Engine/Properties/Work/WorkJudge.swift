@@ -7,15 +7,18 @@ public import ProgressGraph
 /// Owner: whoever drives the run. A value: a copy taken at any step goes on by itself. Feed it every `WorkObservation`
 /// in order; ask for a verdict whenever one is wanted.
 public struct WorkJudge: Sendable {
-  let catalogue: EffectCatalogue
-  private(set) var ledger: WorkLedger
+  private var storage: CopyOnWrite<WorkLedger>
+
+  /// For reading only.
+  var ledger: WorkLedger { storage.shared }
+  var catalogue: EffectCatalogue { ledger.catalogue }
 
   /// - Parameters:
   ///   - graph: as deployed, so that names of implied effects and the engine's channel are known.
   ///   - same: the fields that have one value for all triggers of the load.
   public init(graph: Graph, same: [NameID] = []) {
-    catalogue = EffectCatalogue(graph: graph, same: same)
-    ledger = WorkLedger(catalogue: catalogue)
+    let catalogue = EffectCatalogue(graph: graph, same: same)
+    storage = CopyOnWrite(WorkLedger(catalogue: catalogue))
   }
 
   /// Whether the instants of what is observed decide anything: only where something is read with a bound on its age.
@@ -27,18 +30,17 @@ public struct WorkJudge: Sendable {
   ///   - machine: where it was observed; it tells the instances of a node apart.
   ///   - step: the event it came with, not below the one before.
   ///   - instant: when that was, in virtual time; only the age of data is judged by it.
-  @inline(never)
   public mutating func observe(
     _ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant
   ) {
-    ledger.observe(observation, step: step, at: instant, catalogue: catalogue)
-    guard !catalogue.endlessSteps.isEmpty, let (unit, change) = catalogue.waitChange(observation) else { return }
-    ledger.noteWaits(change, of: unit, on: machine)
+    storage.update { $0.observe(observation, on: machine, step: step, at: instant) }
   }
+
+  mutating func reserveCapacity(like other: WorkJudge) { storage.update { $0.reserveCapacity(like: other.ledger) } }
 
   /// Takes in that an instance of a node has lost what it had in memory: its work waits for nothing any more.
   public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
-    ledger.noteLostMemory(of: node, on: machine, step: step, catalogue: catalogue)
+    storage.update { $0.noteLostMemory(of: node, on: machine, step: step) }
   }
 
   /// A fingerprint of what was done to the world so far: every effect, as often as it was applied.

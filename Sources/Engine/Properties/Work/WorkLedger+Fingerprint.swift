@@ -45,20 +45,26 @@ private struct EventRanks {
   private var events: [EventStep] = []
 
   init(of ledger: WorkLedger) {
+    events.reserveCapacity(32)
     for work in ledger.works {
-      events += [work.arrivedAt, work.finishedAt, work.abortedAt, work.failedAt]
-      events += work.undone.map(\.at)
+      for event in [work.arrivedAt, work.finishedAt, work.abortedAt, work.failedAt] { add(event) }
+      for undo in work.rare.undone { add(undo.at) }
     }
     for effect in ledger.effects { events.append(effect.lastAt) }
     for application in ledger.applications { events.append(application.at) }
-    for call in ledger.calls { events += [call.failedAt, call.answeredAttemptAt, call.ignoredAt, call.calledAt] }
-    for record in ledger.stored { events += record.consumers.map(\.parkedAt) }
+    for call in ledger.calls {
+      for event in [call.failedAt, call.answeredAttemptAt, call.ignoredAt, call.calledAt] { add(event) }
+    }
+    for record in ledger.stored { for consumer in record.consumers { add(consumer.parkedAt) } }
     for id in ledger.requested { if let request = ledger.request(id) { events.append(request.calledAt) } }
     events.sort()
     var distinct: [EventStep] = []
+    distinct.reserveCapacity(events.count)
     for event in events where event >= 0 && distinct.last != event { distinct.append(event) }
     events = distinct
   }
+
+  private mutating func add(_ event: EventStep) { if event >= 0 { events.append(event) } }
 
   /// 0 for what never happened.
   subscript(event: EventStep) -> Int {
@@ -83,23 +89,23 @@ extension WorkRecord {
     if wasRefused { fingerprinter.feed(2 as UInt64) }
     if hasTimedOut { fingerprinter.feed(3 as UInt64) }
     begun.feed(into: &fingerprinter)
-    waits.feed(into: &fingerprinter)
+    rare.waits.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)
-    fingerprinter.feed(recognised)
-    fingerprinter.feed(outdated)
-    fingerprinter.feed(stale.count)
-    for decision in stale { fingerprinter.feed(decision.table) }
+    fingerprinter.feed(rare.recognised)
+    fingerprinter.feed(rare.outdated)
+    fingerprinter.feed(rare.stale.count)
+    for decision in rare.stale { fingerprinter.feed(decision.table) }
     fingerprinter.feed(positions: calls)
-    fingerprinter.feed(undone.count)
-    for (step, strand, at) in undone {
+    fingerprinter.feed(rare.undone.count)
+    for (step, strand, at) in rare.undone {
       fingerprinter.feed(step)
       fingerprinter.feed(strand)
       fingerprinter.feed(ranks[at])
     }
-    fingerprinter.feed(decisions.count)
-    for decision in decisions { decision.feed(into: &fingerprinter) }
-    fingerprinter.feed(branchEffects.count)
-    for branch in branchEffects {
+    fingerprinter.feed(rare.decisions.count)
+    for decision in rare.decisions { decision.feed(into: &fingerprinter) }
+    fingerprinter.feed(rare.branchEffects.count)
+    for branch in rare.branchEffects {
       branch.decision.feed(into: &fingerprinter)
       fingerprinter.feed(branch.effect)
     }
@@ -188,7 +194,7 @@ extension RootRecord {
 }
 
 extension Fingerprinter {
-  fileprivate mutating func feed(positions: [Int]) {
+  fileprivate mutating func feed(positions: some Collection<Int>) {
     feed(positions.count)
     for position in positions { feed(position) }
   }

@@ -4,9 +4,10 @@ import ProgressGraph
 
 /// The one fold over the stream of observations that every predicate of work reads.
 ///
-/// Owner: the judge. A value: copying it costs nothing until the copy goes on. Records lie in the order in which they
+/// Owner: the judge, which gives it value semantics through `CopyOnWrite`. Records lie in the order in which they
 /// were first seen, and only those arrays are iterated; tables are for look-up.
-struct WorkLedger: Sendable {
+final class WorkLedger: Cloneable, @unchecked Sendable {
+  let catalogue: EffectCatalogue
   private(set) var works = Deque<WorkRecord>()
   private(set) var effects: [EffectRecord] = []
   /// Every application of every effect, in the order in which they took place.
@@ -15,7 +16,7 @@ struct WorkLedger: Sendable {
   private(set) var stored: [StoredRecord] = []
   private(set) var roots: [RootRecord] = []
   private(set) var signals: [SignalRecord] = []
-  @Boxed private(set) var rows = RowLedger()
+  @Boxed private(set) var rows: RowLedger
 
   /// Every application of every effect, as a sum of fingerprints: the order in which independent effects came decides
   /// nothing, and each application counts.
@@ -30,44 +31,80 @@ struct WorkLedger: Sendable {
   private var messageIndex = LookupTable<UInt64, Int>()
   private var rootIndex = LookupTable<UInt64, Int>()
   private var signalIndex = LookupTable<LocalKey<NodeID>, Int>()
-  /// Records in channels that were counted as effects: a broker that comes up again announces them once more.
-  private var announced: Set<UInt64> = []
-  /// Who put a record into its channel, by the record.
+  /// Who put a record into its channel. A broker that restarts announces its records again, and they count once.
   private var origins = LookupTable<UInt64, StoredRecord.Origin>()
-  /// The keys of `requests`, in the order in which they were first seen.
-  private(set) var requested: [UInt64] = []
-  /// What `announced` and `triggered` hold, as a sum of fingerprints: their order decides nothing.
+  /// What `origins` and `triggered` hold, as a sum of fingerprints: their order decides nothing.
   private(set) var lookUps: UInt64 = 0
   /// Work by the trigger that started it.
   private var triggered = LookupTable<LocalKey<NodeID>, Int>()
-  /// The work of the last observation: most observations come in runs of one unit.
   private var freshness: TableFreshness
-  private var latest: (unit: WorkUnit, work: Int)?
+  /// The work of the last observation: most observations come in runs of one unit.
+  private var latest: (key: WorkKey, work: Int)?
 
-  init(catalogue: EffectCatalogue) { freshness = TableFreshness(catalogue: catalogue) }
+  init(catalogue: EffectCatalogue) {
+    self.catalogue = catalogue
+    freshness = TableFreshness(catalogue: catalogue)
+    rows = RowLedger()
+  }
+
+  init(copying other: WorkLedger) {
+    catalogue = other.catalogue
+    works = other.works
+    effects = other.effects
+    applications = other.applications
+    calls = other.calls
+    stored = other.stored
+    roots = other.roots
+    signals = other.signals
+    _rows = other._rows
+    applied = other.applied
+    deepest = other.deepest
+    workIndex = other.workIndex
+    effectIndex = other.effectIndex
+    requests = other.requests
+    storedIndex = other.storedIndex
+    messageIndex = other.messageIndex
+    rootIndex = other.rootIndex
+    signalIndex = other.signalIndex
+    origins = other.origins
+    lookUps = other.lookUps
+    triggered = other.triggered
+    freshness = other.freshness
+    latest = other.latest
+  }
+
+  /// Makes room for as many records as another ledger has.
+  func reserveCapacity(like other: WorkLedger) {
+    works.reserveCapacity(other.works.count)
+    calls.reserveCapacity(other.calls.count)
+    roots.reserveCapacity(other.roots.count)
+    workIndex.reserveCapacity(other.workIndex.count)
+    requests.reserveCapacity(other.requests.count)
+    rootIndex.reserveCapacity(other.rootIndex.count)
+    triggered.reserveCapacity(other.triggered.count)
+  }
 
   /// Folds one observation in. Cost: a constant number of look-ups.
-  mutating func observe(
-    _ observation: WorkObservation, step: EventStep, at instant: SimInstant, catalogue: EffectCatalogue
+  @inline(never)
+  func observe(
+    _ observation: WorkObservation, on machine: MachineID?, step: EventStep, at instant: SimInstant
   ) {
-    if !freshness.isEmpty { noteFreshness(observation, step: step, at: instant, catalogue: catalogue) }
+    if !freshness.isEmpty { noteFreshness(observation, step: step, at: instant) }
     switch observation {
     case .arrived(let unit, _): noteArrival(of: unit, step: step)
     case .accepted(let unit): note(unit, step) { $0.acceptedAt = step }
     case .began(let unit, let at):
-      noteStep(unit, at, step: step, catalogue: catalogue)
-      note(unit, step) { $0.noteBeginning(of: at, in: unit.strand) }
+      noteStep(unit, at, step: step) { $0.noteBeginning(of: at, in: unit.strand) }
     case .ended(let unit, let at):
-      noteStep(unit, at, step: step, catalogue: catalogue)
-      note(unit, step) { $0.noteEnd(of: at, in: unit.strand) }
+      noteStep(unit, at, step: step) { $0.noteEnd(of: at, in: unit.strand) }
     case .chose(let unit, let at, let option, let turn):
-      noteStep(unit, at, step: step, catalogue: catalogue)
+      noteStep(unit, at, step: step)
       note(unit, step) {
         $0.noteDecision(
           at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
       }
     case .performed(let unit, let at), .replayed(let unit, let at):
-      noteStep(unit, at, step: step, catalogue: catalogue)
+      noteStep(unit, at, step: step)
       if case .replayed = observation { note(unit, step) { $0.noteEnd(of: at, in: unit.strand) } }
       // Not `ended`: a compensation that failed on its one try ends as well.
       if catalogue.index[at].role == .compensating {
@@ -89,23 +126,24 @@ struct WorkLedger: Sendable {
       note(unit, step) { if case .wait = catalogue.graph[at].verb { $0.hasTimedOut = true } }
     case .signalled(let signal): noteSignal(signal, step: step)
     case .signalTaken(let unit, _, let signal): noteTaken(signal, by: unit, step: step)
-    case .effect(let effect): noteEffect(effect, step: step, catalogue: catalogue)
+    case .effect(let effect): noteEffect(effect, step: step)
     case .deduplicated(let unit, let at):
-      note(unit, step) { if !$0.recognised.contains(at) { $0.recognised.append(at) } }
-    case .outdated(let unit, let at): note(unit, step) { if !$0.outdated.contains(at) { $0.outdated.append(at) } }
+      note(unit, step) { if !$0.rare.recognised.contains(at) { $0.rare.recognised.append(at) } }
+    case .outdated(let unit, let at):
+      note(unit, step) { if !$0.rare.outdated.contains(at) { $0.rare.outdated.append(at) } }
     case .read(let unit, let at, _, _): note(unit, step) { $0.begun.insert(at) }
-    case .row(let event): noteRow(event, step: step, catalogue: catalogue)
+    case .row(let event): noteRow(event, step: step)
     case .lock(let unit, let change): rows.note(change, by: workRecord(of: unit), at: step)
     case .suspended(let unit, _): note(unit, step) { $0.suspendedAt = step }
     case .rewound, .checkpointStored, .outputAborted, .storedAgain: break
     case .called(let unit, let at, let request, _): noteCall(unit, at, request: request, step: step)
     case .answered(let unit, let at, let request):
-      noteAnswer(unit, at, request: request, step: step, catalogue: catalogue)
+      noteAnswer(unit, at, request: request, step: step)
     case .callFailed(let unit, let at, let request, let reason):
       noteFailure(unit, at, request: request, reason: reason, step: step)
     case .replied(let unit, let reason):
       guard reason == nil else { break }
-      requests[unit.trigger]?.hasSucceeded = true
+      requests.updateExisting(unit.trigger) { $0.hasSucceeded = true }
       note(unit, step) { $0.hasAnswered = true }
     case .replyIgnored(_, let request): noteIgnoredReply(request, step: step)
     case .stored(let trigger), .delivered(let trigger, _): noteConsumer(of: trigger, step: step) { _ in }
@@ -117,23 +155,26 @@ struct WorkLedger: Sendable {
     case .started(let node, let root): noteRoot(root, at: node, timer: nil, step: step)
     case .due(let timer), .missed(let timer): noteRoot(timer.root, at: timer.node, timer: timer, step: step)
     }
+    if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
   }
 
-  private mutating func noteExpiry(of trigger: StoredTrigger, step: EventStep) {
+  private func noteExpiry(of trigger: StoredTrigger, step: EventStep) {
     noteConsumer(of: trigger, step: step) { $0.droppedAt = step }
     stored[record(of: trigger, step: step)].expiredAt = step
   }
 
-  mutating func noteWaits(_ change: OpenWaits.Change, of unit: WorkUnit, on machine: MachineID?) {
+  @inline(never)
+  private func noteWaits(_ observation: WorkObservation, on machine: MachineID?) {
+    guard let (unit, change) = catalogue.waitChange(observation) else { return }
     let index = workRecord(of: unit)
-    works[index].waits.apply(change, of: unit, on: machine)
+    works[index].rare.waits.apply(change, of: unit, on: machine)
   }
 
   /// An instance of a node has lost its memory. What a journal holds of its work goes on.
-  mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: EventStep, catalogue: EffectCatalogue) {
+  func noteLostMemory(of node: NodeID, on machine: MachineID?, step: EventStep) {
     for index in works.indices where works[index].unit.node == node {
       if works[index].isInHand, works[index].acceptedAt < 0 { works[index].interruptedAt = step }
-      if !works[index].waits.entries.isEmpty { works[index].waits.forget(machine: machine) }
+      if !works[index].rare.waits.entries.isEmpty { works[index].rare.waits.forget(machine: machine) }
     }
     guard !catalogue.endlessSteps.isEmpty else { return }
     for index in roots.indices where roots[index].node == node && roots[index].work == nil {
@@ -190,67 +231,81 @@ struct WorkLedger: Sendable {
 
   func knows(signal: UInt64, at node: NodeID) -> Bool { signalIndex[LocalKey(place: node, id: signal)] != nil }
 
+  /// In the order in which they were first seen, since none is ever removed.
+  var requested: [UInt64] { requests.keys }
+
   func request(_ id: UInt64) -> RequestRecord? { requests[id] }
 
   func position(of unit: WorkUnit) -> Int? {
-    workIndex[WorkKey(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path)]
+    workIndex[WorkKey(unit)]
   }
 
   // MARK: Units
 
-  private mutating func workRecord(of unit: WorkUnit) -> Int {
-    if let latest, latest.unit == unit { return latest.work }
-    let index = position(of: unit) ?? works.count
-    if index == works.count {
-      works.append(WorkRecord(unit: unit))
-      workIndex[WorkKey(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path)] = index
-    }
-    latest = (unit, index)
+  @inline(__always)
+  private func workRecord(of unit: WorkUnit) -> Int {
+    let key = WorkKey(unit)
+    return if let latest, latest.key == key { latest.work } else { findRecord(of: unit) }
+  }
+
+  @inline(never)
+  private func findRecord(of unit: WorkUnit) -> Int {
+    let index = workIndex.value(for: WorkKey(unit), default: works.count)
+    if index == works.count { works.append(WorkRecord(unit: unit)) }
+    latest = (WorkKey(unit), index)
     return index
   }
 
-  private mutating func note(_ unit: WorkUnit, _ step: EventStep, _ change: (inout WorkRecord) -> Void) {
+  /// - Returns: the position of the work.
+  @discardableResult @inline(__always)
+  private func note(_ unit: WorkUnit, _ step: EventStep, _ change: (inout WorkRecord) -> Void) -> Int {
     let index = workRecord(of: unit)
-    works[index].lastSeenAt = step
-    change(&works[index])
+    works[index].see(at: step, change)
+    return index
   }
 
-  private mutating func noteArrival(of unit: WorkUnit, step: EventStep) {
-    let index = workRecord(of: unit)
-    works[index].lastSeenAt = step
-    works[index].arrivedAt = step
-    works[index].noteArrival()
+  private func noteArrival(of unit: WorkUnit, step: EventStep) {
+    let call = requests[unit.trigger]?.call
+    let depth = call.map { works[calls[$0].work].depth + 1 }
+    let index = note(unit, step) { work in
+      work.arrivedAt = step
+      work.noteArrival()
+      work.parentCall = call ?? work.parentCall
+      work.depth = depth ?? work.depth
+    }
     remember(LocalKey(place: unit.node, id: unit.trigger), index)
     for call in works[index].calls {
       calls[call].attempts = 0
       calls[call].timeouts = 0
     }
-    if let request = requests[unit.trigger] {
-      works[index].parentCall = request.call
-      works[index].depth = works[calls[request.call].work].depth + 1
+    if let call {
       deepest = max(deepest, works[index].depth)
-      if !calls[request.call].callees.contains(index) { calls[request.call].callees.append(index) }
+      if !calls[call].callees.contains(index) { calls[call].callees.append(index) }
     } else if let root = rootIndex[unit.root], roots[root].work == nil, roots[root].node == unit.node {
       roots[root].work = index
     }
   }
 
-  private mutating func remember(_ key: LocalKey<NodeID>, _ work: Int) {
+  private func remember(_ key: LocalKey<NodeID>, _ work: Int) {
     let former = triggered.updateValue(work, forKey: key)
     guard former != work else { return }
     if let former { lookUps &-= key.fingerprint(with: former) }
     lookUps &+= key.fingerprint(with: work)
   }
 
-  private mutating func noteStep(_ unit: WorkUnit, _ at: StepID, step: EventStep, catalogue: EffectCatalogue) {
+  @inline(__always)
+  private func noteStep(
+    _ unit: WorkUnit, _ at: StepID, step: EventStep, _ change: (inout WorkRecord) -> Void = { _ in }
+  ) {
     note(unit, step) { work in
       work.begun.insert(at)
       // A durable unit begins nothing before its start is recorded; a crash may swallow the news of the record.
       if work.acceptedAt < 0, catalogue.isDurable[unit.node.index] { work.acceptedAt = step }
+      change(&work)
     }
   }
 
-  private mutating func noteRow(_ event: RowEvent, step: EventStep, catalogue: EffectCatalogue) {
+  private func noteRow(_ event: RowEvent, step: EventStep) {
     let (work, access) = (workRecord(of: event.unit), catalogue.graph[event.step])
     rows.note(event, by: work, at: step)
     if access.readsRow, access.row?.branches.isEmpty == false {
@@ -258,32 +313,32 @@ struct WorkLedger: Sendable {
     }
     // Without `else` the attempt fails, and the write is still owed.
     guard event.outcome == .refused, access.row?.otherwise != nil else { return }
-    note(event.unit, step) { if !$0.outdated.contains(event.step) { $0.outdated.append(event.step) } }
+    note(event.unit, step) { if !$0.rare.outdated.contains(event.step) { $0.rare.outdated.append(event.step) } }
   }
 
   // MARK: Tables
 
-  private mutating func noteFreshness(
-    _ observation: WorkObservation, step: EventStep, at instant: SimInstant, catalogue: EffectCatalogue
+  private func noteFreshness(
+    _ observation: WorkObservation, step: EventStep, at instant: SimInstant
   ) {
     switch observation {
     case .stored(let trigger): freshness.noteStored(trigger, at: instant)
     case .checkpointed(let unit, let number): freshness.noteSnapshot(number, holds: unit)
-    case .arrived(let unit, _): note(unit, step) { $0.reads = [] }
+    case .arrived(let unit, _): note(unit, step) { $0.rare.reads = [] }
     case .read(let unit, let at, let table, let snapshot):
       guard case .read(_, _, let bound?) = catalogue.graph[at].verb,
         let missing = freshness.oldestMissing(from: snapshot, of: table)
       else { return }
       note(unit, step) { work in
-        work.reads.removeAll { $0.step == at }
-        work.reads.append(TableRead(step: at, table: table, bound: bound, missing: missing))
+        work.rare.reads.removeAll { $0.step == at }
+        work.rare.reads.append(TableRead(step: at, table: table, bound: bound, missing: missing))
       }
     case .effect(let effect):
       let index = workRecord(of: effect.unit)
-      for read in works[index].reads where !works[index].stale.contains(where: { $0.table == read.table }) {
+      for read in works[index].rare.reads where !works[index].rare.stale.contains(where: { $0.table == read.table }) {
         guard let age = freshness.age(of: read.table, missing: read.missing, at: instant), age > read.bound
         else { continue }
-        works[index].stale.append(StaleDecision(table: read.table, at: step))
+        works[index].rare.stale.append(StaleDecision(table: read.table, at: step))
       }
     case .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .failed, .strandFailed,
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
@@ -296,9 +351,9 @@ struct WorkLedger: Sendable {
 
   // MARK: Effects
 
-  private mutating func noteEffect(_ effect: AppliedEffect, step: EventStep, catalogue: EffectCatalogue) {
+  private func noteEffect(_ effect: AppliedEffect, step: EventStep) {
     if let record = effect.record {
-      guard announced.insert(record).inserted else { return }
+      guard origins[record] == nil else { return }
       lookUps &+= record.fingerprint
     }
     let work = workRecord(of: effect.unit)
@@ -309,23 +364,15 @@ struct WorkLedger: Sendable {
       works[work].noteUndone(effect.step, effect.unit.strand, step: step)
     }
     let key = catalogue.identity(of: effect)
-    let index = effectIndex[key] ?? effects.count
+    let index = effectIndex.value(for: key, default: effects.count)
     if index == effects.count {
       effects.append(EffectRecord(identity: key, step: effect.step, isCompensation: effect.isCompensation))
       if catalogue.hasSharedEffects { effects[index].firstStrand = effect.unit.strand }
-      effectIndex[key] = index
     }
     applications.append(Application(effect: index, work: work, at: step))
-    effects[index].count += 1
+    effects[index].noteApplication(effect, at: step)
     applied &+= key.fingerprint
-    if effects[index].firstAt < 0 { effects[index].firstAt = step }
-    effects[index].lastAt = step
-    if effects[index].count == 2 {
-      effects[index].repeatedAt = step
-      effects[index].repeatedBy = effect.unit
-      effects[index].isForgotten = effect.isForgotten
-    }
-    noteBranches(of: index, by: work, at: effect, step: step, catalogue: catalogue)
+    noteBranches(of: index, by: work, at: effect, step: step)
     guard !effects[index].works.contains(work) else { return }
     effects[index].works.append(work)
     works[work].effects.append(index)
@@ -337,15 +384,15 @@ struct WorkLedger: Sendable {
 
   /// An effect belongs to the branches around its step, and to those around every call above its work. What a
   /// compensation decides is no decision of the work: each of its loop's turns may undo as it likes.
-  private mutating func noteBranches(
-    of effect: Int, by work: Int, at place: AppliedEffect, step: EventStep, catalogue: EffectCatalogue
+  private func noteBranches(
+    of effect: Int, by work: Int, at place: AppliedEffect, step: EventStep
   ) {
     guard catalogue.hasDecisions else { return }
     var current: (work: Int, step: StepID, strand: StrandPath)? = (work, place.step, place.unit.strand)
     // A call is recorded before the work it starts, so the chain is at most as long as the list of works.
     for _ in works.indices {
       guard let (index, at, strand) = current, catalogue.index[at].role != .compensating else { return }
-      if !works[index].decisions.isEmpty, works[index].unit.handler == catalogue.graph[at].handler {
+      if !works[index].rare.decisions.isEmpty, works[index].unit.handler == catalogue.graph[at].handler {
         for place in catalogue.decisions[at.index] {
           guard let decision = works[index].decision(at: place, from: strand) else { continue }
           works[index].noteBranchEffect(effect, under: decision, at: step)
@@ -357,48 +404,40 @@ struct WorkLedger: Sendable {
 
   // MARK: Requests
 
-  private mutating func callRecord(_ unit: WorkUnit, _ at: StepID, step: EventStep) -> Int {
-    let work = workRecord(of: unit)
-    works[work].lastSeenAt = step
-    works[work].begun.insert(at)
-    let known = works[work].calls.first { calls[$0].step == at && calls[$0].strand == unit.strand }
+  private func callRecord(_ unit: WorkUnit, _ at: StepID, step: EventStep) -> Int {
+    let work = note(unit, step) { $0.begun.insert(at) }
+    let known = works[work].calls.last { calls[$0].step == at && calls[$0].strand == unit.strand }
     if let known { return known }
     calls.append(CallRecord(work: work, step: at, strand: unit.strand))
     works[work].calls.append(calls.count - 1)
     return calls.count - 1
   }
 
-  private mutating func noteCall(_ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep) {
+  private func noteCall(_ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep) {
     let index = callRecord(unit, at, step: step)
-    calls[index].outcome = .pending
-    calls[index].request = request
-    calls[index].calledAt = step
-    calls[index].attempts += 1
-    let known = requests[request]
-    if let first = known?.call, works[calls[first].work].unit.root != unit.root {
-      calls[index].sharesRun = true
+    calls[index].noteAttempt(request, at: step)
+    let count = requests.count
+    let former = requests.update(request, default: RequestRecord(call: index, calledAt: step, hasSucceeded: false)) {
+      // Attempts may share one id; what was answered to an earlier one stays known.
+      $0.calledAt = step
+      return exchange(&$0.call, with: index)
     }
-    // Attempts may share one id; what was answered to an earlier one stays known.
-    if known == nil { requested.append(request) }
-    let hasSucceeded = known?.hasSucceeded ?? false
-    requests[request] = RequestRecord(call: index, calledAt: step, hasSucceeded: hasSucceeded)
+    if requests.count == count, works[calls[former].work].unit.root != unit.root { calls[index].sharesRun = true }
   }
 
-  private mutating func noteAttachment(of unit: WorkUnit) {
+  private func noteAttachment(of unit: WorkUnit) {
     if let request = requests[unit.trigger] { calls[request.call].sharesRun = true }
   }
 
-  private mutating func noteAnswer(
-    _ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep, catalogue: EffectCatalogue
+  private func noteAnswer(
+    _ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep
   ) {
     let index = callRecord(unit, at, step: step)
-    calls[index].outcome = .answered
-    calls[index].answeredAt = step
-    calls[index].answeredAttemptAt = requests[request]?.calledAt ?? calls[index].calledAt
+    calls[index].noteAnswer(at: step, toAttemptAt: requests[request]?.calledAt)
     if catalogue.index[at].role == .compensating { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
   }
 
-  private mutating func noteFailure(
+  private func noteFailure(
     _ unit: WorkUnit, _ at: StepID, request: UInt64, reason: FailureReason, step: EventStep
   ) {
     let index = callRecord(unit, at, step: step)
@@ -409,7 +448,7 @@ struct WorkLedger: Sendable {
     if reason == .timedOut, calls[index].attempts > 1 { calls[index].timeouts += 1 }
   }
 
-  private mutating func noteIgnoredReply(_ request: UInt64, step: EventStep) {
+  private func noteIgnoredReply(_ request: UInt64, step: EventStep) {
     // An error that nobody waits for tells nobody anything wrong; the effects below it, if any, are judged anyway.
     guard let record = requests[request], record.hasSucceeded else { return }
     calls[record.call].ignoredAt = step
@@ -417,12 +456,12 @@ struct WorkLedger: Sendable {
 
   // MARK: Stored triggers
 
-  private mutating func record(of trigger: StoredTrigger, step: EventStep) -> Int {
+  private func record(of trigger: StoredTrigger, step: EventStep) -> Int {
     let key = LocalKey(place: trigger.channel, id: trigger.message)
-    if let known = storedIndex[key] { return known }
+    let known = storedIndex.value(for: key, default: stored.count)
+    if known < stored.count { return known }
     // A record from outside the design is a root that no node announces.
     _ = rootRecord(of: trigger.root)
-    storedIndex[key] = stored.count
     messageIndex[trigger.message] = stored.count
     stored.append(
       StoredRecord(
@@ -431,7 +470,7 @@ struct WorkLedger: Sendable {
     return stored.count - 1
   }
 
-  private mutating func noteConsumer(
+  private func noteConsumer(
     of trigger: StoredTrigger, step: EventStep, _ change: (inout StoredRecord.Consumer) -> Void
   ) {
     let index = record(of: trigger, step: step)
@@ -448,40 +487,45 @@ struct WorkLedger: Sendable {
   // MARK: Signals
 
   /// Told again where a journal is read again.
-  private mutating func noteSignal(_ signal: ReceivedSignal, step: EventStep) {
+  private func noteSignal(_ signal: ReceivedSignal, step: EventStep) {
     let key = LocalKey(place: signal.node, id: signal.id)
     guard signalIndex[key] == nil else { return }
     signalIndex[key] = signals.count
     signals.append(SignalRecord(signal: signal, arrivedAt: step))
   }
 
-  private mutating func noteTaken(_ signal: UInt64, by unit: WorkUnit, step: EventStep) {
+  private func noteTaken(_ signal: UInt64, by unit: WorkUnit, step: EventStep) {
     note(unit, step) { _ in }
     if let index = signalIndex[LocalKey(place: unit.node, id: signal)] { signals[index].isTaken = true }
   }
 
   // MARK: Roots
 
-  private mutating func noteRoot(_ root: UInt64, at node: NodeID, timer: TimerFiring?, step: EventStep) {
+  private func noteRoot(_ root: UInt64, at node: NodeID, timer: TimerFiring?, step: EventStep) {
     let index = rootRecord(of: root)
     (roots[index].node, roots[index].timer, roots[index].startedAt) = (node, timer, step)
   }
 
-  private mutating func rootRecord(of root: UInt64) -> Int {
-    if let known = rootIndex[root] { return known }
-    rootIndex[root] = roots.count
-    roots.append(RootRecord(root: root))
-    return roots.count - 1
+  private func rootRecord(of root: UInt64) -> Int {
+    let index = rootIndex.value(for: root, default: roots.count)
+    if index == roots.count { roots.append(RootRecord(root: root)) }
+    return index
   }
 }
 
 extension WorkRecord {
+  @inline(__always)
+  fileprivate mutating func see(at step: EventStep, _ change: (inout WorkRecord) -> Void) {
+    lastSeenAt = step
+    change(&self)
+  }
+
   /// Remembers the latest event that did an undo step.
   mutating func noteUndone(_ step: StepID, _ strand: StrandPath, step at: EventStep) {
-    if let known = undone.firstIndex(where: { $0.step == step && $0.strand == strand }) {
-      undone[known].at = at
+    if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand }) {
+      rare.undone[known].at = at
     } else {
-      undone.append((step, strand, at))
+      rare.undone.append((step, strand, at))
     }
   }
 }
@@ -493,11 +537,14 @@ private struct WorkKey: Equatable, Fingerprintable, Sendable {
   var root: UInt64
   var path: UInt64
 
+  /// Only for lookups. The path is a fingerprint already.
   func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(root)
-    fingerprinter.feed(path)
-    fingerprinter.feed(handler)
+    fingerprinter.feed(root ^ path ^ UInt64(handler.raw) << 48)
   }
+}
+
+extension WorkKey {
+  init(_ unit: WorkUnit) { self.init(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path) }
 }
 
 /// The id of a trigger, signal or message at a node or channel.

@@ -147,7 +147,7 @@ private struct ProgressReader {
 
   private mutating func step(_ id: StepID, of index: Int, _ state: WorkProgress.State, depth: Int) -> StepProgress {
     let work = ledger.works[index]
-    let isDone = work.ended.contains(id) || work.recognised.contains(id) || work.outdated.contains(id)
+    let isDone = work.ended.contains(id) || work.rare.recognised.contains(id) || work.rare.outdated.contains(id)
     let inHand = work.current.filter { $0.step == id }
     let isRunning = !inHand.isEmpty && state == .running
     // One strand's end is not the step's.
@@ -157,7 +157,7 @@ private struct ProgressReader {
       isDone && !isElsewhere ? .done : isRunning ? .running : state == .done ? leftOut : .pending
     return StepProgress(
       step: id, state: stepState, waitsFor: isRunning ? wait(at: id) : nil,
-      retries: work.retries.first { $0.step == id }?.count ?? 0, below: below(id, of: index, depth: depth + 1))
+      retries: work.rare.retries.first { $0.step == id }?.count ?? 0, below: below(id, of: index, depth: depth + 1))
   }
 
   private func wait(at id: StepID) -> StepProgress.Wait? {

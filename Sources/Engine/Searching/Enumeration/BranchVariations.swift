@@ -1,5 +1,5 @@
 package import ClusterModel
-package import LabWorld
+package import GraphNodes
 import MachineContract
 package import Primitives
 import ProgressGraph

@@ -1,6 +1,6 @@
 import ClusterModel
+import GraphNodes
 package import LabEngine
-import LabWorld
 package import Primitives
 import ProgressGraph
 package import Results

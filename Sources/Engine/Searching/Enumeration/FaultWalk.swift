@@ -1,7 +1,6 @@
 import ClusterModel
 import GraphNodes
 import LabEngine
-import LabWorld
 import MachineContract
 import Primitives
 package import ProgressGraph

@@ -1,7 +1,6 @@
 import ClusterModel
 package import GraphNodes
 package import LabEngine
-import LabWorld
 package import MachineContract
 package import Primitives
 import ProgressGraph

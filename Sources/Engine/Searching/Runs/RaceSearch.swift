@@ -103,7 +103,7 @@ struct RaceSearch: Sendable {
           if depth > 0 { result.tally.take(run) }
           result.tally.coverage.merge(trial.coverage)
           if trial.outcomes.count(where: { outcomes.insert($0).inserted }) > 0, depth > 0 {
-            result.newPaths.append(schedule.holds)
+            result.newPaths.append(named(schedule.holds))
           }
           if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(holds).inserted {
             level.append(Schedule(holds: holds))
@@ -138,7 +138,7 @@ struct RaceSearch: Sendable {
     var trial = Trial(isComplete: run.isComplete, coverage: run.coverage)
     guard run.isComplete else { return trial }
     var judged = base
-    (judged.judgement, judged.faults, judged.steps) = (run.judgement, base.faults + holds, run.simulator.steps)
+    (judged.judgement, judged.faults, judged.steps) = (run.judgement, base.faults + named(holds), run.simulator.steps)
     trial.run = judged
     // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
     // Swapping the two triggers counts as a new order: it needs other delays, and so leads to other event swaps.
@@ -183,6 +183,11 @@ struct RaceSearch: Sendable {
         && (goal.access != nil || other.resource == goal.resource)
     }
     let kind = FaultKind.hold(setup.menu.end(gate.machine), until: goal.access?.step, times: times)
-    return setup.menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
+    return Fault(kind: kind, point: gate.point, nth: gate.nth, text: "")
+  }
+
+  /// Most reversals are duplicates or beyond the bounds, so a hold gets its text only when it is run.
+  private func named(_ holds: [Fault]) -> [Fault] {
+    holds.map { setup.menu.offer($0.kind, $0.point, $0.nth, .init(.hold, 0)).fault }
   }
 }

@@ -1,7 +1,6 @@
 import ClusterModel
 import GraphNodes
 import LabEngine
-import LabWorld
 import Primitives
 import ProgressGraph
 import Properties

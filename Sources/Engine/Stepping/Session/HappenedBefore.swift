@@ -1,6 +1,5 @@
 import ClusterModel
 import GraphNodes
-import LabWorld
 import MachineContract
 import Primitives
 import Simulation

@@ -5,7 +5,7 @@ import Results
 import Text
 
 /// One entry of a text report: problems with the same cause and fix, and the run that shows one of them.
-struct ProblemEntry {
+final class ProblemEntry {
   /// How much of an entry is printed. Every size names every place.
   enum Size {
     case full, withSource, withoutSource, placesAndFix, places
@@ -13,7 +13,12 @@ struct ProblemEntry {
 
   let problems: [Problem]
   /// The places of an imported design span many files, and are listed by file.
-  var isImported = false
+  let isImported: Bool
+
+  init(problems: [Problem], isImported: Bool = false) {
+    self.problems = problems
+    self.isImported = isImported
+  }
 
   /// The problem that is shown in full.
   var lead: Problem { problems[0] }
@@ -50,7 +55,7 @@ struct ProblemEntry {
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
     let related = lead.diagnostic?.related ?? []
-    let isBeside = { (other: Diagnostic.Related) in !lead.isAboutFile && other.span.file == lead.span?.file }
+    let isBeside = { (other: Diagnostic.Related) in !self.lead.isAboutFile && other.span.file == self.lead.span?.file }
     let elsewhere = related.filter { !isBeside($0) }.map {
       let place = "\($0.span.file ?? lead.design):\($0.span.line)" + (lead.isAboutFile ? ":\($0.span.column)" : "")
       return Excerpt.Note(label: "see", text: "\(place): \($0.message)")
@@ -117,7 +122,10 @@ struct ProblemEntry {
     }.joined(separator: ", ")
   }
 
-  private var story: [String]? {
+  /// Kept, because an entry is written in several sizes to find one that fits.
+  private lazy var story = tellStory()
+
+  private func tellStory() -> [String]? {
     guard let story = lead.witness.map({ Story(of: $1) }) ?? undeclared.map({ Story(of: $0, in: lead.trace) })
     else { return nil }
     return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text).withoutRepeats

@@ -6,12 +6,12 @@ public struct Boxed<Value> {
 
   public init(wrappedValue: Value) { storage = .create(minimumCapacity: 0) { _ in wrappedValue } }
 
+  /// Shares the storage of another box until the first write, so a default value needs no allocation.
+  public init(sharing other: Boxed) { self = other }
+
   /// An address, not a `_modify`: a coroutine that is not inlined allocates its frame.
   public var wrappedValue: Value {
-    @inline(__always) _read {
-      defer { extendLifetime(storage) }
-      yield address.pointee
-    }
+    @inline(__always) unsafeAddress { pointer }
     @inline(__always) unsafeMutableAddress {
       if !isKnownUniquelyReferenced(&storage) { unshare() }
       return address

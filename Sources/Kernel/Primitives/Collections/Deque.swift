@@ -23,10 +23,14 @@ public struct Deque<Element> {
 
   public mutating func append(_ element: consuming Element) {
     if !isKnownUniquelyReferenced(&storage) || header.pointee.first + count == header.pointee.room.upperBound {
-      relocate(before: 0, behind: count + 1)
+      makeRoomAtEnd()
     }
     (header.pointee.first + count).initialize(to: element)
     header.pointee.count += 1
+  }
+
+  public mutating func reserveCapacity(_ capacity: Int) {
+    if capacity > count { relocate(before: 0, behind: capacity - count) }
   }
 
   public mutating func insert(_ element: Element, at position: Int) {
@@ -72,11 +76,23 @@ public struct Deque<Element> {
   /// Removes the first element. Equivalent to `remove(at: 0)`, but short enough to be inlined.
   @inline(__always)
   public mutating func removeFirst() -> Element {
-    guard count > 0, isKnownUniquelyReferenced(&storage), header.pointee.room.count <= 64 else { return remove(at: 0) }
+    guard count > 0, isKnownUniquelyReferenced(&storage), header.pointee.room.count <= 8 &* count &+ 64 else {
+      return remove(at: 0)
+    }
     let first = header.pointee.first
     header.pointee.count -= 1
     header.pointee.first = header.pointee.count == 0 ? header.pointee.room.lowerBound : first + 1
     return first.move()
+  }
+
+  /// A queue of steady length slides back to the start of its buffer, and so allocates nothing.
+  @inline(never)
+  private mutating func makeRoomAtEnd() {
+    guard isKnownUniquelyReferenced(&storage), header.pointee.room.count > 2 * count else {
+      return relocate(before: 0, behind: count + 1)
+    }
+    header.pointee.room.lowerBound.moveInitialize(from: header.pointee.first, count: count)
+    header.pointee.first = header.pointee.room.lowerBound
   }
 
   /// Moves the elements to new, unshared storage with this much spare capacity on each side.
@@ -95,6 +111,7 @@ public struct Deque<Element> {
     storage = fresh
   }
 
+  @inline(__always)
   private func address(at position: Int) -> UnsafePointer<Element> {
     guard let header = storage?.header, position >= 0, position < header.count else {
       preconditionFailure("no such position")
@@ -113,12 +130,11 @@ extension Deque: RandomAccessCollection {
   public var endIndex: Int { count }
   public var count: Int { storage?.header.count ?? 0 }
 
+  public var isEmpty: Bool { count == 0 }
+
   /// Accesses an element in place, without a copy.
   public subscript(position: Int) -> Element {
-    @inline(__always) _read {
-      defer { extendLifetime(storage) }
-      yield address(at: position).pointee
-    }
+    @inline(__always) unsafeAddress { address(at: position) }
     @inline(__always) unsafeMutableAddress { mutableAddress(at: position) }
   }
 }

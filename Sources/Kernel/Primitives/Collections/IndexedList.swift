@@ -1,6 +1,6 @@
 /// An element of an `IndexedList`.
 public protocol Indexed {
-  /// The columns by which elements are looked up, numbered from 0.
+  /// The columns by which elements are looked up: at most five, numbered from 0.
   associatedtype Column: CaseIterable, RawRepresentable<Int>
 
   /// The element's key in a column, which need not be unique. Nil leaves the element out of that column's lookups.
@@ -39,17 +39,24 @@ public struct IndexedList<Element: Indexed> {
   }
 
   /// Mutates an element and updates the lookup index. This is the only safe way to change an element's keys.
+  @inline(__always)
   public mutating func update(at position: Int, _ change: (inout Element) -> Void) {
     guard index != nil else { return change(&elements[position]) }
-    let former = Element.Column.allCases.map { elements[position].key($0) }
+    updateIndexed(at: position, change)
+  }
+
+  private mutating func updateIndexed(at position: Int, _ change: (inout Element) -> Void) {
+    let former = InlineArray<5, UInt64?> { Element.Column(rawValue: $0).flatMap { elements[position].key($0) } }
     change(&elements[position])
     for column in Element.Column.allCases {
       let key = elements[position].key(column)
+      if key == former[column.rawValue] { continue }
       index?.wrappedValue.move(position, in: column.rawValue, from: former[column.rawValue], to: key)
     }
   }
 
   private mutating func extendIndex() {
+    precondition(Element.Column(rawValue: 5) == nil, "at most five columns")
     let known = index == nil ? 0 : count - 1
     if index == nil { index = Boxed(wrappedValue: ListIndex(columns: Element.Column.allCases.count)) }
     for position in known..<count {
@@ -111,6 +118,7 @@ extension IndexedList: RandomAccessCollection {
   public var startIndex: Int { 0 }
   public var endIndex: Int { elements.count }
   public var count: Int { elements.count }
+  public var isEmpty: Bool { elements.isEmpty }
 
   /// Accesses an element in place. Precondition: a mutation does not change the element's lookup keys.
   public subscript(position: Int) -> Element {

@@ -1,4 +1,4 @@
-/// A dictionary that hashes by fingerprint, at a fraction of the cost of the standard library's SipHash. No iteration.
+/// A dictionary that hashes by fingerprint, at a fraction of the cost of the standard library's SipHash.
 ///
 /// The table uses open addressing with linear probing, and is at most half full. Small buckets index a dense array of
 /// entries, so a failed lookup seldom reads an entry, and growing the table reads none.
@@ -17,11 +17,13 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
 
   public var count: Int { entries.count }
   public var isEmpty: Bool { entries.isEmpty }
+  /// In the order of insertion, as long as no key was removed.
+  public var keys: [Key] { entries.map { $0.key } }
 
   public subscript(key: Key) -> Value? {
     get {
       guard !isEmpty else { return nil }
-      let entry = Int(buckets[bucket(of: key, hash(key))].entry)
+      let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
       return entry < 0 ? nil : entries[entry].value
     }
     set {
@@ -39,28 +41,42 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
     return entries[entry].value
   }
 
+  /// The key's value, after inserting this one if it had none.
+  public mutating func value(for key: Key, default value: Value) -> Value {
+    let entry = entry(of: key, default: value)
+    return entries[entry].value
+  }
+
   /// Mutates a value in place.
   public mutating func update<Result>(_ key: Key, default value: Value, _ change: (inout Value) -> Result) -> Result {
     change(&entries[entry(of: key, default: value)].value)
   }
 
+  /// Mutates a value in place, if the key has one.
+  public mutating func updateExisting(_ key: Key, _ change: (inout Value) -> Void) {
+    guard !isEmpty else { return }
+    let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
+    if entry >= 0 { change(&entries[entry].value) }
+  }
+
   @discardableResult
   public mutating func removeValue(forKey key: Key) -> Value? {
     guard !isEmpty else { return nil }
-    let found = bucket(of: key, hash(key))
+    let found = bucket(of: key, key.lookupHash)
     let (entry, last) = (Int(buckets[found].entry), entries.count - 1)
     guard entry >= 0 else { return nil }
     vacate(found)
     if entry != last {
-      buckets[bucket(of: entries[last].key, hash(entries[last].key))].entry = Int32(entry)
-      entries.swapAt(entry, last)
+      buckets[bucket(of: entries[last].key, entries[last].key.lookupHash)].entry = Int32(entry)
+      let (value, moved) = (entries[entry].value, entries.removeLast())
+      entries[entry] = moved
+      return value
     }
     return entries.removeLast().value
   }
 
-  private func hash(_ key: Key) -> UInt32 { UInt32(truncatingIfNeeded: key.fingerprint) }
-
   /// The bucket that holds the key, or else the empty bucket where it would go.
+  @inline(__always)
   private func bucket(of key: Key, _ hash: UInt32) -> Int {
     let mask = buckets.count - 1
     var bucket = Int(hash) & mask
@@ -71,8 +87,8 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   }
 
   private mutating func entry(of key: Key, default value: Value) -> Int {
-    if 2 * entries.count >= buckets.count { grow() }
-    let hash = hash(key)
+    if 2 * entries.count >= buckets.count { grow(to: 2 * buckets.count) }
+    let hash = key.lookupHash
     let bucket = bucket(of: key, hash)
     if buckets[bucket].entry < 0 {
       buckets[bucket] = Bucket(hash: hash, entry: Int32(entries.count))
@@ -81,8 +97,13 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
     return Int(buckets[bucket].entry)
   }
 
-  private mutating func grow() {
-    var larger = Array(repeating: Bucket(), count: max(8, 2 * buckets.count))
+  public mutating func reserveCapacity(_ capacity: Int) {
+    if 2 * capacity > buckets.count { grow(to: 2 << (Int.bitWidth - capacity.leadingZeroBitCount)) }
+    entries.reserveCapacity(capacity)
+  }
+
+  private mutating func grow(to count: Int) {
+    var larger = Array(repeating: Bucket(), count: max(16, count))
     let mask = larger.count - 1
     for bucket in buckets where bucket.entry >= 0 {
       var place = Int(bucket.hash) & mask
@@ -90,6 +111,7 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
       larger[place] = bucket
     }
     buckets = larger
+    if entries.isEmpty { entries.reserveCapacity(8) }
   }
 
   /// Empties a bucket by shifting back the entries that probed past it, so that no probe ends early.
@@ -104,6 +126,12 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
       next = (next + 1) & mask
     }
     buckets[hole] = Bucket()
+  }
+}
+
+extension LookupTable: Equatable where Value: Equatable {
+  public static func == (left: LookupTable, right: LookupTable) -> Bool {
+    left.count == right.count && left.entries.allSatisfy { right[$0.key] == .some($0.value) }
   }
 }
 

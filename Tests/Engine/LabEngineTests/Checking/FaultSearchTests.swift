@@ -1,7 +1,6 @@
 import ClusterModel
 import GraphFile
 import GraphNodes
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph

@@ -2,7 +2,6 @@ import ClusterModel
 import Exploration
 import GraphNodes
 import LabTesting
-import LabWorld
 import Primitives
 import ProgressGraph
 import Simulation

@@ -1,7 +1,6 @@
 import Checking
 import ClusterModel
 import GraphNodes
-import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph

@@ -1,5 +1,4 @@
 import GraphNodes
-import LabWorld
 import ProgressGraph
 import Results
 import Testing

@@ -1,4 +1,3 @@
-public import GraphNodes
 public import IdealLog
 public import LogContract
 public import MachineContract
@@ -6,16 +5,17 @@ public import Primitives
 
 /// Any machine of a graph's cluster: the one closed enum over all of them.
 ///
-/// Below this target everything is generic over its machine; here the types meet, and node messages carry the messages
+/// The kernel and the logs are generic over their machine; here the types meet, and node messages carry the messages
 /// of the logs. A replica's own messages stay its protocol's.
 public enum LabMachine: Equatable, Sendable {
   case node(CopyOnWrite<NodeMachine>)
   case broker(CopyOnWrite<BrokerMachine>)
   case replica(Replica)
-  case ideal(IdealMachine<Record>)
+  case ideal(Boxed<IdealMachine<Record>>)
 
-  init(_ node: NodeMachine) { self = .node(CopyOnWrite(node)) }
-  init(_ broker: BrokerMachine) { self = .broker(CopyOnWrite(broker)) }
+  public init(_ node: NodeMachine) { self = .node(CopyOnWrite(node)) }
+  public init(_ ideal: IdealMachine<Record>) { self = .ideal(Boxed(wrappedValue: ideal)) }
+  public init(_ broker: BrokerMachine) { self = .broker(CopyOnWrite(broker)) }
 
   // For reading only: snapshots share these objects.
   public var node: NodeMachine? { if case .node(let node) = self { node.shared } else { nil } }
@@ -59,14 +59,25 @@ public enum LabStore: Equatable, Sendable {
   case broker
   case replica(Replica.Store)
   case ideal(IdealStore<Record>)
-}
 
-/// Outboxes of the machines inside, used again at every step.
-public struct LabWorkspace: Sendable {
-  var node = Outbox<NodeMachine>()
-  var broker = Outbox<BrokerMachine>()
-  var replica = Outbox<Replica>()
-  var ideal = Outbox<IdealMachine<Record>>()
+  fileprivate mutating func absorb(_ write: LabWrite) {
+    // Consumed, because a copy that the enum keeps alive would make each append copy the log.
+    switch consume self {
+    case .node(var store):
+      guard case .node(let write) = write else { preconditionFailure("a log's write to a node's store") }
+      store.absorb(write)
+      self = .node(store)
+    case .replica(var store):
+      guard case .replica(let write) = write else { preconditionFailure("another machine's write to a replica") }
+      Replica.absorb(write, into: &store)
+      self = .replica(store)
+    case .ideal(var store):
+      guard case .ideal(let write) = write else { preconditionFailure("another machine's write to an ideal log") }
+      IdealMachine.absorb(write, into: &store)
+      self = .ideal(store)
+    case .broker: preconditionFailure("a broker writes nothing")
+    }
+  }
 }
 
 extension LabMachine: Machine {
@@ -79,38 +90,14 @@ extension LabMachine: Machine {
 
   public static func makeWorkspace() -> LabWorkspace { LabWorkspace() }
 
-  public mutating func step(_ input: Input<LabMachine>, into out: inout Outbox<LabMachine>) {
-    // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
-    switch consume self {
-    case .node(var machine):
-      machine.update { $0.step(input, into: &out) }
-      self = .node(machine)
-    case .broker(var machine):
-      machine.update { $0.step(input, into: &out) }
-      self = .broker(machine)
-    case .replica(var machine):
-      machine.step(input, into: &out)
-      self = .replica(machine)
-    case .ideal(var machine):
-      machine.step(input, into: &out)
-      self = .ideal(machine)
-    }
-  }
-
-  public static func absorb(_ write: LabWrite, into store: inout LabStore) {
-    switch write {
-    case .node(let write): store.withNode { NodeMachine.absorb(write, into: &$0) }
-    case .replica(let write): store.withReplica { Replica.absorb(write, into: &$0) }
-    case .ideal(let write): store.withIdeal { IdealMachine.absorb(write, into: &$0) }
-    }
-  }
+  public static func absorb(_ write: LabWrite, into store: inout LabStore) { store.absorb(write) }
 
   public static func restart(from store: LabStore, previous: LabMachine) -> LabMachine {
     switch (previous, store) {
     case (.node(let old), .node(let store)): LabMachine(NodeMachine.restart(from: store, previous: old.shared))
-    case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(from: NoStore(), previous: old.shared))
+    case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(previous: old.shared))
     case (.replica(let old), .replica(let store)): .replica(.restart(from: store, previous: old))
-    case (.ideal(let old), .ideal(let store)): .ideal(.restart(from: store, previous: old))
+    case (.ideal(let old), .ideal(let store)): LabMachine(IdealMachine.restart(from: store, previous: old.wrappedValue))
     case (.node, _), (.broker, _), (.replica, _), (.ideal, _):
       preconditionFailure("a machine and its store are of one kind")
     }
@@ -137,14 +124,16 @@ extension LabMachine: Machine {
     if case .node = message { true } else { false }
   }
 
+  public static func work(in message: LabMessage) -> (root: UInt64, path: UInt64)? { message.work }
+  public static func root(of operation: NodeOperation) -> UInt64? { operation.root }
+
   public static func miss(_ operation: NodeOperation) -> MissedOperation<LabMachine>? {
-    NodeMachine.miss(operation).map { missed in
-      MissedOperation(write: missed.write.map { .node($0) }, observation: missed.observation)
-    }
+    NodeMachine.miss(operation)
   }
 
+  @inlinable @inline(__always)
   public static func isInstant(_ message: LabMessage) -> Bool {
-    if case .node(let message) = message { NodeMachine.isInstant(message) } else { false }
+    if case .node(.instant) = message { true } else { false }
   }
 
   public static func bounce(_ message: LabMessage, hasCrashed: Bool) -> LabMessage? {
@@ -162,12 +151,12 @@ extension LabMachine: Machine {
 
   public func claim(on message: LabMessage?) -> Claim {
     guard case .node(let node) = self else { preconditionFailure("only nodes have instances") }
-    return node.shared.claim(on: message.map(NodeMachine.message))
+    return node.shared.claim(on: message?.forNode)
   }
 
   public mutating func learn(_ write: LabWrite) {
     guard case .node(var node) = consume self else { preconditionFailure("only nodes share a store") }
-    node.update { $0.learn(NodeMachine.write(write)) }
+    if case .node(let write) = write { node.update { $0.learn(write) } } else { misrouted() }
     self = .node(node)
   }
 
@@ -178,6 +167,14 @@ extension LabMachine: Machine {
   public func catchUpAfterPause() -> LabTimer? { node?.catchUpAfterPause().map { .node($0) } }
 
   public var isIdle: Bool { node?.isIdle ?? true }
+
+  @inlinable @inline(__always)
+  public static func hash(of timer: LabTimer) -> UInt32 {
+    // The timers of units are most of all timers, and their serials are consecutive.
+    if case .node(.unit(let serial)) = timer { return 3 &* serial }
+    if case .node(.timeout(let serial)) = timer { return 3 &* serial &+ 1 }
+    return if case .node(.resend(let serial)) = timer { 3 &* serial &+ 2 } else { timer.lookupHash }
+  }
 
   public func role(of timer: LabTimer) -> TimerRole {
     if case .node(let timer) = timer, case .node(let node) = self { return node.shared.role(of: timer) }
@@ -199,7 +196,7 @@ extension LabMachine: Machine {
     case .node(let machine): machine.shared.feed(into: &fingerprinter)
     case .broker(let machine): machine.shared.feed(into: &fingerprinter)
     case .replica(let machine): machine.feed(into: &fingerprinter)
-    case .ideal(let machine): machine.feed(into: &fingerprinter)
+    case .ideal(let machine): machine.wrappedValue.feed(into: &fingerprinter)
     }
   }
 }

@@ -1,0 +1,198 @@
+public import Primitives
+public import ProgressGraph
+
+/// Plain values that are precomputed from the design, for use in every action.
+///
+/// To get them from the `Graph` takes searches, and copies of values that hold strings and arrays.
+struct DesignRows: Sendable {
+  /// Indexed by `StepID`.
+  let steps: [StepRow]
+  let retries: [RetryRow]
+  /// Indexed by `HandlerID`.
+  let handlers: [HandlerRow]
+  /// Indexed by `NodeID`.
+  let nodes: [NodeRow]
+  /// Indexed by `ChannelID`.
+  let channels: [ChannelRow]
+  /// Indexed like `Deployment.consumers`.
+  let consumers: [[ConsumerRow]]
+  /// Indexed by `NameID`: true for a key that differs on every attempt.
+  let isFresh: [Bool]
+
+  init(_ graph: Graph, consumers: [[NodeID]], impliedEffects: [HandlerID: NameID]) {
+    steps = graph.stepIDs.map { StepRow($0, in: graph) }
+    retries = graph.stepIDs.map { RetryRow($0, in: graph) }
+    handlers = graph.handlerIDs.map { handler in
+      let isTimed = graph[graph[handler].node].attemptKeeper == .server && !graph.stepsWithLatency(in: handler).isEmpty
+      return HandlerRow(impliedEffect: impliedEffects[handler], hasLatencyInSteps: isTimed)
+    }
+    nodes = graph.nodeIDs.map { NodeRow($0, in: graph) }
+    channels = graph.channels.map { ChannelRow(hold: $0.hold, sendMemory: $0.sendMemory, isOrdered: $0.isOrdered) }
+    self.consumers = zip(graph.channelIDs, consumers).map { channel, nodes in
+      nodes.map { ConsumerRow($0, of: channel, in: graph) }
+    }
+    isFresh = graph.names.indices.map { graph.isFresh(NameID($0)) }
+  }
+}
+
+public struct StepRow: Sendable {
+  /// Nil for a step that is not a call.
+  public let call: CallRow?
+  /// As `Graph.serverTimeout`.
+  public let serverTimeout: SimDuration?
+  let undo: StepID?
+  let isRecorded: Bool
+  let isWait: Bool
+  /// The database row that the step reads or writes.
+  public let row: (name: NameID, field: NameID, isRead: Bool, isConditional: Bool)?
+
+  init(_ id: StepID, in graph: Graph) {
+    let step = graph[id]
+    call = if case .call(let call) = step.verb { CallRow(call) } else { nil }
+    serverTimeout = graph.serverTimeout(of: id)
+    undo = step.undo
+    row = step.row.flatMap { access in step.rowName.map { ($0, access.field, step.readsRow, access.isConditional) } }
+    isRecorded = step.isRecorded
+    isWait = if case .wait = step.verb { true } else { false }
+  }
+}
+
+public struct CallRow: Sendable {
+  public let target: NodeID
+  public let isAwaited: Bool
+  public let isReliable: Bool
+  /// True for a call with a retry budget, a circuit breaker or a cache.
+  public let isGuarded: Bool
+  let hasBreaker: Bool
+  let joinsEarlierAttempt: Bool
+  let acceptsLateResult: Bool
+  let handler: HandlerID
+  let key: NameID?
+  let timeout: SimDuration
+
+  init(_ call: Call) {
+    target = call.target
+    isAwaited = call.isAwaited
+    isReliable = call.isReliable
+    hasBreaker = call.policy.breaker != nil
+    isGuarded = hasBreaker || call.policy.budget != nil || call.cache != nil
+    joinsEarlierAttempt = call.lateResult == .joins
+    acceptsLateResult = call.lateResult != .ignored
+    handler = call.handler
+    key = call.key
+    timeout = call.timeout
+  }
+}
+
+/// What follows a failure of a step. The fields are those of `Graph.retry`, `backoff` and `limitedRetries`.
+public struct RetryRow: Sendable {
+  public let backoff: Backoff
+  public let limitedRetries: Int?
+  /// Indexed by `ErrorKind.caseIndex`.
+  let byKind: [Retry]
+  let countsKindsApart: Bool
+
+  init(_ step: StepID, in graph: Graph) {
+    backoff = graph.backoff(of: step)
+    limitedRetries = graph.limitedRetries(of: step)
+    byKind = ErrorKind.allCases.map { graph.retry(of: step, after: $0) }
+    countsKindsApart = graph.policy(of: step).byKind != nil
+  }
+}
+
+struct HandlerRow: Sendable {
+  /// What a call to an external without steps counts as.
+  let impliedEffect: NameID?
+  /// True if the attempts that a workflow server times spend the node's latency.
+  let hasLatencyInSteps: Bool
+}
+
+struct NodeRow: Sendable {
+  let startHandler: HandlerID?
+  /// The most units that one instance works on at once.
+  let concurrency: Int
+  let machineCount: Int
+  let holdsNoThread: Bool
+
+  init(_ id: NodeID, in graph: Graph) {
+    startHandler = graph.startHandler(of: id)
+    machineCount = graph[id].machineCount
+    holdsNoThread = graph[id].holdsNoThread
+    concurrency = graph[id].handlers.flatMap { graph[$0].readers }.compactMap(\.concurrency)
+      .reduce(graph[id].concurrency, max)
+  }
+}
+
+struct ChannelRow: Sendable {
+  let hold: SimDuration
+  let sendMemory: SendMemory
+  let isOrdered: Bool
+}
+
+/// A node as the consumer of one channel.
+public final class ConsumerRow: Sendable {
+  public let reader: Reader
+  /// The deliveries after which a record is dropped or parked; nil for no limit.
+  public let deliveryLimit: Int?
+  let fateAtLimit: PoisonPolicy
+  /// Nil for the target of an invocation, whose call names the handler.
+  let handler: HandlerID?
+  /// How many deliveries all instances hold at once, and how many of them they work on.
+  let capacity: Int
+  let places: Int
+
+  init(_ id: NodeID, of channel: ChannelID, in graph: Graph) {
+    let node = graph[id]
+    reader = graph.reader(id, of: channel)
+    deliveryLimit = reader.limit(at: node)?.deliveries
+    fateAtLimit = reader.limit(at: node)?.then ?? .block
+    handler = node.handlers.first { graph[$0].triggers.contains(.channel(channel)) }
+    let isUnlimited = node.holdsNoThread && reader.concurrency == nil
+    places = isUnlimited ? .max : (reader.concurrency ?? node.concurrency) * node.instances
+    capacity = isUnlimited ? .max : places + reader.prefetch * node.instances
+  }
+}
+
+extension Node {
+  /// A person does not queue behind another, and a suspended durable run holds no thread.
+  fileprivate var holdsNoThread: Bool { kind == .client || work == .durable }
+}
+
+/// Reads rows and settings in place. An address is valid while the deployment lives, because it never changes.
+extension Deployment {
+  public subscript(step: StepID) -> StepRow { @inline(__always) get { rows.steps[step.index] } }
+  public subscript(retriesOf step: StepID) -> RetryRow { @inline(__always) get { rows.retries[step.index] } }
+  subscript(channel: ChannelID) -> ChannelRow { @inline(__always) get { rows.channels[channel.index] } }
+  subscript(node: NodeID) -> Node { @inline(__always) unsafeAddress { address(of: node) } }
+
+  @inline(__always)
+  func address(of node: NodeID) -> UnsafePointer<Node> { graph.nodes.address(at: node.index) }
+
+  @inline(__always)
+  func address(of channel: ChannelID) -> UnsafePointer<Channel> { graph.channels.address(at: channel.index) }
+
+  public func consumer(_ node: NodeID, of channel: ChannelID) -> ConsumerRow {
+    guard let position = consumers[channel.index].firstIndex(of: node) else { return compile(node, of: channel) }
+    return rows.consumers[channel.index][position]
+  }
+
+  func reader(_ handler: HandlerID, of channel: ChannelID) -> Reader {
+    let row = consumer(graph[handler].node, of: channel)
+    return row.handler == handler ? row.reader : graph.reader(handler, of: channel)
+  }
+
+  /// The engine delivers to any node, so its consumers have no rows.
+  @inline(never)
+  private func compile(_ node: NodeID, of channel: ChannelID) -> ConsumerRow {
+    ConsumerRow(node, of: channel, in: graph)
+  }
+}
+
+extension Array {
+  /// For an `unsafeAddress` accessor, which reads a large element without a copy. Valid until the array is changed.
+  @inline(__always)
+  func address(at position: Int) -> UnsafePointer<Element> {
+    precondition(position >= 0 && position < count, "no such position")
+    return withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped } + position
+  }
+}

@@ -1,0 +1,35 @@
+import GraphNodes
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Simulation
+
+/// Runs a large load in bounded memory, for callers that need only `judgement`, `stateHash` and `progress`.
+extension Execution {
+  var cohorts: CohortJudge? { judging.cohorts }
+
+  mutating func forgetFinishedWork() {
+    precondition(simulator.steps == 0, "the cohorts have to see the whole run")
+    // Patience depends on all work so far.
+    guard patience.steps == nil,
+      let cohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: plannedFacts)
+    else { return }
+    judging = .cohorts(Boxed(wrappedValue: cohorts))
+  }
+
+  /// True if only the same run without forgetting can be judged.
+  var hasForgottenTooMuch: Bool { cohorts.map { $0.isMistaken || isEndless } ?? false }
+
+  /// Does a whole run with `forgetFinishedWork`, and again without if that was too much.
+  mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
+    let start = self
+    forgetFinishedWork()
+    while ending == nil, !hasForgottenTooMuch {
+      finish(atStep: simulator.steps + 16 * Self.stepsPerQuestion, pace: pace)
+    }
+    guard hasForgottenTooMuch else { return }
+    self = start
+    finish(pace: pace)
+  }
+}

@@ -1,0 +1,59 @@
+import MachineContract
+import Primitives
+import Properties
+
+/// Who judges a run: one judge that remembers all work, or cohorts that forget the finished work of a large load.
+enum RunJudge: Sendable {
+  case one(WorkJudge)
+  case cohorts(Boxed<CohortJudge>)
+
+  @inline(__always)
+  mutating func observe(_ observation: WorkObservation, on machine: MachineID, at step: RunStep) {
+    switch consume self {
+    case .one(var judge):
+      judge.observe(observation, on: machine, step: step.number, at: step.time)
+      self = .one(judge)
+    case .cohorts(var cohorts):
+      cohorts.wrappedValue.observe(observation, on: machine, step: step.number, at: step.time)
+      self = .cohorts(cohorts)
+    }
+  }
+
+  mutating func noteLostMemory(of node: NodeID, on machine: MachineID, step: Int) {
+    switch consume self {
+    case .one(var judge):
+      judge.noteLostMemory(of: node, on: machine, step: step)
+      self = .one(judge)
+    case .cohorts(var cohorts):
+      cohorts.wrappedValue.noteLostMemory(of: node, on: machine, step: step)
+      self = .cohorts(cohorts)
+    }
+  }
+
+  /// The judge of the whole run. With cohorts, it has seen nothing.
+  var whole: WorkJudge {
+    switch self {
+    case .one(let judge): judge
+    case .cohorts(let cohorts): cohorts.wrappedValue.blank
+    }
+  }
+
+  var cohorts: CohortJudge? { if case .cohorts(let cohorts) = self { cohorts.wrappedValue } else { nil } }
+
+  var deepestCalls: Int {
+    switch self {
+    case .one(let judge): judge.deepestCalls
+    case .cohorts(let cohorts): cohorts.wrappedValue.deepestCalls
+    }
+  }
+
+  var dependsOnLogs: Bool { cohorts?.dependsOnLogs ?? whole.dependsOnLogs }
+  var appliedEffects: UInt64 { cohorts?.appliedEffects ?? whole.appliedEffects }
+  var progress: [WorkflowProgress] { cohorts?.progress() ?? whole.progress() }
+
+  func hasComeRound(_ unit: WorkUnit) -> Bool { cohorts?.hasComeRound(unit) ?? whole.hasComeRound(unit) }
+
+  func verdict(settled: Bool, facts: RunFacts) -> Judgement {
+    cohorts?.verdict(settled: settled, facts: facts) ?? whole.verdict(settled: settled, facts: facts)
+  }
+}

@@ -80,7 +80,7 @@ struct ChainOfFive {
     let duration = processorSeconds {
       var simulator = Simulator(Cluster(deployment), timing: timing, seed: 1, actions: actions, faults: [])
       while simulator.hurry(until: .distantFuture) == nil {
-        if isCounting { visits += simulator.cues.count(where: isEndOfVisit) }
+        if isCounting { visits += endedVisits(in: simulator.record) }
       }
       steps = simulator.steps
     }
@@ -90,8 +90,8 @@ struct ChainOfFive {
     return Outcome(modelEvents: 6 * requests, kernelEvents: steps, seconds: duration)
   }
 
-  private static func isEndOfVisit(_ cue: Cue<LabMachine>) -> Bool {
-    if case .observed(_, .work(.replied(_, nil))) = cue { true } else { false }
+  private static func endedVisits(in record: ActionRecord<LabMachine>) -> Int {
+    record.outbox.work.indices.count { if case .replied(_, nil) = record.outbox.work[$0] { true } else { false } }
   }
 
   /// Reads a peer's line of `name=number` words.

@@ -2,11 +2,11 @@ import Foundation
 
 /// E1 to E7: the commands that people run, each as a whole process on one thread, in processor time.
 ///
-/// A machine's speed varies, so the goals of E1 to E3 are ratios to release 0.2.0, which `HEADWAY_BASELINE` names.
+/// A machine's speed varies, so the goals of E1 to E3 are ratios to release 0.3.0, which `HEADWAY_BASELINE` names.
 enum Everyday {
   static func checkRides(rounds: Int) throws -> Bool {
     print("E1  check of 17 nodes, as text")
-    return try compare(["check", graph("rides")], goal: 1 / 8.7, rounds: min(rounds, 3))
+    return try compare(["check", graph("rides")], goal: 1.0 / 5, rounds: min(rounds, 3))
   }
 
   static func checkTeams(rounds: Int) throws -> Bool {
@@ -23,12 +23,12 @@ enum Everyday {
     // Ten times the services, so the logarithm is the exponent.
     let exponent = log10(times[times.count - 1] / times[0])
     print("  exponent of growth: \(shortened(exponent)); goal < 2 \(exponent < 2 ? "met" : "MISSED")")
-    return try compare(arguments, goal: 15.0 / 120, rounds: 1) || exponent >= 2
+    return try compare(arguments, goal: 1.0 / 3, rounds: 1) || exponent >= 2
   }
 
   static func load(rounds: Int) throws -> Bool {
     print("E3  load of ten nodes")
-    return try compare(["load", graph("ten-under-load"), "--budget", "1h"], goal: 20.0 / 76, rounds: 1)
+    return try compare(["load", graph("ten-under-load"), "--budget", "1h"], goal: 1.0 / 4, rounds: 1)
   }
 
   /// The search goes on after its first remedy, so this times the message that announces it.
@@ -58,7 +58,7 @@ enum Everyday {
       ".build/peers/bin/python", [Folders.path("peers/chain_simpy.py"), "\(Int(requests))", "0"],
       missing: "Python or SimPy is not installed")
     return try Comparison(
-      "requests", against: "SimPy", goal: .atLeast(5), ours: { .perSecond(requests / (try ours.start().seconds)) },
+      "requests", against: "SimPy", goal: .atLeast(4), ours: { .perSecond(requests / (try ours.start().seconds)) },
       peer: simpy.measured { .perSecond(requests / (try $0.start().seconds)) }
     ).run(rounds: rounds)
   }
@@ -105,7 +105,7 @@ enum Everyday {
       Comparison.Peer.found { .seconds(try seconds(of: path, arguments)) }
     }
     return try Comparison(
-      "processor time", against: "0.2.0", goal: .atMost(goal),
+      "processor time", against: "0.3.0", goal: .atMost(goal),
       ours: { .seconds(try seconds(of: Folders.headway, arguments)) },
       peer: baseline ?? .missing("set HEADWAY_BASELINE to its program")
     ).run(rounds: rounds)

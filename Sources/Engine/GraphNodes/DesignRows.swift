@@ -64,6 +64,8 @@ public struct CallRow: Sendable {
   /// True for a call with a retry budget, a circuit breaker or a cache.
   public let isGuarded: Bool
   let hasBreaker: Bool
+  /// True unless `on_error` is `fail`.
+  let hasFallback: Bool
   let joinsEarlierAttempt: Bool
   let acceptsLateResult: Bool
   let handler: HandlerID
@@ -73,6 +75,7 @@ public struct CallRow: Sendable {
   init(_ call: Call) {
     target = call.target
     isAwaited = call.isAwaited
+    hasFallback = call.onError != .fail
     isReliable = call.isReliable
     hasBreaker = call.policy.breaker != nil
     isGuarded = hasBreaker || call.policy.budget != nil || call.cache != nil
@@ -91,12 +94,16 @@ public struct RetryRow: Sendable {
   /// Indexed by `ErrorKind.caseIndex`.
   let byKind: [Retry]
   let countsKindsApart: Bool
+  let hasBudget: Bool
+  let pausesWhenExhausted: Bool
 
   init(_ step: StepID, in graph: Graph) {
     backoff = graph.backoff(of: step)
     limitedRetries = graph.limitedRetries(of: step)
     byKind = ErrorKind.allCases.map { graph.retry(of: step, after: $0) }
     countsKindsApart = graph.policy(of: step).byKind != nil
+    hasBudget = if case .call(let call) = graph[step].verb { call.policy.budget != nil } else { false }
+    pausesWhenExhausted = graph.policy(of: step).exhausted == .pause
   }
 }
 

@@ -109,8 +109,7 @@ extension NodeMachine {
 
   /// Takes one retry from the call's retry budget, if it has one. Returns false if the budget is used up.
   func spendRetry(of step: StepID) -> Bool {
-    guard case .call(let call) = graph[step].verb, call.policy.budget != nil else { return true }
-    return guards[step].spendRetry()
+    !deployment[retriesOf: step].hasBudget || guards[step].spendRetry()
   }
 
   // MARK: Breaker

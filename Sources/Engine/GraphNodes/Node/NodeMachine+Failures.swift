@@ -16,7 +16,7 @@ extension NodeMachine {
       note(error: nil, of: units[unit].work, into: &out)
     }
     if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
-    guard case .call(let call) = graph[step].verb, call.onError != .fail else {
+    guard deployment[step].call?.hasFallback == true, case .call(let call) = graph[step].verb else {
       return failUnit(unit, step, reason, into: &out)
     }
     if call.onError == .ignore { return completeStep(unit, into: &out) }
@@ -31,7 +31,7 @@ extension NodeMachine {
 
   private func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
     // The workflow engine has already retried a `reliable` call, so a non-durable caller does not retry it again.
-    if case .call(let call) = graph[step].verb, call.isReliable, node.work != .durable { return false }
+    if deployment[step].call?.isReliable == true, node.work != .durable { return false }
     let retry = deployment[retriesOf: step].byKind[kind.caseIndex]
     guard deployment[retriesOf: step].countsKindsApart, retry != .forever else {
       return retry.allowsAnother(after: units[unit].attempts.retries)
@@ -61,10 +61,9 @@ extension NodeMachine {
   // MARK: Waiting for a person
 
   private func pauses(at step: StepID, _ unit: Int) -> Bool {
-    guard node.work == .durable, graph.policy(of: step).exhausted == .pause else { return false }
+    guard node.work == .durable, deployment[retriesOf: step].pausesWhenExhausted else { return false }
     // The journal records a suspension like a `wait` at that step, so a real `wait` step cannot be suspended.
-    if case .wait = graph[step].verb { return false }
-    return true
+    return !deployment[step].isWait
   }
 
   private func recordSuspension(at step: StepID, _ unit: Int, into out: inout LabOutbox) {

@@ -8,7 +8,7 @@ package import Primitives
 /// same work undone, so the longest represents them all. It also outlasts the most deduplication windows.
 package struct Deadlines: Sendable {
   /// Identifies one series of attempts: those of one call, or the deliveries of one record to one consumer.
-  private struct Key: Hashable {
+  private struct Key: Equatable, Fingerprintable {
     var step: StepID?
     var channel: ChannelID?
     var consumer: NodeID?
@@ -16,6 +16,13 @@ package struct Deadlines: Sendable {
 
     init(_ unit: WorkUnit, _ step: StepID) { (self.step, root) = (step, unit.root) }
     init(_ record: StoredTrigger) { (channel, consumer, root) = (record.channel, record.consumer, record.root) }
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(root)
+      fingerprinter.feed(step?.index ?? -1)
+      fingerprinter.feed(channel?.index ?? -1)
+      fingerprinter.feed(consumer?.index ?? -1)
+    }
   }
 
   private struct Work: Hashable {
@@ -42,12 +49,12 @@ package struct Deadlines: Sendable {
     let end: SimInstant
   }
 
-  private var positions: [Key: Int] = [:]
+  private var positions = LookupTable<Key, Int>()
   private var attempts: [Attempts] = []
   private var windows: [Window] = []
   /// The series of attempts that reached their retry limit and were then started again by an upstream retry.
   private var exhausted: [Attempts] = []
-  private var passed: Set<Key> = []
+  private var passed = LookupTable<Key, Bool>()
   /// The work that has been killed at its `max_runtime`, each with the position in `windows` of its latest repetition.
   private var killed: [Work: Int?] = [:]
   /// How many kills between the first and the last gave no length.
@@ -112,10 +119,9 @@ package struct Deadlines: Sendable {
   }
 
   private mutating func position(of key: Key) -> Int {
-    if let known = positions[key] { return known }
-    positions[key] = attempts.count
-    attempts.append(Attempts())
-    return attempts.count - 1
+    let position = positions.value(for: key, default: attempts.count)
+    if position == attempts.count { attempts.append(Attempts()) }
+    return position
   }
 
   private mutating func begin(attempt number: Int, of key: Key, at now: SimInstant) {
@@ -154,7 +160,7 @@ package struct Deadlines: Sendable {
   }
 
   private mutating func pass(_ key: Key?, at now: SimInstant) {
-    if let key, !passed.insert(key).inserted { return }
+    if let key, passed.updateValue(true, forKey: key) != nil { return }
     let quiet = now - lastEvent
     if quiet > Self.reaction {
       windows.append(Window(start: now + SimDuration(microseconds: quiet.microseconds / -4), end: now))

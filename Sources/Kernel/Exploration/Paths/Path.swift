@@ -20,6 +20,8 @@ public struct Path<Rules: Model>: Sendable {
   /// For each action taken so far, its index in the list of actions that were possible at that point.
   public private(set) var taken: [Int] = []
   private var scratch = Cluster<M>.Scratch()
+  /// For trial deliveries. Kept, because a new one costs as much as a delivery.
+  private var probe = Cluster<M>.Scratch()
 
   /// Starts a path at the given state. The machines of `cluster` must already have been started.
   public init(_ model: Rules, from cluster: Cluster<M>, _ environment: Rules.Environment, _ history: Rules.History) {
@@ -73,7 +75,7 @@ public struct Path<Rules: Model>: Sendable {
         }
       case .action(let action, let cost): choices.append(Choice(action: action, cost: cost))
       case .whenQuiet(let action):
-        if isQuiet == nil { isQuiet = noDeliveryChangesAnything }
+        if isQuiet == nil { isQuiet = noDeliveryChangesAnything() }
         if isQuiet == true { choices.append(Choice(action: action, cost: nil)) }
       case .messageFaults(let drop, let duplicate):
         for id in cluster.inFlightIDs {
@@ -88,13 +90,12 @@ public struct Path<Rules: Model>: Sendable {
     cluster.receiver(of: id).map { !cluster[$0].isPaused } ?? false
   }
 
-  private var noDeliveryChangesAnything: Bool {
-    var scratch = Cluster<M>.Scratch()
-    return cluster.inFlightIDs.allSatisfy { id in
+  private mutating func noDeliveryChangesAnything() -> Bool {
+    cluster.inFlightIDs.allSatisfy { id in
       guard let receiver = cluster.receiver(of: id), isDeliverable(id) else { return true }
       var after = cluster
-      after.apply(.deliver(id), into: &scratch)
-      return scratch.events.allSatisfy { $0.fitsIdleDelivery }
+      after.apply(.deliver(id), into: &probe)
+      return probe.events.allSatisfy { $0.fitsIdleDelivery }
         && after.fingerprint(of: receiver) == cluster.fingerprint(of: receiver)
     }
   }

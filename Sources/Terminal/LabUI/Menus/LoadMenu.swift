@@ -10,31 +10,37 @@ import Stepping
 extension AppState {
   /// The menu of load search results. Choosing a result opens its run; choosing a remedy opens the design's file.
   func menu(_ study: LoadStudy) -> Menu {
-    func item(_ label: String, _ trial: LoadStudy.Trial) -> Menu.Item {
+    func item(_ label: String, _ trial: LoadStudy.Trial, as identity: String) -> Menu.Item {
       Menu.Item(
         label: label, detail: ([trial.plan.load.written] + trial.plan.faults.map(\.text)).joined(separator: "  "),
         effect: .command(.start(trial.plan)),
-        refusal: trial.seed == seed ? nil : "reopen the lab with --seed \(trial.seed)")
+        refusal: trial.seed == seed ? nil : "reopen the lab with --seed \(trial.seed)"
+      ).identified(as: identity)
     }
     var items = [study.smallest].compactMap(\.self).compactMap { found in
-      found.trial.map { item("smallest disturbance at \($0.rate.written): \(found.disturbance.words)", $0) }
+      found.trial.map {
+        item("smallest disturbance at \($0.rate.written): \(found.disturbance.words)", $0, as: "smallest")
+      }
     }
     let others = study.findings.compactMap { found in
       found.trial.flatMap { $0.hasFailed ? nil : (found.disturbance, $0) }
     }
-    items += study.staysDown.map { item("\(study.words(for: $1)): \($0.words)", $1) }
+    items += study.staysDown.map { item("\(study.words(for: $1)): \($0.words)", $1, as: $0.words) }
     items += study.help.compactMap { help in
       help.trial.map {
         Menu.Item(
           label: "\(help.remedy.words) recovers at \($0.rate.written)", detail: "Enter opens the file",
-          effect: .action(.editSource), refusal: refusal(of: .editSource))
+          effect: .action(.editSource), refusal: refusal(of: .editSource)
+        ).identified(as: help.remedy.words)
       }
     }
-    items += others.map { item("\(study.words(for: $1)): \($0.words)", $1) }
+    items += others.map { item("\(study.words(for: $1)): \($0.words)", $1, as: $0.words) }
     if let sustained = study.sustained {
-      items.append(item("sustains \(sustained.rate.written) without a fault", sustained))
+      items.append(item("sustains \(sustained.rate.written) without a fault", sustained, as: "sustained"))
     }
-    if let failed = study.notSustained { items.append(item("does not sustain \(failed.rate.written)", failed)) }
+    if let failed = study.notSustained {
+      items.append(item("does not sustain \(failed.rate.written)", failed, as: "not sustained"))
+    }
     // While the search runs, new lines would change what a digit chooses.
     for rank in items.indices where study.unfinished.isEmpty {
       items[rank].key = Self.digit(rank)
@@ -52,11 +58,7 @@ extension AppState {
       guard case .menu(let old) = layers[position], old.isLoadStudy, case .menu(var new) = named(.menu(menu(study)))
       else { continue }
       if old.cursor > 0, let selected = old.selected {
-        // The rate before the colon changes when the search narrows it down.
-        let fault = selected.label.drop { $0 != ":" }
-        new.cursor =
-          new.items.firstIndex { $0.label == selected.label }
-          ?? new.items.lastIndex { $0.label.hasSuffix(fault) } ?? 0
+        new.cursor = new.items.firstIndex { $0.identity == selected.identity } ?? 0
       }
       layers[position] = .menu(new)
       return true
@@ -70,5 +72,13 @@ extension AppState {
     let events = history.events
     return events.indices.last { events[$0].step <= moment.step && events[$0].root != nil }.flatMap { events[$0].root }
       ?? 1
+  }
+}
+
+extension Menu.Item {
+  fileprivate func identified(as identity: String) -> Self {
+    var item = self
+    item.identity = identity
+    return item
   }
 }

@@ -39,6 +39,8 @@ public struct Menu: Sendable {
     /// Why it cannot be chosen now; nil if it can.
     public var refusal: String?
     public var verbs: [Verb] = []
+    /// What the line stands for, in a menu whose labels and order change while it is open.
+    var identity: String?
     /// One or two words for the key bar; empty for a line that the bar leaves out.
     var hint: String
     var style: Style

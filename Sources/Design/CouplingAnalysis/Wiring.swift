@@ -20,7 +20,7 @@ public struct WiredCall: Equatable, Sendable {
   public var isAfterReply: Bool
   /// At least 1; nil for ever.
   public var attempts: Int?
-  /// The caller replies only after this call returns. A durable caller counts only if somebody waits for its reply.
+  /// The caller replies only after this call returns. A durable caller counts only if its own caller awaits the reply.
   public var isBeforeAnswer: Bool
 
   /// The caller cannot reply while the callee is down.

@@ -30,8 +30,10 @@ extension Findings {
   private mutating func checkMixed(
     _ item: Item, _ scalar: [Shape.Scalar]?, _ list: Shape?, _ map: Shape?, key: Item?
   ) {
-    let alternatives = [scalar.map(expectation), list.map { _ in "a list" }, map.map { _ in "a map" }]
-      .compactMap { $0 }.joined(separator: " or ")
+    var alternatives: String {
+      [scalar.map(expectation), list.map { _ in "a list" }, map.map { _ in "a map" }].compactMap { $0 }
+        .joined(separator: " or ")
+    }
     if item.text != nil, let scalar { return checkScalar(item, scalar, alternatives: alternatives, key: key) }
     guard let shape = item.pairs != nil ? map : item.elements != nil ? list : nil else {
       return wrongType(item, alternatives, key: key)
@@ -207,8 +209,10 @@ extension Findings {
     return "put a space after the colon: `\(shortened(halves.joined(separator: ": ")))`"
   }
 
-  private mutating func checkScalar(_ item: Item, _ forms: [Shape.Scalar], alternatives: String?, key: Item?) {
-    let expected = alternatives ?? expectation(forms)
+  private mutating func checkScalar(
+    _ item: Item, _ forms: [Shape.Scalar], alternatives: @autoclosure () -> String?, key: Item?
+  ) {
+    var expected: String { alternatives() ?? expectation(forms) }
     guard let text = item.text else { return wrongType(item, expected, key: key) }
     var best: ScalarProblem = .otherType
     var form = forms[0]

@@ -8,13 +8,10 @@ extension Cluster {
   /// changed no other machine.
   ///
   /// - Returns: nil for an action that is not enabled.
-  public mutating func applyTellingLocality(_ action: Action<M>) -> (events: [Event<M>], isLocal: Bool)? {
-    var scratch = Scratch()
+  public mutating func applyTellingLocality(_ action: Action<M>, into scratch: inout Scratch) -> Bool? {
     let isAlone = machine(of: action).map { instances(of: $0).isEmpty } ?? true
     guard apply(action, into: &scratch) else { return nil }
-    return (
-      scratch.events, isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
-    )
+    return isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
   }
 
   /// The machine at which an action happens: for a message, its receiver. Nil if the message is no longer in flight.

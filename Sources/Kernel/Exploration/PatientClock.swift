@@ -41,7 +41,7 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
     case expiry(M.Timer)
     case restart
     /// Something that comes from outside, once.
-    case arrival(M.Operation)
+    case arrival(number: Int)
   }
 
   fileprivate struct Entry: Equatable, Sendable {
@@ -56,13 +56,18 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
   /// How long a machine that crashed stays down.
   private let restart: SimDuration
   private let isUntimed: Bool
+  /// By the number of an arrival. Kept apart, so that entries are plain values.
+  private let operations: [M.Operation]
 
   /// - Parameter arrivals: what comes from outside, and when.
   public init(
     restart: SimDuration = .seconds(1), arrivals: [(SimDuration, MachineID, M.Operation)] = [], isUntimed: Bool = false
   ) {
     (self.restart, self.isUntimed) = (restart, isUntimed)
-    entries = arrivals.map { Entry(machine: $1, kind: .arrival($2), remaining: isUntimed ? 0 : $0.microseconds) }
+    operations = arrivals.map { $0.2 }
+    entries = arrivals.enumerated().map { number, arrival in
+      Entry(machine: arrival.1, kind: .arrival(number: number), remaining: isUntimed ? 0 : arrival.0.microseconds)
+    }
   }
 
   public func agenda(_ cluster: Cluster<M>) -> Agenda {
@@ -77,9 +82,9 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
       }
     }
     var isBusy = !agenda.patient.isEmpty || cluster.inFlight.contains { !cluster[$0.to].isPaused }
-    var able = entries.enumerated().filter { $0.element.canHappen(in: cluster) }
+    var able = entries.enumerated().filter { $0.element.canHappen(in: cluster, operations) }
     for (position, entry) in isUntimed ? able : [] where entry.isUntimed(in: cluster) {
-      agenda.patient.append((entry.action, Turn(elapsed: 0, arrival: entry.isArrival ? position : nil)))
+      agenda.patient.append((entry.action(operations), Turn(elapsed: 0, arrival: entry.isArrival ? position : nil)))
       if !entry.isArrival { isBusy = true }
       able.removeAll { $0.offset == position }
     }
@@ -88,9 +93,9 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
     for (position, entry) in able {
       let turn = Turn(elapsed: entry.remaining == next ? entry.remaining : 0, arrival: entry.isArrival ? position : nil)
       if entry.remaining == now {
-        agenda.patient.append((entry.action, turn))
+        agenda.patient.append((entry.action(operations), turn))
       } else if entry.isTimer {
-        agenda.hasty.append((entry.action, turn))
+        agenda.hasty.append((entry.action(operations), turn))
       }
     }
     agenda.isAtRest = !isBusy && agenda.patient.isEmpty
@@ -159,20 +164,20 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
 }
 
 extension PatientClock.Entry {
-  fileprivate var action: Action<M> {
+  fileprivate func action(_ operations: [M.Operation]) -> Action<M> {
     switch kind {
     case .timer(let timer), .expiry(let timer): .fire(machine, timer)
     case .restart: .restart(machine)
-    case .arrival(let operation): .invoke(machine, operation)
+    case .arrival(let number): .invoke(machine, operations[number])
     }
   }
 
   /// What is due at a machine that is down waits until it is up.
-  fileprivate func canHappen(in cluster: Cluster<M>) -> Bool {
+  fileprivate func canHappen(in cluster: Cluster<M>, _ operations: [M.Operation]) -> Bool {
     switch kind {
     case .timer, .expiry: cluster[machine].isRunning
     case .restart: true
-    case .arrival(let operation): cluster[machine].isRunning || M.miss(operation) != nil
+    case .arrival(let number): cluster[machine].isRunning || M.miss(operations[number]) != nil
     }
   }
 
@@ -209,7 +214,7 @@ extension PatientClock: Fingerprintable {
       switch entry.kind {
       case .timer(let timer), .expiry(let timer): one.feed(timer)
       case .restart: one.feed(0 as UInt64)
-      case .arrival(let operation): one.feed(operation)
+      case .arrival(let number): one.feed(operations[number])
       }
       one.feed(UInt64(bitPattern: entry.remaining))
       sum &+= one.value

@@ -1,6 +1,7 @@
 import ClusterModel
 import MachineContract
 import Primitives
+import Synchronization
 
 /// Fills the search's lookup tables on a cache miss: decodes a state, calls the model, and encodes the result.
 extension ModelParts {
@@ -33,8 +34,10 @@ extension ModelParts {
     if let position = others.firstIndex(where: own.contains) { others.remove(at: position) }
     let before = cluster(links: row.links, inFlight: own + others) { row.slots[$0] }
     var after = before
-    guard let outcome = after.applyTellingLocality(action(for: input)) else { return Step.impossible }
-    guard outcome.isLocal || !mustBeLocal else { return Step.notLocal }
+    var scratch = scratches.withLock { $0.popLast() } ?? Cluster<M>.Scratch()
+    defer { scratches.withLock { $0.append(scratch) } }
+    guard let isLocal = after.applyTellingLocality(action(for: input), into: &scratch) else { return Step.impossible }
+    guard isLocal || !mustBeLocal else { return Step.notLocal }
     var changes: [(machine: Int, slot: UInt32)] = []
     for machine in row.slots.indices {
       let slot = after.slots.shared(at: machine)
@@ -42,7 +45,7 @@ extension ModelParts {
         changes.append((machine, number(of: slot, at: machine)))
       }
     }
-    return tables.steps.append(step(input, from: row, to: after, changes, outcome.events))
+    return tables.steps.append(step(input, from: row, to: after, changes, scratch.events))
   }
 
   private func environment(after step: Step, paying cost: UInt32, from row: PartRow) -> UInt32 {
@@ -68,16 +71,20 @@ extension ModelParts {
     var sent: [UInt32] = []
     for case .sent(let id) in happened { if let envelope = after[id] { sent.append(number(of: envelope)) } }
     let (links, takesMessage) = (number(of: after.severedLinks), input.verb == .deliver || input.verb == .drop)
-    let added = [links] + changes.map { $0.slot } + sent
-    let removed = [row.links] + changes.map { row.slots[$0.machine] } + (takesMessage ? [input.number] : [])
+    /// How the sum of this value over all parts changes.
+    func difference(_ value: (Part) -> UInt64) -> UInt64 {
+      var sum = value(tables.parts[links]) &- value(tables.parts[row.links])
+      for (machine, slot) in changes { sum &+= value(tables.parts[slot]) &- value(tables.parts[row.slots[machine]]) }
+      for message in sent { sum &+= value(tables.parts[message]) }
+      return takesMessage ? sum &- value(tables.parts[input.number]) : sum
+    }
     let keepsSlots = changes.allSatisfy {
       tables.parts[$0.slot].fingerprints[0] == tables.parts[row.slots[$0.machine]].fingerprints[0]
     }
-    func recorded(_ parts: [UInt32]) -> UInt64 { parts.reduce(0) { $0 &+ tables.parts[$1].recorded } }
     return Step(
       changes: tables.pool.list(changes), sent: tables.pool.list(sent),
-      difference: tables.pool.list(zip(sums(of: added), sums(of: removed)).map(&-)),
-      recordedDifference: recorded(added) &- recorded(removed), links: links,
+      difference: tables.pool.list(renamings.indices.map { renaming in difference { $0.fingerprints[renaming] } }),
+      recordedDifference: difference { $0.recorded }, links: links,
       environmentEvents: number(of: happened.filter { origin.model.environmentReads($0) }, after: input),
       historyEvents: number(of: happened.filter { origin.model.historyReads($0) }, after: input),
       takesMessage: takesMessage,

@@ -1,6 +1,7 @@
 import ClusterModel
 import MachineContract
 import Primitives
+import Synchronization
 
 /// Stores each distinct part of a search state (a machine's state, a message, ...) once, and gives it a number.
 public final class ModelParts<Rules: Model>: Sendable {
@@ -22,6 +23,8 @@ public final class ModelParts<Rules: Model>: Sendable {
   let costs = Interner<Rules.Cost>()
   let events = Interner<[Event<M>]>()
   let menus = Interner<[Enabled<M, Rules.Cost>]>()
+  /// Scratch records that are not in use, so that a step reuses the buffers of an earlier one.
+  let scratches = Mutex<[Cluster<M>.Scratch]>([])
 
   /// Creates the tables for a search that starts from the last state of the path `origin`.
   public init(from origin: Path<Rules>) {
@@ -73,21 +76,22 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   func number(of shared: SlotTable<M>.Shared, at machine: Int) -> UInt32 {
     // A crashed machine's fingerprint omits its memory. Many states differ only there, so hash it to avoid collisions.
-    let former = shared.slot.status == .up ? 0 : shared.slot.machine.fingerprint
-    let hash = shared.slot.fingerprint &+ former &+ UInt64(machine)
+    let slot = shared.slot
+    let former = slot.status == .up ? 0 : slot.machine.fingerprint
+    let hash = slot.fingerprint &+ former &+ UInt64(machine)
     return slots.number(
-      of: shared, hash: hash, isSame: { $0.slot.behaves(like: $1.slot) },
+      of: shared, hash: hash, isSame: { known, _ in known.slot.behaves(like: slot) },
       make: { value in
         var part = part(.slot, value) {
           $0.feed(MachineID(machine))
-          $0.feed(shared.slot)
+          $0.feed(slot)
         }
         var enabling = Self.fingerprinter(.view, .identity)
         enabling.feed(machine)
         var recorded = enabling
-        origin.model.feedEnabling(shared.slot, into: &enabling)
-        origin.model.feedRecorded(shared.slot, into: &recorded)
-        (part.enabling, part.recorded, part.isPaused) = (enabling.value, recorded.value, shared.slot.isPaused)
+        origin.model.feedEnabling(slot, into: &enabling)
+        origin.model.feedRecorded(slot, into: &recorded)
+        (part.enabling, part.recorded, part.isPaused) = (enabling.value, recorded.value, slot.isPaused)
         return tables.parts.append(part)
       })
   }

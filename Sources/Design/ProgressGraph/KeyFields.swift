@@ -12,9 +12,7 @@ extension Graph {
 
   /// A key that differs on every attempt, so that no receiver ever recognises it (HW203).
   public func isFresh(_ key: NameID) -> Bool {
-    // Nearly every key is in lower case already.
-    let isCapitalized = self[key].utf8.first ?? 0 < UInt8(ascii: "a")
-    return switch isCapitalized ? self[key].lowercased() : self[key] {
+    switch self[key].lowercased() {
     case "uuid", "now", "random", "attempt": true
     default: false
     }

@@ -12,7 +12,7 @@ public final class Deployment: Sendable {
   public let graph: Graph
   public let logs: LogChoice
   /// Indexed by `HandlerID`.
-  public let programs: [Program]
+  public let programs: Deque<Program>
   /// Indexed by `ChannelID`; of a table, the machine of its job. The engine's broker, where there is one, stands last.
   public let brokers: [MachineID?]
   /// The durable-execution engine as a channel; nil where nothing calls through it.
@@ -37,7 +37,7 @@ public final class Deployment: Sendable {
   public let hasRows: Bool
   /// Indexed by `NodeID`.
   private let instances: [[MachineID]]
-  let rows: DesignRows
+  public let rows: DesignRows
   let waits: WaitIndex
   private let placementsByOwner: [LogOwner: LogPlacement]
   /// Indexed by `NameID`: true for a field with one value for all triggers of the load.
@@ -96,7 +96,7 @@ public final class Deployment: Sendable {
     self.tableJobs = tableJobs
     let index = GraphIndex(graph)
     waits = WaitIndex(index)
-    programs = graph.handlerIDs.map { Program(handler: $0, in: graph) }
+    programs = Deque(graph.handlerIDs.map { Program(handler: $0, in: graph) })
     var next = graph.nodes.count
     brokers = graph.channelIDs.map { channel in
       if graph[channel].kind == .table { return tableJobs[channel.index].map { MachineID(raw: $0.raw) } }

@@ -4,16 +4,19 @@ public import ProgressGraph
 /// Plain values that are precomputed from the design, for use in every action.
 ///
 /// To get them from the `Graph` takes searches, and copies of values that hold strings and arrays.
-struct DesignRows: Sendable {
+public struct DesignRows: Sendable {
   /// Indexed by `StepID`.
-  let steps: [StepRow]
+  public let steps: [StepRow]
   let retries: [RetryRow]
   /// Indexed by `HandlerID`.
   let handlers: [HandlerRow]
   /// Indexed by `NodeID`.
-  let nodes: [NodeRow]
+  public let nodes: [NodeRow]
+  /// Boxed, so that a machine reads its settings in place.
+  let nodeSettings: [Boxed<Node>]
   /// Indexed by `ChannelID`.
   let channels: [ChannelRow]
+  let channelSettings: [Boxed<Channel>]
   /// Indexed like `Deployment.consumers`.
   let consumers: [[ConsumerRow]]
   /// Indexed by `NameID`: true for a key that differs on every attempt.
@@ -28,6 +31,8 @@ struct DesignRows: Sendable {
     }
     nodes = graph.nodeIDs.map { NodeRow($0, in: graph) }
     channels = graph.channels.map { ChannelRow(hold: $0.hold, sendMemory: $0.sendMemory, isOrdered: $0.isOrdered) }
+    nodeSettings = graph.nodes.map { Boxed(wrappedValue: $0) }
+    channelSettings = graph.channels.map { Boxed(wrappedValue: $0) }
     self.consumers = zip(graph.channelIDs, consumers).map { channel, nodes in
       nodes.map { ConsumerRow($0, of: channel, in: graph) }
     }
@@ -40,6 +45,10 @@ public struct StepRow: Sendable {
   public let call: CallRow?
   /// As `Graph.serverTimeout`.
   public let serverTimeout: SimDuration?
+  /// The typical `takes` of a computation, the `delay` of a send, and the limit of a wait. Zero or nil for other steps.
+  public let computeTime: SimDuration
+  public let sendDelay: SimDuration
+  public let waitLimit: SimDuration?
   let undo: StepID?
   let isRecorded: Bool
   let isWait: Bool
@@ -50,6 +59,9 @@ public struct StepRow: Sendable {
     let step = graph[id]
     call = if case .call(let call) = step.verb { CallRow(call) } else { nil }
     serverTimeout = graph.serverTimeout(of: id)
+    computeTime = if case .compute(let takes) = step.verb { takes.typical } else { .zero }
+    sendDelay = if case .send(let send) = step.verb { send.delay } else { .zero }
+    waitLimit = if case .wait(let wait) = step.verb { wait.limit } else { nil }
     undo = step.undo
     row = step.row.flatMap { access in step.rowName.map { ($0, access.field, step.readsRow, access.isConditional) } }
     isRecorded = step.isRecorded
@@ -114,14 +126,24 @@ struct HandlerRow: Sendable {
   let hasLatencyInSteps: Bool
 }
 
-struct NodeRow: Sendable {
+public struct NodeRow: Sendable {
+  /// The node's typical latency.
+  public let latency: SimDuration
   let startHandler: HandlerID?
   /// The most units that one instance works on at once.
   let concurrency: Int
   let machineCount: Int
   let holdsNoThread: Bool
+  public let kind: NodeKind
+  /// True with a `max_waiting`, a `max_wait` or a `rate`.
+  public let hasAdmissionLimit: Bool
+  let acknowledgement: Acknowledgement
+  let rate: Rate?
 
   init(_ id: NodeID, in graph: Graph) {
+    (kind, acknowledgement, rate) = (graph[id].kind, graph[id].acknowledgement, graph[id].admission.rate)
+    hasAdmissionLimit = graph[id].admission.maxWaiting != nil || graph[id].admission.maxWait != nil || rate != nil
+    latency = graph[id].latency.typical
     startHandler = graph.startHandler(of: id)
     machineCount = graph[id].machineCount
     holdsNoThread = graph[id].holdsNoThread
@@ -165,18 +187,13 @@ extension Node {
   fileprivate var holdsNoThread: Bool { kind == .client || work == .durable }
 }
 
-/// Reads rows and settings in place. An address is valid while the deployment lives, because it never changes.
 extension Deployment {
+  @inlinable
   public subscript(step: StepID) -> StepRow { @inline(__always) get { rows.steps[step.index] } }
   public subscript(retriesOf step: StepID) -> RetryRow { @inline(__always) get { rows.retries[step.index] } }
   subscript(channel: ChannelID) -> ChannelRow { @inline(__always) get { rows.channels[channel.index] } }
-  subscript(node: NodeID) -> Node { @inline(__always) unsafeAddress { address(of: node) } }
-
-  @inline(__always)
-  func address(of node: NodeID) -> UnsafePointer<Node> { graph.nodes.address(at: node.index) }
-
-  @inline(__always)
-  func address(of channel: ChannelID) -> UnsafePointer<Channel> { graph.channels.address(at: channel.index) }
+  @inlinable
+  public subscript(node: NodeID) -> NodeRow { @inline(__always) get { rows.nodes[node.index] } }
 
   public func consumer(_ node: NodeID, of channel: ChannelID) -> ConsumerRow {
     guard let position = consumers[channel.index].firstIndex(of: node) else { return compile(node, of: channel) }
@@ -192,14 +209,5 @@ extension Deployment {
   @inline(never)
   private func compile(_ node: NodeID, of channel: ChannelID) -> ConsumerRow {
     ConsumerRow(node, of: channel, in: graph)
-  }
-}
-
-extension Array {
-  /// For an `unsafeAddress` accessor, which reads a large element without a copy. Valid until the array is changed.
-  @inline(__always)
-  func address(at position: Int) -> UnsafePointer<Element> {
-    precondition(position >= 0 && position < count, "no such position")
-    return withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped } + position
   }
 }

@@ -8,12 +8,14 @@ extension NodeMachine {
   fileprivate var brokenInvariant: String? {
     guard units.isConsistent else { return "the unit table agrees with its units" }
     guard units.count - strandCount <= capacity else { return "a node works on no more units than its capacity" }
-    let isAwaited = { (strand: Unit.Strand) in self.position(of: strand.parent) != nil }
-    guard units.compactMap({ $0.strand }).allSatisfy({ $0.isDetached || isAwaited($0) }) else {
+    guard !units.contains(where: { ($0.phase == .joining) != ($0.fork != nil) }) else {
+      return "a unit has a fork exactly while it is joining"
+    }
+    let isAwaited = { (strand: Unit.Strand) in self.units.handle(of: strand.parent) != nil }
+    guard units.all.compactMap({ $0.strand }).allSatisfy({ $0.isDetached || isAwaited($0) }) else {
       return "a strand is detached, or its parent exists"
     }
-    return intake.runnable.isEmpty || intake.working == deployment.places(of: id)
-      ? nil : "no work waits for an idle worker"
+    return workers.isConsistent ? nil : "no work waits for an idle worker"
   }
 }
 

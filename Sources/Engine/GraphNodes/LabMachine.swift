@@ -170,9 +170,10 @@ extension LabMachine: Machine {
 
   @inlinable @inline(__always)
   public static func hash(of timer: LabTimer) -> UInt32 {
-    // The timers of units are most of all timers, and their serials are consecutive.
+    // The timers of units and leases are most of all timers, and their numbers are consecutive.
     if case .node(.unit(let serial)) = timer { return 3 &* serial }
     if case .node(.timeout(let serial)) = timer { return 3 &* serial &+ 1 }
+    if case .broker(.lease(let number)) = timer { return UInt32(truncatingIfNeeded: number) }
     return if case .node(.resend(let serial)) = timer { 3 &* serial &+ 2 } else { timer.lookupHash }
   }
 

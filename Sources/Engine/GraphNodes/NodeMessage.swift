@@ -77,22 +77,22 @@ public enum Notice: Equatable, Sendable {
 public struct Request: Equatable, Sendable {
   /// Stays the same when the caller sends it again.
   public var id: UInt64
-  public var attempt: Int
-  public var handler: HandlerID
   public var root: UInt64
   public var path: UInt64
-  /// The value of `key`, packed.
-  public var key: UInt64?
-  /// The calling step.
-  public var step: StepID
-  public var isAwaited: Bool
-  /// From the engine or a durable caller: the target knows an invocation that it has or had in hand.
-  public var isReliable: Bool
-  public var isCompensation: Bool
   /// What the checkers count an implied effect by, packed: the key, or the root where there is none that lasts.
   public var countedKey: UInt64
   /// Which strand it came from.
   public var strand: StrandPath
+  /// The value of `key`, packed.
+  public var key: UInt64?
+  public var isAwaited: Bool
+  /// From the engine or a durable caller: the target knows an invocation that it has or had in hand.
+  public var isReliable: Bool
+  public var isCompensation: Bool
+  public var handler: HandlerID
+  /// The calling step.
+  public var step: StepID
+  @Narrow public var attempt: Int
   /// Which retry it is, where only the reply to this one counts; else 0.
   var retry: UInt32 = 0
 

@@ -13,8 +13,8 @@ extension NodeMachine {
     }
     fingerprinter.feed(numbers: inbox.count, units.count, stragglers.count, uncommitted.count)
     fingerprinter.feed(numbers: database.outbox.count, relayRepeats)
-    for position in inbox.indices { feed(inbox[position]) }
-    for unit in units {
+    for position in inbox.arrivals.indices { feed(inbox.arrivals[position]) }
+    for unit in units.all {
       feed(unit.trigger)
       fingerprinter.feed(numbers: unit.position, unit.attempts.retries, unit.attempts.repeats)
       fingerprinter.feed(unit.turns)

@@ -2,8 +2,8 @@ public import Primitives
 
 /// The version of every row that a versioned write left in a database. Look-up only.
 public struct RowVersions: Equatable, Sendable {
-  private var latest: [UInt64: UInt64] = [:]
-  /// Fed instead of the rows, whose order changes with every process.
+  private var latest = LookupTable<UInt64, UInt64>()
+  /// Fed instead of the rows, whose order decides nothing.
   private var sum: UInt64 = 0
 
   public init() {}

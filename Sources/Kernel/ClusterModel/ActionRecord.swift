@@ -3,8 +3,8 @@ public import Primitives
 
 /// What the scheduler and the observers have to know of an event. Large values stay in the outbox, at these positions.
 public enum Cue: Sendable {
+  /// Only with `Options.ordersObservations`.
   case work(Int, MachineID)
-  case load(Int, MachineID)
   case sent(EnvelopeID, TimerPurpose)
   case armed(request: Int, TimerID)
   /// The position is in `ActionRecord.choices`.
@@ -37,6 +37,8 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
   public internal(set) var ended = (work: 0, expiries: 0)
   /// True if a machine has sent or written something while a message of its own waits for its disk.
   public internal(set) var waitsForDisk = false
+  /// The machine that this action crashed, before any of its observations.
+  public internal(set) var crashed: MachineID?
   /// The input that started the action at a running machine. Nil for other actions, and without `keepsCause`.
   public internal(set) var cause: (machine: MachineID, kind: Cause)?
 
@@ -49,6 +51,8 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
   var instant = Table<(message: M.Message, to: MachineID)>()
   /// True once a machine has sent a zero-latency message. No event records such a message.
   var hasSentInstant = false
+  /// How many of `outbox.observed` have their machine.
+  private var attributed = 0
 
   @inline(__always)
   func reset(for options: Cluster<M>.Scratch.Options) {
@@ -56,12 +60,24 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
     if self.options.keepsCause { cause = nil }
     self.options = options
     outbox.detail = options.detail
+    outbox.ordersObservations = options.ordersObservations || options.isTraced
     outbox.reset()
+    attributed = 0
+    crashed = nil
     cues.removeAll()
     ended = (0, 0)
     waitsForDisk = false
     boundary = nil
     hasSentInstant = false
+  }
+
+  /// Attributes the new observations to the machine that has just taken a step.
+  @inline(__always)
+  func attributeObservations(to machine: MachineID) {
+    while attributed < outbox.observed.indices.upperBound {
+      outbox.observed[attributed].peer = machine
+      attributed &+= 1
+    }
   }
 
   /// Records a frequent event, which only a traced run needs.

@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+public import Primitives
 
 /// Writes, crashes and restarts.
 extension Cluster {
@@ -32,12 +32,23 @@ extension Cluster {
     record.trace(.writeStarted(machine, purpose))
   }
 
+  @inline(never)
+  mutating func commitNext(at machine: MachineID, _ record: ActionRecord<M>) {
+    commit(record.outbox.writes.removeFirst(), at: machine)
+  }
+
   mutating func commit(_ write: M.Write, at machine: MachineID) {
     M.absorb(write, into: &slots[machine.index].store)
     for other in instances(of: machine) where other != machine {
       M.absorb(write, into: &slots[other.index].store)
       slots[other.index].machine.learn(write)
     }
+  }
+
+  /// Does the action `.completeWrite`.
+  public mutating func completeWrite(at machine: MachineID, into scratch: inout Scratch) -> Bool {
+    scratch.begin()
+    return completeWrite(machine, scratch.record)
   }
 
   mutating func completeWrite(_ machine: MachineID, _ record: ActionRecord<M>) -> Bool {
@@ -92,6 +103,7 @@ extension Cluster {
     slots[machine.index].status = .crashed
     record.note(.crashed(machine, fate, lostWrites: fate == .keepPending ? 0 : pending.count))
     record.cues.append(.crashed(machine))
+    record.crashed = machine
     if let successor = instances(of: machine).first(where: { isAvailable($0, to: machine) }),
       let timer = self[successor].machine.catchUp(afterCrash: true)
     {

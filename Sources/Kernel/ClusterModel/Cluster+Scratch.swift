@@ -8,6 +8,8 @@ extension Cluster {
       /// False leaves the frequent kinds out of `events`: messages sent and delivered, timers, writes, observations.
       public var isTraced = true
       public var keepsCause = false
+      /// Whether observations of work are among the cues. In a traced run they always are.
+      public var ordersObservations = true
       /// Whether an action that ends with a zero-length timer leaves it as `boundary`.
       public var defersBoundary = false
       public var detail = ObservationDetail.all

@@ -34,13 +34,13 @@ extension Cluster {
   /// - Parameter isLast: nothing follows in this action, so a zero-length timer is a step boundary.
   @inline(__always)
   mutating func rearm(_ request: Int, of machine: MachineID, isLast: Bool, _ record: ActionRecord<M>) {
-    disarm(request, of: machine, record)
+    let hash = disarm(request, of: machine, record)
     if isLast, record.options.defersBoundary, case .exactly(.zero) = record.outbox.timers[request].range,
       record.outbox.timers[request].purpose == .work, record.instant.isEmpty
     {
       record.boundary = (request, machine)
     } else {
-      arm(request, isDurable: false, of: machine, record)
+      arm(request, hash, isDurable: false, of: machine, record)
     }
   }
 
@@ -49,26 +49,33 @@ extension Cluster {
     let timer = record.outbox.timers[request].timer
     guard self[machine].timerTable.slot(of: timer) == nil else { return }
     if slots[machine.index].removeRipe(timer) { record.outbox.timers[request].range = .immediately }
-    arm(request, isDurable: true, of: machine, record)
+    arm(request, M.hash(of: timer), isDurable: true, of: machine, record)
   }
 
   @inline(never)
-  private mutating func arm(_ request: Int, isDurable: Bool, of machine: MachineID, _ record: ActionRecord<M>) {
-    let id = slots[machine.index].arm(record.outbox.timers[request], isDurable: isDurable, at: machine)
+  private mutating func arm(
+    _ request: Int, _ hash: UInt32, isDurable: Bool, of machine: MachineID, _ record: ActionRecord<M>
+  ) {
+    let id = slots[machine.index].arm(record.outbox.timers[request], hash: hash, isDurable: isDurable, at: machine)
     record.cues.append(.armed(request: request, id))
     record.trace(.armed(machine, self[machine].timerTable[id.slot]))
   }
 
-  /// Forgets the timer, also a durable one that has fired.
-  @inline(__always)
-  mutating func disarm(_ request: Int, of machine: MachineID, _ record: ActionRecord<M>) {
-    if !self[machine].ripe.isEmpty { slots[machine.index].removeRipe(record.outbox.timers[request].timer) }
-    guard let slot = self[machine].timerTable.slot(of: record.outbox.timers[request].timer) else { return }
-    disarm(slot: slot, of: machine, record)
+  /// Forgets the timer, also a durable one that has fired. Returns its hash.
+  @discardableResult @inline(__always)
+  mutating func disarm(_ request: Int, of machine: MachineID, _ record: ActionRecord<M>) -> UInt32 {
+    let hash = M.hash(of: record.outbox.timers[request].timer)
+    if !self[machine].ripe.isEmpty || self[machine].timerTable.mayContain(hash: hash) {
+      forget(request, hash, of: machine, record)
+    }
+    return hash
   }
 
   @inline(never)
-  private mutating func disarm(slot: Int32, of machine: MachineID, _ record: ActionRecord<M>) {
+  private mutating func forget(_ request: Int, _ hash: UInt32, of machine: MachineID, _ record: ActionRecord<M>) {
+    let timer = record.outbox.timers[request].timer
+    if !self[machine].ripe.isEmpty { slots[machine.index].removeRipe(timer) }
+    guard let slot = self[machine].timerTable.slot(of: timer, hash: hash) else { return }
     record.endTimer(self[machine].timerTable[slot].purpose)
     record.trace(.disarmed(machine, self[machine].timerTable[slot]))
     slots[machine.index].timerTable.remove(at: slot)
@@ -93,7 +100,7 @@ extension Cluster {
     let timer = scratch.record.outbox.timers[request]
     scratch.begin()
     let record = scratch.record
-    arm(record.outbox.timers.append(timer), isDurable: false, of: machine, record)
+    arm(record.outbox.timers.append(timer), M.hash(of: timer.timer), isDurable: false, of: machine, record)
   }
 }
 

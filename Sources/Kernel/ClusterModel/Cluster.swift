@@ -166,8 +166,6 @@ extension Cluster {
       commit(write, at: machine)
       slots[machine.index].machine.learn(write)
     }
-    // A run without details still needs to know of a missed tick.
-    record.outbox.detail = .all
     record.outbox.observe(missed.observation)
     interpretOutputs(of: machine, .work, record)
     return true
@@ -219,6 +217,7 @@ extension Cluster {
   mutating func interpretOutputs(
     of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false, _ record: ActionRecord<M>
   ) {
+    record.attributeObservations(to: machine)
     let positions = record.outbox.entries.indices
     for position in positions {
       let entry = record.outbox.entries[position]
@@ -235,20 +234,19 @@ extension Cluster {
         }
       case .choose: openChoice(purpose, of: machine, record)
       case .persist: startWrite(purpose, at: machine, record)
-      case .commit: commit(record.outbox.writes.removeFirst(), at: machine)
+      case .commit: commitNext(at: machine, record)
       }
     }
     record.outbox.entries.removeAll()
     if !record.instant.isEmpty { deliverInstant(from: machine, record) }
   }
 
-  @inline(__always)
-  private func observe(_ entry: OutboxEntry, of machine: MachineID, _ record: ActionRecord<M>) {
+  @inline(never)
+  private mutating func observe(_ entry: OutboxEntry, of machine: MachineID, _ record: ActionRecord<M>) {
     if entry.kind == .work {
       record.cues.append(.work(entry.position, machine))
       record.trace(.observed(machine, .work(record.outbox.work[entry.position])))
     } else if entry.kind == .load {
-      record.cues.append(.load(entry.position, machine))
       record.trace(.observed(machine, .load(record.outbox.load[entry.position])))
     } else {
       if !record.outbox.log[entry.position].isDetail { record.cues.append(.newEpoch(machine)) }
@@ -274,6 +272,7 @@ extension Cluster {
     record.choices.append(choice)
   }
 
+  @inline(never)
   private mutating func abandonChoice(_ token: M.Timer, of machine: MachineID, _ record: ActionRecord<M>) {
     guard let choice = slots[machine.index].takeChoice(token) else { return }
     record.note(.choiceAbandoned(machine, choice))

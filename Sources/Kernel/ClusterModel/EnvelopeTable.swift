@@ -15,8 +15,8 @@ struct EnvelopeTable<M: Machine>: Equatable, Sendable {
   }
 
   private struct Row: Equatable, Sendable {
-    var header = Header()
     var message: M.Message?
+    var header = Header()
 
     @inline(__always)
     mutating func fill(_ header: Header, _ message: () -> M.Message) {
@@ -71,7 +71,7 @@ struct EnvelopeTable<M: Machine>: Equatable, Sendable {
   mutating func insert(from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ message: @autoclosure () -> M.Message)
     -> EnvelopeID
   {
-    let id = EnvelopeID(slot: free.popLast() ?? addRow(), serial: nextSerial)
+    let id = EnvelopeID(slot: free.isEmpty ? addRow() : free.removeLast(), serial: nextSerial)
     nextSerial &+= 1
     let header = Header(serial: id.serial, from: from, to: to, purpose: purpose, isUsed: true)
     rows[Int(id.slot)].fill(header, message)

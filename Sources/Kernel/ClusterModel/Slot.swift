@@ -92,12 +92,12 @@ public struct Slot<M: Machine>: Equatable, Sendable {
 
   /// Precondition: the timer is not armed.
   @inline(__always)
-  mutating func arm(_ request: TimerRequest<M>, isDurable: Bool, at machine: MachineID) -> TimerID {
+  mutating func arm(_ request: TimerRequest<M>, hash: UInt32, isDurable: Bool, at machine: MachineID) -> TimerID {
     let armed = ArmedTimer<M>(
       timer: request.timer, range: request.range, purpose: request.purpose, isDurable: isDurable,
       generation: nextGeneration)
     nextGeneration &+= 1
-    return TimerID(slot: timerTable.insert(armed), generation: armed.generation, machine: machine)
+    return TimerID(slot: timerTable.insert(armed, hash: hash), generation: armed.generation, machine: machine)
   }
 
   /// Forgets that a durable timer has fired; false where it had not.

@@ -49,27 +49,31 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
 
   subscript(slot: Int32) -> ArmedTimer<M> { @inline(__always) get { rows[Int(slot)].armed } }
 
+  /// False only for a timer that is not armed. It compares no timers, so its callers need not retain the table.
   @inline(__always)
-  func slot(of timer: M.Timer) -> Int32? {
-    guard count > 0 else { return nil }
-    let hash = M.hash(of: timer)
-    var slot = rows[Int(hash) & (rows.count - 1)].firstOfBucket
+  func mayContain(hash: UInt32) -> Bool {
+    guard count > 0 else { return false }
+    var slot = rows[Int(hash) & (rows.count &- 1)].firstOfBucket
     while slot >= 0, rows[Int(slot)].hash != hash { slot = rows[Int(slot)].next }
-    return slot < 0 ? nil : find(timer, from: slot)
+    return slot >= 0
   }
 
-  @inline(never)
-  private func find(_ timer: M.Timer, from first: Int32) -> Int32? {
-    var slot = first
-    while slot >= 0, rows[Int(slot)].armed.timer != timer { slot = rows[Int(slot)].next }
+  func slot(of timer: M.Timer) -> Int32? { slot(of: timer, hash: M.hash(of: timer)) }
+
+  func slot(of timer: M.Timer, hash: UInt32) -> Int32? {
+    guard count > 0 else { return nil }
+    var slot = rows[Int(hash) & (rows.count &- 1)].firstOfBucket
+    while slot >= 0, rows[Int(slot)].hash != hash || rows[Int(slot)].armed.timer != timer {
+      slot = rows[Int(slot)].next
+    }
     return slot < 0 ? nil : slot
   }
 
   /// Returns the timer's slot. Precondition: the timer is not in the table.
   @inline(__always)
-  mutating func insert(_ armed: ArmedTimer<M>) -> Int32 {
+  mutating func insert(_ armed: ArmedTimer<M>, hash: UInt32) -> Int32 {
     if firstFree < 0 { grow(filling: armed) }
-    let (slot, hash) = (Int(firstFree), M.hash(of: armed.timer))
+    let slot = Int(firstFree)
     firstFree = rows[slot].next
     count += 1
     var rows = rows.mutableSpan

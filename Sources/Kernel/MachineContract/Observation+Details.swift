@@ -4,11 +4,13 @@ extension WorkObservation {
   @inlinable @inline(__always)
   public var isDetail: Bool {
     switch self {
-    case .started, .due, .arrived, .finished, .failed, .called, .answered, .callFailed, .retrying, .acknowledged: false
+    case .started, .due, .missed, .arrived, .finished, .failed, .called, .answered, .callFailed, .retrying,
+      .acknowledged:
+      false
     case .accepted, .began, .performed, .ended, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted,
       .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating, .waiting, .timedOut, .signalled,
       .signalTaken, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .storedAgain,
-      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .missed, .row, .lock:
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .lock:
       true
     }
   }

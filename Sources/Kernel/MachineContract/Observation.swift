@@ -34,8 +34,6 @@ public enum LogObservation: Equatable, Sendable {
 
 /// One execution of one handler for one trigger.
 public struct WorkUnit: Hashable, Fingerprintable, Sendable {
-  public var node: NodeID
-  public var handler: HandlerID
   /// Which root trigger it descends from: inherited by every call, send, publish, retry and redelivery below it.
   public var root: UInt64
   /// The steps on the way from the root to this handler, as a fingerprint. Two attempts at one piece of work share it;
@@ -46,6 +44,8 @@ public struct WorkUnit: Hashable, Fingerprintable, Sendable {
   /// The strands that it descends from and, where a strand speaks of itself, that strand: what effects without a key
   /// are counted by beside the root. Attempts in different strands of one unit are one piece of work.
   public var strand: StrandPath
+  public var node: NodeID
+  public var handler: HandlerID
 
   public init(
     node: NodeID, handler: HandlerID, root: UInt64, path: UInt64, trigger: UInt64, strand: StrandPath = .none

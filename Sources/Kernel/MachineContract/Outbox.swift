@@ -13,9 +13,13 @@ public struct Outbox<M: Machine>: ~Copyable {
   public var work = Table<WorkObservation>()
   public var load = Table<LoadObservation>()
   public var log = Table<LogObservation>()
+  /// The order of `work` and `load`. The driver sets `peer` to the machine that made the observation.
+  public var observed = Table<OutboxEntry>()
 
   public let workspace = M.makeWorkspace()
   public var detail = ObservationDetail.all
+  /// False leaves `observed` out of `entries`, for a driver that does not need its order among the other outputs.
+  public var ordersObservations = true
 
   public init() {}
 
@@ -48,7 +52,7 @@ public struct Outbox<M: Machine>: ~Copyable {
 
   @inline(__always)
   public mutating func observe(_ observation: WorkObservation) {
-    if detail != .measures || !observation.isDetail { enter(.work, work.append(observation)) }
+    if detail != .measures || !observation.isDetail { note(.work, work.append(observation)) }
   }
 
   @inline(__always)
@@ -62,14 +66,19 @@ public struct Outbox<M: Machine>: ~Copyable {
     if detail == .all { observe(observation()) }
   }
 
-  public mutating func observe(_ observation: LoadObservation) { enter(.load, load.append(observation)) }
+  public mutating func observe(_ observation: LoadObservation) { note(.load, load.append(observation)) }
 
-  /// Reports the state that a step leaves. It goes before the last output, which may be the step boundary.
+  /// Reports the state that a step leaves. In `entries` it precedes the last output, which may be a boundary.
   public mutating func report(_ observation: LoadObservation) {
-    guard let last = entries.indices.last else { return observe(observation) }
-    let boundary = entries[last]
-    entries[last] = OutboxEntry(.load, load.append(observation))
-    entries.append(boundary)
+    observe(observation)
+    guard ordersObservations, entries.indices.count > 1, let last = entries.indices.last else { return }
+    (entries[last - 1], entries[last]) = (entries[last], entries[last - 1])
+  }
+
+  @inline(__always)
+  private mutating func note(_ kind: OutboxEntry.Kind, _ position: Int) {
+    observed.append(OutboxEntry(kind, position))
+    if ordersObservations { enter(kind, position) }
   }
 
   @inline(__always)
@@ -85,6 +94,7 @@ public struct Outbox<M: Machine>: ~Copyable {
     work.removeAll()
     load.removeAll()
     log.removeAll()
+    observed.removeAll()
   }
 }
 
@@ -95,7 +105,7 @@ public struct OutboxEntry: BitwiseCopyable, Sendable {
   }
 
   public let kind: Kind
-  private let rawPeer: UInt16
+  private var rawPeer: UInt16
   private let rawPosition: UInt32
 
   @inline(__always)
@@ -107,7 +117,10 @@ public struct OutboxEntry: BitwiseCopyable, Sendable {
 
   public var position: Int { Int(rawPosition) }
   /// The receiver of a message.
-  public var peer: MachineID { MachineID(raw: rawPeer) }
+  public var peer: MachineID {
+    get { MachineID(raw: rawPeer) }
+    set { rawPeer = newValue.raw }
+  }
 }
 
 public struct TimerRequest<M: Machine>: Sendable {

@@ -96,6 +96,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
     return findFirst(before: next, now: now)
   }
 
+  @inline(never)
   private mutating func findFirst(before next: Turn?, now: SimInstant) -> (clock: Int, turn: Turn)? {
     guard let next else {
       enqueueChanged()

@@ -61,19 +61,20 @@ struct Schedule<Content: Sendable>: Sendable {
   var count: Int { soon.count + ascending.count + foreseen.count - foreseenTaken + heap.count }
 
   /// Everything in the order in which it is due. O(n log n).
-  var inOrder: [Due<Content>] {
+  var inOrder: [Due<Content>] { unordered.sorted { $0.precedes($1) } }
+
+  private var unordered: [Due<Content>] {
     var all: [Due<Content>] = []
     all.reserveCapacity(count)
     for due in soon.reversed() { all.append(due) }
     for due in foreseen[foreseenTaken...] { all.append(due) }
     for due in heap { all.append(due) }
     for due in ascending { all.append(due) }
-    all.sort { $0.precedes($1) }
     return all
   }
 
   /// Adds many at once: costs a sort, and nothing when others come and go.
-  mutating func foresee(_ dues: [Due<Content>]) { replaceAll(with: inOrder + dues) }
+  mutating func foresee(_ dues: [Due<Content>]) { replaceAll(with: unordered + dues) }
 
   mutating func insert(_ due: Due<Content>) {
     if due.turn < earliest { earliest = due.turn }
@@ -95,14 +96,14 @@ struct Schedule<Content: Sendable>: Sendable {
   /// Takes out what is meant, in the order in which it was due. O(n log n).
   mutating func remove(where isMeant: (Due<Content>) -> Bool) -> [Due<Content>] {
     var (taken, kept): ([Due<Content>], [Due<Content>]) = ([], [])
-    for due in inOrder { if isMeant(due) { taken.append(due) } else { kept.append(due) } }
+    for due in unordered { if isMeant(due) { taken.append(due) } else { kept.append(due) } }
     if !taken.isEmpty { replaceAll(with: kept) }
-    return taken
+    return taken.sorted { $0.precedes($1) }
   }
 
   /// Moves everything to another instant. O(n log n).
   mutating func move(_ instant: (Due<Content>) -> SimInstant) {
-    replaceAll(with: inOrder.map { Due(instant: instant($0), sequence: $0.turn.sequence, content: $0.content) })
+    replaceAll(with: unordered.map { Due(instant: instant($0), sequence: $0.turn.sequence, content: $0.content) })
   }
 
   private mutating func replaceAll(with dues: [Due<Content>]) {

@@ -185,7 +185,7 @@ public struct Simulator<M: Machine>: Sendable {
     return .acted(action)
   }
 
-  /// - Parameter action: what was done. An untraced run does not name its deliveries and timers.
+  /// - Parameter action: what was done. An untraced run does not name its deliveries, timers and writes.
   /// - Returns: nil if there was an action to do.
   private mutating func act(until limit: SimInstant, naming action: inout Action<M>?) -> Rest? {
     // Those of the start, before any action, are told with the first one.
@@ -225,8 +225,12 @@ public struct Simulator<M: Machine>: Sendable {
     if case .fire(let id) = content {
       guard cluster.isArmed(id) else { return false }
       if !scratch.options.isTraced, cluster.fire(id, into: &scratch) { return endAction() }
-    } else if case .deliver(let id) = content, !scratch.options.isTraced, !watchesArrivals {
-      if cluster.deliver(id, into: &scratch) { return endAction() }
+    } else if case .deliver(let id) = content, !scratch.options.isTraced {
+      let mayBeHeld = watchesArrivals && cluster.bringsWork(.deliver(id))
+      if !mayBeHeld, cluster.deliver(id, into: &scratch) { return endAction() }
+    } else if case .completeWrite(let machine, let incarnation) = content, !scratch.options.isTraced {
+      let isCurrent = cluster[machine].incarnation == incarnation
+      if isCurrent, cluster.completeWrite(at: machine, into: &scratch) { return endAction() }
     }
     return perform(self.action(for: content), naming: &action)
   }
@@ -266,6 +270,7 @@ extension Simulator {
     scratch.options.isTraced = false
     scratch.options.defersBoundary = !hasOpenHolds
     scratch.options.keepsCause = keepsCause
+    scratch.options.ordersObservations = keepsCause || injector.watchesWork || hasOpenHolds
     scratch.options.detail = tellsDetails || injector.watchesWork || !holds.isEmpty ? .work : .measures
     guard let machine = scratch.boundary, now <= limit, slowness[machine.index] == .zero,
       !injector.isInjecting, decisions.isEmpty, work.first?.instant ?? .distantFuture > now,
@@ -314,6 +319,7 @@ extension Simulator {
 
   /// The first piece of background activity that comes before all work, and the clock that it goes by. Clocks of quiet
   /// groups stop.
+  @inline(__always)
   private mutating func nextBackground() -> (clock: Int, turn: Turn)? {
     // What is still scheduled then are timers that were disarmed.
     if workInFlight == 0, outstanding == 0 { return nil }
@@ -376,19 +382,23 @@ extension Simulator {
 // MARK: - What follows from what happened
 
 extension Simulator {
+  @inline(__always)
   private mutating func takeInEvents() {
-    let record = scratch.record
     workInFlight -= record.ended.work
     expiriesInFlight -= record.ended.expiries
+    if !record.cues.isEmpty { takeInCues() }
+    if record.waitsForDisk, !lazyDisks.isEmpty { syncForHeldMessages() }
+  }
+
+  private mutating func takeInCues() {
     for position in record.cues.indices {
       switch record.cues[position] {
       case .work(let position, let machine):
         if injector.watchesWork { planFaults(triggeredBy: record.outbox.work[position], at: machine) }
         if hasOpenHolds { showHolds(record.outbox.work[position], at: machine) }
-      case .load: break
       case .sent(let id, let purpose): sent(id, purpose)
       case .armed(let request, let id): armed(record.outbox.timers[request], as: id)
-      case .choiceOpened(let position, let machine): opened(record.choices[position], at: machine)
+      case .choiceOpened(let position, let machine): opened(choice: position, at: machine)
       case .writeStarted(let machine, let purpose): startWrite(at: machine, purpose)
       case .crashed(let machine): crashed(machine)
       case .recovered(let machine): resume(machine)
@@ -397,11 +407,11 @@ extension Simulator {
       case .newEpoch(let machine): if steps > 0 { background.disturb(machine, at: now) }
       }
     }
-    if record.waitsForDisk, !lazyDisks.isEmpty { syncForHeldMessages() }
   }
 
   @inline(never)
-  private mutating func opened(_ choice: OpenChoice<M>, at machine: MachineID) {
+  private mutating func opened(choice position: Int, at machine: MachineID) {
+    let choice = record.choices[position]
     if choice.purpose == .work { workInFlight += 1 }
     let option = decide(choice)
     schedule(.choose(machine, generation: choice.generation, option: option), at: now)

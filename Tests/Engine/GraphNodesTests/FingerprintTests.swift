@@ -32,8 +32,11 @@ import Testing
     Mirror(reflecting: value).children.flatMap { label, child in
       let name = String((label ?? "").trimmingPrefix("_"))
       guard parts.contains(name) else { return [name] }
-      if let replay = child as? Boxed<Unit.Replay> { return fields(of: replay.wrappedValue) }
-      return fields(of: (child as? Boxed<StreamJob>)?.wrappedValue ?? child)
+      if let rare = child as? Boxed<Unit.RareParts> { return fields(of: rare.wrappedValue, parts: parts) }
+      if let history = child as? Boxed<RunHistory> { return fields(of: history.wrappedValue) }
+      if let details = (child as? Rare<Arrival.Details>)?.wrappedValue { return fields(of: details) }
+      if let states = child as? [BrokerMachine.ConsumerState] { return fields(of: states[0]) }
+      return fields(of: (child as? Boxed<StreamJob>)?.wrappedValue ?? child, parts: parts)
     }
   }
 
@@ -81,7 +84,7 @@ import Testing
       ),
       ("identity", Self.unit(identity: 4)), ("event", Self.unit(event: NameID(1))),
       ("isCompensation", Self.unit(isCompensation: true)),
-      ("waiters", Self.unit { $0.trigger.waiters = [Unit.Waiter(machine: MachineID(1), request: 1)] }),
+      ("waiters", Self.unit { $0.trigger.waiters = [Unit.Waiter(request: 1, machine: MachineID(1))] }),
       ("lease", Self.unit { $0.trigger.lease = Unit.Lease(channel: ChannelID(1), number: 1) }),
       ("origin", Self.unit(origin: Self.place)), ("blackBox", Self.unit(blackBox: Self.box)),
       ("isInvocation", Self.unit(isInvocation: true)),
@@ -96,10 +99,10 @@ import Testing
       ("strand, detached", Self.unit { $0.strand = Self.strand(isDetached: true) }),
       ("strand, path", Self.unit { $0.strand = Self.strand(key: 2) }),
       ("strand, top", Self.unit { $0.strand = Self.strand(top: 2) }),
-      ("phase, joining", Self.unit { $0.phase = .joining(Unit.Fork(needed: 1, running: 2)) }),
-      ("fork, needed", Self.unit { $0.phase = .joining(Unit.Fork(needed: 2, running: 2)) }),
-      ("fork, ended", Self.unit { $0.phase = .joining(Self.endedFork(nil)) }),
-      ("fork, failed", Self.unit { $0.phase = .joining(Self.endedFork(.failed)) }),
+      ("fork", Self.unit { $0.join(Unit.Fork(needed: 1, running: 2)) }),
+      ("fork, needed", Self.unit { $0.join(Unit.Fork(needed: 2, running: 2)) }),
+      ("fork, ended", Self.unit { $0.join(Self.endedFork(nil)) }),
+      ("fork, failed", Self.unit { $0.join(Self.endedFork(.failed)) }),
       ("retries", Self.unit { $0.attempts.retries = 1 }), ("repeats", Self.unit { $0.attempts.repeats = 1 }),
       ("isOutcomeUnknown", Self.unit { $0.attempts.isOutcomeUnknown = true }),
       ("isResumed", Self.unit { $0.replay.isResumed = true }),
@@ -115,7 +118,7 @@ import Testing
       ("replyTo", Self.unit { $0.trigger.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
       ("openWaits", Self.unit { $0.replay.openWaits = [[]] }),
       ("openWaits, strand", Self.unit { $0.replay.openWaits = [[1]] }),
-      ("isDue", Self.unit { $0.replay.isDue = true }), ("errors", Self.unit { $0.attempts.errors = [.refused] }),
+      ("isDue", Self.unit { $0.replay.isDue = true }), ("errors", Self.unit { $0.errors = [.refused] }),
       ("batch", Self.unit { $0.trigger.batch = Batch(channel: ChannelID(0), rest: []) }),
       ("isWaitRecorded", Self.unit { $0.replay.isWaitRecorded = true }),
       ("reads", Self.unit { $0.reads = [RowVersion(row: 1, version: 0)] }),
@@ -124,7 +127,10 @@ import Testing
     Self.expectAllDiffer(changes, Self.unit())
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(
-      Set(Self.fields(of: Self.unit(), parts: ["trigger", "attempts", "replay", "compensation"]))
+      Set(
+        Self.fields(
+          of: Self.unit(origin: Self.place),
+          parts: ["trigger", "details", "rare", "attempts", "replay", "compensation"]))
         == Set(fed + ["attempt", "memory", "journal", "ticket"]), "these decide nothing more")
   }
 
@@ -176,16 +182,18 @@ import Testing
     let plain = NodeMachine(NodeID(1), in: deployment)
     func changed(_ change: (NodeMachine) -> Void) -> NodeMachine { Self.clone(plain, change) }
     let arrival = Arrival(work: Self.work, identity: 1)
+    var out = LabOutbox()
     let changes: [(String, NodeMachine)] = [
       ("id", NodeMachine(NodeID(2), in: deployment)), ("database", changed { $0.database.applied.insert(1) }),
       ("database, a version", changed { $0.database.versions.set(RowVersion(row: 1, version: 2)) }),
       ("database, another version", changed { $0.database.versions.set(RowVersion(row: 1, version: 3)) }),
       ("database, another row", changed { $0.database.versions.set(RowVersion(row: 2, version: 2)) }),
-      ("units", changed { $0.units.append(Self.unit()) }), ("inbox", changed { $0.inbox = [arrival] }),
+      ("units", changed { $0.units.insert(Self.unit()) }),
+      ("inbox", changed { $0.inbox.add(arrival, atFront: false, into: &out) }),
       ("journal", changed { $0.journal = LogClient(replicas: [MachineID(1)], incarnation: 0) }),
-      ("phase", changed { $0.phase = .recovering }), ("endedRuns", changed { $0.endedRuns.insert(1, nil) }),
-      ("endedRuns, failed", changed { $0.endedRuns.insert(1, .terminal) }),
-      ("servedInvocations", changed { $0.servedInvocations.insert(1, nil) }),
+      ("phase", changed { $0.phase = .recovering }), ("runResults", changed { $0.history.runResults.insert(1, nil) }),
+      ("runResults, failed", changed { $0.history.runResults.insert(1, .terminal) }),
+      ("invocationResults", changed { $0.history.invocationResults.insert(1, nil) }),
       ("signals", changed { _ = $0.signals.insert(Self.signal()) }),
       (
         "signals, read",
@@ -211,9 +219,11 @@ import Testing
       ("epoch, leased", changed { $0.job.epoch.records = [Self.processed(lease: 1)] }),
       ("epoch, effects", changed { $0.job.epoch.effects = [Self.effect] }),
       ("stragglers", changed { $0.stragglers = [Self.unit()] }), ("isOwnerAway", changed { $0.isOwnerAway = true }),
-      ("invokedRuns", changed { $0.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
+      ("invokedRuns", changed { $0.history.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
       ("closedChannels", changed { $0.closedChannels = [ChannelID(0)] }),
-      ("intake", changed { $0.intake.peersWithLine = 2 }),
+      ("peersWithLine", changed { $0.peersWithLine = 2 }),
+      ("bucket", changed { _ = $0.bucket.take(at: Rate(perHour: 1)) }),
+      ("workers", changed { $0.workers.enqueue(WorkerPool.Job(serial: 1, ticket: 0, time: .immediately)) }),
       ("guards", changed { $0.guards[StepID(0)].saved = 0 }),
       ("guards, breaker", changed { $0.guards[StepID(0)].circuit = .open }),
       ("guards, cache", changed { $0.guards[StepID(0)].cached = KeySet() }),
@@ -222,12 +232,12 @@ import Testing
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
     ]
     Self.expectAllDiffer(changes, plain)
-    let constant = ["deployment", "instance", "hasWorkers", "capacity"]
+    let constant = ["deployment", "instance", "node", "capacity"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
-    let renamed = [changed { $0.incarnation = 1 }, changed { $0.nextSerial = 1 }, changed { $0.freshIDs = 1 }]
+    let renamed = [changed { $0.incarnation = 1 }, changed { _ = $0.takeSerial() }, changed { $0.freshIDs = 1 }]
     #expect(renamed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let fed = changes.map(\.0).filter { !$0.contains(",") }
-    #expect(Set(Self.fields(of: plain, parts: ["job"])) == Set(fed + constant + names))
+    #expect(Set(Self.fields(of: plain, parts: ["job", "history"])) == Set(fed + constant + names))
   }
 
   @Test func `every field of a broker that decides its future is fed`() throws {
@@ -258,8 +268,9 @@ import Testing
       ("lanes, uncounted", changed { $0.lanes[0].entries = [Self.entry { $0.uncounted = 1 }] }),
       ("known", changed { $0.known.insert(1) }),
       ("storing", changed { $0.storing = [BrokerMachine.PendingPut(message: Self.message(), senders: [])] }),
-      ("busy", changed { $0.busy[0] = 1 }), ("hasLapsed", changed { $0.hasLapsed[0] = true }),
-      ("sessions", changed { $0.sessions[0] = 1 }),
+      ("busy", changed { $0.consumerStates[0].busy = 1 }),
+      ("hasLapsed", changed { $0.consumerStates[0].hasLapsed = true }),
+      ("session", changed { $0.consumerStates[0].session = 1 }),
       (
         "lanes, processed",
         changed {
@@ -269,7 +280,7 @@ import Testing
       ("acknowledgedLeases", changed { $0.acknowledgedLeases.insert(1) }),
       ("lateLeases", changed { $0.lateLeases.set(RowVersion(row: 1, version: 1)) }),
       ("nextPartition", changed { $0.nextPartition = 1 }), ("untilRepeat", changed { $0.untilRepeat = 2 }),
-      ("buckets", changed { _ = $0.buckets[0].take(at: Rate(perHour: 1)) }),
+      ("bucket", changed { _ = $0.consumerStates[0].bucket.take(at: Rate(perHour: 1)) }),
       ("results", changed { $0.results.insert(1, nil) }),
       ("results, failed", changed { $0.results.insert(1, .failed) }),
     ]
@@ -281,8 +292,8 @@ import Testing
     ]
     #expect(unfed.allSatisfy { $0.fingerprint == plain.fingerprint })
     #expect(
-      Set(Self.fields(of: plain))
-        == Set(fed + ["deployment", "channel", "nextLease", "heldInBatch", "storedCount", "prefetching"]))
+      Set(Self.fields(of: plain, parts: ["consumerStates"]))
+        == Set(fed + ["deployment", "channel", "settings", "nextLease", "heldInBatch", "storedCount", "prefetching"]))
   }
 
   private static let parking = LaneEntry.State.parking(consumer: NodeID(2), repeats: 0)

@@ -9,7 +9,7 @@ import Testing
 /// the count until somebody has decided.
 @Suite struct LedgerFingerprintTests {
   private static func fields(of value: Any) -> Set<String> {
-    Set(Mirror(reflecting: value).children.compactMap(\.label))
+    Set(Mirror(reflecting: value).children.compactMap(\.label).map { String($0.trimmingPrefix("_")) })
   }
 
   private static let unit = WorkUnit(node: NodeID(1), handler: HandlerID(1), root: 1, path: 2, trigger: 3)
@@ -21,7 +21,7 @@ import Testing
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
         "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut",
-        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "_rare",
+        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare",
       ])
     #expect(
       Self.fields(
@@ -51,10 +51,12 @@ import Testing
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
         "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "lookUps",
-        "_rows",
+        "rows",
         // Found again from the records, or in the sum.
         "applied", "deepest", "workIndex", "effectIndex", "storedIndex", "messageIndex", "rootIndex", "signalIndex",
         "triggered", "latest",
+        // Read only by cohorts, which have no fingerprint.
+        "lastSeenAt", "unreplied", "hasTakenUnknownSignal",
         // Constant.
         "catalogue",
         // For `origin`, which is only told.

@@ -33,17 +33,33 @@ import Testing
     }
   }
 
-  @Test func `a look-up table is a dictionary`() {
+  @Test(arguments: [7, 160]) func `a look-up table is a dictionary`(keys: Int) {
     var dice = Dice()
     var (table, dictionary) = (LookupTable<UInt64, Int>(), [UInt64: Int]())
     for round in 0..<5_000 {
-      let (key, other) = (UInt64(dice.roll(160)), UInt64(dice.roll(160)))
+      let (key, other) = (UInt64(dice.roll(keys)), UInt64(dice.roll(keys)))
       if dice.grows(in: round) {
         #expect(table.updateValue(round, forKey: key) == dictionary.updateValue(round, forKey: key))
       } else {
         #expect(table.removeValue(forKey: key) == dictionary.removeValue(forKey: key))
       }
       #expect(table[other] == dictionary[other] && table.count == dictionary.count)
+    }
+  }
+
+  @Test func `a serial table is a dictionary, also for keys outside its window`() {
+    var dice = Dice()
+    var (table, dictionary) = (SerialTable<Int>(), [UInt64: Int]())
+    for round in 0..<2_000 {
+      var key = UInt64(round / 4 + dice.roll(60)) &- 30
+      if dice.grows(in: round) {
+        table.set(round, forKey: key)
+        dictionary[key] = round
+      } else {
+        if dice.roll(4) > 0 { key = dictionary.min { $0.value < $1.value }?.key ?? key }
+        #expect(table.removeValue(forKey: key) == dictionary.removeValue(forKey: key))
+      }
+      #expect(table.keys == dictionary.keys.sorted() && table[key &+ 1] == dictionary[key &+ 1])
     }
   }
 
@@ -61,7 +77,10 @@ import Testing
     for round in 0..<1_500 {
       let (item, position) = (Item(number: UInt64(dice.roll(60))), dice.roll(array.count))
       if round % 4 == 0 {
-        list.update(at: position) { $0 = item }
+        list[position] = item
+        for column in Item.Column.allCases {
+          list.reindex(position, in: column, formerKey: array[position].key(column))
+        }
         array[position] = item
       } else if dice.grows(in: round) || array.count == 1 {
         if round % 4 == 1 { list.prepend(item) } else { list.append(item) }

@@ -58,7 +58,7 @@ extension BrokerMachine {
       guard case .leased(let number, let consumer, _) = lanes[lane].entries[entry].state else { continue }
       move(lane, entry, to: .leased(number: number, consumer: consumer, isHeld: false))
       let isUntaken = wasRefused && settings.counts != .calls
-      lanes[lane].entries.update(at: entry) { $0.lease = LeaseState(end: isUntaken ? .untaken : .failed) }
+      lanes[lane].update(entry) { $0.lease = LeaseState(end: isUntaken ? .untaken : .failed) }
       if isUntaken {
         lanes[lane].entries[entry].deliveries -= 1
         lanes[lane].entries[entry].refusals += 1

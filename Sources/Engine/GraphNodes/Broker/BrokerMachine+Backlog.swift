@@ -10,7 +10,7 @@ extension BrokerMachine {
     var prefetched = 0
     for consumer in readers.indices where readers[consumer].prefetch > 0 {
       let places = deployment.rows.consumers[channel.index][consumer].places
-      let extra = max(0, busy[consumer] - places)
+      let extra = max(0, consumerStates[consumer].busy - places)
       prefetched = settings.kind == .topic ? max(prefetched, extra) : prefetched + extra
     }
     if prefetched > 0 { (backlog.waiting, backlog.oldest) = (backlog.waiting + prefetched, backlog.unfinished) }
@@ -63,18 +63,20 @@ extension BrokerMachine {
 
   // MARK: Rate
 
-  private func rate(of consumer: Int) -> Rate? { deployment[consumers[consumer]].admission.rate }
+  private func rate(of consumer: Int) -> Rate? { deployment[consumers[consumer]].rate }
 
-  func hasToken(for consumer: Int) -> Bool { rate(of: consumer).map { buckets[consumer].hasToken(at: $0) } ?? true }
+  func hasToken(for consumer: Int) -> Bool {
+    rate(of: consumer).map { consumerStates[consumer].bucket.hasToken(at: $0) } ?? true
+  }
 
   func takeToken(for consumer: Int, into out: inout LabOutbox) {
-    guard let rate = rate(of: consumer), let wait = buckets[consumer].take(at: rate) else { return }
+    guard let rate = rate(of: consumer), let wait = consumerStates[consumer].bucket.take(at: rate) else { return }
     out.arm(.refill(consumer: consumer), after: wait)
   }
 
   func refill(_ consumer: Int, into out: inout LabOutbox) {
     guard let rate = rate(of: consumer) else { return }
-    if let wait = buckets[consumer].refill(at: rate) { out.arm(.refill(consumer: consumer), after: wait) }
+    if let wait = consumerStates[consumer].bucket.refill(at: rate) { out.arm(.refill(consumer: consumer), after: wait) }
     serve(consumers[consumer], into: &out)
   }
 }

@@ -23,7 +23,7 @@ extension BrokerMachine {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
     let end: LeaseState.End = settings.onCrash == .fail ? .untaken : .lapsed
-    lanes[lane].entries.update(at: entry) { $0.lease.end = end }
+    lanes[lane].update(entry) { $0.lease.end = end }
     lanes[lane].entries[entry].lease.isUnreceived = false
     revoke(lane, entry, into: &out)
   }

@@ -116,10 +116,10 @@ extension BrokerMachine {
     var delivery = Delivery(
       message: record.message, lease: number, attempt: record.deliveries,
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),
-      endsSession: hasLapsed[consumer])
+      endsSession: consumerStates[consumer].hasLapsed)
     delivery.follows = following
     if lanes[lane].filling == nil {
-      busy[consumer] += 1
+      consumerStates[consumer].busy += 1
       takeToken(for: consumer, into: &out)
     }
     if readers[consumer].batch > 1 {
@@ -220,8 +220,8 @@ extension BrokerMachine {
   private func consumerWithRoom(for lane: Int) -> Int? {
     var idlest: Int?
     for consumer in candidates(for: lane)
-    where busy[consumer] < capacity(of: consumer) && hasToken(for: consumer) {
-      if let idlest, busy[idlest] <= busy[consumer] { continue }
+    where consumerStates[consumer].busy < capacity(of: consumer) && hasToken(for: consumer) {
+      if let idlest, consumerStates[idlest].busy <= consumerStates[consumer].busy { continue }
       idlest = consumer
     }
     return idlest
@@ -233,6 +233,8 @@ extension BrokerMachine {
       heldInBatch[batch] = held - 1
       return
     }
-    if let position = consumers.firstIndex(of: consumer), busy[position] > 0 { busy[position] -= 1 }
+    if let position = consumers.firstIndex(of: consumer), consumerStates[position].busy > 0 {
+      consumerStates[position].busy -= 1
+    }
   }
 }

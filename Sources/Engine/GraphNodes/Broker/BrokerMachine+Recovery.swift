@@ -23,7 +23,7 @@ extension BrokerMachine {
   func restore(_ note: DeliveryNote) {
     guard let (lane, entry) = entry(.message, note.message, of: note.consumer) else { return }
     if settings.acceptsLateAcks, note.end == nil { lateLeases.set(RowVersion(row: note.lease, version: note.message)) }
-    lanes[lane].entries.update(at: entry) { record in
+    lanes[lane].update(entry) { record in
       (record.deliveries, record.uncounted) = (note.deliveries, note.uncounted)
       record.state = note.end == .untaken ? .ready : .leased(number: note.lease, consumer: note.consumer, isHeld: false)
       record.lease = LeaseState(end: note.end == .untaken ? nil : note.end)
@@ -45,7 +45,7 @@ extension BrokerMachine {
       revoke(lane, entry, into: &out)
     } else {
       lanes[lane].set(entry, to: .leased(number: lease, consumer: consumer, isHeld: true))
-      busy[position] += 1
+      consumerStates[position].busy += 1
       armLease(lane, entry, isResumed: true, into: &out)
       // Probe the consumer, so that the delivery's slot is freed if the consumer finished or restarted meanwhile.
       out.send(.instant(.probe(channel, lease: lease, isDue: false)), to: deployment.machine(of: consumer))

@@ -27,7 +27,7 @@ extension BrokerMachine {
   /// A lease of the job ran out: its partitions go to the next session, which begins at the last commit.
   func endSession(of consumer: NodeID) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
-    hasLapsed[position] = true
+    consumerStates[position].hasLapsed = true
     rewind(consumer)
   }
 
@@ -38,10 +38,10 @@ extension BrokerMachine {
   func begin(_ session: UInt64, of consumer: NodeID, into out: inout LabOutbox) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     out.send(.subscribed(channel: channel, session: session), to: deployment.machine(of: consumer))
-    guard session > sessions[position] else { return }
-    sessions[position] = session
-    busy[position] = 0
-    hasLapsed[position] = false
+    guard session > consumerStates[position].session else { return }
+    consumerStates[position].session = session
+    consumerStates[position].busy = 0
+    consumerStates[position].hasLapsed = false
     rewind(consumer)
     for lane in lanes.indices where lanes[lane].group == consumer {
       for entry in lanes[lane].all(.held) {

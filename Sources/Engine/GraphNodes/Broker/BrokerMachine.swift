@@ -14,24 +14,20 @@ import ProgressGraph
 public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   let deployment: Deployment
   public let channel: ChannelID
+  /// The channel's settings, which never change.
+  @Boxed private(set) var settings: Channel
   var log: LogClient<BrokerMachine>
   /// The log is being read; nothing is served.
   var isReading = false
-  public internal(set) var lanes: [Lane]
+  public internal(set) var lanes: Deque<Lane>
   /// Ids of all messages in the log.
   var known = KeySet()
   /// Messages on their way into the log, with who wants to know.
   var storing = IndexedList<PendingPut>()
-  /// Indexed like `deployment.consumers[channel]`: deliveries that the consumer has not finished.
-  var busy: [Int]
+  /// Indexed like `consumers`.
+  var consumerStates: [ConsumerState]
   /// By batch: its records that take room, and one more while it is filled. Follows from the lanes; look-up only.
   var heldInBatch: [UInt64: Int] = [:]
-  /// Indexed likewise: stream jobs whose session ended and that have not begun another.
-  var hasLapsed: [Bool]
-  /// Indexed likewise: the session of a stream job that began last.
-  var sessions: [UInt64]
-  /// Indexed likewise: for those with a `rate`.
-  var buckets: [TokenBucket]
   /// Records that have entered the lanes.
   var storedCount = 0
   /// Within one step only: the instance that takes the next delivery from its buffer.
@@ -57,12 +53,21 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   /// Subscribers that start at the latest record and have never been up.
   var absent: [NodeID] = []
 
-  var settings: Channel { @inline(__always) unsafeAddress { deployment.address(of: channel) } }
   var hold: SimDuration { deployment[channel].hold }
   var consumers: [NodeID] { deployment.consumers[channel.index] }
   var readers: [Reader] { deployment.readers[channel.index] }
 
   func reader(of consumer: NodeID) -> Reader { readers[consumers.firstIndex(of: consumer) ?? 0] }
+
+  struct ConsumerState: Equatable, Sendable {
+    /// Deliveries that it has not finished.
+    var busy = 0
+    /// For its `rate`.
+    var bucket = TokenBucket()
+    /// The session of a stream job that began last, and whether that has ended.
+    var session: UInt64 = 0
+    var hasLapsed = false
+  }
 
   struct PendingPut: Equatable, Sendable, Indexed {
     enum Column: Int, CaseIterable { case sentID }
@@ -76,27 +81,23 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   public init(_ channel: ChannelID, in deployment: Deployment) {
     self.channel = channel
     self.deployment = deployment
+    _settings = deployment.rows.channelSettings[channel.index]
     log = deployment.client(of: .channel(channel), incarnation: 0)
-    lanes = Self.lanes(of: channel, in: deployment)
-    buckets = Array(repeating: TokenBucket(), count: deployment.consumers[channel.index].count)
-    busy = Array(repeating: 0, count: deployment.consumers[channel.index].count)
-    hasLapsed = Array(repeating: false, count: deployment.consumers[channel.index].count)
-    sessions = Array(repeating: 0, count: deployment.consumers[channel.index].count)
+    lanes = Deque(Self.lanes(of: channel, in: deployment))
+    consumerStates = deployment.consumers[channel.index].map { _ in ConsumerState() }
   }
 
   public init(copying other: BrokerMachine) {
     deployment = other.deployment
     channel = other.channel
+    _settings = other._settings
     log = other.log
     isReading = other.isReading
     lanes = other.lanes
     known = other.known
     storing = other.storing
-    busy = other.busy
+    consumerStates = other.consumerStates
     heldInBatch = other.heldInBatch
-    hasLapsed = other.hasLapsed
-    sessions = other.sessions
-    buckets = other.buckets
     storedCount = other.storedCount
     prefetching = other.prefetching
     nextLease = other.nextLease
@@ -115,8 +116,8 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
     left.deployment == right.deployment && left.channel == right.channel && left.log == right.log
       && left.isReading == right.isReading && left.lanes == right.lanes && left.known == right.known
-      && left.storing == right.storing && left.busy == right.busy && left.heldInBatch == right.heldInBatch
-      && left.hasLapsed == right.hasLapsed && left.sessions == right.sessions && left.buckets == right.buckets
+      && left.storing == right.storing && left.consumerStates == right.consumerStates
+      && left.heldInBatch == right.heldInBatch
       && left.storedCount == right.storedCount && left.prefetching == right.prefetching
       && left.nextLease == right.nextLease && left.acknowledgedLeases == right.acknowledgedLeases
       && left.lateLeases == right.lateLeases && left.nextPartition == right.nextPartition
@@ -375,11 +376,12 @@ extension BrokerMachine {
   /// The position of the first entry that has this key and fits.
   ///
   /// - Parameter consumer: whose entry it can only be, where that is known: a topic has lanes for each of hundreds.
+  @inline(__always)
   func entry(
     _ column: LaneEntry.Column, _ key: UInt64, of consumer: NodeID? = nil,
     where fits: (LaneEntry) -> Bool = { _ in true }
   ) -> (lane: Int, entry: Int)? {
-    for lane in lanes(of: consumer) {
+    for lane in lanes(of: consumer) where !lanes[lane].entries.isEmpty {
       if let entry = lanes[lane].entries.firstIndex(column, key, where: fits) { return (lane, entry) }
     }
     return nil
@@ -399,16 +401,17 @@ extension BrokerMachine {
     fingerprinter.feed(channel)
     fingerprinter.feed(log)
     fingerprinter.feed(isReading)
-    fingerprinter.feed(lanes)
+    fingerprinter.feed(lanes.count)
+    for lane in lanes.indices { lanes[lane].feed(into: &fingerprinter) }
     fingerprinter.feed(known)
     fingerprinter.feed(storing.count)
     for put in storing {
       fingerprinter.feed(put.message)
       fingerprinter.feed(Array(put.senders))
     }
-    for (count, bucket) in zip(busy, buckets) { fingerprinter.feed(count | bucket.spent << 32) }
-    for flag in hasLapsed { fingerprinter.feed(flag) }
-    for session in sessions { fingerprinter.feed(session) }
+    for state in consumerStates { fingerprinter.feed(state.busy | state.bucket.spent << 32) }
+    for state in consumerStates { fingerprinter.feed(state.hasLapsed) }
+    for state in consumerStates { fingerprinter.feed(state.session) }
     fingerprinter.feed(acknowledgedLeases)
     if settings.acceptsLateAcks { fingerprinter.feed(lateLeases) }
     fingerprinter.feed(nextPartition)
@@ -426,7 +429,7 @@ extension BrokerMachine {
       settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
         || readers.contains(where: { $0.backoff != nil || $0.pulls })
         || consumers.contains(where: {
-          deployment[$0].instances > 1 || deployment[$0].acknowledgement == .fetch
+          deployment.graph[$0].instances > 1 || deployment[$0].acknowledgement == .fetch
         })
     else { return }
     for lane in lanes.indices {

@@ -15,8 +15,17 @@ public struct Lane: Equatable, Sendable {
     nextOffset += 1
   }
 
-  /// Changes a record's delivery state. Always use this function, because it keeps the index by state up to date.
-  mutating func set(_ entry: Int, to state: LaneEntry.State) { entries.update(at: entry) { $0.state = state } }
+  mutating func set(_ entry: Int, to state: LaneEntry.State) { update(entry) { $0.state = state } }
+
+  /// Changes a record's delivery state, and keeps the indexes of that state up to date.
+  @inline(__always)
+  mutating func update(_ entry: Int, _ change: (inout LaneEntry) -> Void) {
+    let (stage, lease, untaken) = (entries[entry].key(.stage), entries[entry].key(.lease), entries[entry].key(.untaken))
+    change(&entries[entry])
+    entries.reindex(entry, in: .stage, formerKey: stage)
+    entries.reindex(entry, in: .lease, formerKey: lease)
+    entries.reindex(entry, in: .untaken, formerKey: untaken)
+  }
 
   func first(_ stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
     entries.firstIndex(.stage, stage.rawValue, from: start)

@@ -90,7 +90,7 @@ struct CallGuards: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   /// Updates a call's retry budget, breaker and cache after an attempt. A callee's `fail` step counts as no failure.
   func noteResult(
-    _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout LabOutbox
+    _ failure: FailureReason?, of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     guard deployment[step].call?.isGuarded == true, case .call(let call) = graph.steps[step.index].verb else { return }
     let hasFailed = failure?.isTerminal == false
@@ -114,13 +114,13 @@ extension NodeMachine {
 
   // MARK: Breaker
 
-  func passesBreaker(of step: StepID, _ unit: Int) -> Bool {
+  func passesBreaker(of step: StepID, _ unit: UnitHandle) -> Bool {
     switch guards[step].circuit {
     case .closed: return true
     case .open: return false
     case .halfOpen(let probe):
       // Refuse while the breaker's trial call is in progress. If that call was killed, this call becomes the trial.
-      if let probe = probe.flatMap(position), units[probe].phase == .calling { return false }
+      if let probe = probe.flatMap({ units.handle(of: $0) }), units[probe].phase == .calling { return false }
       guards[step].circuit = .halfOpen(probe: units[unit].serial)
       return true
     }
@@ -128,7 +128,7 @@ extension NodeMachine {
 
   // MARK: Cache
 
-  func isCached(_ step: StepID, _ unit: Int) -> Bool {
+  func isCached(_ step: StepID, _ unit: UnitHandle) -> Bool {
     guard case .call(let call) = graph[step].verb, let cache = call.cache else { return false }
     return lookUp(in: cache, of: step, unit).isHit
   }
@@ -149,7 +149,7 @@ extension NodeMachine {
 
   /// Draws a call's cache key and whether it hits, seeded by the trigger so that retries get the same key. The first
   /// two triggers always miss, because `headway check` runs only two and must exercise the real call.
-  func lookUp(in cache: Cache, of step: StepID, _ unit: Int) -> (key: UInt64, isHit: Bool) {
+  func lookUp(in cache: Cache, of step: StepID, _ unit: UnitHandle) -> (key: UInt64, isHit: Bool) {
     let root = units[unit].work.root
     var generator = SeededGenerator(seed: root.fingerprint ^ pathBelow(step, unit))
     let key = generator.next(below: UInt64(cache.keys))

@@ -45,13 +45,14 @@ extension NodeMachine {
 
   /// The work of one request: what waits for its turn, then what has begun, oldest first.
   package func work(of root: UInt64) -> [HeldWork] {
-    let batched = units.flatMap { $0.trigger.batch?.rest ?? [] } + inbox.flatMap { $0.batch?.rest ?? [] }
-    var held = (inbox.filter { $0.work.root == root } + batched.filter { $0.work.root == root }).map { arrival in
+    let batched = units.all.flatMap { $0.trigger.batch?.rest ?? [] } + inbox.arrivals.flatMap { $0.batch?.rest ?? [] }
+    var held = (inbox.arrivals.filter { $0.work.root == root } + batched.filter { $0.work.root == root }).map {
+      arrival in
       let isLockedOut = isBlocked(arrival) && !isPrefetched(arrival)
       return HeldWork(
         unit: arrival.work, positions: [.init(wait: isRecovering ? .journal : isLockedOut ? .lock : .slot)])
     }
-    let own = units.indices.filter { units[$0].trigger.work.root == root }
+    let own = units.handles { $0.trigger.work.root == root }
     // A branch that no join waits for can outlive its unit.
     for unit in own where top(of: unit) ?? unit == unit {
       let (serial, phase) = (units[unit].serial, units[unit].phase)
@@ -71,13 +72,13 @@ extension NodeMachine {
   package var lockHolders: [UInt64] {
     guard node.serial != nil || !database.locks.isEmpty else { return [] }
     let isSerial = node.serial != nil && node.lockLease == nil
-    return units.indices.filter {
+    return units.handles().filter {
       hasRowLocks($0)
         || isSerial && units[$0].strand == nil && !deployment.waits.completesOwnWait(units[$0].work.handler)
     }.map { units[$0].work.root }
   }
 
-  private func heldPosition(_ unit: Int) -> HeldWork.Position {
+  private func heldPosition(_ unit: UnitHandle) -> HeldWork.Position {
     let (step, attempts) = (currentStep(of: unit), units[unit].attempts)
     let target = step.map(target) ?? .confirmation
     return switch units[unit].phase {

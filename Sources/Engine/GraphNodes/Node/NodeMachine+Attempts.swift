@@ -10,7 +10,7 @@ extension NodeMachine {
   // MARK: The server's side
 
   /// Schedules a step's first attempt, or after a worker crash resumes from the workflow engine's attempt count.
-  func beginAttempts(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func beginAttempts(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
     let execution = fingerprinter.value | 1
@@ -19,7 +19,7 @@ extension NodeMachine {
     register(undo: deployment[step].undo, of: step, unit)
     guard let stored = database.versions[execution], stored != 0 else { return schedule(unit, into: &out) }
     units[unit].attempts.retries = Int(stored >> 1)
-    units[unit].attempts.errors = ErrorKind.allCases.flatMap { kind in
+    units[unit].errors = ErrorKind.allCases.flatMap { kind in
       Array(repeating: kind, count: Int(database.versions[row(counting: kind, of: unit)] ?? 0))
     }
     units[unit].phase = stored & 1 == 1 ? .attempt(.interrupted) : .backingOff
@@ -27,45 +27,45 @@ extension NodeMachine {
     out.armDurably(deadline(of: unit), after: .immediately)
   }
 
-  private func storedAttempts(of unit: Int, isRunning: Bool) -> [RowVersion] {
+  private func storedAttempts(of unit: UnitHandle, isRunning: Bool) -> [RowVersion] {
     let attempts = units[unit].attempts
     let count = RowVersion(row: attempts.execution, version: UInt64(attempts.retries) << 1 | (isRunning ? 1 : 0))
     return [count]
-      + ErrorKind.allCases.filter(attempts.errors.contains).map { kind in
-        RowVersion(row: row(counting: kind, of: unit), version: UInt64(attempts.errors.count { $0 == kind }))
+      + ErrorKind.allCases.filter(units[unit].errors.contains).map { kind in
+        RowVersion(row: row(counting: kind, of: unit), version: UInt64(units[unit].errors.count { $0 == kind }))
       }
   }
 
-  func storeAttempts(of unit: Int, isRunning: Bool, into out: inout LabOutbox) {
+  func storeAttempts(of unit: UnitHandle, isRunning: Bool, into out: inout LabOutbox) {
     commit(.transaction(keys: [], rows: storedAttempts(of: unit, isRunning: isRunning), messages: []), into: &out)
   }
 
   /// Clears a completed step's stored attempt counts, so that states which differ only in past attempts are equal.
-  func closeAttempts(of unit: Int, into out: inout LabOutbox) {
+  func closeAttempts(of unit: UnitHandle, into out: inout LabOutbox) {
     out.disarm(deadline(of: unit))
     let cleared = storedAttempts(of: unit, isRunning: false).map { RowVersion(row: $0.row, version: 0) }
     commit(.transaction(keys: [], rows: cleared, messages: []), into: &out)
     units[unit].attempts.execution = 0
   }
 
-  private func row(counting kind: ErrorKind, of unit: Int) -> UInt64 {
+  private func row(counting kind: ErrorKind, of unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(units[unit].attempts.execution)
     fingerprinter.feed(name: kind.rawValue)
     return fingerprinter.value
   }
 
-  func deadline(of unit: Int) -> NodeTimer {
+  func deadline(of unit: UnitHandle) -> NodeTimer {
     .deadline(run: units[unit].identity, execution: units[unit].attempts.execution)
   }
 
-  func position(ofExecution execution: UInt64, in run: UInt64) -> Int? {
-    units.firstIndex(ofRun: run) { $0.attempts.execution == execution }
+  func handle(ofExecution execution: UInt64, in run: UInt64) -> UnitHandle? {
+    units.first(ofRun: run) { $0.attempts.execution == execution }
   }
 
   /// Handles the end of an attempt's timeout or backoff. If journal replay has not reached that step, it fires again.
   func passDeadline(of execution: UInt64, in run: UInt64, into out: inout LabOutbox) {
-    guard let unit = position(ofExecution: execution, in: run), let step = currentStep(of: unit) else { return }
+    guard let unit = handle(ofExecution: execution, in: run), let step = currentStep(of: unit) else { return }
     switch units[unit].phase {
     case .backingOff:
       out.disarm(deadline(of: unit))
@@ -80,7 +80,7 @@ extension NodeMachine {
     }
   }
 
-  private func timeOut(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func timeOut(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let isCall = graph[step].verb.callee != nil
     let hasActed = units[unit].phase != .attempt(.started) && units[unit].phase != .attempt(.working)
     if isCall, units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
@@ -100,12 +100,12 @@ extension NodeMachine {
 
   // MARK: The worker's side
 
-  private func schedule(_ unit: Int, into out: inout LabOutbox) {
+  private func schedule(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .attempt(.scheduled)
     spend(.immediately, unit, into: &out)
   }
 
-  func end(_ stage: Unit.AttemptStage, _ unit: Int, into out: inout LabOutbox) {
+  func end(_ stage: Unit.AttemptStage, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { preconditionFailure("an attempt belongs to a step") }
     switch stage {
     case .scheduled:
@@ -122,14 +122,11 @@ extension NodeMachine {
     }
   }
 
-  private func startWork(on step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func startWork(on step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .attempt(.working)
     // Use the unit of work's serial number as the attempt's id, unless a timed-out attempt still runs with that id.
     var ticket = units[unit].serial
-    if stragglers.contains(where: { $0.attempts.ticket == ticket }) {
-      ticket = nextSerial
-      nextSerial &+= 1
-    }
+    if stragglers.contains(where: { $0.attempts.ticket == ticket }) { ticket = takeSerial() }
     units[unit].attempts.ticket = ticket
     out.arm(.attempt(ticket), after: graph.workTime(ofAttemptAt: step))
   }
@@ -140,12 +137,12 @@ extension NodeMachine {
       return finish(stragglers.remove(at: straggler), into: &out)
     }
     let unit =
-      position(of: ticket) ?? units.firstIndex { $0.phase == .attempt(.working) && $0.attempts.ticket == ticket }
+      units.handle(of: ticket) ?? units.first { $0.phase == .attempt(.working) && $0.attempts.ticket == ticket }
     if let unit { performAgain(unit, into: &out) }
   }
 
   /// Records a completed step in the journal, after a reporting delay if the workflow engine counts its attempts.
-  func report(_ unit: Int, into out: inout LabOutbox) {
+  func report(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard units[unit].attempts.execution != 0 else { return recordStep(unit, into: &out) }
     units[unit].phase = .attempt(.reporting)
     endPhaseNext(unit, into: &out)
@@ -154,7 +151,7 @@ extension NodeMachine {
   // MARK: Stragglers
 
   /// Stops waiting for a step's current attempt. An attempt that has not taken effect keeps running in the background.
-  func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func abandonAttempt(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
     out.disarm(.unit(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -165,13 +162,12 @@ extension NodeMachine {
   private func finish(_ straggler: Unit, into out: inout LabOutbox) {
     // Only work listed in `units` can perform a step, so add a temporary entry for the timed-out attempt.
     var visitor = straggler
-    visitor.serial = nextSerial
+    visitor.serial = takeSerial()
     visitor.strand?.isDetached = true
-    nextSerial &+= 1
-    units.append(visitor)
-    let isDone = act(asStraggler: units.count - 1, into: &out)
-    units.remove(at: units.count - 1)
-    guard isDone, let unit = position(ofExecution: straggler.attempts.execution, in: straggler.identity),
+    let temporary = units.insert(visitor)
+    let isDone = act(asStraggler: temporary, into: &out)
+    units.remove(temporary)
+    guard isDone, let unit = handle(ofExecution: straggler.attempts.execution, in: straggler.identity),
       let step = currentStep(of: unit), acceptsLateResult(of: unit),
       units[unit].phase == .backingOff || units[unit].phase.isBeforeActing
     else { return }
@@ -180,7 +176,7 @@ extension NodeMachine {
   }
 
   /// Performs a timed-out attempt's step. Returns true if that completes it, false if it failed or awaits a reply.
-  private func act(asStraggler unit: Int, into out: inout LabOutbox) -> Bool {
+  private func act(asStraggler unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard let step = currentStep(of: unit), !isPoisoned(step, unit, into: &out),
       !isCancelled(step, root: units[unit].work.root)
     else { return false }
@@ -207,5 +203,8 @@ extension NodeMachine {
 
 extension Unit.Phase {
   /// True for an attempt that has not yet applied its effect or sent its request.
-  var isBeforeActing: Bool { self == .attempt(.scheduled) || self == .attempt(.started) || self == .attempt(.working) }
+  var isBeforeActing: Bool {
+    guard case .attempt(let stage) = self else { return false }
+    return stage == .scheduled || stage == .started || stage == .working
+  }
 }

@@ -6,7 +6,7 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Calling
 
-  func performCall(_ call: CallRow, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func performCall(_ call: CallRow, _ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let isRepeat = units[unit].attempts.awaited != 0
     if call.isGuarded, !isRepeat, isCached(step, unit) {
       out.observe(.cacheHit(step, root: units[unit].work.root))
@@ -32,7 +32,7 @@ extension NodeMachine {
 
   /// Every attempt has the same id, by which a callee with a `work` control knows it. Only one that the caller's engine
   /// runs knows it without.
-  func request(_ call: CallRow, _ step: StepID, _ unit: Int) -> Request {
+  func request(_ call: CallRow, _ step: StepID, _ unit: UnitHandle) -> Request {
     var request = Request(
       id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
       root: units[unit].work.root,
@@ -45,7 +45,7 @@ extension NodeMachine {
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
   private func invokeReliably(
-    _ call: CallRow, _ step: StepID, _ unit: Int, isRepeat: Bool, into out: inout LabOutbox
+    _ call: CallRow, _ step: StepID, _ unit: UnitHandle, isRepeat: Bool, into out: inout LabOutbox
   ) {
     guard let engine = deployment.engine else { preconditionFailure("no engine is deployed for a reliable call") }
     let key = sentKey(call.key, unit)
@@ -75,13 +75,13 @@ extension NodeMachine {
   }
 
   /// The value of `key` as it travels; nil where the step has none.
-  private func sentKey(_ key: NameID?, _ unit: Int) -> UInt64? {
+  private func sentKey(_ key: NameID?, _ unit: UnitHandle) -> UInt64? {
     guard let key else { return nil }
     return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
   }
 
   /// True where the result of any attempt at the step in hand counts. Every other caller has closed that connection.
-  func acceptsLateResult(of unit: Int) -> Bool {
+  func acceptsLateResult(of unit: UnitHandle) -> Bool {
     guard node.work == .durable, let step = currentStep(of: unit) else { return deployment.rules == .release1 }
     if let call = deployment[step].call { return call.acceptsLateResult }
     return node.policy.late != .ignored
@@ -90,12 +90,10 @@ extension NodeMachine {
   /// The serials of the units that take this reply, and whether one waits for it as the confirmation of a signal.
   func callers(awaiting reply: Reply) -> (serials: SmallList<UInt32>, isSignal: Bool) {
     var found = (serials: SmallList<UInt32>(), isSignal: false)
-    var start = 0
-    while let unit = units.firstIndex(awaiting: reply.request, from: start) {
-      start = unit + 1
+    units.visit(awaiting: reply.request) { unit in
       let phase = units[unit].phase
       if phase == .replying { found.isSignal = true }
-      guard phase == .calling || phase == .backingOff || phase == .storing || phase.isBeforeActing else { continue }
+      guard phase == .calling || phase == .backingOff || phase == .storing || phase.isBeforeActing else { return }
       if attemptNumber(of: unit) == reply.retry || acceptsLateResult(of: unit) {
         found.serials.append(units[unit].serial)
       }
@@ -105,7 +103,7 @@ extension NodeMachine {
 
   /// Tells the attempts at a call apart. The retries of a reliable call are the engine's, so that it stays at its
   /// first. A durable run may count from zero again after a crash, which has closed its connections.
-  private func attemptNumber(of unit: Int) -> UInt32 {
+  private func attemptNumber(of unit: UnitHandle) -> UInt32 {
     UInt32(truncatingIfNeeded: units[unit].attempts.retries) &+ (node.work == .durable ? incarnation &<< 24 : 0)
   }
 
@@ -119,11 +117,11 @@ extension NodeMachine {
     }
     // Invocations with one key are one invocation, and its result is the answer to every unit that asked for it.
     for waiting in waiting {
-      if let unit = position(of: waiting) { take(reply, for: unit, into: &out) }
+      if let unit = units.handle(of: waiting) { take(reply, for: unit, into: &out) }
     }
   }
 
-  private func take(_ reply: Reply, for unit: Int, into out: inout LabOutbox) {
+  private func take(_ reply: Reply, for unit: UnitHandle, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { return }
     if let failure = reply.failure {
       // The answer to an attempt that was given up is no news; only success still counts.
@@ -133,15 +131,18 @@ extension NodeMachine {
     }
     if units[unit].phase.isBeforeActing { abandonAttempt(step, unit, into: &out) }
     out.disarm(.timeout(units[unit].serial))
-    out.disarm(.resend(units[unit].serial))
-    out.disarm(.unit(units[unit].serial))
+    // A unit that is calling has no timer but its timeout.
+    if units[unit].phase != .calling {
+      out.disarm(.resend(units[unit].serial))
+      out.disarm(.unit(units[unit].serial))
+    }
     out.observe(.answered(units[unit].work, step, request: reply.request))
     noteResult(nil, of: step, unit, into: &out)
     completeStep(unit, into: &out)
   }
 
   /// This attempt at the call got an error, or no answer in time.
-  func failCall(_ unit: Int, _ reason: FailureReason, into out: inout LabOutbox) {
+  func failCall(_ unit: UnitHandle, _ reason: FailureReason, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { return }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -153,7 +154,7 @@ extension NodeMachine {
 
   // MARK: Sending
 
-  func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func put(on channel: ChannelID, _ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     let message = message(on: channel, step, unit)
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
@@ -171,7 +172,7 @@ extension NodeMachine {
   }
 
   /// What a `send` or a `publish` puts on its channel.
-  func message(on channel: ChannelID, _ step: StepID, _ unit: Int) -> ChannelMessage {
+  func message(on channel: ChannelID, _ step: StepID, _ unit: UnitHandle) -> ChannelMessage {
     let (verb, isCompensation) = (graph[step].verb, units[unit].isUndoing)
     let replyTo: NameID? = if case .send(let send) = verb { send.replyTo } else { nil }
     return ChannelMessage(
@@ -195,7 +196,7 @@ extension NodeMachine {
     max(Self.pause(after: repeats), graph.networkLatency.typical * 16)
   }
 
-  func repeatLater(_ unit: Int, into out: inout LabOutbox) {
+  func repeatLater(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.arm(.resend(units[unit].serial), after: .exactly(resendInterval(after: units[unit].attempts.repeats)))
     units[unit].attempts.repeats = min(units[unit].attempts.repeats + 1, Self.mostRepeats)
   }
@@ -209,7 +210,7 @@ extension NodeMachine {
   static let mostRepeats = 65
 
   /// Says again, with the same id, what was not confirmed in time.
-  func resend(_ unit: Int, into out: inout LabOutbox) {
+  func resend(_ unit: UnitHandle, into out: inout LabOutbox) {
     switch units[unit].phase {
     case .acknowledging:
       guard let lease = units[unit].trigger.lease else { return }
@@ -229,11 +230,11 @@ extension NodeMachine {
     let storing = serials(awaiting: message) { $0 == .storing || $0 == .replying }
     if storing.isEmpty { relayed(message, into: &out) }
     for storing in storing {
-      if let unit = position(of: storing) { takeConfirmation(for: unit, into: &out) }
+      if let unit = units.handle(of: storing) { takeConfirmation(for: unit, into: &out) }
     }
   }
 
-  private func takeConfirmation(for unit: Int, into out: inout LabOutbox) {
+  private func takeConfirmation(for unit: UnitHandle, into out: inout LabOutbox) {
     out.disarm(.resend(units[unit].serial))
     if units[unit].phase == .storing, let step = currentStep(of: unit), deployment[step].call?.isAwaited == true {
       units[unit].phase = .calling

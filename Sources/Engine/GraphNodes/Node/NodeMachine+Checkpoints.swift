@@ -7,7 +7,7 @@ import ProgressGraph
 extension NodeMachine {
   /// In a durable node every step is a resume point already; in a transaction nothing is one, and a stream job goes
   /// back to its own checkpoint, with all that its strands did since.
-  func passCheckpoint(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func passCheckpoint(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let isKept = node.work != .durable && !isStream && transaction(of: unit) == nil
     if isKept, let top = top(of: unit), !units[top].compensation.isRunning {
       let checkpoint = Checkpoint(
@@ -20,7 +20,7 @@ extension NodeMachine {
   }
 
   /// Lets an attempt begin behind the last checkpoint that an earlier one passed.
-  func resumeAtCheckpoint(_ unit: Int, into out: inout LabOutbox) {
+  func resumeAtCheckpoint(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard !database.progress.isEmpty else { return }
     let work = progressKey(of: unit)
     guard let checkpoint = database.progress.checkpoint(of: work, strand: units[unit].path) else { return }
@@ -37,24 +37,24 @@ extension NodeMachine {
 
   // MARK: Decisions
 
-  func keepsDecision(of step: StepID, _ unit: Int) -> Bool {
+  func keepsDecision(of step: StepID, _ unit: UnitHandle) -> Bool {
     guard node.work != .durable, transaction(of: unit) == nil, case .choose(let choose) = graph[step].verb else {
       return false
     }
     return choose.isRecorded ?? false
   }
 
-  func keptDecision(of step: StepID, _ unit: Int) -> Int? {
+  func keptDecision(of step: StepID, _ unit: UnitHandle) -> Int? {
     guard keepsDecision(of: step, unit) else { return nil }
     return database.progress.decision(of: progressKey(of: unit), decisionKey(of: step, unit))
   }
 
-  func keep(_ option: Int, of step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func keep(_ option: Int, of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let decision = Decision(occurrence: decisionKey(of: step, unit), option: option)
     commit(.decided(work: progressKey(of: unit), decision), into: &out)
   }
 
-  private func decisionKey(of step: StepID, _ unit: Int) -> UInt64 {
+  private func decisionKey(of step: StepID, _ unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(step)
     fingerprinter.feed(units[unit].turn(of: step))
@@ -65,13 +65,13 @@ extension NodeMachine {
   // MARK: Forgetting
 
   /// The work is done, or undone: the next attempt at it, if any, is another piece of work.
-  func forgetProgress(of unit: Int, into out: inout LabOutbox) {
+  func forgetProgress(of unit: UnitHandle, into out: inout LabOutbox) {
     guard !database.progress.isEmpty else { return }
     let key = progressKey(of: unit)
     if database.progress.contains(key) { commit(.forgotten(work: key), into: &out) }
   }
 
-  private func progressKey(of unit: Int) -> UInt64 {
+  private func progressKey(of unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(units[unit].work.handler)
     fingerprinter.feed(units[unit].identity)

@@ -7,14 +7,14 @@ extension NodeMachine {
   // MARK: Transient failures
 
   /// Leaves open whether the attempt fails before its first step. Option 1 is failure.
-  func tryToBegin(_ unit: Int, into out: inout LabOutbox) {
+  func tryToBegin(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .trying
     let share = UInt32((node.failureShare * 1_000_000).rounded())
     out.choose(.unit(units[unit].serial), weights: [1_000_000 - share, share])
   }
 
   func take(_ option: Int, of token: NodeTimer, into out: inout LabOutbox) {
-    guard case .unit(let serial) = token, let unit = position(of: serial) else {
+    guard case .unit(let serial) = token, let unit = units.handle(of: serial) else {
       preconditionFailure("only a unit leaves something open, and takes it back when it ends")
     }
     switch units[unit].phase {
@@ -33,7 +33,7 @@ extension NodeMachine {
 
   // MARK: Branches
 
-  func choose(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func choose(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let decision = self[programOf: unit].decision(of: step)
     if let option = keptDecision(of: step, unit), decision.targets.indices.contains(option) {
       out.observe(.replayed(units[unit].work, step))
@@ -45,7 +45,7 @@ extension NodeMachine {
       .unit(units[unit].serial), weights: units[unit].turn(of: step) > 1 ? decision.weightsAgain : decision.weights)
   }
 
-  private func decide(_ option: Int, _ unit: Int, into out: inout LabOutbox) {
+  private func decide(_ option: Int, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { preconditionFailure("a decision belongs to a `choose`") }
     units[unit].next = self[programOf: unit].decision(of: step).targets[option]
     out.observe(.chose(units[unit].work, step, option: option, turn: units[unit].turn(of: step)))
@@ -55,7 +55,7 @@ extension NodeMachine {
 
   /// Whether the end of this step goes to the journal: every step of a durable node, except in a transaction, which is
   /// recorded as a whole, and a step that the file says is not recorded.
-  func isRecorded(_ step: StepID?, _ unit: Int) -> Bool {
+  func isRecorded(_ step: StepID?, _ unit: UnitHandle) -> Bool {
     guard node.work == .durable, transaction(of: unit) == nil else { return false }
     if let step, case .choose(let choose) = graph[step].verb { return choose.isRecorded ?? true }
     return step.map { graph[$0].isRecorded } ?? true

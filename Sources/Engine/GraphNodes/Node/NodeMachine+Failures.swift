@@ -8,7 +8,7 @@ extension NodeMachine {
   // MARK: Trying again
 
   /// Handles a failed attempt: retries, recovers as the step specifies, or fails the whole unit of work.
-  func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout LabOutbox) {
+  func failStep(_ step: StepID, _ unit: UnitHandle, _ reason: FailureReason, into out: inout LabOutbox) {
     if units[unit].attempts.execution != 0 { out.disarm(deadline(of: unit)) }
     if !reason.isTerminal {
       if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
@@ -29,18 +29,18 @@ extension NodeMachine {
     recordStep(unit, into: &out)
   }
 
-  private func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
+  private func triesAgain(_ step: StepID, _ unit: UnitHandle, after kind: ErrorKind) -> Bool {
     // The workflow engine has already retried a `reliable` call, so a non-durable caller does not retry it again.
     if deployment[step].call?.isReliable == true, node.work != .durable { return false }
     let retry = deployment[retriesOf: step].byKind[kind.caseIndex]
     guard deployment[retriesOf: step].countsKindsApart, retry != .forever else {
       return retry.allowsAnother(after: units[unit].attempts.retries)
     }
-    defer { units[unit].attempts.errors.append(kind) }
-    return retry.allowsAnother(after: units[unit].attempts.errors.count { $0 == kind })
+    defer { units[unit].errors.append(kind) }
+    return retry.allowsAnother(after: units[unit].errors.count { $0 == kind })
   }
 
-  private func backOff(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func backOff(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     // Wait at least 10 µs, or a step that always fails would be retried forever at one simulated instant.
     let wait = max(
       .microseconds(10), deployment[retriesOf: step].backoff.wait(afterRetries: units[unit].attempts.retries))
@@ -53,31 +53,31 @@ extension NodeMachine {
     out.armDurably(deadline(of: unit), after: range)
   }
 
-  func performAgain(_ unit: Int, into out: inout LabOutbox) {
+  func performAgain(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .ready
     performInstruction(unit, into: &out)
   }
 
   // MARK: Waiting for a person
 
-  private func pauses(at step: StepID, _ unit: Int) -> Bool {
+  private func pauses(at step: StepID, _ unit: UnitHandle) -> Bool {
     guard node.work == .durable, deployment[retriesOf: step].pausesWhenExhausted else { return false }
     // The journal records a suspension like a `wait` at that step, so a real `wait` step cannot be suspended.
     return !deployment[step].isWait
   }
 
-  private func recordSuspension(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func recordSuspension(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
 
   /// True if journal replay has reached the step at which the durable workflow was suspended for an operator.
-  func wasSuspended(at step: StepID, _ unit: Int) -> Bool {
+  func wasSuspended(at step: StepID, _ unit: UnitHandle) -> Bool {
     guard pauses(at: step, unit), isRecorded(step, unit), let top = top(of: unit) else { return false }
     return units[top].replay.openWaits.contains(units[unit].path)
   }
 
-  func suspend(_ unit: Int, into out: inout LabOutbox) {
+  func suspend(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .suspended
     if let step = currentStep(of: unit) { out.observe(.suspended(units[unit].work, step)) }
   }
@@ -109,7 +109,7 @@ extension NodeMachine {
 
   /// Fails a parallel branch or the whole unit of work. Registered compensations run first, in reverse order.
   func failUnit(
-    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
+    _ unit: UnitHandle, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
     if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
     if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
@@ -127,13 +127,13 @@ extension NodeMachine {
     }
   }
 
-  func beginCompensation(_ unit: Int, into out: inout LabOutbox) {
+  func beginCompensation(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].compensation.isRunning = true
     if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
     compensate(unit, into: &out)
   }
 
-  func compensate(_ unit: Int, into out: inout LabOutbox) {
+  func compensate(_ unit: UnitHandle, into out: inout LabOutbox) {
     if let undo = units[unit].compensation.undos.first {
       units[unit].position = self[programOf: unit].start(ofUndo: undo.step)
       advance(unit, into: &out)
@@ -143,7 +143,7 @@ extension NodeMachine {
   }
 
   /// Moves on to the next compensation after one has failed permanently. A non-durable node tries each only once.
-  private func abandonUndo(_ unit: Int, into out: inout LabOutbox) {
+  private func abandonUndo(_ unit: UnitHandle, into out: inout LabOutbox) {
     let program = self[programOf: unit]
     units[unit].next = program.endOfUndo(around: units[unit].position)
     // Move back to the start of the open transaction, because a transaction is recorded as one step even if it fails.
@@ -154,7 +154,7 @@ extension NodeMachine {
     recordStep(unit, into: &out)
   }
 
-  private func endCompensation(_ unit: Int, into out: inout LabOutbox) {
+  private func endCompensation(_ unit: UnitHandle, into out: inout LabOutbox) {
     if node.work == .durable {
       recordEnd(unit, into: &out)
     } else {

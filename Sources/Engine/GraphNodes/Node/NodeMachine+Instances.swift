@@ -38,7 +38,7 @@ extension NodeMachine {
     case .request(let request):
       let isKnown =
         request.isReliable && isPartOfEngine
-        && (servedInvocations[request.id] != nil || inbox.firstIndex(.invocation, request.id) != nil
+        && (history.invocationResults[request.id] != nil || inbox.arrivals.firstIndex(.invocation, request.id) != nil
           || units.contains { $0.work.trigger == request.id })
       return isKnown
         ? .preferred(rank: -1) : affinity(to: request.root) ?? (hasLine ? .preferred(rank: instance) : load)
@@ -70,7 +70,7 @@ extension NodeMachine {
   }
 
   func has(trigger: UInt64) -> Bool {
-    units.contains { $0.work.trigger == trigger } || inbox.contains { $0.work.trigger == trigger }
+    units.contains { $0.work.trigger == trigger } || inbox.arrivals.contains { $0.work.trigger == trigger }
   }
 
   func share(_ reply: Reply, into out: inout LabOutbox) {
@@ -90,13 +90,13 @@ extension NodeMachine {
   public var isIdle: Bool {
     guard inbox.isEmpty, uncommitted.isEmpty, stragglers.isEmpty, uncommittedRecords == 0 else { return false }
     guard node.work == .durable else { return units.isEmpty }
-    return units.allSatisfy { [.waiting, .suspended, .lost, .unclaimed].contains($0.phase) || $0.phase.fork != nil }
+    return !units.contains { ![.waiting, .suspended, .lost, .unclaimed, .joining].contains($0.phase) }
   }
 
   public func role(of timer: NodeTimer) -> TimerRole {
     switch timer {
     case .unit(let serial):
-      let isWaiting = position(of: serial).flatMap { units[$0].phase == .waiting ? currentWait(of: $0) : nil }
+      let isWaiting = units.handle(of: serial).flatMap { units[$0].phase == .waiting ? currentWait(of: $0) : nil }
       return isWaiting?.1.limitIsTimeout == true ? .deadline : .delay
     case .alarm(_, _, let step):
       guard case .wait(let wait) = graph[step].verb else { return .deadline }
@@ -112,8 +112,8 @@ extension NodeMachine {
 
   public func pacing(of timer: NodeTimer) -> Pacing {
     if case .tick = timer { return .pollingInOutage }
-    if timer == .relay { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
-    if case .resend(let serial) = timer, let unit = position(of: serial) {
+    if case .relay = timer { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
+    if case .resend(let serial) = timer, let unit = units.handle(of: serial) {
       return units[unit].attempts.repeats > Pacing.attemptsBeforePolling ? .polling : .fixed
     }
     if case .attempt = timer { return .processing }
@@ -125,9 +125,9 @@ extension NodeMachine {
     return units[unit].attempts.retries > deployment[retriesOf: step].limitedRetries ?? 0 ? .polling : .fixed
   }
 
-  /// The index of the unit of work that is waiting for this timer; nil for other kinds of timer.
-  private func owner(of timer: NodeTimer) -> Int? {
-    if case .deadline(let run, let execution) = timer { return position(ofExecution: execution, in: run) }
-    return if case .unit(let serial) = timer { position(of: serial) } else { nil }
+  /// The unit that is waiting for this timer; nil for other kinds of timer.
+  private func owner(of timer: NodeTimer) -> UnitHandle? {
+    if case .deadline(let run, let execution) = timer { return handle(ofExecution: execution, in: run) }
+    return if case .unit(let serial) = timer { units.handle(of: serial) } else { nil }
   }
 }

@@ -3,31 +3,6 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Runs that ended, with their result. Look-up only.
-struct EndedRuns: Equatable, Sendable, Fingerprintable {
-  private var failures: [UInt64: FailureReason?] = [:]
-  private var sum: UInt64 = 0
-
-  subscript(_ run: UInt64) -> FailureReason?? { failures[run] }
-
-  mutating func insert(_ run: UInt64, _ failure: FailureReason?) {
-    if let former = failures.updateValue(failure, forKey: run) { sum &-= Self.word(run, former) }
-    sum &+= Self.word(run, failure)
-  }
-
-  private static func word(_ run: UInt64, _ failure: FailureReason?) -> UInt64 {
-    var fingerprinter = Fingerprinter()
-    fingerprinter.feed(run)
-    fingerprinter.feed(failure.map { UInt64($0.rawValue) })
-    return fingerprinter.value
-  }
-
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(failures.count)
-    fingerprinter.feed(sum)
-  }
-}
-
 /// A durable node's journal: what it records, when, and how it comes up again from it.
 ///
 /// Recovery by re-execution: the run goes through its program again and recorded steps are skipped. That comes to going
@@ -35,7 +10,7 @@ struct EndedRuns: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   // MARK: Recording
 
-  func recordStart(_ unit: Int, into out: inout LabOutbox) {
+  func recordStart(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.start)
     let start = RunStart(
       run: units[unit].identity, unit: units[unit].work, event: units[unit].trigger.event,
@@ -44,7 +19,7 @@ extension NodeMachine {
   }
 
   /// Records the step in hand, and where the run goes on; a node without a journal is at the step's end at once.
-  func recordStep(_ unit: Int, into out: inout LabOutbox) {
+  func recordStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit), isRecorded(step, unit) else { return endStep(unit, into: &out) }
     units[unit].phase = .journaling(.step)
     units[unit].replay.recordedSteps += 1
@@ -55,7 +30,7 @@ extension NodeMachine {
       into: &out)
   }
 
-  func recordCompensation(_ unit: Int, into out: inout LabOutbox) {
+  func recordCompensation(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .journaling(.compensation)
     journal?.append(
       .compensating(
@@ -64,7 +39,7 @@ extension NodeMachine {
   }
 
   /// The run is over. Without a journal it is answered at once.
-  func recordEnd(_ unit: Int, into out: inout LabOutbox) {
+  func recordEnd(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard node.work == .durable else { return settle(unit, nil, into: &out) }
     units[unit].phase = .journaling(.end)
     let failure = units[unit].compensation.isRunning ? units[unit].compensation.cause : nil
@@ -82,24 +57,24 @@ extension NodeMachine {
   private func recorded(_ record: Record, into out: inout LabOutbox) {
     switch record {
     case .runStarted(let start):
-      guard let unit = position(run: start.run, .journaling(.start)) else { return }
+      guard let unit = handle(run: start.run, .journaling(.start)) else { return }
       out.observe(.accepted(units[unit].work))
       acknowledgeStart(unit, into: &out)
       beginWork(unit, into: &out)
     case .stepDone(let run, let strand, let step, let next, let number):
-      guard let unit = position(run: run, strand: strand, .journaling(.step)) else { return }
+      guard let unit = handle(run: run, strand: strand, .journaling(.step)) else { return }
       keepForReplay(Unit.Recorded(strand: strand, step: step, next: next, number: number), unit)
       endStep(unit, into: &out)
     case .waiting(let run, let strand, _):
-      guard let unit = position(run: run, strand: strand, .journaling(.wait)) else { return }
+      guard let unit = handle(run: run, strand: strand, .journaling(.wait)) else { return }
       if currentWait(of: unit) == nil { suspend(unit, into: &out) } else { beginWait(unit, into: &out) }
     case .signalled(let signal):
       recorded(signal, into: &out)
     case .compensating(let run, _, _):
-      guard let unit = position(run: run, .journaling(.compensation)) else { return }
+      guard let unit = handle(run: run, .journaling(.compensation)) else { return }
       beginCompensation(unit, into: &out)
     case .runEnded(let run, let failure):
-      guard let unit = position(run: run, .journaling(.end)) else { return }
+      guard let unit = handle(run: run, .journaling(.end)) else { return }
       noteEnd(of: run, failure, into: &out)
       if failure != nil { out.observe(.aborted(units[unit].work)) }
       settle(unit, failure, into: &out)
@@ -110,12 +85,12 @@ extension NodeMachine {
     }
   }
 
-  private func position(run: UInt64, strand: [UInt64] = [], _ phase: Unit.Phase) -> Int? {
-    units.firstIndex(ofRun: run) { $0.phase == phase && $0.path == strand }
+  private func handle(run: UInt64, strand: [UInt64] = [], _ phase: Unit.Phase) -> UnitHandle? {
+    units.first(ofRun: run) { $0.phase == phase && $0.path == strand }
   }
 
   /// From here on the journal, not the channel, is the trigger.
-  private func acknowledgeStart(_ unit: Int, into out: inout LabOutbox) {
+  private func acknowledgeStart(_ unit: UnitHandle, into out: inout LabOutbox) {
     closeTick(root: units[unit].work.trigger, into: &out)
     guard node.acknowledgement != .end, let lease = units[unit].trigger.lease.take() else { return }
     acknowledge(lease, for: units[unit].work.handler, into: &out)
@@ -123,19 +98,20 @@ extension NodeMachine {
 
   // MARK: Replaying after a wait
 
-  private func keepForReplay(_ recorded: Unit.Recorded, _ unit: Int) {
+  private func keepForReplay(_ recorded: Unit.Recorded, _ unit: UnitHandle) {
     if self[programOf: unit].hasUnrecordedSteps, let top = top(of: unit) { units[top].replay.journal.append(recorded) }
   }
 
   /// A run that waits is unloaded, and comes back by a replay. Only steps that are not recorded show that. After a wait
   /// in a strand, the replay comes once the strands are joined.
-  func replayIfDue(after step: StepID?, _ unit: Int) {
+  @inline(__always)
+  func replayIfDue(after step: StepID?, _ unit: UnitHandle) {
     guard self[programOf: unit].hasUnrecordedSteps, let step, let top = top(of: unit), isRecorded(step, unit) else {
       return
     }
     if case .wait = graph[step].verb { units[top].replay.isDue = true }
     guard units[unit].replay.isDue, !units[unit].compensation.isRunning,
-      units.firstIndex(ofRun: units[unit].identity, where: { $0.strand?.top == units[unit].serial }) == nil
+      units.first(ofRun: units[unit].identity, where: { $0.strand?.top == units[unit].serial }) == nil
     else { return }
     units[unit].replay.isDue = false
     units[unit].replay.history = units[unit].replay.journal
@@ -149,7 +125,8 @@ extension NodeMachine {
     for record in records { replay(record, into: &out) }
     phase = .serving
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
-    for unit in units.indices {
+    for serial in units.all.map(\.serial) {
+      guard let unit = units.handle(of: serial) else { continue }
       if isOwnerAway { units[unit].phase = .unclaimed } else { resume(unit, into: &out) }
     }
     admitWaiting(into: &out)
@@ -158,8 +135,8 @@ extension NodeMachine {
   func noteOwner(isAway: Bool, into out: inout LabOutbox) {
     isOwnerAway = isAway
     guard !isAway else { return }
-    for serial in units.filter({ $0.phase == .unclaimed }).map(\.serial) {
-      if let unit = position(of: serial) { resume(unit, into: &out) }
+    for serial in units.all.filter({ $0.phase == .unclaimed }).map(\.serial) {
+      if let unit = units.handle(of: serial) { resume(unit, into: &out) }
     }
   }
 
@@ -171,22 +148,22 @@ extension NodeMachine {
       compareCode(at: step, of: run, into: &out)
       replay(Unit.Recorded(strand: strand, step: step, next: next, number: number), of: run, into: &out)
     case .waiting(let run, let strand, let step):
-      guard let unit = units.firstIndex(ofRun: run) else { return }
+      guard let unit = units.first(ofRun: run) else { return }
       compareCode(at: step, of: run, into: &out)
       if !units[unit].replay.openWaits.contains(strand) { units[unit].replay.openWaits.append(strand) }
     case .signalled(let signal):
       if signals.insert(signal) { announce(signal, into: &out) }
     case .compensating(let run, let undos, let reason):
       // Its second copy would bring back undos that are done.
-      guard let unit = units.firstIndex(ofRun: run), !units[unit].compensation.isRunning else {
+      guard let unit = units.first(ofRun: run), !units[unit].compensation.isRunning else {
         return
       }
       units[unit].replay.openWaits = []
       units[unit].replay.history = []
       units[unit].compensation = Unit.Compensation(undos: undos, isRunning: true, cause: reason)
     case .runEnded(let run, let failure):
-      if failure != nil, let ended = units.firstIndex(ofRun: run) { out.observe(.aborted(units[ended].work)) }
-      units.remove(at: units.positions(ofRun: run))
+      if failure != nil, let ended = units.first(ofRun: run) { out.observe(.aborted(units[ended].work)) }
+      for unit in units.handles(ofRun: run) { units.remove(unit) }
       if node.lockLease != nil { unlock(holder: run, .released, into: &out) }
       noteEnd(of: run, failure, into: &out)
     case .message, .repeated, .acknowledged, .delivery, .retired, .snapshot:
@@ -196,20 +173,21 @@ extension NodeMachine {
 
   /// A repeated append can leave the start in the journal twice; the second is the same run.
   private func replayStart(_ start: RunStart) {
-    guard endedRuns[start.run] == nil, units.firstIndex(ofRun: start.run) == nil else { return }
-    if deployment.forgetsStarts(of: id) { invokedRuns.set(RowVersion(row: start.unit.trigger, version: start.run)) }
+    guard history.runResults[start.run] == nil, units.first(ofRun: start.run) == nil else { return }
+    if deployment.forgetsStarts(of: id) {
+      history.invokedRuns.set(RowVersion(row: start.unit.trigger, version: start.run))
+    }
     let trigger = Arrival(
       work: start.unit, identity: start.run, event: start.event, isCompensation: start.isCompensation,
       replyTo: start.replyTo)
-    units.append(Unit(serial: nextSerial, trigger: trigger))
-    units[units.count - 1].replay.isResumed = true
-    nextSerial &+= 1
+    let unit = units.insert(Unit(serial: takeSerial(), trigger: trigger))
+    units[unit].replay.isResumed = true
   }
 
   /// A repeated append can leave a step in the journal twice; two turns of a loop can do one step twice. The number
   /// tells them apart.
   private func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout LabOutbox) {
-    guard let unit = units.firstIndex(ofRun: run), units[unit].lacks(recorded) else { return }
+    guard let unit = units.first(ofRun: run), units[unit].lacks(recorded) else { return }
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
     keepForReplay(recorded, unit)
@@ -222,8 +200,9 @@ extension NodeMachine {
   /// goes on where it did then. Where the journal has another step here the run has lost its way.
   ///
   /// - Returns: false for a step that is to be done, because the history has come to its end or never has this step.
-  func skipRecorded(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
-    guard let top = top(of: unit), !units[top].replay.history.isEmpty, isRecorded(step, unit) else { return false }
+  func skipRecorded(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
+    guard node.work == .durable, let top = top(of: unit), !units[top].replay.history.isEmpty, isRecorded(step, unit)
+    else { return false }
     let path = units[unit].path
     guard let position = units[top].replay.history.firstIndex(where: { $0.strand == path }) else {
       return leavesStrands(step, unit, units[top].replay.history) ? loseWay(step, unit, into: &out) : false
@@ -238,7 +217,7 @@ extension NodeMachine {
     return true
   }
 
-  private func loseWay(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
+  private func loseWay(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     units[unit].phase = .lost
     out.observe(.failed(units[unit].work, step, .mismatched))
     return true
@@ -246,13 +225,13 @@ extension NodeMachine {
 
   /// True where the journal has steps of strands that this step does not fork, and that do not run. While a run
   /// compensates, such strands may be those that nobody waited for before.
-  private func leavesStrands(_ step: StepID, _ unit: Int, _ history: [Unit.Recorded]) -> Bool {
+  private func leavesStrands(_ step: StepID, _ unit: UnitHandle, _ history: [Unit.Recorded]) -> Bool {
     if let top = top(of: unit), units[top].compensation.isRunning { return false }
     let path = units[unit].path
     var forked: [UInt64]?
     for recorded in history where recorded.strand.count > path.count && recorded.strand.starts(with: path) {
       let strand = recorded.strand.prefix(path.count + 1)
-      if units.firstIndex(ofRun: units[unit].identity, where: { $0.path.elementsEqual(strand) }) != nil { continue }
+      if units.first(ofRun: units[unit].identity, where: { $0.path.elementsEqual(strand) }) != nil { continue }
       let keys = forked ?? (graph[step].verb.forks ? strandKeys(of: step, unit) : [])
       forked = keys
       if !keys.contains(strand[path.count]) { return true }
@@ -261,7 +240,7 @@ extension NodeMachine {
   }
 
   /// What the journal has of strands that are over.
-  func forgetHistory(below path: [UInt64], of unit: Int) {
+  func forgetHistory(below path: [UInt64], of unit: UnitHandle) {
     guard let top = top(of: unit), !units[top].replay.history.isEmpty else { return }
     units[top].replay.history.removeAll { $0.strand.starts(with: path) }
   }
@@ -282,7 +261,7 @@ extension NodeMachine {
   private func mismatchRow(of run: UInt64) -> UInt64 { (~run).fingerprint }
 
   /// Goes on where the journal ends. The handler's latency was spent before its first step.
-  private func resume(_ unit: Int, into out: inout LabOutbox) {
+  private func resume(_ unit: UnitHandle, into out: inout LabOutbox) {
     if let step = database.versions[mismatchRow(of: units[unit].identity)] {
       _ = loseWay(StepID(Int(step)), unit, into: &out)
     } else if units[unit].compensation.isRunning {

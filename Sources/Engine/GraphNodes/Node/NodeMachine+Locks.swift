@@ -31,7 +31,7 @@ extension NodeMachine {
     return database.locks.contains { $0.key == key && (node.work != .durable || $0.holder != arrival.identity) }
   }
 
-  func lock(_ unit: Int, into out: inout LabOutbox) {
+  func lock(_ unit: UnitHandle, into out: inout LabOutbox) {
     let (work, holder) = (units[unit].work, lockHolder(unit))
     // A durable workflow may already hold the lock, if it crashed after locking but before its start was journaled.
     guard !deployment.waits.completesOwnWait(work.handler), !database.locks.contains(where: { $0.holder == holder })
@@ -45,7 +45,7 @@ extension NodeMachine {
     tellPeers(.locksChanged(released: nil), into: &out)
   }
 
-  func lockHolder(_ unit: Int) -> UInt64 { node.work == .durable ? units[unit].identity : attemptID(of: unit) }
+  func lockHolder(_ unit: UnitHandle) -> UInt64 { node.work == .durable ? units[unit].identity : attemptID(of: unit) }
 
   func expireLock(of holder: UInt64, into out: inout LabOutbox) {
     out.disarm(.lockLease(holder: holder))
@@ -62,27 +62,29 @@ extension NodeMachine {
 
   // MARK: Row locks
 
-  func lockRow(_ row: UInt64, for transaction: Int, into out: inout LabOutbox) {
+  func lockRow(_ row: UInt64, for transaction: UnitHandle, into out: inout LabOutbox) {
     let lock = StoredLock(key: row, holder: rowLockHolder(transaction), instance: instance, leasedTo: nil)
     if !database.locks.contains(lock) { commit(.locks(database.locks + [lock]), into: &out) }
   }
 
-  func isLocked(_ row: UInt64, against transaction: Int?) -> Bool {
+  func isLocked(_ row: UInt64, against transaction: UnitHandle?) -> Bool {
     database.locks.contains { $0.key == row && $0.holder != transaction.map(rowLockHolder) }
   }
 
-  func hasRowLocks(_ transaction: Int) -> Bool { database.locks.contains { $0.holder == rowLockHolder(transaction) } }
+  func hasRowLocks(_ transaction: UnitHandle) -> Bool {
+    database.locks.contains { $0.holder == rowLockHolder(transaction) }
+  }
 
-  func unlockRows(of transaction: Int, into out: inout LabOutbox) {
+  func unlockRows(of transaction: UnitHandle, into out: inout LabOutbox) {
     guard hasRowLocks(transaction) else { return }
     unlock(holder: rowLockHolder(transaction), .released, into: &out)
     wakeBlocked(into: &out)
   }
 
-  private func rowLockHolder(_ transaction: Int) -> UInt64 { ~attemptID(of: transaction) }
+  private func rowLockHolder(_ transaction: UnitHandle) -> UInt64 { ~attemptID(of: transaction) }
 
   private func wakeBlocked(into out: inout LabOutbox) {
-    for unit in units.indices where units[unit].phase == .blocked {
+    for unit in units.handles() where units[unit].phase == .blocked {
       units[unit].phase = .ready
       endPhaseNext(unit, into: &out)
     }
@@ -125,7 +127,7 @@ extension NodeMachine {
   }
 
   /// An id that is unique to each attempt of this node, across restarts.
-  func attemptID(of unit: Int) -> UInt64 {
+  func attemptID(of unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(life)
     fingerprinter.feed(UInt64(units[unit].serial))

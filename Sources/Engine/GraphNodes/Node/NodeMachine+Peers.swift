@@ -36,7 +36,7 @@ public struct PeerNotice: Equatable, Sendable {
 
 /// The request queue that a node's instances share: one instance holds it, and the others take from its head.
 extension NodeMachine {
-  var hasLine: Bool { inbox.last.map(isMovable) ?? false }
+  var hasLine: Bool { inbox.arrivals.last.map(isMovable) ?? false }
 
   /// True for a request that any instance of the node can serve, because it is not routed by key.
   func isMovable(_ arrival: Arrival) -> Bool {
@@ -52,9 +52,9 @@ extension NodeMachine {
   /// If this instance has a free slot, asks the other instances for queued requests. It does so through a notice to
   /// itself, because that notice is not delivered while a `down` fault affects the instance.
   func lookForWork(into out: inout LabOutbox) {
-    guard intake.peersWithLine != 0, hasRoom else { return }
+    guard peersWithLine != 0, hasRoom else { return }
     // New requests join the first instance's queue, so ask the other instances first: their requests are older.
-    for peer in (0..<machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
+    for peer in (0..<machineCount).reversed() where peersWithLine & 1 << peer != 0 {
       out.send(PeerNotice.Content.lineWaits(at: peer).message, to: deployment.machines(of: id)[instance])
     }
   }
@@ -62,7 +62,7 @@ extension NodeMachine {
   func take(_ notice: PeerNotice, from sender: MachineID, into out: inout LabOutbox) {
     switch notice.content {
     case .lineWaits(let peer):
-      intake.peersWithLine |= 1 << peer
+      peersWithLine |= 1 << peer
       let vacancies = capacity - occupancy.busy
       guard vacancies > 0 else { return }
       out.send(PeerNotice.Content.vacancies(vacancies).message, to: deployment.machines(of: id)[peer])
@@ -70,16 +70,16 @@ extension NodeMachine {
       guard hasLine else { return out.send(PeerNotice.Content.cannotJoin(arrival, lineAt: peer).message, to: sender) }
       offer(arrival, into: &out)
     case .cannotJoin(let arrival, let peer):
-      intake.peersWithLine &= ~(1 << peer)
+      peersWithLine &= ~(1 << peer)
       offer(arrival, into: &out)
     case .vacancies(let count):
       var work: [Arrival] = []
-      while work.count < count, let next = inbox.firstIndex(where: isMovable) {
-        work.append(leaveLine(at: next, into: &out))
+      while work.count < count, let next = inbox.arrivals.firstIndex(where: isMovable) {
+        work.append(inbox.remove(at: next, into: &out))
       }
       out.send(PeerNotice.Content.handover(work, from: instance, isLast: work.count < count).message, to: sender)
     case .handover(let work, let peer, let isLast):
-      if isLast { intake.peersWithLine &= ~(1 << peer) }
+      if isLast { peersWithLine &= ~(1 << peer) }
       for arrival in work { admit(arrival, into: &out) }
     case .tookToken: takeToken(into: &out)
     case .timerFired(let tick): fireInMemory(tick, into: &out)

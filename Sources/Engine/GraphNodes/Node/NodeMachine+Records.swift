@@ -85,14 +85,15 @@ extension NodeMachine {
       let limit = graph[arrival.work.handler].readers.first(where: { $0.channel == channel && $0.prefetch > 0 })?
         .concurrency
     else { return false }
-    return units.count { $0.strand == nil && $0.trigger.lease?.channel == channel } >= limit
+    return units.handles { $0.strand == nil && $0.trigger.lease?.channel == channel }.count >= limit
   }
 
   func holds(_ lease: Unit.Lease) -> Bool {
     if worksOn(lease) || uncommitted.contains(lease) { return true }
-    if inbox.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil { return true }
+    if inbox.arrivals.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil { return true }
     // Search the newest batches first: a hung worker can have thousands of expired batches before the wanted one.
-    return inbox.firstIndex(.batch, 0) != nil && inbox.reversed().contains { $0.batch?.holds(lease) == true }
+    return inbox.arrivals.firstIndex(.batch, 0) != nil
+      && inbox.arrivals.reversed().contains { $0.batch?.holds(lease) == true }
   }
 
   private func worksOn(_ lease: Unit.Lease) -> Bool {
@@ -102,7 +103,7 @@ extension NodeMachine {
   /// Reports the result of a record's processing to the broker, or defers that to the end of its batch.
   ///
   /// - Returns: the next record of the batch.
-  func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout LabOutbox) -> Arrival? {
+  func report(_ unit: UnitHandle, hasFailed: Bool, isKilled: Bool, into out: inout LabOutbox) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
     // Under `ack: poll` the record's offset is already committed, so a failure is not reported to the broker.
     let hasFailed = hasFailed && node.acknowledgement != .poll
@@ -217,8 +218,10 @@ extension NodeMachine {
 
   /// The message that hands this instance's unfinished deliveries back to the channel's broker; nil if it has none.
   private func closingNotice(for channel: ChannelID) -> NodeMessage? {
-    let working = units.flatMap(\.trigger.leases).filter { $0.channel == channel }
-    let waiting = (uncommitted + inbox.flatMap(\.leases)).filter { $0.channel == channel && !working.contains($0) }
+    let working = units.all.flatMap(\.trigger.leases).filter { $0.channel == channel }
+    let waiting = (uncommitted + inbox.arrivals.flatMap(\.leases)).filter {
+      $0.channel == channel && !working.contains($0)
+    }
     if working.isEmpty, waiting.isEmpty { return nil }
     return .instant(.closed(working: working.map(\.number), waiting: waiting.map(\.number)))
   }
@@ -228,8 +231,8 @@ extension NodeMachine {
     guard !closedChannels.contains(channel) else { return }
     closedChannels.append(channel)
     if let notice = closingNotice(for: channel) { out.send(notice, to: deployment.broker(of: channel)) }
-    for position in inbox.indices.reversed() where inbox[position].lease?.channel == channel {
-      _ = leaveLine(at: position, into: &out)
+    for position in inbox.arrivals.indices.reversed() where inbox.arrivals[position].lease?.channel == channel {
+      _ = inbox.remove(at: position, into: &out)
     }
   }
 }

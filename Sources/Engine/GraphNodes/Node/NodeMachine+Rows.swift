@@ -13,7 +13,7 @@ extension NodeMachine {
 
   // MARK: Reading
 
-  func readRow(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func readRow(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let root = units[unit].work.root
     guard let row = rowKey(of: step, root: root) else { return }
     let count = database.versions[row] ?? 0
@@ -25,15 +25,15 @@ extension NodeMachine {
   }
 
   /// Notes a row's version in a unit of work and its parents, so that a parallel branch's reads outlive the branch.
-  private func note(_ row: RowVersion, isRead: Bool, _ unit: Int) {
-    var next: Int? = unit
+  private func note(_ row: RowVersion, isRead: Bool, _ unit: UnitHandle) {
+    var next: UnitHandle? = unit
     while let unit = next {
       if let known = units[unit].reads.firstIndex(where: { $0.row == row.row }) {
         units[unit].reads[known] = row
       } else if isRead {
         units[unit].reads.append(row)
       }
-      next = units[unit].strand.flatMap { $0.isDetached ? nil : position(of: $0.parent) }
+      next = units[unit].strand.flatMap { $0.isDetached ? nil : units.handle(of: $0.parent) }
     }
   }
 
@@ -42,7 +42,7 @@ extension NodeMachine {
   // MARK: Writing
 
   /// Tests a conditional write (`if: unchanged`). Returns false if the work does not go on to write.
-  func passesCondition(of step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
+  func passesCondition(of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard graph[step].row?.isConditional == true else { return true }
     let (condition, transaction) = (test(step, unit), transaction(of: unit))
     if condition == .passed {
@@ -66,7 +66,7 @@ extension NodeMachine {
   }
 
   /// Evaluates a write's `if: unchanged`. A write that is dropped as a duplicate or as outdated always passes.
-  func test(_ step: StepID, _ unit: Int) -> Condition {
+  func test(_ step: StepID, _ unit: UnitHandle) -> Condition {
     guard graph[step].row?.isConditional == true, let name = graph[step].rowName else { return .passed }
     if let version = row(of: step, root: units[unit].work.root) {
       if precedence(of: version) != .newer { return .passed }
@@ -77,7 +77,7 @@ extension NodeMachine {
     return units[unit].reads.contains { isLocked($0.row, against: transaction(of: unit)) } ? .undecided : .passed
   }
 
-  private func refuse(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func refuse(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     observe(.refused, step, unit, into: &out)
     guard let target = self[programOf: unit].target(ofBranch: 0, of: step) else {
       return failInConflict(step, unit, into: &out)
@@ -86,7 +86,7 @@ extension NodeMachine {
     completeStep(unit, into: &out)
   }
 
-  private func failInConflict(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  private func failInConflict(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard node.work == .durable else { return failUnit(unit, step, .conflict, into: &out) }
     // A durable workflow retries only the failed step (or transaction), and reuses the reads in its journal.
     guard let transaction = units[unit].buffer?.step else { return failStep(step, unit, .conflict, into: &out) }
@@ -96,7 +96,7 @@ extension NodeMachine {
   }
 
   /// Reports an applied effect, and increments the write count of its row, if any.
-  func announce(_ effect: AppliedEffect, _ unit: Int, into out: inout LabOutbox) {
+  func announce(_ effect: AppliedEffect, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard deployment.hasRows, let row = rowKey(of: effect.step, root: effect.unit.root) else {
       return out.observe(.effect(effect))
     }
@@ -114,12 +114,12 @@ extension NodeMachine {
   // MARK: After a crash
 
   /// Saves the row versions that an attempt read, so that an attempt resumed from this step after a crash has them.
-  func storeReads(at step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func storeReads(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let rows = units[unit].reads.map { RowVersion(row: storedRead(of: $0.row, at: step, unit), version: $0.version) }
     if !rows.isEmpty { commit(.transaction(keys: [], rows: rows, messages: []), into: &out) }
   }
 
-  func restoreReads(at step: StepID, _ unit: Int) {
+  func restoreReads(at step: StepID, _ unit: UnitHandle) {
     let root = units[unit].work.root
     for read in self[programOf: unit].rowReads {
       guard let row = rowKey(of: read, root: root), let count = database.versions[storedRead(of: row, at: step, unit)]
@@ -128,7 +128,7 @@ extension NodeMachine {
     }
   }
 
-  private func storedRead(of row: UInt64, at step: StepID, _ unit: Int) -> UInt64 {
+  private func storedRead(of row: UInt64, at step: StepID, _ unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
     fingerprinter.feed(row)
@@ -147,7 +147,7 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
-  func observe(_ outcome: RowEvent.Outcome, _ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func observe(_ outcome: RowEvent.Outcome, _ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
     let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
     out.observe(

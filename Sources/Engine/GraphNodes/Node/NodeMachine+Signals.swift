@@ -10,7 +10,7 @@ extension NodeMachine {
   // MARK: Sending
 
   func performSignal(
-    _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout LabOutbox
+    _ name: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     guard let target = deployment.waits.routes.target(of: name, from: id) else {
@@ -26,7 +26,7 @@ extension NodeMachine {
 
   /// The reply to the message that started the unit. It has an id of its own for each message, so that a redelivery
   /// replies the same again.
-  func sendReply(_ unit: Int, into out: inout LabOutbox) {
+  func sendReply(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let address = units[unit].trigger.replyTo ?? top(of: unit).flatMap({ units[$0].trigger.replyTo }) else {
       preconditionFailure("nobody asked for a reply")
     }
@@ -45,7 +45,7 @@ extension NodeMachine {
   }
 
   private func send(
-    _ signal: Signal, to target: NodeID, _ unit: Int, into out: inout LabOutbox
+    _ signal: Signal, to target: NodeID, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     if target == id { return accept(signal, from: .unit(units[unit].serial), into: &out) }
     out.send(.signal(signal), to: deployment.machine(of: target))
@@ -55,7 +55,7 @@ extension NodeMachine {
   // MARK: Confirmed
 
   /// The waiting node has what this unit sent.
-  func signalArrived(_ unit: Int, into out: inout LabOutbox) {
+  func signalArrived(_ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].phase == .replying {
       units[unit].hasReplied = true
       if let top = top(of: unit) { units[top].hasReplied = true }
@@ -71,7 +71,7 @@ extension NodeMachine {
 
   /// Everything is done. Before the end is recorded and the trigger acknowledged, whoever waits for this unit has what
   /// it waits for: the sender of its message a reply, and a run of the node itself its input.
-  func conclude(_ unit: Int, into out: inout LabOutbox) {
+  func conclude(_ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].trigger.replyTo != nil, !units[unit].hasReplied { return sendReply(unit, into: &out) }
     guard let name = deployment.waits.input(of: units[unit].work.handler) else {
       return recordEnd(unit, into: &out)
@@ -116,7 +116,7 @@ extension NodeMachine {
     guard node.handlers.contains(where: { deployment.program(of: $0).unbufferedSignals.contains(signal.name) }) else {
       return false
     }
-    return !units.indices.contains { unit in
+    return !units.handles().contains { unit in
       guard [.ready, .journaling(.wait), .waiting].contains(units[unit].phase),
         case .signal(let name)? = currentWait(of: unit)?.1.subject
       else { return false }
@@ -133,7 +133,7 @@ extension NodeMachine {
   ) {
     if signals.insert(signal) { announce(signal, into: &out) }
     for sender in senders { confirm(signal, to: sender, into: &out) }
-    if let unit = units.firstIndex(where: { isWaiting($0, for: signal) }),
+    if let unit = units.first(where: { isWaiting($0, for: signal) }),
       signals.take(signal.name, root: units[unit].work.root, in: deployment) != nil
     {
       endWait(unit, with: signal, into: &out)
@@ -150,7 +150,7 @@ extension NodeMachine {
     switch sender {
     case .machine(let machine): out.send(.stored(message: signal.id), to: machine)
     case .unit(let serial):
-      guard let unit = position(of: serial), units[unit].attempts.awaited == signal.id else { return }
+      guard let unit = units.handle(of: serial), units[unit].attempts.awaited == signal.id else { return }
       signalArrived(unit, into: &out)
     case .outside: break
     }

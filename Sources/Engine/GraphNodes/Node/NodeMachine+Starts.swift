@@ -15,8 +15,8 @@ extension NodeMachine {
     guard arrival.isInvocation, arrival.memory != .forever, deployment.forgetsStarts(of: id) else {
       return run(for: arrival)
     }
-    let assigned = invokedRuns[arrival.work.trigger] ?? run(for: arrival)
-    invokedRuns.set(RowVersion(row: arrival.work.trigger, version: assigned))
+    let assigned = history.invokedRuns[arrival.work.trigger] ?? run(for: arrival)
+    history.invokedRuns.set(RowVersion(row: arrival.work.trigger, version: assigned))
     return assigned
   }
 
@@ -28,17 +28,17 @@ extension NodeMachine {
   }
 
   private func isForgotten(_ run: UInt64, by arrival: Arrival) -> Bool {
-    if node.acknowledgement == .end, arrival.lease != nil, case .some(.some) = endedRuns[run] { return true }
+    if node.acknowledgement == .end, arrival.lease != nil, case .some(.some) = history.runResults[run] { return true }
     return switch arrival.memory {
     case .forever: false
-    case .none: endedRuns[run] != nil || units.firstIndex(ofRun: run) != nil
-    case .running: endedRuns[run] != nil
+    case .none: history.runResults[run] != nil || units.first(ofRun: run) != nil
+    case .running: history.runResults[run] != nil
     case .window, .keyed: database.hasForgotten(DedupKey(run))
     }
   }
 
   func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout LabOutbox) {
-    endedRuns.insert(run, failure)
+    history.runResults.insert(run, failure)
     switch node.startMemory {
     case .none, .running, .forever: break
     case .window(let length), .keyed(let length):
@@ -51,8 +51,8 @@ extension NodeMachine {
 
   /// Joins a duplicate trigger to its existing durable workflow, whose result it shares. False if there is none.
   func attach(_ arrival: Arrival, into out: inout LabOutbox) -> Bool {
-    let ended = endedRuns[arrival.identity]
-    let running = units.firstIndex(ofRun: arrival.identity) { $0.strand == nil }
+    let ended = history.runResults[arrival.identity]
+    let running = units.first(ofRun: arrival.identity) { $0.strand == nil }
     guard ended != nil || running != nil else { return false }
     out.observe(.attached(arrival.work))
     let isRecorded =

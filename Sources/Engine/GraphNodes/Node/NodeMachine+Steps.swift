@@ -7,7 +7,7 @@ extension NodeMachine {
   // MARK: Between steps
 
   /// Goes on to the next instruction that takes an action of its own, and announces it.
-  func advance(_ unit: Int, into out: inout LabOutbox) {
+  func advance(_ unit: UnitHandle, into out: inout LabOutbox) {
     if let blackBox = units[unit].trigger.blackBox { return applyOutside(blackBox, unit, into: &out) }
     while true {
       let position = units[unit].position
@@ -47,12 +47,13 @@ extension NodeMachine {
     }
   }
 
-  subscript(programOf unit: Int) -> Program {
-    @inline(__always) unsafeAddress { deployment.programs.address(at: units[unit].trigger.work.handler.index) }
+  subscript(programOf unit: UnitHandle) -> Program {
+    @inline(__always) _read { yield deployment.programs[units[unit].trigger.work.handler.index] }
   }
 
-  func beginStep(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
-    units.update(at: unit) { $0.attempts = Unit.Attempts(isOutcomeUnknown: $0.replay.isResumed) }
+  func beginStep(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    if units[unit].attempts.awaited != 0 { units.setAwaited(0, at: unit) }
+    units[unit].resetAttempts()
     if node.attemptKeeper == .server, deployment[step].serverTimeout != nil, !wasSuspended(at: step, unit) {
       return beginAttempts(at: step, unit, into: &out)
     }
@@ -60,13 +61,13 @@ extension NodeMachine {
     getReady(unit, into: &out)
   }
 
-  private func getReady(_ unit: Int, into out: inout LabOutbox) {
+  private func getReady(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .ready
     endPhaseNext(unit, into: &out)
   }
 
   /// The step in hand; nil between the first begin of a whole handler's transaction and its first step.
-  func currentStep(of unit: Int) -> StepID? {
+  func currentStep(of unit: UnitHandle) -> StepID? {
     switch self[programOf: unit].instructions[units[unit].position] {
     case .perform(let step), .choose(let step), .fork(let step): step
     case .begin(let step), .commit(let step): step
@@ -74,7 +75,7 @@ extension NodeMachine {
     }
   }
 
-  func performInstruction(_ unit: Int, into out: inout LabOutbox) {
+  func performInstruction(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].next = units[unit].position + 1
     switch self[programOf: unit].instructions[units[unit].position] {
     case .perform(let step), .choose(let step):
@@ -93,14 +94,14 @@ extension NodeMachine {
   }
 
   /// Registered before the step runs, with the unit at the top; once, however often the step is tried.
-  func register(undo: StepID?, of step: StepID, _ unit: Int) {
+  func register(undo: StepID?, of step: StepID, _ unit: UnitHandle) {
     guard let undo, let top = top(of: unit), !units[top].compensation.isRunning else { return }
     let registered = Undo(step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand)
     if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
   }
 
   /// A step that certainly did not happen needs no compensation; an unknown outcome counts as happened.
-  func withdrawUndo(of step: StepID, _ unit: Int) {
+  func withdrawUndo(of step: StepID, _ unit: UnitHandle) {
     guard !units[unit].attempts.isOutcomeUnknown, let undo = deployment[step].undo, let top = top(of: unit),
       !units[top].compensation.isRunning
     else { return }
@@ -110,8 +111,8 @@ extension NodeMachine {
 
   // MARK: One step
 
-  private func perform(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
-    if wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
+  private func perform(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    if node.work == .durable, wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
     if isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
       out.disarm(.timeout(units[unit].serial))
@@ -163,7 +164,7 @@ extension NodeMachine {
   }
 
   /// The step's effect is there; a durable node records it next.
-  func completeStep(_ unit: Int, into out: inout LabOutbox) {
+  func completeStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
     guard isRecorded(step, unit) else { return endStep(unit, into: &out) }
@@ -173,7 +174,7 @@ extension NodeMachine {
   }
 
   /// The step is done and, where there is a record, recorded.
-  func endStep(_ unit: Int, into out: inout LabOutbox) {
+  func endStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if units[unit].attempts.execution != 0 { closeAttempts(of: unit, into: &out) }
     if let step {
@@ -189,7 +190,7 @@ extension NodeMachine {
     advance(unit, into: &out)
   }
 
-  private func reply(_ unit: Int, into out: inout LabOutbox) {
+  private func reply(_ unit: UnitHandle, into out: inout LabOutbox) {
     let top = top(of: unit)
     let isAsked = top.map { units[$0].trigger.replyTo != nil } ?? false
     if let transaction = transaction(of: unit) {
@@ -206,7 +207,7 @@ extension NodeMachine {
   // MARK: Effects
 
   private func perform(
-    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout LabOutbox
+    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, outside: Bool, into out: inout LabOutbox
   ) {
     if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
     if deployment.hasRows, !passesCondition(of: step, unit, into: &out) { return }
@@ -216,7 +217,7 @@ extension NodeMachine {
 
   /// A write to the node's database, or an effect outside.
   func apply(
-    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout LabOutbox
+    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, outside: Bool, into out: inout LabOutbox
   ) {
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
@@ -242,7 +243,7 @@ extension NodeMachine {
   /// A write to a stream job's keyed state. Its key names the row and recognises nothing: only `work: idempotent` makes
   /// the state remember which records it has taken in.
   private func applyToState(
-    _ effect: AppliedEffect, _ row: RowVersion?, _ unit: Int, into out: inout LabOutbox
+    _ effect: AppliedEffect, _ row: RowVersion?, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     var key: UInt64?
     if isIdempotent {
@@ -276,7 +277,7 @@ extension NodeMachine {
 
   /// How observers know a table's row, told once or again. An upsert of the same message leaves the same row, wherever
   /// in the topic the message stands; without a key each record is a row of its own.
-  private func rowOfTable(_ step: StepID, _ unit: Int) -> UInt64? {
+  private func rowOfTable(_ step: StepID, _ unit: UnitHandle) -> UInt64? {
     guard case .write(_, _?, _) = graph[step].verb else { return units[unit].trigger.origin?.fingerprint }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(step)
@@ -285,7 +286,7 @@ extension NodeMachine {
   }
 
   /// A call to an external without steps.
-  private func applyOutside(_ box: Unit.BlackBox, _ unit: Int, into out: inout LabOutbox) {
+  private func applyOutside(_ box: Unit.BlackBox, _ unit: UnitHandle, into out: inout LabOutbox) {
     let key = node.acceptsKeys && box.key != nil ? DedupKey(units[unit].identity) : nil
     if let key, database.remembers(key) {
       out.observe(.deduplicated(units[unit].work, box.step))
@@ -302,13 +303,13 @@ extension NodeMachine {
   // MARK: Keys
 
   /// What the checkers count by: the key's value, or the root. A key made afresh for every attempt counts as none.
-  func countedKey(_ key: NameID?, _ unit: Int) -> UInt64 {
+  func countedKey(_ key: NameID?, _ unit: UnitHandle) -> UInt64 {
     let field = key.flatMap { isFresh($0) ? nil : $0 }
     return deployment.value(of: field, root: units[unit].work.root).packed
   }
 
   /// What the receiver deduplicates by: the step's own key, else an idempotent node's trigger; nil where nothing does.
-  func dedupKey(of effect: NameID, key: NameID?, _ step: StepID, _ unit: Int) -> UInt64? {
+  func dedupKey(of effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle) -> UInt64? {
     var fingerprinter = Fingerprinter()
     if let key {
       if isFresh(key) { return freshID() }
@@ -328,7 +329,7 @@ extension NodeMachine {
   func isFresh(_ key: NameID) -> Bool { deployment.rows.isFresh[key.index] }
 
   /// The id of what this step sends: the same on every attempt where the work has a control, else a new one.
-  func derivedID(_ step: StepID, _ unit: Int) -> UInt64 {
+  func derivedID(_ step: StepID, _ unit: UnitHandle) -> UInt64 {
     guard node.work != .none || node.kind == .client, deployment[step].isRecorded else { return freshID() }
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
@@ -336,14 +337,14 @@ extension NodeMachine {
   }
 
   /// Names one execution of a step: the same on every attempt at it, and another in every strand and turn.
-  func feed(_ step: StepID, _ unit: Int, into fingerprinter: inout Fingerprinter) {
+  func feed(_ step: StepID, _ unit: UnitHandle, into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(step)
     fingerprinter.feed(units[unit].identity)
     let occurrence = occurrence(of: step, unit)
     if occurrence != 0 { fingerprinter.feed(occurrence) }
   }
 
-  func pathBelow(_ step: StepID, _ unit: Int) -> UInt64 {
+  func pathBelow(_ step: StepID, _ unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(units[unit].work.path)
     let occurrence = occurrence(of: step, unit)
@@ -358,7 +359,7 @@ extension NodeMachine {
 
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
-  func isPoisoned(_ step: StepID, _ unit: Int, into out: inout LabOutbox) -> Bool {
+  func isPoisoned(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard !database.poisons.isEmpty, let position = database.poisons.firstIndex(where: { $0.step == step })
     else { return false }
     let root = units[unit].work.root

@@ -11,9 +11,9 @@ extension NodeMachine {
   // MARK: Forking
 
   /// - Parameter isJoined: the journal says that the join is over; what was left behind then goes on.
-  func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout LabOutbox) {
+  func fork(_ step: StepID, _ unit: UnitHandle, isJoined: Bool, into out: inout LabOutbox) {
     let fan = self[programOf: unit].fan(of: step)
-    if !isJoined { units[unit].phase = .joining(Unit.Fork(needed: fan.needed, running: fan.targets.count)) }
+    if !isJoined { units[unit].join(Unit.Fork(needed: fan.needed, running: fan.targets.count)) }
     let parent = units[unit]
     let keys = strandKeys(of: step, unit)
     let first = nextSerial
@@ -21,18 +21,17 @@ extension NodeMachine {
       let strand = Unit.Strand(
         parent: parent.serial, top: parent.strand?.top ?? parent.serial, path: parent.path + [keys[position]],
         isDetached: isJoined)
-      units.append(Unit(strand, of: parent, serial: nextSerial, at: target, number: position))
-      nextSerial &+= 1
+      units.insert(Unit(strand, of: parent, serial: takeSerial(), at: target, number: position))
     }
     for offset in fan.targets.indices {
-      guard let strand = position(of: first &+ UInt32(offset)) else { continue }
+      guard let strand = units.handle(of: first &+ UInt32(offset)) else { continue }
       resumeAtCheckpoint(strand, into: &out)
       advance(strand, into: &out)
     }
   }
 
   /// A replay has come past a join that is over: only strands that nobody waited for can have anything left to do.
-  func leaveBehind(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func leaveBehind(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard units[unit].phase != .lost else { return }
     let fan = self[programOf: unit].fan(of: step)
     if fan.needed < fan.targets.count { return fork(step, unit, isJoined: true, into: &out) }
@@ -40,7 +39,7 @@ extension NodeMachine {
   }
 
   /// By strand, what names it in its run: the same in every life, and another in every turn around the fan-out.
-  func strandKeys(of step: StepID, _ unit: Int) -> [UInt64] {
+  func strandKeys(of step: StepID, _ unit: UnitHandle) -> [UInt64] {
     let occurrence = occurrence(of: step, unit)
     return self[programOf: unit].fan(of: step).targets.indices.map { position in
       var key = Fingerprinter()
@@ -54,31 +53,33 @@ extension NodeMachine {
   // MARK: Joining
 
   /// The strand has come to its end, or failed for good.
-  func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout LabOutbox) {
+  func endStrand(_ unit: UnitHandle, _ failure: FailureReason?, into out: inout LabOutbox) {
     forgetHistory(below: units[unit].path, of: unit)
     guard let strand = units[unit].strand else { preconditionFailure("only a strand ends by itself") }
     closeTransaction(of: unit, into: &out)
-    units.remove(at: unit)
-    guard !strand.isDetached, let parent = position(of: strand.parent) else { return }
-    guard var fork = units[parent].phase.fork, let step = currentStep(of: parent) else {
+    units.remove(unit)
+    guard !strand.isDetached, let parent = units.handle(of: strand.parent) else { return }
+    guard var fork = units[parent].fork, let step = currentStep(of: parent) else {
       preconditionFailure("a strand that is not detached has somebody waiting for it")
     }
     fork.end(failure)
-    units[parent].phase = .joining(fork)
+    units[parent].join(fork)
     if fork.succeeded >= fork.needed {
-      for unit in units.positions(ofRun: units[parent].identity)
+      for unit in units.handles(ofRun: units[parent].identity)
       where units[unit].strand?.parent == units[parent].serial {
         units[unit].strand?.isDetached = true
       }
+      units[parent].endJoin()
       completeStep(parent, into: &out)
     } else if fork.running == 0 {
+      units[parent].endJoin()
       // Only now: compensation has to see what the other strands did.
       failUnit(parent, step, fork.failure ?? .failed, into: &out)
     }
   }
 
   func failStrand(
-    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
+    _ unit: UnitHandle, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
     out.observe(.strandFailed(units[unit].work, step, reason))
     withdrawUndo(of: step, unit)
@@ -87,7 +88,7 @@ extension NodeMachine {
 
   /// Ends what is left of a unit that has run too long, after its own end.
   func killStrands(below top: UInt32, into out: inout LabOutbox) {
-    for strand in units.indices where units[strand].strand?.top == top {
+    for strand in strands(below: top) {
       if let step = currentStep(of: strand) { out.observe(.strandFailed(units[strand].work, step, .killed)) }
     }
     removeStrands(below: top, into: &out)
@@ -96,28 +97,32 @@ extension NodeMachine {
 
   /// Takes the strands of a unit that is killed along with it.
   func removeStrands(below top: UInt32, into out: inout LabOutbox) {
-    for strand in units.indices where units[strand].strand?.top == top { closeTransaction(of: strand, into: &out) }
-    for strand in units where strand.strand?.top == top {
-      out.disarm(.unit(strand.serial))
-      out.disarm(.timeout(strand.serial))
-      out.disarm(.resend(strand.serial))
+    for strand in strands(below: top) { closeTransaction(of: strand, into: &out) }
+    for strand in strands(below: top) {
+      out.disarm(.unit(units[strand].serial))
+      out.disarm(.timeout(units[strand].serial))
+      out.disarm(.resend(units[strand].serial))
+      units.remove(strand)
     }
-    units.remove(at: units.indices.filter { units[$0].strand?.top == top })
+  }
+
+  private func strands(below top: UInt32) -> [UnitHandle] {
+    units.handles { $0.strand?.top == top }
   }
 
   // MARK: Whose
 
   /// The unit that has the trigger; nil for a strand whose unit is over.
-  func top(of unit: Int) -> Int? {
-    guard let strand = units[unit].strand else { return unit }
-    return position(of: strand.top)
+  func top(of unit: UnitHandle) -> UnitHandle? {
+    guard let top = units[unit].topSerial else { return unit }
+    return units.handle(of: top)
   }
 
   /// The unit whose transaction collects what this one does; nil outside of every transaction.
-  func transaction(of unit: Int) -> Int? {
+  func transaction(of unit: UnitHandle) -> UnitHandle? {
     var unit = unit
     while !units[unit].isInTransaction {
-      guard let strand = units[unit].strand, !strand.isDetached, let parent = position(of: strand.parent) else {
+      guard let strand = units[unit].strand, !strand.isDetached, let parent = units.handle(of: strand.parent) else {
         return nil
       }
       unit = parent
@@ -126,7 +131,13 @@ extension NodeMachine {
   }
 
   /// Which execution of the step this is, among those in several strands and turns; 0 where there is only one.
-  func occurrence(of step: StepID, _ unit: Int) -> UInt64 {
+  @inline(__always)
+  func occurrence(of step: StepID, _ unit: UnitHandle) -> UInt64 {
+    let isPlain = !units[unit].compensation.isRunning && !units[unit].isStrand && units[unit].turns.isEmpty
+    return isPlain ? 0 : nestedOccurrence(of: step, unit)
+  }
+
+  private func nestedOccurrence(of step: StepID, _ unit: UnitHandle) -> UInt64 {
     if units[unit].compensation.isRunning, let undo = units[unit].compensation.undos.first { return undo.occurrence }
     var fingerprinter = Fingerprinter()
     var isOneOfMany = false
@@ -190,7 +201,8 @@ extension Unit {
     let trigger = Arrival(
       work: work, identity: parent.identity, event: parent.trigger.event, isCompensation: parent.isUndoing,
       attempt: parent.trigger.attempt)
-    self.init(serial: serial, trigger: trigger, position: position, strand: strand)
+    self.init(serial: serial, trigger: trigger, position: position)
+    self.strand = strand
     if parent.replay.isResumed { replay.isResumed = true }
     reads = parent.reads
   }

@@ -42,7 +42,7 @@ extension NodeMachine {
     } else if let known = job.committing?.records.firstIndex(where: { $0.position == position }) {
       job.committing?.records[known].lease = delivery.lease
       out.send(.processed(channel: position.channel, lease: delivery.lease), to: broker)
-    } else if let unit = units.firstIndex(where: { $0.trigger.origin == position }) {
+    } else if let unit = units.first(where: { $0.trigger.origin == position }) {
       // A broker that came up again has forgotten that it is here.
       if units[unit].trigger.lease != nil { units[unit].trigger.lease?.number = delivery.lease }
     } else {
@@ -52,7 +52,7 @@ extension NodeMachine {
   }
 
   /// Everything is done with a record but making it last.
-  func process(_ unit: Int, into out: inout LabOutbox) {
+  func process(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let origin = units[unit].trigger.origin else {
       preconditionFailure("a stream job takes records of topics alone")
     }
@@ -75,7 +75,7 @@ extension NodeMachine {
   }
 
   /// The same for all that a transaction has written, together with its inbox row.
-  func keepState(of unit: Int, into out: inout LabOutbox) {
+  func keepState(of unit: UnitHandle, into out: inout LabOutbox) {
     guard let transaction = transaction(of: unit), let buffer = units[transaction].buffer else { return }
     units[transaction].buffer = Unit.Buffer(step: buffer.step, messages: buffer.messages)
     keep(buffer, into: &out)
@@ -154,13 +154,13 @@ extension NodeMachine {
 
   /// Forgets everything since the last checkpoint.
   private func rewind(into out: inout LabOutbox) {
-    for unit in units {
+    for unit in units.all {
       for timer in [NodeTimer.unit(unit.serial), .timeout(unit.serial), .resend(unit.serial), .runtime(unit.serial)] {
         out.disarm(timer)
       }
     }
     units = UnitTable()
-    while !inbox.isEmpty { _ = leaveLine(at: 0, into: &out) }
+    while !inbox.isEmpty { _ = inbox.remove(at: 0, into: &out) }
     job.epoch = Epoch()
     out.disarm(.checkpoint)
     if node.openTransactionLimit != nil { out.disarm(.transactionTimeout) }
@@ -200,7 +200,7 @@ extension NodeMachine {
   /// Reads the latest snapshot where it lies. Files that many share need no server of theirs: whether the table's own
   /// job is up does not matter.
   func read(
-    _ table: ChannelID, _ step: StepID, _ unit: Int, into out: inout LabOutbox
+    _ table: ChannelID, _ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     // A table without a source has no job and no log: there is nothing to wait for.
     guard let log = deployment.logFronts(of: .table(table)).first else {
@@ -215,7 +215,7 @@ extension NodeMachine {
 
   func takeSnapshot(_ message: LogMessage<Record>, into out: inout LabOutbox) {
     guard case .entries(let request, _, let records) = message,
-      let unit = units.firstIndex(where: { $0.phase == .reading && $0.attempts.awaited == request }),
+      let unit = units.first(where: { $0.phase == .reading && $0.attempts.awaited == request }),
       let step = currentStep(of: unit), case .read(_, let table?, _) = graph[step].verb
     else { return }
     out.disarm(.resend(units[unit].serial))

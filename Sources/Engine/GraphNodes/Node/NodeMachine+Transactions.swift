@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// One atomic commit of a node's own database: writes, inbox row and outbox; and the relay of the outbox.
 extension NodeMachine {
-  func beginTransaction(_ step: StepID?, _ unit: Int, into out: inout LabOutbox) {
+  func beginTransaction(_ step: StepID?, _ unit: UnitHandle, into out: inout LabOutbox) {
     let row = inboxRow(step, unit)
     if let row, remembers(row) { return skipTransaction(step, unit, hasStopped: remembers(~row), into: &out) }
     if isStream {
@@ -26,7 +26,7 @@ extension NodeMachine {
   ///
   /// - Parameter hasStopped: the committed attempt came to a `stop`, and so this one leaves by the commit of a `stop`.
   private func skipTransaction(
-    _ step: StepID?, _ unit: Int, hasStopped: Bool, into out: inout LabOutbox
+    _ step: StepID?, _ unit: UnitHandle, hasStopped: Bool, into out: inout LabOutbox
   ) {
     let rest = deployment.programs[units[unit].work.handler.index].instructions[units[unit].position...]
     guard let commit = hasStopped ? rest.firstIndex(of: .commit(step)) : rest.lastIndex(of: .commit(step))
@@ -51,7 +51,7 @@ extension NodeMachine {
     return false
   }
 
-  func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout LabOutbox) {
+  func commitTransaction(_ step: StepID?, _ unit: UnitHandle, into out: inout LabOutbox) {
     if isStream {
       if node.state == .kept, step == nil || node.work != .transactional { keepState(of: unit, into: &out) }
       return completeStep(unit, into: &out)
@@ -83,13 +83,13 @@ extension NodeMachine {
   }
 
   /// Commit or rollback: its row locks end, and what it has not committed is gone.
-  func closeTransaction(of unit: Int, into out: inout LabOutbox) {
-    units[unit].buffer = nil
+  func closeTransaction(of unit: UnitHandle, into out: inout LabOutbox) {
+    if units[unit].isInTransaction { units[unit].buffer = nil }
     if deployment.hasRows { unlockRows(of: unit, into: &out) }
   }
 
   /// Another attempt has committed meanwhile: its inbox row is there, and a second insert fails.
-  private func abort(_ buffer: Unit.Buffer, _ unit: Int, into out: inout LabOutbox) {
+  private func abort(_ buffer: Unit.Buffer, _ unit: UnitHandle, into out: inout LabOutbox) {
     for effect in buffer.effects + buffer.messages.compactMap(\.effect) {
       out.observe(.deduplicated(units[unit].work, effect.step))
     }
@@ -101,7 +101,7 @@ extension NodeMachine {
   ///   - isForgotten: the whole transaction was committed once, and nothing of it is remembered.
   ///   - stored: keys of the same commit. Two strands that write one row write it once.
   private func observation(
-    of effect: AppliedEffect, _ unit: Int, isForgotten: Bool, besides stored: inout [DedupKey]
+    of effect: AppliedEffect, _ unit: UnitHandle, isForgotten: Bool, besides stored: inout [DedupKey]
   ) -> WorkObservation {
     guard let row = row(of: effect.step, root: effect.unit.root) else {
       let key = rememberedKey(of: effect.step, root: effect.unit.root)
@@ -121,7 +121,7 @@ extension NodeMachine {
   }
 
   /// The row that stops a second commit for the same trigger; nil with `dedup: false`.
-  private func inboxRow(_ step: StepID?, _ unit: Int) -> UInt64? {
+  private func inboxRow(_ step: StepID?, _ unit: UnitHandle) -> UInt64? {
     if let step, case .transaction(_, let dedup) = graph[step].verb, !dedup { return nil }
     if step == nil, node.work != .transactional { return nil }
     var fingerprinter = Fingerprinter()

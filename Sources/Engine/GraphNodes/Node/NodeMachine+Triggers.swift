@@ -33,7 +33,7 @@ extension NodeMachine {
     let work = WorkUnit(
       node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
       strand: request.strand)
-    let waiter = request.isAwaited ? Unit.Waiter(machine: sender, request: request.id, retry: request.retry) : nil
+    let waiter = request.isAwaited ? Unit.Waiter(request: request.id, retry: request.retry, machine: sender) : nil
     let blackBox = deployment.impliedEffect(of: request.handler).map {
       Unit.BlackBox(effect: $0, step: request.step, key: request.key, countedKey: request.countedKey)
     }
@@ -58,16 +58,16 @@ extension NodeMachine {
   private func rejoin(
     _ request: Request, _ work: WorkUnit, _ waiter: Unit.Waiter, into out: inout LabOutbox
   ) -> Bool {
-    if let failure = servedInvocations[request.id] {
+    if let failure = history.invocationResults[request.id] {
       out.observe(.replied(work, failure))
       reply(to: waiter, failure, of: work, into: &out)
       return true
     }
-    if let running = units.firstIndex(where: { $0.work.trigger == request.id && $0.strand == nil }) {
+    if let running = units.first(where: { $0.work.trigger == request.id && $0.strand == nil }) {
       if !units[running].trigger.waiters.contains(waiter) { units[running].trigger.waiters.append(waiter) }
       return true
     }
-    return inbox.firstIndex(.invocation, request.id) != nil
+    return inbox.arrivals.firstIndex(.invocation, request.id) != nil
   }
 
   /// A request is known by its business key where it has one, else by its id.
@@ -88,25 +88,23 @@ extension NodeMachine {
     units.count - strandCount < capacity
   }
 
-  func admit(_ arrival: __owned Arrival, into out: inout LabOutbox) {
+  func admit(_ arrival: consuming Arrival, into out: inout LabOutbox) {
     guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
-    var arrival = arrival
     if node.work == .durable { arrival.identity = assignRun(to: arrival) }
     if node.work == .durable, attach(arrival, into: &out) {
       return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
     }
     guard !isBlocked(arrival) else { return joinLine(arrival, into: &out) }
     let lease = arrival.lease
-    units.append(Unit(serial: nextSerial, trigger: arrival))
-    nextSerial &+= 1
-    if storesLock { lock(units.count - 1, into: &out) }
-    if node.acknowledgement == .poll { storePositions(of: units[units.count - 1].trigger, into: &out) }
+    let unit = units.insert(Unit(serial: takeSerial(), trigger: arrival))
+    if storesLock { lock(unit, into: &out) }
+    if node.acknowledgement == .poll { storePositions(of: units[unit].trigger, into: &out) }
     if let lease, node.acknowledgement == .before {
-      units[units.count - 1].phase = .acknowledging
+      units[unit].phase = .acknowledging
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
-      repeatLater(units.count - 1, into: &out)
+      repeatLater(unit, into: &out)
     } else {
-      arrive(units.count - 1, into: &out)
+      arrive(unit, into: &out)
     }
   }
 
@@ -129,7 +127,7 @@ extension NodeMachine {
     _ channel: ChannelID, _ lease: UInt64, into out: inout LabOutbox
   ) {
     let wanted = Unit.Lease(channel: channel, number: lease)
-    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == wanted }) else {
+    guard let unit = units.first(where: { $0.phase == .acknowledging && $0.trigger.lease == wanted }) else {
       return
     }
     out.disarm(.resend(units[unit].serial))
@@ -140,19 +138,19 @@ extension NodeMachine {
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
   func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout LabOutbox) {
     let lost = Unit.Lease(channel: channel, number: lease)
-    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
+    guard let unit = units.first(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
     out.disarm(.resend(units[unit].serial))
     if storesLock { unlock(holder: lockHolder(unit), .released, into: &out) }
     remove(unit, into: &out)
   }
 
-  private func arrive(_ unit: Int, into out: inout LabOutbox) {
+  private func arrive(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
     if node.failureShare > 0 { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
 
-  func begin(_ unit: Int, into out: inout LabOutbox) {
+  func begin(_ unit: UnitHandle, into out: inout LabOutbox) {
     if node.work == .durable {
       units[unit].phase = .arrived
       endPhaseNext(unit, into: &out)
@@ -163,7 +161,7 @@ extension NodeMachine {
   }
 
   /// Spends the handler's latency, then comes its first step.
-  func beginWork(_ unit: Int, into out: inout LabOutbox) {
+  func beginWork(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].phase = .latency
     if deployment.rows.handlers[units[unit].work.handler.index].hasLatencyInSteps {
       return advance(unit, into: &out)
@@ -178,7 +176,7 @@ extension NodeMachine {
 
   // MARK: Ending
 
-  func finish(_ unit: Int, into out: inout LabOutbox) {
+  func finish(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.observe(.finished(units[unit].work))
     units[unit].phase = .finished
     endPhaseNext(unit, into: &out)
@@ -186,7 +184,7 @@ extension NodeMachine {
 
   /// Answers, acknowledges, and makes room for the next trigger.
   func settle(
-    _ unit: Int, _ failure: FailureReason?, isKilled: Bool = false, into out: inout LabOutbox
+    _ unit: UnitHandle, _ failure: FailureReason?, isKilled: Bool = false, into out: inout LabOutbox
   ) {
     if isStream {
       if failure != nil { return restartJob(into: &out) }
@@ -204,35 +202,34 @@ extension NodeMachine {
     }
     // A record whose work was cancelled is dealt with: another delivery would be refused as well.
     let hasFailed = failure != nil && failure != .cancelled
-    guard var next = report(unit, hasFailed: hasFailed, isKilled: isKilled, into: &out) else {
-      return remove(unit, into: &out)
-    }
+    guard units[unit].trigger.lease != nil || units[unit].trigger.isInBatch,
+      var next = report(unit, hasFailed: hasFailed, isKilled: isKilled, into: &out)
+    else { return remove(unit, into: &out) }
     guard node.work != .durable, !isBlocked(next, besides: units[unit].serial) else {
       // It has to wait for its turn, or may join a run.
       next.batch?.isTimed = false
       joinLine(next, atFront: true, into: &out)
       return remove(unit, into: &out)
     }
-    units.update(at: unit) { $0 = Unit(serial: $0.serial, trigger: next) }
+    units.restart(unit, for: next)
     if storesLock { lock(unit, into: &out) }
     arrive(unit, into: &out)
   }
 
-  func answer(_ unit: Int, _ failure: FailureReason?, into out: inout LabOutbox) {
-    let waiters = units[unit].trigger.waiters
+  func answer(_ unit: UnitHandle, _ failure: FailureReason?, into out: inout LabOutbox) {
+    let waiters = exchange(&units[unit].trigger.waiters, with: SmallList())
     if units[unit].trigger.isInvocation, failure?.isTerminal ?? true {
-      servedInvocations.insert(units[unit].work.trigger, failure)
+      history.invocationResults.insert(units[unit].work.trigger, failure)
     }
     units[unit].hasReplied = true
-    units[unit].trigger.waiters = []
     guard !waiters.isEmpty else { return }
     out.observe(.replied(units[unit].work, failure))
     for waiter in waiters { reply(to: waiter, failure, of: units[unit].work, into: &out) }
   }
 
-  private func remove(_ unit: Int, into out: inout LabOutbox) {
+  private func remove(_ unit: UnitHandle, into out: inout LabOutbox) {
     let serial = units[unit].serial
-    units.remove(at: unit)
+    units.remove(unit)
     // What a join left behind goes on, under the limit of the unit that began it.
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
     admitWaiting(into: &out)
@@ -242,12 +239,12 @@ extension NodeMachine {
   func admitWaiting(into out: inout LabOutbox) {
     var position = 0
     while position < inbox.count, phase != .recovering, hasRoom {
-      if isBlocked(inbox[position]) {
+      if isBlocked(inbox.arrivals[position]) {
         // Where all triggers have one value, the others are blocked as well.
         if isOneAtATime { return }
         position += 1
       } else {
-        admit(leaveLine(at: position, into: &out), into: &out)
+        admit(inbox.remove(at: position, into: &out), into: &out)
       }
     }
   }
@@ -258,7 +255,7 @@ extension NodeMachine {
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.
-  func kill(_ unit: Int, into out: inout LabOutbox) {
+  func kill(_ unit: UnitHandle, into out: inout LabOutbox) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))
     out.disarm(.timeout(serial))

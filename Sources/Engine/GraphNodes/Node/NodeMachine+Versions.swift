@@ -31,7 +31,7 @@ extension NodeMachine {
 
   /// A versioned write outside a transaction.
   func applyVersion(
-    _ row: RowVersion, _ effect: AppliedEffect, _ unit: Int, into out: inout LabOutbox
+    _ row: RowVersion, _ effect: AppliedEffect, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     switch precedence(of: row) {
     case .newer:

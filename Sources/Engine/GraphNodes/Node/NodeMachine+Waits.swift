@@ -8,7 +8,7 @@ import ProgressGraph
 /// A durable run's wait is in its journal before it begins, and its deadline is kept outside the machine, through every
 /// crash. Any other node waits in memory, and a crash forgets both the wait and its timer.
 extension NodeMachine {
-  func performWait(_ step: StepID, _ unit: Int, into out: inout LabOutbox) {
+  func performWait(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if let top = top(of: unit), let open = units[top].replay.openWaits.firstIndex(of: units[unit].path) {
       units[top].replay.openWaits.remove(at: open)
       units[unit].replay.isWaitRecorded = true
@@ -20,7 +20,7 @@ extension NodeMachine {
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
 
-  func beginWait(_ unit: Int, into out: inout LabOutbox) {
+  func beginWait(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let (step, wait) = currentWait(of: unit) else { return }
     units[unit].phase = .waiting
     units[unit].replay.isWaitRecorded = node.work == .durable
@@ -44,22 +44,22 @@ extension NodeMachine {
   }
 
   /// Units that wait now.
-  public var waitingUnits: Int { units.count { $0.phase == .waiting } }
+  public var waitingUnits: Int { units.handles { $0.phase == .waiting }.count }
 
-  func currentWait(of unit: Int) -> (StepID, Wait)? {
+  func currentWait(of unit: UnitHandle) -> (StepID, Wait)? {
     guard let step = currentStep(of: unit), case .wait(let wait) = graph[step].verb else { return nil }
     return (step, wait)
   }
 
   /// True for a unit that this signal lets go on.
   func isWaiting(_ unit: Unit, for signal: Signal) -> Bool {
-    guard unit.phase == .waiting, let position = position(of: unit.serial),
+    guard unit.phase == .waiting, let position = units.handle(of: unit.serial),
       case .signal(let name)? = currentWait(of: position)?.1.subject
     else { return false }
     return signal.completes(name, root: unit.work.root, in: deployment)
   }
 
-  func endWait(_ unit: Int, with signal: Signal, into out: inout LabOutbox) {
+  func endWait(_ unit: UnitHandle, with signal: Signal, into out: inout LabOutbox) {
     guard let (step, _) = currentWait(of: unit) else { return }
     if node.work != .durable { out.disarm(.unit(units[unit].serial)) }
     out.observe(.signalTaken(units[unit].work, step, signal: signal.id))
@@ -70,13 +70,13 @@ extension NodeMachine {
   func soundAlarm(
     run: UInt64, strand: UInt64, _ step: StepID, into out: inout LabOutbox
   ) {
-    let waiting = units.firstIndex(ofRun: run) { $0.phase == .waiting && ($0.path.last ?? 0) == strand }
+    let waiting = units.first(ofRun: run) { $0.phase == .waiting && ($0.path.last ?? 0) == strand }
     guard let unit = waiting, currentStep(of: unit) == step else { return }
     wake(unit, into: &out)
   }
 
   /// The wait's time is up: that is what a timer waits for, and too late for a signal.
-  func wake(_ unit: Int, into out: inout LabOutbox) {
+  func wake(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let (step, wait) = currentWait(of: unit) else { return }
     if wait.limitIsTimeout {
       out.observe(.timedOut(units[unit].work, step))
@@ -87,14 +87,14 @@ extension NodeMachine {
   }
 
   /// The end of a wait is recorded: its alarm has nothing left to say.
-  func closeWait(_ unit: Int, _ step: StepID, into out: inout LabOutbox) {
+  func closeWait(_ unit: UnitHandle, _ step: StepID, into out: inout LabOutbox) {
     units[unit].replay.isWaitRecorded = false
     if node.work == .durable { out.disarm(alarm(units[unit].identity, units[unit].path, step)) }
   }
 
   /// Reads the end of a wait from the journal.
   func replayWait(
-    _ wait: Wait, _ recorded: Unit.Recorded, _ unit: Int, into out: inout LabOutbox
+    _ wait: Wait, _ recorded: Unit.Recorded, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     units[unit].replay.openWaits.removeAll { $0 == recorded.strand }
     out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step))

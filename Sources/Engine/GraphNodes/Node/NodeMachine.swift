@@ -24,17 +24,17 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   let id: NodeID
   /// Which of the node's machines it is, from 0.
   let instance: Int
-  /// Whether it is a durable node with a limited number of workers. Asked at every step under load.
-  let hasWorkers: Bool
+  /// Its settings, which never change.
+  @Boxed private(set) var node: Node
   /// How many units it works on at once.
   let capacity: Int
   /// The machine's copy of its durable store, changed together with it.
   @Boxed var database: NodeStore
   var incarnation: UInt32 = 0
   var units = UnitTable()
-  /// Triggers that wait for a unit to end, oldest first.
-  var inbox = IndexedList<Arrival>()
-  var nextSerial: UInt32 = 0
+  var inbox: Inbox
+  var workers: WorkerPool
+  private(set) var nextSerial: UInt32 = 0
   /// Counts ids that must differ from every other: message ids of work without controls.
   var freshIDs: UInt64 = 0
   /// Of a durable node, and of a table's job: the log of its snapshots.
@@ -45,18 +45,16 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   @Boxed var job: StreamJob
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
-  /// Runs that ended, with their result, by identity. Look-up only.
-  @Boxed var endedRuns: EndedRuns
-  /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
-  @Boxed var servedInvocations: EndedRuns
-  /// The run that each invocation started or joined, where the node forgets the ids of starts. Look-up only.
-  @Boxed var invokedRuns: RowVersions
+  @Boxed(sharing: RunHistory.empty) var history: RunHistory
   @Boxed var signals: SignalBox
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
   /// Channels that have disconnected this instance (`on_timeout: stop`).
   var closedChannels: [ChannelID] = []
-  var intake = Intake()
+  /// For its `rate`.
+  var bucket = TokenBucket()
+  /// A bit mask of the node's other instances that have queued requests.
+  var peersWithLine: UInt16 = 0
   var guards = CallGuards()
   /// Attempts that have timed out and are still working, each as its unit was then.
   var stragglers: [Unit] = []
@@ -67,12 +65,11 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     self.deployment = deployment
     database = store
     job = StreamJob()
-    endedRuns = EndedRuns()
-    servedInvocations = EndedRuns()
-    invokedRuns = RowVersions()
+    _node = deployment.rows.nodeSettings[id.index]
+    inbox = Inbox(of: id, in: deployment)
     signals = SignalBox()
     capacity = deployment.capacity(of: id, instance: instance)
-    hasWorkers = deployment.graph[id].work == .durable && deployment.places(of: id) != nil
+    workers = WorkerPool(size: deployment.graph[id].work == .durable ? deployment.places(of: id) : nil)
   }
 
   public init(copying other: NodeMachine) {
@@ -80,10 +77,11 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     id = other.id
     instance = other.instance
     capacity = other.capacity
-    hasWorkers = other.hasWorkers
+    _node = other._node
+    workers = other.workers
     _database = other._database
     incarnation = other.incarnation
-    units = other.units
+    units = UnitTable(copying: other.units)
     inbox = other.inbox
     nextSerial = other.nextSerial
     freshIDs = other.freshIDs
@@ -92,34 +90,31 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     isOwnerAway = other.isOwnerAway
     _job = other._job
     relayRepeats = other.relayRepeats
-    _endedRuns = other._endedRuns
-    _servedInvocations = other._servedInvocations
-    _invokedRuns = other._invokedRuns
+    _history = other._history
     _signals = other._signals
     uncommitted = other.uncommitted
     closedChannels = other.closedChannels
-    intake = other.intake
+    bucket = other.bucket
+    peersWithLine = other.peersWithLine
     guards = other.guards
     stragglers = other.stragglers
   }
 
   public static func == (left: NodeMachine, right: NodeMachine) -> Bool {
     left.deployment == right.deployment && left.id == right.id && left.instance == right.instance
-      && left.hasWorkers == right.hasWorkers && left._database == right._database
-      && left.incarnation == right.incarnation && left.units == right.units && left.inbox == right.inbox
+      && left.workers == right.workers && left._database == right._database
+      && left.incarnation == right.incarnation && left.units.isEqual(to: right.units) && left.inbox == right.inbox
       && left.nextSerial == right.nextSerial && left.freshIDs == right.freshIDs && left.journal == right.journal
       && left.phase == right.phase && left.isOwnerAway == right.isOwnerAway && left._job == right._job
-      && left.relayRepeats == right.relayRepeats && left._endedRuns == right._endedRuns
-      && left._servedInvocations == right._servedInvocations && left._invokedRuns == right._invokedRuns
+      && left.relayRepeats == right.relayRepeats && left._history == right._history
       && left._signals == right._signals && left.uncommitted == right.uncommitted
-      && left.closedChannels == right.closedChannels && left.intake == right.intake && left.guards == right.guards
-      && left.stragglers == right.stragglers
+      && left.closedChannels == right.closedChannels && left.bucket == right.bucket && left.guards == right.guards
+      && left.peersWithLine == right.peersWithLine && left.stragglers == right.stragglers
   }
 
-  // Lent, not copied: a graph and a node are large, and every step looks at them.
+  // Lent, not copied: a graph is large.
   var graph: Graph { @inline(__always) _read { yield deployment.graph } }
   var machineCount: Int { deployment.rows.nodes[id.index].machineCount }
-  var node: Node { @inline(__always) unsafeAddress { deployment.address(of: id) } }
 }
 
 extension NodeMachine: LogUser {
@@ -182,12 +177,12 @@ extension NodeMachine: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(id)
     fingerprinter.feed(database)
-    fingerprinter.feed(units)
-    fingerprinter.feed(inbox)
+    units.feed(into: &fingerprinter)
+    fingerprinter.feed(inbox.arrivals)
     fingerprinter.feed(journal)
     fingerprinter.feed(phase == .recovering)
-    fingerprinter.feed(endedRuns)
-    fingerprinter.feed(servedInvocations)
+    fingerprinter.feed(history.runResults)
+    fingerprinter.feed(history.invocationResults)
     fingerprinter.feed(signals)
     fingerprinter.feed(job.epoch)
     fingerprinter.feed(job.committing)
@@ -197,9 +192,10 @@ extension NodeMachine: Fingerprintable {
     fingerprinter.feed(job.session)
     if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
     for channel in closedChannels { fingerprinter.feed(~channel.fingerprint) }
-    fingerprinter.feed(intake)
+    if bucket.spent > 0 || peersWithLine != 0 { fingerprinter.feed(bucket.spent << 16 | Int(peersWithLine)) }
+    fingerprinter.feed(workers)
     fingerprinter.feed(guards)
-    if invokedRuns != RowVersions() { fingerprinter.feed(invokedRuns) }
+    if history.invokedRuns != RowVersions() { fingerprinter.feed(history.invokedRuns) }
     if isOwnerAway { fingerprinter.feed(isOwnerAway) }
     if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
   }
@@ -282,13 +278,13 @@ extension NodeMachine {
   func fire(_ timer: NodeTimer, into out: inout LabOutbox) {
     switch timer {
     case .unit(let serial):
-      if let unit = position(of: serial) { endPhase(unit, into: &out) }
+      if let unit = units.handle(of: serial) { endPhase(unit, into: &out) }
     case .timeout(let serial):
-      if let unit = position(of: serial) { failCall(unit, .timedOut, into: &out) }
+      if let unit = units.handle(of: serial) { failCall(unit, .timedOut, into: &out) }
     case .resend(let serial):
-      if let unit = position(of: serial) { resend(unit, into: &out) }
+      if let unit = units.handle(of: serial) { resend(unit, into: &out) }
     case .runtime(let serial):
-      if let unit = position(of: serial) { kill(unit, into: &out) } else { killStrands(below: serial, into: &out) }
+      if let unit = units.handle(of: serial) { kill(unit, into: &out) } else { killStrands(below: serial, into: &out) }
     case .alarm(let run, let strand, let step): soundAlarm(run: run, strand: strand, step, into: &out)
     case .deadline(let run, let execution): passDeadline(of: execution, in: run, into: &out)
     case .attempt(let ticket): endWork(ticket, into: &out)
@@ -335,7 +331,7 @@ extension NodeMachine {
   }
 
   /// The unit's timer fired: what it waited for is over.
-  private func endPhase(_ unit: Int, into out: inout LabOutbox) {
+  private func endPhase(_ unit: UnitHandle, into out: inout LabOutbox) {
     switch units[unit].phase {
     case .arrived: recordStart(unit, into: &out)
     case .latency:
@@ -359,16 +355,15 @@ extension NodeMachine {
   /// Units that are part of another one.
   public var strandCount: Int { units.strandCount }
 
-  func position(of serial: UInt32) -> Int? { units.position(of: serial) }
+  func takeSerial() -> UInt32 {
+    defer { nextSerial &+= 1 }
+    return nextSerial
+  }
 
-  /// Of the units that wait for a request or message: what it leads to for one of them may move or end the others.
+  /// Of the units that wait for a request or message: what it leads to for one of them may end the others.
   func serials(awaiting id: UInt64, in isFitting: (Unit.Phase) -> Bool) -> SmallList<UInt32> {
     var serials: SmallList<UInt32> = []
-    var start = 0
-    while let position = units.firstIndex(awaiting: id, from: start) {
-      if isFitting(units[position].phase) { serials.append(units[position].serial) }
-      start = position + 1
-    }
+    units.visit(awaiting: id) { if isFitting(units[$0].phase) { serials.append(units[$0].serial) } }
     return serials
   }
 
@@ -386,7 +381,7 @@ extension NodeMachine {
   }
 
   /// Lets a phase end at once, in an action of its own.
-  func endPhaseNext(_ unit: Int, into out: inout LabOutbox) {
+  func endPhaseNext(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.arm(.unit(units[unit].serial), after: .immediately)
   }
 }

@@ -25,7 +25,7 @@ struct Unit: Equatable, Sendable {
     /// A reply.
     case calling
     /// Enough of its strands to end.
-    case joining(Fork)
+    case joining
     /// The next attempt at the step.
     case backingOff
     /// A channel's confirmation that a message is stored, or a node's that it has a signal.
@@ -72,20 +72,18 @@ struct Unit: Equatable, Sendable {
 
   /// The attempts at the step in hand; every step begins with new ones.
   struct Attempts: Equatable, Sendable {
-    /// Beyond the first.
-    var retries = 0
-    /// One of them ended with an unknown outcome.
-    var isOutcomeUnknown = false
     /// The request or message that they share.
     var awaited: UInt64 = 0
-    /// How often that was sent without being confirmed.
-    var repeats = 0
-    /// The errors so far of kinds that have a limit of their own.
-    var errors: [ErrorKind] = []
     /// Names this execution of the step at the engine's server; 0 where the worker keeps the attempts.
     var execution: UInt64 = 0
     /// Names the timer of the attempt that is working.
     var ticket: UInt32 = 0
+    /// Beyond the first.
+    @Narrow var retries = 0
+    /// How often `awaited` was sent without being confirmed.
+    @Narrow var repeats = 0
+    /// One of them ended with an unknown outcome.
+    var isOutcomeUnknown = false
   }
 
   /// Where a durable run, or a strand of it, stands in its journal.
@@ -114,10 +112,10 @@ struct Unit: Equatable, Sendable {
 
   /// Who is told the result.
   struct Waiter: Equatable, Sendable {
-    let machine: MachineID
     let request: UInt64
     /// That of the request.
     var retry: UInt32 = 0
+    let machine: MachineID
   }
 
   /// A step that the journal has as done, and where the run went on.
@@ -132,8 +130,10 @@ struct Unit: Equatable, Sendable {
 
   /// What is acknowledged when the work is done.
   struct Lease: Equatable, Sendable, Fingerprintable {
-    let channel: ChannelID
     var number: UInt64
+    let channel: ChannelID
+
+    init(channel: ChannelID, number: UInt64) { (self.channel, self.number) = (channel, number) }
 
     func feed(into fingerprinter: inout Fingerprinter) {
       fingerprinter.feed(channel)
@@ -173,40 +173,101 @@ struct Unit: Equatable, Sendable {
     }
   }
 
-  /// Counted per machine; names its timers.
-  var serial: UInt32
+  /// Most units never write these fields and share one default, so a unit is cheap to make and copy.
+  struct RareParts: Equatable, Sendable {
+    fileprivate static let none = Boxed(wrappedValue: RareParts())
+
+    /// Nil for a unit of its own.
+    var strand: Strand?
+    /// Nil unless the unit is joining.
+    var fork: Fork?
+    /// Of the loops that it is in.
+    var turns: [Turn] = []
+    /// The errors of the step in hand, of kinds that have a limit of their own.
+    var errors: [ErrorKind] = []
+    var replay = Replay()
+    var compensation = Compensation()
+    /// Only within a transaction.
+    @Rare var buffer: Buffer?
+    /// The rows that this attempt has read, each with the count of writes that it knows of.
+    var reads: [RowVersion] = []
+
+    fileprivate var hasBuffer: Bool { _buffer.exists }
+  }
+
   /// What started it; in a strand with the strand.
   var trigger: Arrival
-  var phase = Phase.latency
+  /// Counted per machine; names its timers.
+  var serial: UInt32
   /// Position in the handler's program.
-  var position = 0
+  @Narrow var position = 0
   /// Where it goes on after the step in hand.
-  var next = 0
-  /// Nil for a unit of its own.
-  var strand: Strand?
-  /// Of the loops that it is in.
-  var turns: [Turn] = []
-  var hasReplied = false
+  @Narrow var next = 0
   var attempts = Attempts()
-  @Boxed(sharing: Self.noReplay) var replay: Replay
-  var compensation = Compensation()
-  /// Only within a transaction.
-  @Rare var buffer: Buffer?
-  /// The rows that this attempt has read, each with the count of writes that it knows of.
-  var reads: [RowVersion] = []
+  var phase = Phase.latency
+  var hasReplied = false
+  @Boxed(sharing: RareParts.none) private var rare: RareParts
 
-  private static let noReplay = Boxed(wrappedValue: Replay())
+  @inline(__always)
+  init(serial: UInt32, trigger: consuming Arrival, position: Int = 0) {
+    self.serial = serial
+    self.trigger = trigger
+    self.position = position
+  }
 
-  var isInTransaction: Bool { _buffer.exists }
+  var strand: Strand? {
+    @inline(__always) _read { yield rare.strand }
+    @inline(__always) _modify { yield &rare.strand }
+  }
+  var turns: [Turn] {
+    @inline(__always) _read { yield rare.turns }
+    @inline(__always) _modify { yield &rare.turns }
+  }
+  var errors: [ErrorKind] {
+    @inline(__always) _read { yield rare.errors }
+    @inline(__always) _modify { yield &rare.errors }
+  }
+  var replay: Replay {
+    @inline(__always) _read { yield rare.replay }
+    @inline(__always) _modify { yield &rare.replay }
+  }
+  var compensation: Compensation {
+    @inline(__always) _read { yield rare.compensation }
+    @inline(__always) _modify { yield &rare.compensation }
+  }
+  var buffer: Buffer? {
+    @inline(__always) _read { yield rare.buffer }
+    @inline(__always) _modify { yield &rare.buffer }
+  }
+  var reads: [RowVersion] {
+    @inline(__always) _read { yield rare.reads }
+    @inline(__always) _modify { yield &rare.reads }
+  }
+
+  var fork: Fork? { rare.fork }
+
+  mutating func join(_ fork: Fork) { (phase, rare.fork) = (.joining, fork) }
+  mutating func endJoin() { rare.fork = nil }
+
+  /// Precondition: it awaits nothing, because `UnitTable` indexes that.
+  mutating func resetAttempts() {
+    attempts = Attempts(isOutcomeUnknown: replay.isResumed)
+    if !errors.isEmpty { errors = [] }
+  }
+
+  /// Nil unless it is a strand.
+  var topSerial: UInt32? { @inline(__always) get { if let strand = rare.strand { strand.top } else { nil } } }
+  var isStrand: Bool { @inline(__always) get { topSerial != nil } }
+  var isInTransaction: Bool { @inline(__always) get { rare.hasBuffer } }
   var identity: UInt64 { trigger.identity }
   /// True where what it does undoes something: its own steps, or those of whoever triggered it.
   var isUndoing: Bool { trigger.isCompensation || compensation.isRunning }
 
   /// What it speaks of: a compensation is that of the strand which registered it.
+  @inline(__always)
   var work: WorkUnit {
-    guard compensation.isRunning, let undo = compensation.undos.first, undo.strand != .none else { return trigger.work }
     var work = trigger.work
-    work.strand = undo.strand
+    if compensation.isRunning, let strand = compensation.undos.first?.strand, strand != .none { work.strand = strand }
     return work
   }
 
@@ -230,7 +291,7 @@ extension Unit: Fingerprintable {
         | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)
         | (replay.isResumed ? 8192 : 0) | (replay.isDue ? 16384 : 0))
     if let batch = trigger.batch { fingerprinter.feed(batch) }
-    for kind in attempts.errors { fingerprinter.feed(name: kind.rawValue) }
+    for kind in errors { fingerprinter.feed(name: kind.rawValue) }
     fingerprinter.feed(replay.openWaits.count)
     for strand in replay.openWaits { fingerprinter.feed(strand) }
     fingerprinter.feed(replay.isWaitRecorded)
@@ -247,7 +308,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(position)
     fingerprinter.feed(next)
     fingerprinter.feed(strand)
-    fingerprinter.feed(phase.fork)
+    fingerprinter.feed(fork)
     fingerprinter.feed(turns)
     fingerprinter.feed(replay.recordedSteps)
     fingerprinter.feed(replay.history.count)
@@ -277,8 +338,6 @@ extension Unit: Fingerprintable {
 }
 
 extension Unit.Phase {
-  var fork: Unit.Fork? { if case .joining(let fork) = self { fork } else { nil } }
-
   /// State hashes of saved runs rest on these numbers.
   fileprivate var code: UInt64 {
     switch self {
@@ -309,79 +368,5 @@ extension Unit.Phase {
     case .blocked: 24
     case .attempt(let stage): 32 + stage.rawValue
     }
-  }
-}
-
-/// A trigger that reached a node, and what the node owes for it.
-struct Arrival: Equatable, Sendable {
-  let work: WorkUnit
-  /// What deduplication goes by: the business key of the request, else the id of the trigger.
-  var identity: UInt64
-  var event: NameID?
-  /// True when it comes from a compensation.
-  var isCompensation = false
-  var attempt = 1
-  /// At most one until it is admitted.
-  var waiters: SmallList<Unit.Waiter> = []
-  var lease: Unit.Lease?
-  /// Where its record lies; only of a stream job.
-  @Rare var origin: RecordPosition?
-  @Rare var blackBox: Unit.BlackBox?
-  /// From the engine or a durable caller: its result is remembered.
-  var isInvocation = false
-  /// Who asked for a reply to the message.
-  var replyTo: ReplyAddress?
-  /// How long an earlier run of this identity keeps it from starting one.
-  var memory = StartMemory.forever
-  @Rare var batch: Batch?
-  /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.
-  var ticket: UInt32 = 0
-
-  var isInBatch: Bool { _batch.exists }
-
-  /// True for what can be refused: a request, or a trigger of the load. Records and timers have to wait.
-  var isRequest: Bool {
-    guard lease == nil, !isInBatch else { return false }
-    if case .tick = RootNumber(work.root), work.trigger == work.root { return false }
-    return true
-  }
-}
-
-extension Arrival: Indexed {
-  enum Column: Int, CaseIterable { case invocation, lease, batch }
-
-  func key(_ column: Column) -> UInt64? {
-    switch column {
-    case .invocation: isInvocation ? work.trigger : nil
-    case .lease: lease?.number
-    case .batch: isInBatch ? 0 : nil
-    }
-  }
-}
-
-extension Unit.BlackBox: Fingerprintable {
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(effect)
-    fingerprinter.feed(step)
-    fingerprinter.feed(key)
-    fingerprinter.feed(countedKey)
-  }
-}
-
-extension Arrival: Fingerprintable {
-  /// Left out: `attempt`, which is only told to observers.
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(work)
-    fingerprinter.feed(identity)
-    fingerprinter.feed(event)
-    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4))
-    if let batch { fingerprinter.feed(batch) }
-    fingerprinter.feed(blackBox)
-    fingerprinter.feed(waiters.first?.machine)
-    fingerprinter.feed(waiters.first.map { $0.request &+ UInt64($0.retry) })
-    fingerprinter.feed(lease?.channel)
-    fingerprinter.feed(lease?.number)
-    fingerprinter.feed(replyTo)
-    fingerprinter.feed(origin)
   }
 }

@@ -1,97 +1,258 @@
 import Primitives
 
-/// A node's units of work in order of admission or fork, which is also the order of their serial numbers.
+/// A unit's slot in its node's `UnitTable`. Slots are reused, so state refers to a unit by its serial instead.
+struct UnitHandle: Equatable {
+  fileprivate let slot: Int
+}
+
+/// A node's units of work: a slab with hash indexes, because a client or a durable node may hold its whole load.
 ///
-/// A client or a durable node may hold its whole load at once. So units are indexed, and boxed: removing one from the
-/// middle moves only references.
-struct UnitTable: Equatable, Sendable {
-  struct Row: Equatable, Sendable, Indexed {
-    enum Column: Int, CaseIterable { case identity, awaited }
+/// Queries return units in the order of their serials, which is the order of admission or fork.
+struct UnitTable: ~Copyable {
+  /// Each bucket of an index is a doubly linked ring of rows, sorted by serial. `all` has one bucket.
+  private enum Index: Int, CaseIterable { case all, serial, identity, awaited }
 
-    let serial: UInt32
-    var unit: Boxed<Unit>
-    /// Copies of the unit's keys, so that a scan reads no unit.
-    var identity: UInt64
-    var awaited: UInt64
-
-    func key(_ column: Column) -> UInt64? { column == .identity ? identity : awaited == 0 ? nil : awaited }
+  /// Slots; -1 for none. A row is also a bucket, so that a copy of the table is one allocation.
+  private struct Links {
+    @Narrow var previous = -1
+    @Narrow var next = -1
+    @Narrow var firstOfBucket = -1
   }
 
-  private var rows = IndexedList<Row>()
+  private struct Row {
+    /// Stale in a free row.
+    var unit: Unit
+    /// By `Index`. In a free row, `all` has no `previous`, and its `next` continues the free list.
+    var links = InlineArray<4, Links>(repeating: Links())
+  }
+
+  private var rows = Table<Row>()
+  private var firstFree = -1
+  /// One less than the number of buckets, which is the largest power of two that fits into `rows`.
+  private var mask = 0
+  private(set) var count = 0
   private(set) var strandCount = 0
 
-  mutating func append(_ unit: consuming Unit) {
-    if unit.strand != nil { strandCount += 1 }
-    let (serial, identity, awaited) = (unit.serial, unit.trigger.identity, unit.attempts.awaited)
-    rows.append(Row(serial: serial, unit: Boxed(wrappedValue: unit), identity: identity, awaited: awaited))
+  var isEmpty: Bool { count == 0 }
+
+  init() {}
+
+  init(copying other: borrowing UnitTable) {
+    if other.isEmpty { return }
+    for slot in other.rows.indices { rows.append(other.rows[slot]) }
+    (firstFree, mask, count, strandCount) = (other.firstFree, other.mask, other.count, other.strandCount)
   }
 
-  mutating func remove(at position: Int) {
-    if self[position].strand != nil { strandCount -= 1 }
-    rows.remove(at: position)
+  /// Precondition: a change leaves the unit's serial, identity and awaited id alone.
+  subscript(unit: UnitHandle) -> Unit {
+    @inline(__always) _read { yield rows[slot(of: unit)].unit }
+    @inline(__always) _modify { yield &rows[slot(of: unit)].unit }
   }
 
-  /// - Parameter positions: the indices of the units to remove, ascending.
-  mutating func remove(at positions: [Int]) {
-    for position in positions.reversed() { remove(at: position) }
+  @inline(__always)
+  private func slot(of unit: UnitHandle) -> Int {
+    precondition(rows[unit.slot].links[Index.all.rawValue].previous >= 0, "the unit has ended")
+    return unit.slot
   }
 
-  /// Changes a unit of work and re-indexes it. Use this for any change to its `identity` or awaited reply id.
-  mutating func update(at position: Int, _ change: (inout Unit) -> Void) {
-    rows.update(at: position) { row in
-      change(&row.unit.wrappedValue)
-      row.identity = row.unit.wrappedValue.trigger.identity
-      row.awaited = row.unit.wrappedValue.attempts.awaited
+  // MARK: Changing
+
+  @discardableResult @inline(__always)
+  mutating func insert(_ unit: consuming Unit) -> UnitHandle {
+    guard firstFree >= 0 else { return enter(rows.append(Row(unit: unit))) }
+    let slot = firstFree
+    firstFree = self[slot, .all].next
+    rows[slot].unit = unit
+    return enter(slot)
+  }
+
+  mutating func remove(_ unit: UnitHandle) {
+    if self[unit].isStrand { strandCount -= 1 }
+    count -= 1
+    // After a burst, copies should not pay for its rows. Only an empty table can shrink: handles name slots.
+    if isEmpty, mask >= 63 {
+      self = UnitTable()
+      return
     }
+    unlink(unit.slot, .all)
+    unlink(unit.slot, .serial)
+    unlink(unit.slot, .identity)
+    unlink(unit.slot, .awaited)
+    self[unit.slot, .all].previous = -1
+    self[unit.slot, .all].next = exchange(&firstFree, with: unit.slot)
   }
 
-  mutating func setAwaited(_ id: UInt64, at position: Int) { update(at: position) { $0.attempts.awaited = id } }
-
-  /// The index of the unit of work with this serial number, by a binary search that consecutive serials narrow down.
-  func position(of serial: UInt32) -> Int? {
-    guard count > 0 else { return nil }
-    if rows[count - 1].serial == serial { return count - 1 }
-    var low = Swift.max(0, count - 1 - (Int(rows[count - 1].serial) - Int(serial)))
-    var high = Swift.min(count, Int(serial) - Int(rows[0].serial))
-    while low < high {
-      let middle = (low + high) / 2
-      if rows[middle].serial < serial { low = middle + 1 } else { high = middle }
-    }
-    return low < count && rows[low].serial == serial ? low : nil
+  /// Starts the unit afresh for another trigger, under the same serial.
+  mutating func restart(_ unit: UnitHandle, for trigger: Arrival) {
+    unlink(unit.slot, .identity)
+    unlink(unit.slot, .awaited)
+    self[unit] = Unit(serial: self[unit].serial, trigger: trigger)
+    link(unit.slot, .identity)
   }
 
-  /// The index of the first unit of work, parallel branches included, that has this workflow id and satisfies `fits`.
-  func firstIndex(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> Int? {
-    rows.firstIndex(.identity, identity) { fits($0.unit.wrappedValue) }
+  /// - Parameter id: of the request or message that the unit waits for; 0 for none.
+  mutating func setAwaited(_ id: UInt64, at unit: UnitHandle) {
+    unlink(unit.slot, .awaited)
+    self[unit].attempts.awaited = id
+    link(unit.slot, .awaited)
   }
 
-  /// Serials ascend, `strandCount` counts the strands, and each row has its unit's keys.
-  var isConsistent: Bool {
-    zip(rows, rows.dropFirst()).allSatisfy { $0.serial < $1.serial } && strandCount == self.count { $0.strand != nil }
-      && zip(rows, self).allSatisfy {
-        ($0.serial, $0.identity, $0.awaited) == ($1.serial, $1.identity, $1.attempts.awaited)
-      }
+  // MARK: Finding
+
+  @inline(__always)
+  func handle(of serial: UInt32) -> UnitHandle? { first(.serial, UInt64(serial)) { _ in true } }
+
+  /// Strands have the identity of their run.
+  @inline(__always)
+  func first(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> UnitHandle? {
+    first(.identity, identity) { fits(self[$0]) }
   }
 
-  func positions(ofRun identity: UInt64) -> [Int] { rows.positions(.identity, identity) }
+  func handles(ofRun identity: UInt64) -> [UnitHandle] { handles(.identity, identity) { _ in true } }
 
-  func firstIndex(awaiting id: UInt64, from start: Int) -> Int? { rows.firstIndex(.awaited, id, from: start) }
-}
+  /// `body` must not change the table.
+  @inline(__always)
+  func visit(awaiting id: UInt64, _ body: (UnitHandle) -> Void) { visit(.awaited, id, body) }
 
-extension UnitTable: RandomAccessCollection {
-  var startIndex: Int { 0 }
-  var endIndex: Int { rows.count }
-  var count: Int { rows.count }
+  // These scan all units.
 
-  subscript(position: Int) -> Unit {
-    @inline(__always) unsafeAddress { rows[position].unit.pointer }
-    @inline(__always) _modify { yield &rows[position].unit.wrappedValue }
+  @inline(__always)
+  func first(where fits: (Unit) -> Bool) -> UnitHandle? { first(.all, 0) { fits(self[$0]) } }
+  @inline(__always)
+  func contains(where fits: (Unit) -> Bool) -> Bool { first(where: fits) != nil }
+  func handles(where fits: (Unit) -> Bool = { _ in true }) -> [UnitHandle] { handles(.all, 0) { fits(self[$0]) } }
+  var all: [Unit] { handles().map { self[$0] } }
+
+  func isEqual(to other: borrowing UnitTable) -> Bool {
+    count == other.count
+      && !contains { unit in other.handle(of: unit.serial).map { other[$0] != unit } ?? true }
   }
-}
 
-extension UnitTable: Fingerprintable {
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(count)
-    for position in indices { self[position].feed(into: &fingerprinter) }
+    visit(.all, 0) { self[$0].feed(into: &fingerprinter) }
+  }
+
+  /// The counts are right, serials ascend, and each index finds what a scan finds.
+  var isConsistent: Bool {
+    let units = handles()
+    guard units.count == count, handles(where: \.isStrand).count == strandCount,
+      zip(units, units.dropFirst()).allSatisfy({ self[$0].serial < self[$1].serial })
+    else { return false }
+    return Index.allCases.allSatisfy { index in
+      Dictionary(grouping: units) { key(of: $0.slot, index) }.allSatisfy { key, expected in
+        key.map { handles(index, $0) { _ in true } == expected } ?? true
+      }
+    }
+  }
+}
+
+// MARK: - Indexes
+
+extension UnitTable {
+  private subscript(slot: Int, index: Index) -> Links {
+    @inline(__always) get { rows[slot].links[index.rawValue] }
+    @inline(__always) _modify { yield &rows[slot].links[index.rawValue] }
+  }
+
+  /// Nil for a unit that is not in this index. Keys are not hashed: nearly all are consecutive or fingerprints.
+  @inline(__always)
+  private func key(of slot: Int, _ index: Index) -> UInt64? {
+    switch index {
+    case .all: 0
+    case .serial: UInt64(rows[slot].unit.serial)
+    case .identity: rows[slot].unit.trigger.identity
+    case .awaited: rows[slot].unit.attempts.awaited == 0 ? nil : rows[slot].unit.attempts.awaited
+    }
+  }
+
+  @inline(__always)
+  private func bucket(of key: UInt64) -> Int { Int(truncatingIfNeeded: key) & mask }
+
+  @inline(__always)
+  private func first(_ index: Index, _ wanted: UInt64, where fits: (UnitHandle) -> Bool) -> UnitHandle? {
+    guard !isEmpty, case let first = self[bucket(of: wanted), index].firstOfBucket, first >= 0 else { return nil }
+    var slot = first
+    repeat {
+      if key(of: slot, index) == wanted, fits(UnitHandle(slot: slot)) { return UnitHandle(slot: slot) }
+      slot = self[slot, index].next
+    } while slot != first
+    return nil
+  }
+
+  @inline(__always)
+  private func visit(_ index: Index, _ key: UInt64, _ body: (UnitHandle) -> Void) {
+    _ = first(index, key) {
+      body($0)
+      return false
+    }
+  }
+
+  private func handles(_ index: Index, _ key: UInt64, where fits: (UnitHandle) -> Bool) -> [UnitHandle] {
+    var found: [UnitHandle] = []
+    visit(index, key) { if fits($0) { found.append($0) } }
+    return found
+  }
+
+  @inline(never)
+  private mutating func enter(_ slot: Int) -> UnitHandle {
+    if slot > 2 * mask { doubleBuckets() }
+    count += 1
+    if rows[slot].unit.isStrand { strandCount += 1 }
+    link(slot, .all)
+    linkByKeys(slot)
+    return UnitHandle(slot: slot)
+  }
+
+  @inline(never)
+  private mutating func doubleBuckets() {
+    for bucket in 0...mask {
+      for index in [Index.serial, .identity, .awaited] { self[bucket, index].firstOfBucket = -1 }
+    }
+    mask = 2 * mask + 1
+    for unit in handles() { linkByKeys(unit.slot) }
+  }
+
+  private mutating func linkByKeys(_ slot: Int) {
+    link(slot, .serial)
+    link(slot, .identity)
+    link(slot, .awaited)
+  }
+
+  @inline(__always)
+  private mutating func link(_ slot: Int, _ index: Index) {
+    guard let key = key(of: slot, index) else { return }
+    let (bucket, serial) = (bucket(of: key), rows[slot].unit.serial)
+    let first = self[bucket, index].firstOfBucket
+    guard first >= 0 else {
+      self[bucket, index].firstOfBucket = slot
+      return connect(slot, slot, index)
+    }
+    var previous = self[first, index].previous
+    if serial < rows[first].unit.serial {
+      self[bucket, index].firstOfBucket = slot
+    } else {
+      while serial < rows[previous].unit.serial { previous = self[previous, index].previous }
+    }
+    connect(slot, self[previous, index].next, index)
+    connect(previous, slot, index)
+  }
+
+  @inline(__always)
+  private mutating func unlink(_ slot: Int, _ index: Index) {
+    guard let key = key(of: slot, index) else { return }
+    let (bucket, links) = (bucket(of: key), self[slot, index])
+    guard links.next != slot else {
+      self[bucket, index].firstOfBucket = -1
+      return
+    }
+    if self[bucket, index].firstOfBucket == slot { self[bucket, index].firstOfBucket = links.next }
+    connect(links.previous, links.next, index)
+  }
+
+  @inline(__always)
+  private mutating func connect(_ earlier: Int, _ later: Int, _ index: Index) {
+    self[earlier, index].next = later
+    self[later, index].previous = earlier
   }
 }

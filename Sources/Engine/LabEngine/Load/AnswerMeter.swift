@@ -19,7 +19,6 @@ package struct AnswerMeter: Sendable {
   }
 
   package let target: Expectations.Answers
-  package private(set) var whole = Tally()
   private(set) var periods: [Tally] = []
   package private(set) var judged = LoadReport.Outcomes()
   /// Counts of the requests that ended before the first fault and before the first change of the load.
@@ -32,10 +31,17 @@ package struct AnswerMeter: Sendable {
     (started, inTime) = (Series(for: load), Series(for: load))
   }
 
+  /// The sum of all periods.
+  package var whole: Tally {
+    periods.reduce(into: Tally()) { whole, period in
+      whole.outcomes.add(period.outcomes)
+      whole.latency.add(period.latency)
+    }
+  }
+
   mutating func start(at now: SimInstant, in phases: LoadPhases) {
     let period = phases.period(of: now)
     while periods.count <= period { periods.append(Tally()) }
-    whole.outcomes.started += 1
     periods[period].outcomes.started += 1
     if phases.judges(now, after: target.recovers) { judged.started += 1 }
     started.add(at: now)
@@ -44,7 +50,6 @@ package struct AnswerMeter: Sendable {
   mutating func end(_ failure: FailureReason?, startedAt start: SimInstant, at now: SimInstant, in phases: LoadPhases) {
     // A deliberate error from a `fail` step is still a response, so it does not count as a failure here.
     let (failure, isLate) = (failure?.isTerminal == true ? nil : failure, now - start > target.within)
-    whole.end(after: now - start, failure, within: target.within)
     periods[phases.period(of: start)].end(after: now - start, failure, within: target.within)
     if phases.judges(start, after: target.recovers) { judged.end(failure, isLate: isLate) }
     if phases.period(of: now) == 0 { undisturbed.end(failure, isLate: isLate) }
@@ -67,6 +72,11 @@ package struct AnswerMeter: Sendable {
 }
 
 extension LoadReport.Outcomes {
+  fileprivate mutating func add(_ other: Self) {
+    (started, inTime, late) = (started + other.started, inTime + other.inTime, late + other.late)
+    (refused, timedOut, failed) = (refused + other.refused, timedOut + other.timedOut, failed + other.failed)
+  }
+
   fileprivate mutating func end(_ failure: FailureReason?, isLate: Bool) {
     switch failure {
     case nil, .terminal, .cancelled: if isLate { late += 1 } else { inTime += 1 }

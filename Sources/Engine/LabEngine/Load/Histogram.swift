@@ -18,6 +18,12 @@ package struct Histogram: Sendable {
     (count, sum, longest) = (count + 1, sum + duration, max(longest, duration))
   }
 
+  mutating func add(_ other: Histogram) {
+    counts += repeatElement(0, count: max(0, other.counts.count - counts.count))
+    for bucket in other.counts.indices { counts[bucket] += other.counts[bucket] }
+    (count, sum, longest) = (count + other.count, sum + other.sum, max(longest, other.longest))
+  }
+
   /// The upper bound of the bucket that contains the percentile.
   package func percentile(_ percent: Int) -> SimDuration {
     var left = (count * percent + 99) / 100

@@ -33,7 +33,7 @@ package struct LoadMeter: Sendable {
   private var nextArrival: SimInstant?
   private var lastFault: SimInstant
   /// The triggers that have started and not ended, by trigger id, each with its start time and its machine.
-  private var openTriggers = LookupTable<UInt64, (since: SimInstant, machine: MachineID?)>()
+  private var openTriggers = SerialTable<(since: SimInstant, machine: MachineID?)>()
   /// The calls in progress. All attempts of a call count towards the report period in which its first one started.
   private var openCalls = LookupTable<UInt64, (since: SimInstant, period: Int)>()
   private var backingOff = LookupTable<UInt64, Int>()
@@ -66,18 +66,15 @@ package struct LoadMeter: Sendable {
 
   func countsTriggers(of node: NodeID) -> Bool { node == graph.workflow.start || graph[node].kind == .client }
 
-  /// Measures one action, and returns whether there are `idleUsers`.
+  /// Measures an action that has observations, and returns whether there are `idleUsers`.
   mutating func observe(_ record: ActionRecord<LabMachine>, at step: RunStep, lastFault: SimInstant) -> Bool {
-    for position in record.cues.indices {
-      if case .work(let position, let machine) = record.cues[position] {
-        advance(to: step, lastFault: lastFault)
-        if !record.outbox.work[position].isDetail { observe(record.outbox.work[position], at: machine) }
-      } else if case .load(let position, let machine) = record.cues[position] {
-        advance(to: step, lastFault: lastFault)
-        observe(record.outbox.load[position], at: machine)
-      } else if case .crashed(let machine) = record.cues[position], let node = deployment.node(at: machine) {
-        advance(to: step, lastFault: lastFault)
-        noteCrash(of: machine, node)
+    advance(to: step, lastFault: lastFault)
+    for position in record.outbox.observed.indices {
+      let entry = record.outbox.observed[position]
+      if entry.kind == .load {
+        observe(record.outbox.load[entry.position], at: entry.peer)
+      } else if !record.outbox.work[entry.position].isDetail {
+        observe(work: entry.position, of: record, at: entry.peer)
       }
     }
     return !idleUsers.isEmpty
@@ -111,7 +108,9 @@ package struct LoadMeter: Sendable {
   // MARK: Work
 
   /// Updates the meters from an observation. Must not depend on `isDetail` observations, which a fault search omits.
-  mutating func observe(_ observation: WorkObservation, at machine: MachineID) {
+  @inline(never)
+  private mutating func observe(work position: Int, of record: ActionRecord<LabMachine>, at machine: MachineID) {
+    let observation = record.outbox.work[position]
     if case .called(let unit, let step, let request, let attempt) = observation {
       startCall(step, key: request ^ unit.root, attempt: attempt)
     } else if case .answered(let unit, let step, let request) = observation {
@@ -128,9 +127,9 @@ package struct LoadMeter: Sendable {
       endTrigger(of: unit, failure)
     } else if case .started(let node, let root) = observation {
       if load.isClosed { startTrigger(root, of: node, at: now.time) }
-      openTriggers.updateExisting(root) { $0.machine = machine }
+      moveTrigger(root, to: machine)
     } else if case .arrived(let unit, _) = observation, unit.trigger == unit.root {
-      openTriggers.updateExisting(unit.root) { $0.machine = machine }
+      moveTrigger(unit.root, to: machine)
     } else if case .due(let firing) = observation, countsTriggers(of: firing.node), openTriggers[firing.root] == nil {
       startTrigger(firing.root, of: firing.node, at: now.time)
     } else if case .acknowledged(let record) = observation {
@@ -140,8 +139,14 @@ package struct LoadMeter: Sendable {
 
   private mutating func startTrigger(_ root: UInt64, of node: NodeID, at instant: SimInstant) {
     if case .load = RootNumber(root) { triggers += 1 }
-    openTriggers[root] = (instant, nil)
+    openTriggers.set((instant, nil), forKey: root)
     start(at: node, instant)
+  }
+
+  private mutating func moveTrigger(_ root: UInt64, to machine: MachineID) {
+    if let trigger = openTriggers[root], trigger.machine != machine {
+      openTriggers.set((trigger.since, machine), forKey: root)
+    }
   }
 
   private mutating func endTrigger(of unit: WorkUnit, _ failure: FailureReason?) {
@@ -218,7 +223,7 @@ package struct LoadMeter: Sendable {
 
   mutating func noteCrash(of machine: MachineID, _ node: NodeID) {
     nodes[node.index].crash(instance(machine, of: node), at: now.time)
-    for root in openTriggers.keys.sorted() where openTriggers[root]?.machine == machine {
+    for root in openTriggers.keys where openTriggers[root]?.machine == machine {
       endTrigger(root, of: node, .failed)
     }
   }

@@ -9,7 +9,7 @@ package struct NodeMeter: Sendable {
     var busy = 0
     var waiting = 0
     /// The time at which each waiting request joined the node's queue, by the id of its queue entry.
-    var waitingSince = LookupTable<UInt64, SimInstant>()
+    var waitingSince = SerialTable<SimInstant>()
   }
 
   private var instances: [Instance]
@@ -31,7 +31,7 @@ package struct NodeMeter: Sendable {
   }
 
   mutating func join(_ instance: Int, ticket: UInt32, at now: SimInstant) {
-    instances[instance].waitingSince[UInt64(ticket)] = now
+    instances[instance].waitingSince.set(now, forKey: UInt64(ticket))
   }
 
   mutating func leave(_ instance: Int, ticket: UInt32, at now: SimInstant) {

@@ -9,6 +9,8 @@ import Simulation
 extension Execution {
   var cohorts: CohortJudge? { judging.cohorts }
 
+  package var mayHaveDurableFailure: Bool { cohorts != nil || judge.hasDurableFailure }
+
   mutating func forgetFinishedWork() {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience depends on all work so far.

@@ -34,7 +34,7 @@ package struct Execution: Sendable {
     max(leastStepLimit, stepLimit / Load.mostTriggers * load.count)
   }
   static let leastStepLimit = 4_000_000
-  /// That of the largest load.
+  /// That of the largest load. The ledger stores steps in 32 bits.
   package static let stepLimit = 400_000_000
   var patience: Patience
   let stepLimit: Int
@@ -200,38 +200,63 @@ package struct Execution: Sendable {
   // MARK: Observing
 
   private mutating func observeAction() {
-    let (record, step) = (simulator.record, RunStep(simulator.steps, at: simulator.now))
-    let hasIdleUsers = boxedMeter?.wrappedValue.observe(record, at: step, lastFault: simulator.lastFault) == true
-    var mayPassLimit = hasIdleUsers || ending != nil || step.number >= stepLimit
-    for position in record.cues.indices {
-      if case .work(let position, let machine) = record.cues[position], judgesWork {
-        observe(record.outbox.work[position], on: machine, at: step)
-        if case .arrived = record.outbox.work[position], judging.deepestCalls > depthLimit { mayPassLimit = true }
-      } else if case .crashed(let machine) = record.cues[position], let node = deployment.node(at: machine) {
-        judging.noteLostMemory(of: node, on: machine, step: step.number)
-      }
+    let step = RunStep(simulator.steps, at: simulator.now)
+    var mayPassLimit = ending != nil || step.number >= stepLimit
+    var hasIdleUsers = false
+    if let machine = simulator.record.crashed { hasIdleUsers = noteCrash(of: machine, at: step) }
+    if boxedMeter != nil, !simulator.record.outbox.observed.isEmpty {
+      hasIdleUsers =
+        boxedMeter?.wrappedValue.observe(simulator.record, at: step, lastFault: simulator.lastFault) == true
+    }
+    var position = 0
+    while judgesWork, position < simulator.record.outbox.observed.indices.upperBound {
+      let entry = simulator.record.outbox.observed[position]
+      if entry.kind == .work, observe(work: entry.position, on: entry.peer, at: step) { mayPassLimit = true }
+      position &+= 1
     }
     while hasIdleUsers, let pause = boxedMeter?.wrappedValue.idleUsers.popLast() {
       simulator.releaseUser(afterAtLeast: pause)
     }
     patience.note(step, endOfFaults: simulator.endOfFaults) { judging.whole.hasNewWork(since: $0) }
-    if mayPassLimit || patience.isOver(at: step.number), !isStopped { ending = passedLimit() }
+    if mayPassLimit || hasIdleUsers || patience.isOver(at: step.number), !isStopped { ending = passedLimit() }
     if loops?.wrappedValue.loop.isRoundOver == true { endRound() }
   }
 
+  /// Returns whether the crash has left users of a closed load idle.
+  @inline(never)
+  private mutating func noteCrash(of machine: MachineID, at step: RunStep) -> Bool {
+    guard let node = deployment.node(at: machine) else { return false }
+    judging.noteLostMemory(of: node, on: machine, step: step.number)
+    boxedMeter?.wrappedValue.advance(to: step, lastFault: simulator.lastFault)
+    boxedMeter?.wrappedValue.noteCrash(of: machine, node)
+    return boxedMeter?.wrappedValue.idleUsers.isEmpty == false
+  }
+
+  /// Read anew for each call that takes it whole. Once a `switch` has unpacked it, it would be packed again.
+  private subscript(work position: Int) -> WorkObservation {
+    @inline(__always) get { simulator.record.outbox.work[position] }
+  }
+
+  /// Returns true if the chain of calls has passed its limit.
   @inline(__always)
-  private mutating func observe(_ observation: WorkObservation, on machine: MachineID, at step: RunStep) {
-    judging.observe(observation, on: machine, at: step)
-    deadlines?.observe(observation, at: step.time)
-    if loops?.wrappedValue.loop.reads(observation) == true {
-      loops?.wrappedValue.loop.observe(observation, step: step.number, at: step.time)
+  private mutating func observe(work position: Int, on machine: MachineID, at step: RunStep) -> Bool {
+    judging.observe(self[work: position], on: machine, at: step)
+    if loops?.wrappedValue.loop.isRecording == true, case let observation = self[work: position] {
+      loops?.wrappedValue.loop.add(observation, step: step.number, at: step.time)
+    }
+    if case .some = deadlines, case let observation = self[work: position] {
+      deadlines?.observe(observation, at: step.time)
+    }
+    let observation = self[work: position]
+    if case .delivered(let record, let delivery) = observation, delivery > 1 {
+      loops?.wrappedValue.loop.noteRedelivery(delivery, of: record)
     }
     promises.observe(observation)
     witness.observe(observation)
-    guard horizon.reads(observation) else { return }
     horizon.observe(observation, at: step.time, isDisturbed: step.time < simulator.endOfFaults) {
       judging.hasComeRound($0)
     }
+    return if case .arrived = observation { judging.deepestCalls > depthLimit } else { false }
   }
 
   // MARK: Faults

@@ -15,9 +15,6 @@ struct Horizon: Sendable {
   private(set) var start: SimInstant
   /// The longest lease that counts, of those that begin again when their consumer restarts.
   private let renewedLease: SimDuration
-  /// Whether some latency, computation or server timeout is long, and whether some message has a `delay`.
-  private let hasLongWork: Bool
-  private let hasDelayedSends: Bool
   private var begun: [Place: Int] = [:]
   private var delays: Set<UInt64> = []
   /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
@@ -38,6 +35,17 @@ struct Horizon: Sendable {
     }
   }
 
+  /// Tells one delay from all others.
+  private struct Delay {
+    enum Kind: Int { case handler, step, retry, delivery }
+
+    let id: UInt64
+
+    init(_ kind: Kind, _ root: UInt64, _ index: Int, attempt: Int = 0) {
+      id = (root.fingerprint ^ UInt64(kind.rawValue | index << 2 | attempt << 36)).fingerprint
+    }
+  }
+
   private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
 
   init(_ deployment: Deployment, load: Load) {
@@ -46,10 +54,6 @@ struct Horizon: Sendable {
     let lastFiring = TimerSchedule(deployment.graph, load: load).firings.last?.instant ?? .start
     start = max(lastTrigger, lastFiring)
     let graph = deployment.graph
-    hasLongWork =
-      graph.nodes.contains { Self.isLong($0.latency.typical) }
-      || graph.stepIDs.contains { Self.longWork(at: $0, in: deployment) != nil }
-    hasDelayedSends = graph.steps.contains { if case .send(let send) = $0.verb { send.delay > .zero } else { false } }
     let leases = graph.channels.filter { $0.hold != $0.lease && ($0.product != nil || Self.isLong($0.lease)) }
     renewedLease = leases.compactMap(\.lease.finite).filter { $0 * 2 > graph.horizon }.max() ?? .zero
   }
@@ -69,61 +73,66 @@ struct Horizon: Sendable {
   /// A short `horizon` is there to cut ordinary work and leases short.
   private static func isLong(_ length: SimDuration) -> Bool { length > .hours(12) }
 
-  private static func longWork(at step: StepID, in deployment: Deployment) -> SimDuration? {
-    if let timeout = deployment[step].serverTimeout?.finite, isLong(timeout) { return timeout }
-    guard case .compute(let takes) = deployment.graph[step].verb else { return nil }
-    return isLong(takes.typical) ? takes.typical : nil
-  }
-
-  /// False for an observation that `observe` would ignore.
   @inline(__always)
-  func reads(_ observation: WorkObservation) -> Bool {
-    switch observation {
-    case .arrived, .began: hasLongWork
-    case .effect: hasDelayedSends
-    case .retrying, .delivered, .lock, .waiting: true
-    case .attached, .accepted, .performed, .ended, .replayed, .chose, .finished, .checkpointed, .rewound, .failed,
-      .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
-      .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
-      .dropped,
-      .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .row:
-      false
-    }
+  private func longWork(at step: StepID) -> SimDuration? {
+    if let timeout = deployment[step].serverTimeout?.finite, Self.isLong(timeout) { return timeout }
+    return Self.isLong(deployment[step].computeTime) ? deployment[step].computeTime : nil
   }
 
   /// - Parameters:
   ///   - isDisturbed: a fault is not over yet.
   ///   - hasComeRound: asks a judge that has seen the observation already.
+  @inline(__always)
   mutating func observe(
-    _ observation: WorkObservation, at now: SimInstant, isDisturbed: Bool, hasComeRound: (WorkUnit) -> Bool
+    _ observation: WorkObservation, at now: SimInstant, isDisturbed: @autoclosure () -> Bool,
+    hasComeRound: (WorkUnit) -> Bool
   ) {
-    if isDisturbed, case .retrying(_, let step, let attempt) = observation {
-      let pause = deployment[retriesOf: step].backoff.wait(afterRetries: attempt - 2)
-      start = max(start, now + deployment[retriesOf: step].backoff.jitter.range(around: pause).typical)
+    if case .arrived(let unit, _) = observation, case let latency = deployment[unit.node].latency, Self.isLong(latency)
+    {
+      delay(by: latency, Delay(.handler, unit.root, unit.handler.index), at: now)
+    } else if case .began(let unit, let step) = observation, let length = longWork(at: step) {
+      delay(by: length, Delay(.step, unit.root, step.index), at: now)
+    } else if case .retrying(let unit, let step, let attempt) = observation {
+      noteRetry(attempt, of: step, root: unit.root, at: now, isDisturbed())
+    } else if case .delivered(let record, let attempt) = observation {
+      noteDelivery(attempt, of: record, at: now, isDisturbed())
+    } else if case .lock(let unit, .taken) = observation, let lease = graph[unit.node].lockLease?.finite {
+      delay(by: lease, Delay(.handler, unit.root, unit.handler.index, attempt: 1), at: now)
+    } else if case .waiting(let unit, let step) = observation, let limit = deployment[step].waitLimit {
+      if !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
+    } else if case .effect(let effect) = observation, case let wait = deployment[effect.step].sendDelay, wait > .zero {
+      if !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
     }
-    if isDisturbed, case .delivered(let record, let attempt) = observation, record.channel == deployment.engine {
+  }
+
+  @inline(never)
+  private mutating func noteRetry(
+    _ attempt: Int, of step: StepID, root: UInt64, at now: SimInstant, _ isDisturbed: Bool
+  ) {
+    let backoff = deployment[retriesOf: step].backoff
+    let wait = backoff.jitter.range(around: backoff.wait(afterRetries: attempt - 2)).typical
+    if isDisturbed { start = max(start, now + wait) }
+    guard attempt - 1 <= deployment[retriesOf: step].limitedRetries ?? 1 else { return }
+    delay(by: wait, Delay(.retry, root, step.index, attempt: attempt), at: now)
+  }
+
+  @inline(never)
+  private mutating func noteDelivery(_ attempt: Int, of record: StoredTrigger, at now: SimInstant, _ isDisturbed: Bool)
+  {
+    if isDisturbed, record.channel == deployment.engine {
       start = max(start, now + longestInvocation(of: record.consumer, attempt: attempt))
     }
-    // Most delays end well before the horizon, and need no memory.
-    if let (length, id) = delay(observation, isDisturbed), !delays.contains(id) {
-      if (now + length - start) * 2 > graph.horizon {
-        delays.insert(id)
-        turns &+= id
-        start = now + length
-      } else {
-        longestUncounted = max(longestUncounted ?? .zero, length)
-      }
+    guard let consumer = record.consumer else { return }
+    let row = deployment.consumer(consumer, of: record.channel)
+    let isCounted = attempt <= row.deliveryLimit ?? 1
+    let lease = graph[record.channel].lease.finite ?? .zero
+    var wait = isCounted && (attempt > 1 || Self.isLong(lease) || graph[record.channel].product != nil) ? lease : .zero
+    if isCounted || isDisturbed, let backoff = row.reader.backoff {
+      wait = max(wait, backoff.wait(afterRetries: attempt - 1))
     }
-    guard let (unit, step, length) = putOff(observation), !hasComeRound(unit) else { return }
-    let place = Place(unit, step)
-    let count = begun[place, default: 0]
-    guard count < mostTurns(of: step) else { return }
-    begun[place] = count + 1
-    var turn = Fingerprinter()
-    turn.feed(place.unit)
-    turn.feed(step)
-    turns &+= turn.value
-    start = max(start, now + length)
+    guard wait > .zero || isCounted && row.reader.window > .zero else { return }
+    let delivery = Delay(.delivery, record.root, record.channel.index << 16 | consumer.index, attempt: attempt)
+    delay(by: wait + row.reader.window, delivery, at: now)
   }
 
   /// An attempt of the engine at a reliable call, and the pause behind it. The record does not say which call it is.
@@ -135,50 +144,29 @@ struct Horizon: Sendable {
     }
   }
 
-  /// How long the file lets the next thing take, and what tells this delay from others.
-  private func delay(_ observation: WorkObservation, _ isDisturbed: Bool) -> (SimDuration, UInt64)? {
-    func id(_ kind: Int, _ root: UInt64, _ part: Int, _ attempt: Int = 0) -> UInt64 {
-      (root.fingerprint ^ UInt64(kind | part << 2 | attempt << 36)).fingerprint
+  /// Counts a delay once. Most end well before the horizon, and need no memory.
+  @inline(never)
+  private mutating func delay(by length: SimDuration, _ delay: Delay, at now: SimInstant) {
+    guard !delays.contains(delay.id) else { return }
+    if (now + length - start) * 2 > graph.horizon {
+      delays.insert(delay.id)
+      turns &+= delay.id
+      start = now + length
+    } else {
+      longestUncounted = max(longestUncounted ?? .zero, length)
     }
-    let isLong = Self.isLong
-    if case .arrived(let unit, _) = observation, isLong(graph[unit.node].latency.typical) {
-      return (graph[unit.node].latency.typical, id(0, unit.root, unit.handler.index))
-    }
-    if case .began(let unit, let step) = observation {
-      return Self.longWork(at: step, in: deployment).map { ($0, id(1, unit.root, step.index)) }
-    }
-    if case .retrying(let unit, let step, let attempt) = observation,
-      attempt - 1 <= deployment[retriesOf: step].limitedRetries ?? 1
-    {
-      let wait = deployment[retriesOf: step].backoff.wait(afterRetries: attempt - 2)
-      return (
-        deployment[retriesOf: step].backoff.jitter.range(around: wait).typical, id(2, unit.root, step.index, attempt)
-      )
-    }
-    if case .lock(let unit, .taken) = observation, let lease = graph[unit.node].lockLease?.finite {
-      return (lease, id(0, unit.root, unit.handler.index, 1))
-    }
-    guard case .delivered(let record, let attempt) = observation, let consumer = record.consumer else { return nil }
-    let row = deployment.consumer(consumer, of: record.channel)
-    let (reader, isCounted) = (row.reader, attempt <= row.deliveryLimit ?? 1)
-    let lease = graph[record.channel].lease.finite ?? .zero
-    var wait = isCounted && (attempt > 1 || isLong(lease) || graph[record.channel].product != nil) ? lease : .zero
-    if isCounted || isDisturbed, let backoff = reader.backoff {
-      wait = max(wait, backoff.wait(afterRetries: attempt - 1))
-    }
-    guard wait > .zero || isCounted && reader.window > .zero else { return nil }
-    return (wait + reader.window, id(3, record.root, record.channel.index << 16 | consumer.index, attempt))
   }
 
-  private func putOff(_ observation: WorkObservation) -> (WorkUnit, StepID, SimDuration)? {
-    if case .waiting(let unit, let step) = observation, case .wait(let wait) = graph[step].verb {
-      return wait.limit.map { (unit, step, $0) }
-    }
-    guard case .effect(let effect) = observation, case .send(let send) = graph[effect.step].verb, send.delay > .zero
-    else { return nil }
-    return (effect.unit, effect.step, send.delay)
+  /// Counts a wait or a delayed message as often as one unit can come to its step. A strand is a unit.
+  @inline(never)
+  private mutating func postpone(_ place: Place, until end: SimInstant) {
+    let count = begun[place, default: 0]
+    guard count < graph.mostExecutions(of: place.step, countsStrands: false) else { return }
+    begun[place] = count + 1
+    var turn = Fingerprinter()
+    turn.feed(place.unit)
+    turn.feed(place.step)
+    turns &+= turn.value
+    start = max(start, end)
   }
-
-  /// How often one unit can come to a step. A strand is a unit.
-  private func mostTurns(of step: StepID) -> Int { graph.mostExecutions(of: step, countsStrands: false) }
 }

@@ -104,10 +104,9 @@ extension Lab {
     if recording {
       var attempts = AttemptRecorder(execution.deployment)
       while let action = execution.advance(pace: pace) {
-        let simulator = execution.simulator
-        trace.record(
-          action, simulator.events, simulator.interferences, owners: attempts.record(execution), step: simulator.steps,
-          at: simulator.now)
+        let (events, step, now) = (execution.simulator.events, execution.simulator.steps, execution.simulator.now)
+        let owners = attempts.record(events, step: step, at: now)
+        trace.record(action, events, execution.simulator.interferences, owners: owners, step: step, at: now)
       }
     }
     if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.rest == .settled {

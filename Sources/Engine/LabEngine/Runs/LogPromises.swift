@@ -37,8 +37,8 @@ package struct LogPromises: Sendable, Fingerprintable {
   /// A sum over the ids, each once: their order decides nothing.
   func feed(into fingerprinter: inout Fingerprinter) {
     var sum: UInt64 = 0
-    var seen: Set<UInt64> = []
-    for promise in promises where seen.insert(promise.id).inserted { sum &+= promise.id.fingerprint }
+    var seen = LookupTable<UInt64, Bool>()
+    for promise in promises where seen.updateValue(true, forKey: promise.id) == nil { sum &+= promise.id.fingerprint }
     fingerprinter.feed(sum)
   }
 

@@ -46,20 +46,21 @@ struct RedeliveryLoop: Sendable {
 
   private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
 
-  /// False for an observation that `observe` would ignore.
-  @inline(__always)
-  func reads(_ observation: WorkObservation) -> Bool {
-    if case .delivered = observation { true } else { round?.isRepeatable == true }
+  /// True while the current round may still be repeatable.
+  var isRecording: Bool { @inline(__always) get { round?.isRepeatable == true } }
+
+  /// Adds an observation to the current round.
+  mutating func add(_ observation: WorkObservation, step: Int, at now: SimInstant) {
+    guard isRecording, var round else { return }
+    round.signature.feed(step - round.start.steps)
+    round.signature.feed(Int((now - round.start.instant).microseconds))
+    round.isRepeatable = add(observation, to: &round)
+    self.round = round
   }
 
-  mutating func observe(_ observation: WorkObservation, step: Int, at now: SimInstant) {
-    if round?.isRepeatable == true, var round {
-      round.signature.feed(step - round.start.steps)
-      round.signature.feed(Int((now - round.start.instant).microseconds))
-      round.isRepeatable = add(observation, to: &round)
-      self.round = round
-    }
-    guard case .delivered(let trigger, let delivery) = observation, delivery > 1, isUnlimited(trigger) else { return }
+  /// - Parameter delivery: the number of this delivery, from 2.
+  mutating func noteRedelivery(_ delivery: Int, of trigger: StoredTrigger) {
+    guard isUnlimited(trigger) else { return }
     if trigger != record?.trigger {
       // Follow another record only once it is clearly ahead: two loops would otherwise take turns.
       guard delivery > (record?.delivery ?? -1) + 2 else { return }
@@ -115,7 +116,7 @@ struct RedeliveryLoop: Sendable {
       feed(0, unit)
       round.backlog.requests -= 1
       round.backlog.attempts += 1
-      return !graph[unit.node].admission.hasLimit && graph[unit.node].kind != .stream
+      return !deployment[unit.node].hasAdmissionLimit && deployment[unit.node].kind != .stream
     case .began(let unit, let step): feed(1, unit, step)
     case .performed(let unit, let step): feed(2, unit, step)
     case .ended(let unit, let step): feed(3, unit, step)
@@ -164,8 +165,4 @@ struct RedeliveryLoop: Sendable {
     unacknowledged += graph[id].kind == .topic ? consumers : min(1, consumers)
     return graph[id].maxWaiting == nil && graph[id].partitions < Self.roundsNeeded
   }
-}
-
-extension Admission {
-  fileprivate var hasLimit: Bool { maxWaiting != nil || maxWait != nil || rate != nil }
 }

@@ -15,13 +15,15 @@ package struct TraceRecorder: Sendable {
   private(set) var translator: EventTranslator
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
   /// The origins of timers and open choices, which a machine numbers in one sequence.
-  private var originOfTimer: [TimerKey: Int] = [:]
+  private var originOfTimer = LookupTable<TimerKey, Int>()
   /// By machine, oldest first: the events that the pending writes belong to.
   private var originsOfWrites: [MachineID: [Int?]] = [:]
 
-  private struct TimerKey: Hashable {
+  private struct TimerKey: Equatable, Fingerprintable {
     let machine: MachineID
     let generation: UInt32
+
+    func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(machine.index << 32 | Int(generation)) }
   }
 
   package init(_ deployment: Deployment) { translator = EventTranslator(deployment) }

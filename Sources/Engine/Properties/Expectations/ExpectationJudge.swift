@@ -18,7 +18,7 @@ struct ExpectationJudge {
 
   init(_ outcome: Outcome, anomalies: [Anomaly]) {
     self.outcome = outcome
-    self.anomalies = anomalies.sorted(by: Anomaly.precedes)
+    self.anomalies = anomalies.inReportOrder
     excuses = Excuses(outcome)
     for (position, anomaly) in self.anomalies.enumerated()
     where [.lost, .stuck, .partial, .saga, .parked].contains(anomaly.code) {
@@ -52,7 +52,7 @@ struct ExpectationJudge {
     case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles:
       forbid(anomalies, in: &result)
     }
-    result.violatedBy.sort(by: ViolationCause.precedes)
+    if result.violatedBy.count > 1 { result.violatedBy.sort(by: ViolationCause.precedes) }
     return result
   }
 

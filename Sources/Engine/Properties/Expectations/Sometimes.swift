@@ -30,10 +30,11 @@ public enum Sometimes: Hashable, Sendable {
 extension Evidence {
   /// What of `Sometimes.all` this run came to, in that order. What was taken back later did happen.
   func reached() -> [Sometimes] {
-    Sometimes.all(in: graph).filter { sometimes in
+    catalogue.sometimes.filter { sometimes in
       switch sometimes {
       case .happens(let name): ledger.effects.indices.contains { isNamed(name, $0) }
-      case .completes(let node): ledger.works.contains { $0.unit.node == node && $0.isFinished }
+      case .completes(let node):
+        ledger.works.indices.contains { ledger.works[$0].unit.node == node && ledger.works[$0].isFinished }
       }
     }
   }

@@ -47,7 +47,7 @@ extension Evidence {
 
   fileprivate func row(of root: RootRecord) -> Outcome.Row {
     var row = Outcome.Row(root: root.root)
-    if let entry = entryPoint(of: root) { row.owed = catalogue.flow.effects(of: entry, event: nil) }
+    if let entry = entryPoint(of: root) { row.owed = catalogue.owed[entry.index] }
     if case .channel(let channel, let event) = graph.entryPoint(ofRoot: root.root)?.source {
       for handler in catalogue.index.recipients(of: channel) {
         row.owed.formUnion(catalogue.flow.effects(of: handler, event: event))

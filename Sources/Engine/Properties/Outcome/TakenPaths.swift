@@ -112,7 +112,8 @@ extension Evidence {
   private func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
     let work = ledger.works[position]
     guard let row = graph[step].rowName else {
-      return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : [] }.contains { callee in
+      return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }.contains {
+        callee in
         callee > position && catalogue.hasRows
           && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
             meetsOwnClaim(at: $0, in: callee, of: owner)

@@ -116,11 +116,18 @@ public struct Anomaly: Equatable, Sendable {
   }
 
   /// By code as printed, then subject in the order of the file, then key, then step.
-  static func precedes(_ left: Anomaly, _ right: Anomaly) -> Bool {
-    if left.code != right.code { return left.code < right.code }
-    if left.subject != right.subject { return left.subject.rank < right.subject.rank }
-    if left.key != right.key { return left.key < right.key }
-    return left.step < right.step
+  static func precedes(_ left: Anomaly, _ right: Anomaly) -> Bool { left.rank < right.rank }
+
+  /// The codes are declared in alphabetical order.
+  fileprivate var rank: (Int, Int, Int, UInt64, Int) { (code.caseIndex, subject.rank.0, subject.rank.1, key, step) }
+}
+
+extension [Anomaly] {
+  /// Sorted as by `Anomaly.precedes`, but by position: a sort would copy both anomalies for each comparison.
+  var inReportOrder: [Anomaly] {
+    guard count > 1 else { return self }
+    let ranks = map { $0.rank }
+    return indices.sorted { ranks[$0] < ranks[$1] }.map { self[$0] }
   }
 }
 

@@ -18,22 +18,22 @@ extension Evidence {
   /// What a log still holds may yet happen: whatever its caller was told, that is stuck work and no clean failure.
   fileprivate var heldRoots: Set<UInt64> {
     Set(unfinished.filter(isUnfinishedRun).map(\.unit.root))
-      .union(ledger.calls.filter(isHeldByEngine).map { ledger.works[$0.work].unit.root })
+      .union(ledger.calls(where: isHeldByEngine).map { ledger.works[$0.work].unit.root })
   }
 
   /// The event by which the outside knew that its trigger failed; nil where it knows nothing, or was answered.
   func toldFailed(_ root: RootRecord) -> EventStep? {
     guard let index = root.work else { return nil }
+    if ledger.works[index].isFinished { return swallowedFailure(index) }
     let start = ledger.works[index]
-    if start.isFinished { return swallowedFailure(start) }
     if start.lastAttemptFailed || start.isAborted { return max(start.failedAt, start.abortedAt) }
     return lastFailedCall(of: start)
   }
 
   /// A start that finished was told of a failure only where it ignores errors and made no other call that succeeded.
-  private func swallowedFailure(_ start: WorkRecord) -> EventStep? {
-    if start.calls.contains(where: { ledger.calls[$0].outcome == .answered }) { return nil }
-    return lastFailedCall(of: start)
+  private func swallowedFailure(_ start: Int) -> EventStep? {
+    if ledger.works[start].calls.contains(where: { ledger.calls[$0].outcome == .answered }) { return nil }
+    return lastFailedCall(of: ledger.works[start])
   }
 
   /// A client may announce nothing but its calls: then the last failed one, tried as often as it may be, tells.

@@ -11,21 +11,8 @@ public struct CohortJudge: Sendable {
   private struct Cohort {
     /// The expectation checker for this group of triggers; nil once the group has finished and its state is freed.
     var judge: WorkJudge?
-    var lastSeenAt = never
-    /// The number of this trigger group's call attempts that have received no reply yet, not even a late one.
-    var unreplied = 0
     /// The verdict saved when this trigger group's checker was freed; nil if there was nothing to report.
     var verdict: Judgement?
-
-    /// Returns false if the group was freed too early.
-    @inline(__always)
-    mutating func observe(_ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant)
-      -> Bool
-    {
-      lastSeenAt = step
-      unreplied += observation.awaitedReplies
-      return judge?.observe(observation, on: machine, step: step, at: instant) != nil
-    }
   }
 
   /// A judge that has seen nothing.
@@ -33,10 +20,10 @@ public struct CohortJudge: Sendable {
   private let size: Int
   private let facts: RunFacts
   private let progressLimit: Int
-  private var cohorts: [Cohort] = []
+  private var cohorts = Deque<Cohort>()
   /// The indices of the trigger groups (`cohorts`) that still have their checker, ascending.
   private var kept: [Int] = []
-  private var cohortOfRoot = LookupTable<UInt64, Int>()
+  private var cohortOfRoot = SerialTable<Int32>()
   private var rootCount = 0
   private var latest: (root: UInt64, cohort: Int)?
   /// The index in `kept` of the trigger group that last ignored a reply. The next such reply is probably near it.
@@ -71,32 +58,38 @@ public struct CohortJudge: Sendable {
   public mutating func observe(
     _ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant
   ) {
-    if step - sweeps.last > 64 * size { sweep(at: step) }
-    guard let cohort = cohort(of: observation) else { return }
-    if !cohorts[cohort].observe(observation, on: machine, step: step, at: instant) { isMistaken = true }
-    if case .arrived = observation {
-      deepestCalls = max(deepestCalls, cohorts[cohort].judge?.ledger.deepest ?? 0)
-    } else if case .signalTaken(let unit, _, let signal) = observation,
-      cohorts[cohort].judge?.ledger.knows(signal: signal, at: unit.node) != true
-    {
+    guard let cohort = cohort(of: observation, at: step) else { return }
+    guard cohorts[cohort].judge?.observe(observation, on: machine, step: step, at: instant) != nil,
+      let ledger = cohorts[cohort].judge?.ledger
+    else {
       isMistaken = true
+      return
     }
+    deepestCalls = max(deepestCalls, ledger.deepest)
+    if ledger.hasTakenUnknownSignal { isMistaken = true }
   }
 
   public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
     for cohort in kept { cohorts[cohort].judge?.noteLostMemory(of: node, on: machine, step: step) }
   }
 
-  private mutating func cohort(of observation: WorkObservation) -> Int? {
+  @inline(__always)
+  private mutating func cohort(of observation: WorkObservation, at step: Int) -> Int? {
+    if let latest, latest.root == observation.root { latest.cohort } else { findCohort(of: observation, at: step) }
+  }
+
+  @inline(never)
+  private mutating func findCohort(of observation: WorkObservation, at step: Int) -> Int? {
+    if step - sweeps.last > 64 * size { sweep(at: step) }
     if case .replyIgnored(_, let request) = observation { return cohort(ofRequest: request) }
     guard let root = observation.root else { return nil }
-    if let latest, latest.root == root { return latest.cohort }
-    let cohort = cohortOfRoot[root] ?? admit(root)
+    let cohort = cohortOfRoot[root].map { Int($0) } ?? admit(root)
     latest = (root, cohort)
     return cohort
   }
 
   /// The index of the trigger group that sent this request; nil if that group is freed, and so needs no more replies.
+  @inline(never)
   private mutating func cohort(ofRequest request: UInt64) -> Int? {
     for offset in kept.indices {
       let position = (max(0, lastIgnored - 1) + offset) % kept.count
@@ -116,7 +109,7 @@ public struct CohortJudge: Sendable {
       cohorts.append(Cohort(judge: judge))
     }
     rootCount += 1
-    cohortOfRoot[root] = cohorts.count - 1
+    cohortOfRoot.set(Int32(cohorts.count - 1), forKey: root)
     return cohorts.count - 1
   }
 
@@ -130,8 +123,8 @@ public struct CohortJudge: Sendable {
       guard let judge = cohorts[cohort].judge else { continue }
       if told < progressLimit {
         told += judge.ledger.roots.count { $0.work != nil }
-      } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt) {
-        let isQuiet = cohorts[cohort].unreplied == 0 && judge.hasEndedAll
+      } else if (sweeps.before..<sweeps.last).contains(judge.ledger.lastSeenAt) {
+        let isQuiet = judge.ledger.unreplied == 0 && judge.hasEndedAll
         guard isQuiet || judge.seemsOver, !judge.mayWaitForever else { continue }
         let verdict = judge.verdict(settled: true, facts: facts)
         if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty || !verdict.violations.isEmpty {
@@ -162,7 +155,7 @@ public struct CohortJudge: Sendable {
   }
 
   public func hasComeRound(_ unit: WorkUnit) -> Bool {
-    cohortOfRoot[unit.root].flatMap { cohorts[$0].judge?.hasComeRound(unit) } ?? false
+    cohortOfRoot[unit.root].flatMap { cohorts[Int($0)].judge?.hasComeRound(unit) } ?? false
   }
 
   public func progress() -> [WorkflowProgress] {
@@ -182,15 +175,14 @@ public struct CohortJudge: Sendable {
       + cohorts.compactMap { cohort in
         cohort.judge?.verdict(settled: settled, facts: facts, waits: waits) ?? cohort.verdict
       }
-    whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
+    whole.anomalies = parts.flatMap(\.anomalies).inReportOrder
     whole.failures = parts.flatMap(\.failures)
     for position in whole.expectations.indices {
       whole.expectations[position].violatedBy = parts.flatMap { $0.expectations[position].violatedBy }
         .sorted(by: ViolationCause.precedes)
       for excuse in parts.flatMap({ $0.expectations[position].excuses }) { whole.expectations[position].add(excuse) }
     }
-    whole.reached = Sometimes.all(in: blank.catalogue.graph)
-      .filter(reached.union(parts.flatMap(\.reached)).contains)
+    whole.reached = blank.catalogue.sometimes.filter(reached.union(parts.flatMap(\.reached)).contains)
     return whole
   }
 }
@@ -200,7 +192,7 @@ extension WorkJudge {
   fileprivate var seemsOver: Bool {
     ledger.roots.allSatisfy { $0.work != nil }
       && ledger.works.indices.allSatisfy { ledger.works[$0].isFinished && ledger.works[$0].current.isEmpty }
-      && ledger.calls.allSatisfy(hasResult) && !dependsOnLogs && hasSentAll
+      && ledger.calls { !hasResult($0) }.isEmpty && !dependsOnLogs && hasSentAll
   }
 
   /// True if all work has finished or failed, and no log holds pending work.
@@ -211,8 +203,7 @@ extension WorkJudge {
 
   private func hasResult(_ record: CallRecord) -> Bool {
     if record.outcome == .answered { return true }
-    guard case .call(let call) = catalogue.graph[record.step].verb else { return false }
-    return !call.isAwaited && !record.callees.isEmpty
+    return catalogue.callModes[record.step.index]?.isAwaited == false && !record.callees.isEmpty
   }
 
   /// False while a transactional outbox or a topic still has a record to forward to a channel.
@@ -233,14 +224,6 @@ extension WorkJudge {
 }
 
 extension WorkObservation {
-  /// How this observation changes the number of replies that are still to come: 1, -1 or 0.
-  fileprivate var awaitedReplies: Int {
-    if case .called = self { return 1 }
-    if case .callFailed(_, _, _, let reason) = self { return reason == .timedOut ? 0 : -1 }
-    if case .answered = self { return -1 }
-    return if case .replyIgnored = self { -1 } else { 0 }
-  }
-
   /// The id of the top-level trigger whose work this observation concerns; nil if there is no single one.
   public var root: UInt64? {
     switch self {

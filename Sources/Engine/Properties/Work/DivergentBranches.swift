@@ -46,7 +46,7 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
   }
   lazy var retried = evidence.retriedHandlers()
   func areDecidedApart(_ left: Int, _ right: Int) -> Bool {
-    let isSameWork = evidence.ledger.effects[left].works == evidence.ledger.effects[right].works
+    let isSameWork = evidence.ledger.effects[left].works.elementsEqual(evidence.ledger.effects[right].works)
     return decisions[left].contains { one in
       decisions[right].contains { $0.choose == one.choose && $0.option != one.option }
         && (isSameWork || !retried.contains(evidence.graph[one.choose].handler.index))

@@ -27,6 +27,16 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var reach: [IdentifierSet<NameID>] = []
   /// Indexed by handler: true when it has an effect or a call, so that skipping it loses something.
   private(set) var bearsWork: [Bool] = []
+  /// Indexed by step: true within an `undo`.
+  let isCompensating: [Bool]
+  /// Indexed by step; nil for a step that is no call.
+  let callModes: [(isAwaited: Bool, isReliable: Bool)?]
+  /// The keys that differ on every attempt.
+  let freshKeys: IdentifierSet<NameID>
+  /// `Sometimes.all`, which every verdict needs.
+  let sometimes: [Sometimes]
+  /// Indexed by handler: what it leads to if a root trigger starts it.
+  private(set) var owed: [IdentifierSet<NameID>] = []
   /// Indexed by node.
   let isDurable: [Bool]
   /// Indexed by node: work of a stream job is done at its checkpoint, not at its last step.
@@ -60,6 +70,10 @@ package final class EffectCatalogue: @unchecked Sendable {
     self.graph = graph
     self.index = index
     self.shared = shared
+    isCompensating = graph.stepIDs.map { index[$0].role == .compensating }
+    callModes = graph.steps.map { if case .call(let call) = $0.verb { (call.isAwaited, call.isReliable) } else { nil } }
+    freshKeys = IdentifierSet(graph.names.indices.map { NameID($0) }.filter(graph.isFresh))
+    sometimes = Sometimes.all(in: graph)
     isDurable = graph.nodes.map { $0.work == .durable }
     isStream = graph.nodes.map { $0.kind == .stream }
     hasRows = graph.hasRows
@@ -69,6 +83,7 @@ package final class EffectCatalogue: @unchecked Sendable {
       rows.commonEffects.contains)
     indexSteps()
     indexHandlers()
+    owed = graph.handlerIDs.map { flow.effects(of: $0, event: nil) }
     canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
     hasDecisions = decisions.contains { !$0.isEmpty }
     indexTables()
@@ -109,7 +124,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// none had it.
   func takers(of record: StoredRecord) -> [HandlerID] {
     let all = consumers(of: record)
-    guard let first = all.first, graph[record.channel].kind == .queue else { return all }
+    guard all.count > 1, let first = all.first, graph[record.channel].kind == .queue else { return all }
     return [all.first { graph[$0].node == record.consumers.last?.node } ?? first]
   }
 

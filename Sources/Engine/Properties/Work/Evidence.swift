@@ -8,14 +8,14 @@ import ProgressGraph
 final class Evidence {
   let ledger: WorkLedger
   let catalogue: EffectCatalogue
-  let graph: Graph
+  var graph: Graph { @inline(__always) _read { yield catalogue.graph } }
   let facts: RunFacts
   /// Indexed by work: true for work that an `undo` started, at whatever distance.
   private(set) var isCompensatingWork: [Bool] = []
   /// Indexed by effect: true for what a compensation did.
   private(set) var isCompensation: [Bool] = []
   /// Indexed by work: true where it or work below its calls has an effect. Trees without one are never walked.
-  private let reachesEffect: [Bool]
+  private lazy var reachesEffect = Self.worksAboveEffects(ledger)
   /// Indexed by effect: true when a later compensation took it back.
   private(set) var isUndone: [Bool] = []
   /// The works that no attempt has finished: nearly all that can go wrong is among these few.
@@ -30,10 +30,8 @@ final class Evidence {
   init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
     self.ledger = ledger
     self.catalogue = catalogue
-    graph = catalogue.graph
     self.facts = facts
     unfinished = ledger.works { !$0.isFinished }
-    reachesEffect = Self.worksAboveEffects(ledger)
     for work in ledger.works(where: { !$0.rare.outdated.isEmpty }) {
       outdatedSteps[work.unit.root, default: []] += work.rare.outdated
     }
@@ -128,8 +126,9 @@ final class Evidence {
     var hasGrown = !ledger.effects.isEmpty
     while hasGrown {
       hasGrown = false
-      for call in ledger.calls.reversed() where !isAbove[call.work] && call.callees.contains(where: { isAbove[$0] }) {
-        (isAbove[call.work], hasGrown) = (true, true)
+      for call in ledger.calls.indices.reversed() where !isAbove[ledger.calls[call].work] {
+        guard ledger.calls[call].callees.contains(where: { isAbove[$0] }) else { continue }
+        (isAbove[ledger.calls[call].work], hasGrown) = (true, true)
       }
     }
     return isAbove
@@ -139,12 +138,13 @@ final class Evidence {
   /// first, so that one pass knows the caller's answer nearly always.
   private func worksStartedByUndo() -> [Bool] {
     var isStarted = Array(repeating: false, count: ledger.works.count)
+    guard catalogue.canUndo else { return isStarted }
     for index in ledger.works.indices {
       var call = ledger.works[index].parentCall
       for _ in ledger.works.indices {
         guard let current = call else { break }
         let caller = ledger.calls[current].work
-        isStarted[index] = isStarted[caller] || catalogue.index[ledger.calls[current].step].role == .compensating
+        isStarted[index] = isStarted[caller] || catalogue.isCompensating[ledger.calls[current].step.index]
         if isStarted[index] || caller < index { break }
         call = ledger.works[caller].parentCall
       }
@@ -153,7 +153,7 @@ final class Evidence {
   }
 
   private func isCompensating(_ effect: EffectRecord) -> Bool {
-    effect.isCompensation || catalogue.index[effect.step].role == .compensating
+    effect.isCompensation || catalogue.isCompensating[effect.step.index]
       || catalogue.compensatingNames.contains(effect.identity.name)
       || effect.works.allSatisfy { isCompensatingWork[$0] }
   }

@@ -59,7 +59,8 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
   func contains(_ element: Element) -> Bool {
     let (word, bit) = (element.index / 64 - base, UInt64(element.index % 64))
     if word == 0 { return first >> bit & 1 == 1 }
-    return word > 0 && word <= rest.count && rest[word - 1] >> bit & 1 == 1
+    guard word > 0, let overflow, word <= overflow.count else { return false }
+    return overflow[word - 1] >> bit & 1 == 1
   }
 
   func intersects(_ other: IdentifierSet) -> Bool {

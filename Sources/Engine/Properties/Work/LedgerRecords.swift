@@ -11,17 +11,23 @@ let never: EventStep = -1
 struct WorkRecord: Sendable {
   /// The unit as it first appeared.
   var unit: WorkUnit
-  var arrivedAt: EventStep = never
-  var acceptedAt: EventStep = never
-  var finishedAt: EventStep = never
-  var abortedAt: EventStep = never
+  @Narrow var arrivedAt: EventStep = never
+  @Narrow var acceptedAt: EventStep = never
+  @Narrow var finishedAt: EventStep = never
+  @Narrow var abortedAt: EventStep = never
   /// From here on it waits for a person.
-  var suspendedAt: EventStep = never
+  @Narrow var suspendedAt: EventStep = never
   /// The end of the last attempt that did not finish.
-  var failedAt: EventStep = never
+  @Narrow var failedAt: EventStep = never
   /// When the last attempt went with the memory of its node, or may have: any instance counts. `waits` is exact.
-  var interruptedAt: EventStep = never
-  var lastSeenAt: EventStep = never
+  @Narrow var interruptedAt: EventStep = never
+  @Narrow var lastSeenAt: EventStep = never
+  /// Attempts that arrived.
+  @Narrow var arrivals = 0
+  /// The call whose request started it; nil for work that a channel, a timer or the outside started.
+  @NarrowPosition var parentCall: Int?
+  /// How many calls lie between it and what started first.
+  @Narrow var depth = 0
   /// It sent an answer of success, which may be before its end.
   var hasAnswered = false
   /// An attempt was refused because its key was cancelled.
@@ -31,19 +37,13 @@ struct WorkRecord: Sendable {
   /// Steps that some attempt began, performed or replayed.
   var begun = IdentifierSet<StepID>()
   /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.
-  var effects = SmallList<Int>()
-  /// Attempts that arrived.
-  var arrivals = 0
+  var effects = PositionList()
   /// Steps of the latest attempt that came to their end.
   var ended = IdentifierSet<StepID>()
   /// The step in hand, by strand.
   var current = SmallList<(strand: StrandPath, step: StepID)>()
   /// Its calls, one per calling step: positions in `WorkLedger.calls`.
-  var calls = SmallList<Int>()
-  /// The call whose request started it; nil for work that a channel, a timer or the outside started.
-  var parentCall: Int?
-  /// How many calls lie between it and what started first.
-  var depth = 0
+  var calls = PositionList()
   @Boxed(sharing: RareParts.none) var rare: RareParts
 
   /// Rarely used fields, boxed so that a record is cheap to make, copy and free.
@@ -129,7 +129,7 @@ struct TableRead: Sendable {
 /// An effect based on a snapshot older than its read allows.
 struct StaleDecision: Sendable {
   var table: ChannelID
-  var at: EventStep
+  @Narrow var at: EventStep
 }
 
 /// What the checkers count by: the effect's identity, for each root trigger apart. Two triggers that share a value of
@@ -161,16 +161,16 @@ struct EffectRecord: Sendable {
   /// The branch of its first application; `identity` has none for an effect with a key.
   var firstStrand = StrandPath.none
   /// Applications.
-  var count = 0
-  var firstAt: EventStep = never
-  var lastAt: EventStep = never
+  @Narrow var count = 0
+  @Narrow var firstAt: EventStep = never
+  @Narrow var lastAt: EventStep = never
   /// The second application: what made it a duplicate.
-  var repeatedAt: EventStep = never
+  @Narrow var repeatedAt: EventStep = never
   var repeatedBy: WorkUnit?
   /// The receiver had forgotten the first by then.
   var isForgotten = false
   /// The works that applied it, each once, in order.
-  var works = SmallList<Int>()
+  var works = PositionList()
 
   mutating func noteApplication(_ effect: AppliedEffect, at step: EventStep) {
     count += 1
@@ -186,10 +186,10 @@ struct EffectRecord: Sendable {
 /// One application of an effect.
 struct Application: Sendable {
   /// A position in `WorkLedger.effects`.
-  var effect: Int
+  @Narrow var effect: Int
   /// A position in `WorkLedger.works`.
-  var work: Int
-  var at: EventStep
+  @Narrow var work: Int
+  @Narrow var at: EventStep
 }
 
 /// The attempts of one work at one call step, in one strand.
@@ -198,27 +198,27 @@ struct CallRecord: Sendable {
     case pending, answered
     case failed(FailureReason)
   }
-  var work: Int
+  @Narrow var work: Int
   var step: StepID
-  var strand = StrandPath.none
   /// The outcome of the last attempt.
   var outcome = Outcome.pending
-  var request: UInt64 = 0
-  var calledAt: EventStep = never
-  /// Attempts since the caller last arrived.
-  var attempts = 0
-  /// Those of them after the first that timed out.
-  var timeouts = 0
-  var failedAt: EventStep = never
-  /// When the last attempt that got an answer began; `never` if none did.
-  var answeredAttemptAt: EventStep = never
-  var answeredAt: EventStep = never
-  /// A success arrived that nobody waited for.
-  var ignoredAt: EventStep = never
   /// A request of it started nothing of its own: its target, or the engine, had a run or invocation under the same id.
   var sharesRun = false
+  var strand = StrandPath.none
+  var request: UInt64 = 0
+  @Narrow var calledAt: EventStep = never
+  /// Attempts since the caller last arrived.
+  @Narrow var attempts = 0
+  /// Those of them after the first that timed out.
+  @Narrow var timeouts = 0
+  @Narrow var failedAt: EventStep = never
+  /// When the last attempt that got an answer began; `never` if none did.
+  @Narrow var answeredAttemptAt: EventStep = never
+  @Narrow var answeredAt: EventStep = never
+  /// A success arrived that nobody waited for.
+  @Narrow var ignoredAt: EventStep = never
   /// The works its requests started, each once, in order.
-  var callees = SmallList<Int>()
+  var callees = PositionList()
 
   var hasFailed: Bool { if case .failed = outcome { true } else { false } }
 
@@ -237,8 +237,10 @@ struct CallRecord: Sendable {
 }
 
 struct RequestRecord: Sendable {
-  var call: Int
-  var calledAt: EventStep
+  @Narrow var call: Int
+  @Narrow var calledAt: EventStep
+  /// The work that it started last.
+  @NarrowPosition var callee: Int?
   /// The callee sent an answer of success.
   var hasSucceeded: Bool
 }
@@ -247,15 +249,15 @@ struct RequestRecord: Sendable {
 struct StoredRecord: Sendable {
   struct Origin: Sendable {
     /// A position in `WorkLedger.works`.
-    var work: Int
+    @Narrow var work: Int
     var step: StepID
   }
   struct Consumer: Sendable {
     var node: NodeID
-    var acknowledgedAt: EventStep = never
-    var parkedAt: EventStep = never
+    @Narrow var acknowledgedAt: EventStep = never
+    @Narrow var parkedAt: EventStep = never
     /// Dropped, or deleted after its retention.
-    var droppedAt: EventStep = never
+    @Narrow var droppedAt: EventStep = never
     /// A delivery was not acknowledged in time.
     var hasLapsed = false
 
@@ -268,16 +270,16 @@ struct StoredRecord: Sendable {
   var path: UInt64
   /// The work and step that put it there; nil for an invocation in the durable-execution engine.
   var origin: Origin?
-  var seenAt: EventStep
+  @Narrow var seenAt: EventStep
   var consumers: [Consumer] = []
   /// Deleted after its retention.
-  var expiredAt: EventStep = never
+  @Narrow var expiredAt: EventStep = never
 }
 
 /// A signal or reply at the node that it is for.
 struct SignalRecord: Sendable {
   var signal: ReceivedSignal
-  var arrivedAt: EventStep
+  @Narrow var arrivedAt: EventStep
   /// A wait is over because of it.
   var isTaken = false
 }
@@ -287,11 +289,11 @@ struct RootRecord: Sendable {
   var root: UInt64
   /// Where the outside started it; nil for work whose start was not seen.
   var node: NodeID?
-  var startedAt: EventStep = never
+  @Narrow var startedAt: EventStep = never
   /// The timer whose firing it is; nil for what the outside started.
   var timer: TimerFiring?
   /// The work of the start node, once it arrived.
-  var work: Int?
+  @NarrowPosition var work: Int?
   /// Its node crashed before it arrived.
   var isLost = false
   /// Positions in `WorkLedger.effects`, each once.

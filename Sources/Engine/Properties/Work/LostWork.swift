@@ -25,8 +25,10 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       let done = seen.map { max($0.acknowledgedAt, $0.droppedAt) } ?? never
       let isOwed = isMissing && evidence.waitingConsumers(of: record).contains { evidence.graph[$0].node == node }
       guard done >= 0 || isOwed else { continue }
-      let work = evidence.ledger.work(of: record, at: node, handler: consumer)
-      if let work, work.isFinished || evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
+      let position = evidence.ledger.workPosition(of: record, at: node, handler: consumer)
+      if let position, evidence.ledger.works[position].isFinished { continue }
+      let work = position.map { evidence.ledger.works[$0] }
+      if let work, evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
       if let work, evidence.isCancelled(work) { continue }
       if let work, !work.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       anomalies.append(Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt))
@@ -69,10 +71,13 @@ private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
 /// answer and will not ask again.
 private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
   guard !evidence.unfinished.isEmpty else { return [] }
-  return evidence.ledger.calls.compactMap { record in
-    guard record.outcome == .answered, !evidence.isHeldByEngine(record) else { return nil }
+  let early = evidence.ledger.calls { call in
+    call.outcome == .answered && !call.callees.contains { evidence.ledger.works[$0].isFinished }
+  }
+  return early.compactMap { record in
+    guard !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
-    if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
+    if callees.contains(where: { $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
     guard let last = callees.last(where: \.hasAnswered), last.rare.recognised.isEmpty, !evidence.isCancelled(last),
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
@@ -84,8 +89,10 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
 /// Requests whose sender waits for no answer: it finished its work in the belief that this part is under way, and will
 /// not ask again. What becomes of the request is told to nobody.
 private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.calls.enumerated().compactMap { index, record in
-    guard case .call(let call) = evidence.graph[record.step].verb, !call.isAwaited, !record.sharesRun,
+  let (ledger, modes) = (evidence.ledger, evidence.catalogue.callModes)
+  return ledger.calls.indices.filter { modes[ledger.calls[$0].step.index]?.isAwaited == false }.compactMap { index in
+    let record = ledger.calls[index]
+    guard case .call(let call) = evidence.graph[record.step].verb, !record.sharesRun,
       !evidence.isHeldByEngine(record),
       evidence.ledger.works[record.work].isFinished, evidence.catalogue.bearsWork[call.handler.index]
     else { return nil }

@@ -22,6 +22,7 @@ func partialWork(_ evidence: Evidence) -> [Anomaly] {
     guard !work.isAborted, !evidence.catalogue.isSingleEffect(work.unit.handler),
       evidence.graph[work.unit.node].kind != .external
     else { continue }
+    if work.effects.isEmpty, work.rare.recognised.isEmpty { continue }
     let standing = evidence.standingEffects(ofWork: index)
     guard standing > 0,
       work.isFinished || standing < evidence.catalogue.expectedEffects(of: work) || evidence.abandonsCalls(work),
@@ -60,13 +61,14 @@ extension Evidence {
   /// How many distinct forward effects of this work exist and were not taken back.
   func standingEffects(ofWork index: Int) -> Int {
     let work = ledger.works[index]
-    let applied = work.effects.filter { catalogue.index[ledger.effects[$0].step].role == .forward }
+    let applied = work.effects.lazy.filter { [self] in catalogue.index[ledger.effects[$0].step].role == .forward }
     let elsewhere = work.rare.recognised.reduce(0) { sum, step in
-      sum + catalogue.recognisedEffects(of: step).filter { own in
-        !applied.contains { ledger.effects[$0].step == own }
-      }.count
+      sum
+        + catalogue.recognisedEffects(of: step).filter { own in
+          !applied.contains { ledger.effects[$0].step == own }
+        }.count
     }
-    return applied.filter { !isUndone[$0] }.count + elsewhere
+    return applied.count { !isUndone[$0] } + elsewhere
   }
 }
 
@@ -110,7 +112,8 @@ extension EffectCatalogue {
     if !hasBegun, step.when != nil || path.isEnded && isLeaf(id) { return 0 }
     switch step.verb {
     // With a key it is one effect, whichever strands do it.
-    case .write(_, let key?, _), .effect(_, let key?): return graph.isFresh(key) ? path.strands : min(1, path.strands)
+    case .write(_, let key?, _), .effect(_, let key?):
+      return freshKeys.contains(key) ? path.strands : min(1, path.strands)
     case .write, .effect, .send, .publish: return path.strands
     case .transaction(let steps, _): return count(steps, on: path.ended(path.isEnded && !hasBegun))
     case .choose(let choose): return count(choose, id, on: path)

@@ -49,8 +49,8 @@ private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
 /// Reliable calls of nodes without a journal: the engine keeps the invocation.
 private func stuckInvocations(_ evidence: Evidence) -> [Anomaly] {
   guard !evidence.ledger.stored.isEmpty else { return [] }
-  return evidence.ledger.calls.compactMap { record in
-    guard case .call(let call) = evidence.graph[record.step].verb, evidence.isHeldByEngine(record),
+  return evidence.ledger.calls(where: evidence.isHeldByEngine).compactMap { record in
+    guard case .call(let call) = evidence.graph[record.step].verb,
       !evidence.facts.missing.contains(record.request)
     else { return nil }
     let root = evidence.ledger.works[record.work].unit.root
@@ -63,8 +63,9 @@ private func stuckInvocations(_ evidence: Evidence) -> [Anomaly] {
 
 /// A durable timer keeps its firing, which is STUCK. That of a timer in memory is LOST, unless it left an effect.
 func unfinishedFirings(_ evidence: Evidence, as code: AnomalyCode) -> [Anomaly] {
-  evidence.ledger.roots.compactMap { root in
-    guard let timer = root.timer, timer.isDurable == (code == .stuck) else { return nil }
+  evidence.ledger.roots.indices.compactMap { index in
+    guard let timer = evidence.ledger.roots[index].timer, timer.isDurable == (code == .stuck) else { return nil }
+    let root = evidence.ledger.roots[index]
     let work = root.work.map { evidence.ledger.works[$0] }
     if let work, work.isFinished || work.acceptedAt >= 0 { return nil }
     let anomaly = Anomaly(
@@ -89,8 +90,13 @@ extension Evidence {
 
   /// True while the durable-execution engine holds the invocation of a call and its work is not done. A durable
   /// caller's own run stands for its calls.
+  @inline(__always)
   func isHeldByEngine(_ record: CallRecord) -> Bool {
-    guard case .call(let call) = graph[record.step].verb, call.isReliable,
+    catalogue.callModes[record.step.index]?.isReliable == true && hasOpenInvocation(record)
+  }
+
+  private func hasOpenInvocation(_ record: CallRecord) -> Bool {
+    guard case .call(let call) = graph[record.step].verb,
       !catalogue.isDurable[ledger.works[record.work].unit.node.index],
       ledger.isStoredUndone(message: record.request, for: call.target)
     else { return false }

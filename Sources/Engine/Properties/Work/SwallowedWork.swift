@@ -20,7 +20,7 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
 /// Calls that another trigger's run or invocation was taken for: under their own root the target did no work.
 func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
   lazy var worked = Set(evidence.ledger.works.map { [$0.unit.root, UInt64($0.unit.handler.raw)] })
-  return evidence.ledger.calls.filter { $0.sharesRun }.compactMap { record in
+  return evidence.ledger.calls { $0.sharesRun }.compactMap { record in
     guard case .call(let call) = evidence.graph[record.step].verb,
       evidence.catalogue.bearsWork[call.handler.index], !evidence.isKeyedByWork(record.step)
     else { return nil }

@@ -49,6 +49,11 @@ public struct WorkJudge: Sendable {
   /// The most calls within calls so far: how deep the deepest chain of callers was.
   public var deepestCalls: Int { ledger.deepest }
 
+  /// True if an attempt of a durable node has failed.
+  public var hasDurableFailure: Bool {
+    !ledger.works { $0.failedAt >= 0 && catalogue.isDurable[$0.unit.node.index] }.isEmpty
+  }
+
   /// False where no record or durable run is unfinished, so that `RunFacts.missing` decides nothing.
   public var dependsOnLogs: Bool {
     ledger.stored.contains { record in

@@ -27,6 +27,7 @@ extension WorkLedger: Fingerprintable {
     for root in roots { root.feed(into: &fingerprinter) }
     fingerprinter.feed(signals.count)
     for record in signals { record.feed(into: &fingerprinter) }
+    let requested = requested
     fingerprinter.feed(requested.count)
     for id in requested {
       guard let request = request(id) else { continue }

@@ -12,9 +12,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private(set) var effects: [EffectRecord] = []
   /// Every application of every effect, in the order in which they took place.
   private(set) var applications: [Application] = []
-  private(set) var calls: [CallRecord] = []
+  private(set) var calls = Deque<CallRecord>()
   private(set) var stored: [StoredRecord] = []
-  private(set) var roots: [RootRecord] = []
+  private(set) var roots = Deque<RootRecord>()
   private(set) var signals: [SignalRecord] = []
   @Boxed private(set) var rows: RowLedger
 
@@ -23,6 +23,11 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private(set) var applied: UInt64 = 0
   /// The most calls within calls that any work arrived by.
   private(set) var deepest = 0
+  private(set) var lastSeenAt = never
+  /// Attempts at calls that have received no reply yet, not even a late one.
+  private(set) var unreplied = 0
+  /// True once a wait has taken a signal whose arrival this ledger has not seen.
+  private(set) var hasTakenUnknownSignal = false
 
   private var workIndex = LookupTable<WorkKey, Int>()
   private var effectIndex = LookupTable<EffectKey, Int>()
@@ -33,9 +38,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private var signalIndex = LookupTable<LocalKey<NodeID>, Int>()
   /// Who put a record into its channel. A broker that restarts announces its records again, and they count once.
   private var origins = LookupTable<UInt64, StoredRecord.Origin>()
-  /// What `origins` and `triggered` hold, as a sum of fingerprints: their order decides nothing.
+  /// What `origins`, `triggered` and the callees of `requests` hold, as a sum: their order decides nothing.
   private(set) var lookUps: UInt64 = 0
-  /// Work by the trigger that started it.
+  /// Work by the trigger that started it, unless that is a request with this `callee`.
   private var triggered = LookupTable<LocalKey<NodeID>, Int>()
   private var freshness: TableFreshness
   /// The work of the last observation: most observations come in runs of one unit.
@@ -59,6 +64,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     _rows = other._rows
     applied = other.applied
     deepest = other.deepest
+    (lastSeenAt, unreplied, hasTakenUnknownSignal) = (other.lastSeenAt, other.unreplied, other.hasTakenUnknownSignal)
     workIndex = other.workIndex
     effectIndex = other.effectIndex
     requests = other.requests
@@ -85,11 +91,18 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   }
 
   /// Folds one observation in. Cost: a constant number of look-ups.
-  @inline(never)
+  @inline(__always)
   func observe(
     _ observation: WorkObservation, on machine: MachineID?, step: EventStep, at instant: SimInstant
   ) {
     if !freshness.isEmpty { noteFreshness(observation, step: step, at: instant) }
+    fold(observation, step: step)
+    if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
+  }
+
+  @inline(never)
+  private func fold(_ observation: WorkObservation, step: EventStep) {
+    lastSeenAt = step
     switch observation {
     case .arrived(let unit, _): noteArrival(of: unit, step: step)
     case .accepted(let unit): note(unit, step) { $0.acceptedAt = step }
@@ -104,10 +117,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
           at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
       }
     case .performed(let unit, let at), .replayed(let unit, let at):
-      noteStep(unit, at, step: step)
-      if case .replayed = observation { note(unit, step) { $0.noteEnd(of: at, in: unit.strand) } }
+      noteStep(unit, at, step: step) { if case .replayed = observation { $0.noteEnd(of: at, in: unit.strand) } }
       // Not `ended`: a compensation that failed on its one try ends as well.
-      if catalogue.index[at].role == .compensating {
+      if catalogue.isCompensating[at.index] {
         note(unit, step) { $0.noteUndone(at, unit.strand, step: step) }
       }
     case .finished(let unit):
@@ -155,7 +167,6 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .started(let node, let root): noteRoot(root, at: node, timer: nil, step: step)
     case .due(let timer), .missed(let timer): noteRoot(timer.root, at: timer.node, timer: timer, step: step)
     }
-    if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
   }
 
   private func noteExpiry(of trigger: StoredTrigger, step: EventStep) {
@@ -192,14 +203,22 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     return found
   }
 
+  @inline(__always)
+  func calls(where fits: (CallRecord) -> Bool) -> [CallRecord] {
+    var found: [CallRecord] = []
+    for index in calls.indices where fits(calls[index]) { found.append(calls[index]) }
+    return found
+  }
+
   /// The work that a stored record started at a consumer, if it ever arrived there.
   func work(of record: StoredRecord, at node: NodeID, handler: HandlerID) -> WorkRecord? {
     workPosition(of: record, at: node, handler: handler).map { works[$0] }
   }
 
   func workPosition(of record: StoredRecord, at node: NodeID, handler: HandlerID) -> Int? {
-    let byTrigger = triggered[LocalKey(place: node, id: record.message)]
-    return byTrigger ?? workIndex[WorkKey(node: node, handler: handler, root: record.root, path: record.path)]
+    let callee = requests[record.message]?.callee.flatMap { works[$0].unit.node == node ? $0 : nil }
+    let byTrigger = callee ?? triggered[LocalKey(place: node, id: record.message)]
+    return byTrigger ?? workIndex[WorkKey(root: record.root, path: record.path, node: node, handler: handler)]
   }
 
   /// True for a message that a log holds for this consumer and that is not acknowledged, parked or dropped.
@@ -228,8 +247,6 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   func position(ofRoot id: UInt64) -> Int? { rootIndex[id] }
 
   func root(_ id: UInt64) -> RootRecord? { rootIndex[id].map { roots[$0] } }
-
-  func knows(signal: UInt64, at node: NodeID) -> Bool { signalIndex[LocalKey(place: node, id: signal)] != nil }
 
   /// In the order in which they were first seen, since none is ever removed.
   var requested: [UInt64] { requests.keys }
@@ -265,15 +282,15 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   }
 
   private func noteArrival(of unit: WorkUnit, step: EventStep) {
-    let call = requests[unit.trigger]?.call
+    let index = workRecord(of: unit)
+    let call = remember(index, asStartedBy: LocalKey(place: unit.node, id: unit.trigger))
     let depth = call.map { works[calls[$0].work].depth + 1 }
-    let index = note(unit, step) { work in
+    works[index].see(at: step) { work in
       work.arrivedAt = step
       work.noteArrival()
       work.parentCall = call ?? work.parentCall
       work.depth = depth ?? work.depth
     }
-    remember(LocalKey(place: unit.node, id: unit.trigger), index)
     for call in works[index].calls {
       calls[call].attempts = 0
       calls[call].timeouts = 0
@@ -286,11 +303,18 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     }
   }
 
-  private func remember(_ key: LocalKey<NodeID>, _ work: Int) {
-    let former = triggered.updateValue(work, forKey: key)
-    guard former != work else { return }
+  /// Returns the call whose request the trigger is, if any.
+  private func remember(_ work: Int, asStartedBy key: LocalKey<NodeID>) -> Int? {
+    var (call, former, isCallee): (Int?, Int?, Bool) = (nil, nil, false)
+    requests.updateExisting(key.id) { request in
+      call = request.call
+      isCallee = request.callee.map { works[$0].unit.node == key.place } ?? true
+      if isCallee { former = exchange(&request.callee, with: work) }
+    }
+    former = isCallee ? former ?? triggered.removeValue(forKey: key) : triggered.updateValue(work, forKey: key)
     if let former { lookUps &-= key.fingerprint(with: former) }
     lookUps &+= key.fingerprint(with: work)
+    return call
   }
 
   @inline(__always)
@@ -318,6 +342,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   // MARK: Tables
 
+  @inline(never)
   private func noteFreshness(
     _ observation: WorkObservation, step: EventStep, at instant: SimInstant
   ) {
@@ -360,7 +385,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if let record = effect.record { origins[record] = StoredRecord.Origin(work: work, step: effect.step) }
     works[work].lastSeenAt = step
     works[work].begun.insert(effect.step)
-    if catalogue.index[effect.step].role == .compensating {
+    if catalogue.isCompensating[effect.step.index] {
       works[work].noteUndone(effect.step, effect.unit.strand, step: step)
     }
     let key = catalogue.identity(of: effect)
@@ -406,8 +431,10 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   private func callRecord(_ unit: WorkUnit, _ at: StepID, step: EventStep) -> Int {
     let work = note(unit, step) { $0.begun.insert(at) }
-    let known = works[work].calls.last { calls[$0].step == at && calls[$0].strand == unit.strand }
-    if let known { return known }
+    for index in works[work].calls.indices.reversed() {
+      let call = works[work].calls[index]
+      if calls[call].step == at, calls[call].strand == unit.strand { return call }
+    }
     calls.append(CallRecord(work: work, step: at, strand: unit.strand))
     works[work].calls.append(calls.count - 1)
     return calls.count - 1
@@ -415,6 +442,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   private func noteCall(_ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep) {
     let index = callRecord(unit, at, step: step)
+    unreplied += 1
     calls[index].noteAttempt(request, at: step)
     let count = requests.count
     let former = requests.update(request, default: RequestRecord(call: index, calledAt: step, hasSucceeded: false)) {
@@ -433,14 +461,16 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     _ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep
   ) {
     let index = callRecord(unit, at, step: step)
+    unreplied -= 1
     calls[index].noteAnswer(at: step, toAttemptAt: requests[request]?.calledAt)
-    if catalogue.index[at].role == .compensating { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
+    if catalogue.isCompensating[at.index] { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
   }
 
   private func noteFailure(
     _ unit: WorkUnit, _ at: StepID, request: UInt64, reason: FailureReason, step: EventStep
   ) {
     let index = callRecord(unit, at, step: step)
+    if reason != .timedOut { unreplied -= 1 }
     // A failure of an earlier attempt says nothing once a later one is under way.
     guard calls[index].request == request || calls[index].calledAt < 0 else { return }
     calls[index].outcome = .failed(reason)
@@ -449,6 +479,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   }
 
   private func noteIgnoredReply(_ request: UInt64, step: EventStep) {
+    unreplied -= 1
     // An error that nobody waits for tells nobody anything wrong; the effects below it, if any, are judged anyway.
     guard let record = requests[request], record.hasSucceeded else { return }
     calls[record.call].ignoredAt = step
@@ -496,7 +527,11 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   private func noteTaken(_ signal: UInt64, by unit: WorkUnit, step: EventStep) {
     note(unit, step) { _ in }
-    if let index = signalIndex[LocalKey(place: unit.node, id: signal)] { signals[index].isTaken = true }
+    guard let index = signalIndex[LocalKey(place: unit.node, id: signal)] else {
+      hasTakenUnknownSignal = true
+      return
+    }
+    signals[index].isTaken = true
   }
 
   // MARK: Roots
@@ -532,10 +567,10 @@ extension WorkRecord {
 
 /// One piece of work, whatever its attempts' triggers are.
 private struct WorkKey: Equatable, Fingerprintable, Sendable {
-  var node: NodeID
-  var handler: HandlerID
   var root: UInt64
   var path: UInt64
+  var node: NodeID
+  var handler: HandlerID
 
   /// Only for lookups. The path is a fingerprint already.
   func feed(into fingerprinter: inout Fingerprinter) {
@@ -544,7 +579,7 @@ private struct WorkKey: Equatable, Fingerprintable, Sendable {
 }
 
 extension WorkKey {
-  init(_ unit: WorkUnit) { self.init(node: unit.node, handler: unit.handler, root: unit.root, path: unit.path) }
+  init(_ unit: WorkUnit) { self.init(root: unit.root, path: unit.path, node: unit.node, handler: unit.handler) }
 }
 
 /// The id of a trigger, signal or message at a node or channel.

@@ -11,15 +11,12 @@ public struct Boxed<Value> {
 
   /// An address, not a `_modify`: a coroutine that is not inlined allocates its frame.
   public var wrappedValue: Value {
-    @inline(__always) unsafeAddress { pointer }
+    @inline(__always) unsafeAddress { UnsafePointer(address) }
     @inline(__always) unsafeMutableAddress {
       if !isKnownUniquelyReferenced(&storage) { unshare() }
       return address
     }
   }
-
-  /// For a container's `unsafeAddress` accessor. Valid until this box is written or released.
-  public var pointer: UnsafePointer<Value> { @inline(__always) get { UnsafePointer(address) } }
 
   /// Valid for as long as `storage` is alive, because a buffer never moves.
   private var address: UnsafeMutablePointer<Value> { storage.withUnsafeMutablePointerToHeader { $0 } }

@@ -16,6 +16,11 @@ public struct Deque<Element> {
 
   public init() {}
 
+  public init(_ elements: [Element]) {
+    reserveCapacity(elements.count)
+    for element in elements { append(element) }
+  }
+
   /// A pointer to the bookkeeping fields of the deque's buffer. Precondition: `storage` is not nil.
   private var header: UnsafeMutablePointer<Header> {
     storage.unsafelyUnwrapped.withUnsafeMutablePointerToHeader { $0 }
@@ -120,7 +125,7 @@ public struct Deque<Element> {
   }
 
   private mutating func mutableAddress(at position: Int) -> UnsafeMutablePointer<Element> {
-    if !isKnownUniquelyReferenced(&storage) { relocate(before: 0, behind: 0) }
+    if !isKnownUniquelyReferenced(&storage) { relocate(before: 0, behind: count / 4 + 1) }
     return UnsafeMutablePointer(mutating: address(at: position))
   }
 }

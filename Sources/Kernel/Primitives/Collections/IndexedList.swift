@@ -1,6 +1,6 @@
 /// An element of an `IndexedList`.
 public protocol Indexed {
-  /// The columns by which elements are looked up: at most five, numbered from 0.
+  /// The columns by which elements are looked up, numbered from 0.
   associatedtype Column: CaseIterable, RawRepresentable<Int>
 
   /// The element's key in a column, which need not be unique. Nil leaves the element out of that column's lookups.
@@ -38,25 +38,14 @@ public struct IndexedList<Element: Indexed> {
     return elements.remove(at: position)
   }
 
-  /// Mutates an element and updates the lookup index. This is the only safe way to change an element's keys.
+  /// Updates the index after a change of an element's key in one column.
   @inline(__always)
-  public mutating func update(at position: Int, _ change: (inout Element) -> Void) {
-    guard index != nil else { return change(&elements[position]) }
-    updateIndexed(at: position, change)
-  }
-
-  private mutating func updateIndexed(at position: Int, _ change: (inout Element) -> Void) {
-    let former = InlineArray<5, UInt64?> { Element.Column(rawValue: $0).flatMap { elements[position].key($0) } }
-    change(&elements[position])
-    for column in Element.Column.allCases {
-      let key = elements[position].key(column)
-      if key == former[column.rawValue] { continue }
-      index?.wrappedValue.move(position, in: column.rawValue, from: former[column.rawValue], to: key)
-    }
+  public mutating func reindex(_ position: Int, in column: Element.Column, formerKey: UInt64?) {
+    guard index != nil, case let key = elements[position].key(column), key != formerKey else { return }
+    index?.wrappedValue.move(position, in: column.rawValue, from: formerKey, to: key)
   }
 
   private mutating func extendIndex() {
-    precondition(Element.Column(rawValue: 5) == nil, "at most five columns")
     let known = index == nil ? 0 : count - 1
     if index == nil { index = Boxed(wrappedValue: ListIndex(columns: Element.Column.allCases.count)) }
     for position in known..<count {
@@ -84,16 +73,27 @@ public struct IndexedList<Element: Indexed> {
   // MARK: Finding
 
   /// The position of the first element at or after `start` that has this key in this column.
+  @inline(__always)
   public func firstIndex(_ column: Element.Column, _ key: UInt64, from start: Int = 0) -> Int? {
     guard start < count else { return nil }
-    if let index { return index.wrappedValue.first(key, in: column.rawValue, from: start) }
-    return (start..<count).first { elements[$0].key(column) == key }
+    guard index == nil else { return lookUp(key, in: column.rawValue, from: start) }
+    for position in start..<count where elements[position].key(column) == key { return position }
+    return nil
   }
 
+  @inline(never)
+  private func lookUp(_ key: UInt64, in column: Int, from start: Int) -> Int? {
+    index?.wrappedValue.first(key, in: column, from: start)
+  }
+
+  @inline(__always)
   public func firstIndex(_ column: Element.Column, _ key: UInt64, where fits: (Element) -> Bool) -> Int? {
-    var found = firstIndex(column, key)
-    while let position = found, !fits(elements[position]) { found = firstIndex(column, key, from: position + 1) }
-    return found
+    var start = 0
+    while let position = firstIndex(column, key, from: start) {
+      if fits(elements[position]) { return position }
+      start = position + 1
+    }
+    return nil
   }
 
   /// The position of the last element before `end` that has this key in this column.
@@ -120,7 +120,7 @@ extension IndexedList: RandomAccessCollection {
   public var count: Int { elements.count }
   public var isEmpty: Bool { elements.isEmpty }
 
-  /// Accesses an element in place. Precondition: a mutation does not change the element's lookup keys.
+  /// Accesses an element in place. Precondition: a change of a key is followed by `reindex`.
   public subscript(position: Int) -> Element {
     @inline(__always) _read { yield elements[position] }
     @inline(__always) _modify { yield &elements[position] }

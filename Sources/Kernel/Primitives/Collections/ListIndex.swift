@@ -38,7 +38,7 @@ struct ListIndex: Sendable {
     let wasOnly = columns[column].update(key, default: Holders(first: .min)) { holders in
       if holders.first != ticket {
         let taken = holders.rest.remove(at: holders.rest.rank(of: ticket))
-        precondition(taken == ticket, "a key was changed without `update`")
+        precondition(taken == ticket, "a key was changed without `reindex`")
       } else if holders.rest.isEmpty {
         return true
       } else {

@@ -1,7 +1,8 @@
 /// A dictionary that hashes by fingerprint, at a fraction of the cost of the standard library's SipHash.
 ///
 /// The table uses open addressing with linear probing, and is at most half full. Small buckets index a dense array of
-/// entries, so a failed lookup seldom reads an entry, and growing the table reads none.
+/// entries, so a failed lookup seldom reads an entry, and growing the table reads none. Up to eight entries are scanned
+/// instead, so that a copy of a small table is one allocation.
 public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   private struct Bucket {
     var hash: UInt32 = 0
@@ -13,6 +14,8 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   private var buckets: [Bucket] = []
   private var entries: [(key: Key, value: Value)] = []
 
+  private static var longestScan: Int { 8 }
+
   public init() {}
 
   public var count: Int { entries.count }
@@ -22,9 +25,7 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
 
   public subscript(key: Key) -> Value? {
     get {
-      guard !isEmpty else { return nil }
-      let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
-      return entry < 0 ? nil : entries[entry].value
+      entry(of: key).map { entries[$0].value }
     }
     set {
       if let newValue { updateValue(newValue, forKey: key) } else { removeValue(forKey: key) }
@@ -54,25 +55,32 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
 
   /// Mutates a value in place, if the key has one.
   public mutating func updateExisting(_ key: Key, _ change: (inout Value) -> Void) {
-    guard !isEmpty else { return }
-    let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
-    if entry >= 0 { change(&entries[entry].value) }
+    if let entry = entry(of: key) { change(&entries[entry].value) }
   }
 
   @discardableResult
   public mutating func removeValue(forKey key: Key) -> Value? {
-    guard !isEmpty else { return nil }
+    guard !buckets.isEmpty else { return entry(of: key).map { takeEntry($0) } }
     let found = bucket(of: key, key.lookupHash)
     let (entry, last) = (Int(buckets[found].entry), entries.count - 1)
     guard entry >= 0 else { return nil }
     vacate(found)
-    if entry != last {
-      buckets[bucket(of: entries[last].key, entries[last].key.lookupHash)].entry = Int32(entry)
-      let (value, moved) = (entries[entry].value, entries.removeLast())
-      entries[entry] = moved
-      return value
-    }
-    return entries.removeLast().value
+    if entry != last { buckets[bucket(of: entries[last].key, entries[last].key.lookupHash)].entry = Int32(entry) }
+    return takeEntry(entry)
+  }
+
+  /// Removes an entry, and moves the last one into its place.
+  @inline(__always)
+  private mutating func takeEntry(_ entry: Int) -> Value {
+    let last = entries.removeLast()
+    return entry == count ? last.value : exchange(&entries[entry], with: last).value
+  }
+
+  @inline(__always)
+  private func entry(of key: Key) -> Int? {
+    guard !buckets.isEmpty else { return entries.indices.last { entries[$0].key == key } }
+    let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
+    return entry < 0 ? nil : entry
   }
 
   /// The bucket that holds the key, or else the empty bucket where it would go.
@@ -87,6 +95,12 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   }
 
   private mutating func entry(of key: Key, default value: Value) -> Int {
+    if buckets.isEmpty, count < Self.longestScan {
+      if let entry = entry(of: key) { return entry }
+      if isEmpty { entries.reserveCapacity(4) }
+      entries.append((key, value))
+      return count - 1
+    }
     if 2 * entries.count >= buckets.count { grow(to: 2 * buckets.count) }
     let hash = key.lookupHash
     let bucket = bucket(of: key, hash)
@@ -102,16 +116,17 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
     entries.reserveCapacity(capacity)
   }
 
+  @inline(never)
   private mutating func grow(to count: Int) {
-    var larger = Array(repeating: Bucket(), count: max(16, count))
+    var larger = Array(repeating: Bucket(), count: max(4 * Self.longestScan, count))
     let mask = larger.count - 1
+    if buckets.isEmpty { buckets = entries.indices.map { Bucket(hash: entries[$0].key.lookupHash, entry: Int32($0)) } }
     for bucket in buckets where bucket.entry >= 0 {
       var place = Int(bucket.hash) & mask
       while larger[place].entry >= 0 { place = (place + 1) & mask }
       larger[place] = bucket
     }
     buckets = larger
-    if entries.isEmpty { entries.reserveCapacity(8) }
   }
 
   /// Empties a bucket by shifting back the entries that probed past it, so that no probe ends early.

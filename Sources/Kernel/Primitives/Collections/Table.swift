@@ -61,7 +61,7 @@ public struct Table<Element>: ~Copyable {
 
   @inline(never)
   private mutating func grow() {
-    capacity = max(8, 2 * capacity)
+    capacity = max(MemoryLayout<Element>.stride > 128 ? 4 : 8, 2 * capacity)
     let larger = UnsafeMutablePointer<Element>.allocate(capacity: capacity)
     if let base { (larger + start).moveInitialize(from: base + start, count: end - start) }
     base?.deallocate()

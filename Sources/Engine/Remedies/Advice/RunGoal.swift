@@ -131,7 +131,7 @@ final class RunGoal: Goal {
   private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft) -> RunTrial? {
     var left = min(limit, budget)
     // Record at once if the trace is sure to be read, or the run is too long to repeat.
-    let isRecorded = target == nil || !plan.isReadable || draft.graph.nodes.contains { $0.work == .durable }
+    let isRecorded = target == nil || !plan.isReadable
     let options = failure.options
     let run = Lab.execute(deployment, plan, options, recording: isRecorded) {
       defer { left -= Execution.stepsPerQuestion }

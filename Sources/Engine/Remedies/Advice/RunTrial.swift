@@ -28,6 +28,8 @@ struct RunTrial: Trial {
   private let violated: Set<String>
   private let unstruck: Set<String>
   private let parksOnlyPoison: Bool
+  /// If this is false, `abandonedRuns` needs no trace.
+  private var mayHaveDurableFailure: Bool
 
   /// - Parameters:
   ///   - run: a finished run.
@@ -39,6 +41,7 @@ struct RunTrial: Trial {
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
     // Ignore `hold` faults that never fired: a lock can keep work from reaching one, and all orders are tried anyway.
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
+    mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     parksOnlyPoison = parked.isEmpty || parked.count <= trace.events.count { $0.verb == .poisoned }
     for anomaly in judgement.anomalies {
@@ -53,7 +56,7 @@ struct RunTrial: Trial {
     }
   }
 
-  var trace: [TraceEvent] { traces.flatMap(\.events) }
+  var trace: [TraceEvent] { traces.count == 1 ? traces[0].events : traces.flatMap(\.events) }
 
   /// Adds those `wanted` anomalies that appear only in `other`, a different interleaving of this run, with its trace.
   mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
@@ -61,6 +64,7 @@ struct RunTrial: Trial {
     guard !shown.isEmpty else { return }
     symptoms += shown
     traces += other.traces
+    mayHaveDurableFailure = mayHaveDurableFailure || other.mayHaveDurableFailure
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
@@ -92,7 +96,7 @@ struct RunTrial: Trial {
 
   /// The number of durable workflows that gave up. An edit that raises it is no fix, even if no anomaly results.
   private var abandonedRuns: Int {
-    guard draft.graph.nodes.contains(where: { $0.work == .durable }) else { return 0 }
+    guard mayHaveDurableFailure else { return 0 }
     let trace = trace
     guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
     return trace.count { event in

@@ -8,7 +8,7 @@ final class ParsedTexts: Sendable {
   /// Keyed by text, which a string hashes far faster than an array. Strings can be equal where bytes differ.
   private let designs = Mutex<[String: (bytes: [UInt8], design: LoadedGraph)]>([:])
 
-  /// The limit on the total size of the cached texts. A design takes far more memory than its text.
+  /// About the most text that is cached, as drafts differ little in size. A design takes far more memory than its text.
   private static let mostBytes = 256 << 10
 
   func design(for bytes: [UInt8], parse: () -> LoadedGraph) -> LoadedGraph {

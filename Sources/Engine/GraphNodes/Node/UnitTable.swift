@@ -3,6 +3,8 @@ import Primitives
 /// A unit's slot in its node's `UnitTable`. Slots are reused, so state refers to a unit by its serial instead.
 struct UnitHandle: Equatable {
   fileprivate let slot: Int
+  /// Tells its unit from a later one in the same slot.
+  fileprivate let serial: UInt32
 }
 
 /// A node's units of work: a slab with hash indexes, because a client or a durable node may hold its whole load.
@@ -12,7 +14,7 @@ struct UnitTable: ~Copyable {
   /// Each bucket of an index is a doubly linked ring of rows, sorted by serial. `all` has one bucket.
   private enum Index: Int, CaseIterable { case all, serial, identity, awaited }
 
-  /// Slots; -1 for none. A row is also a bucket, so that a copy of the table is one allocation.
+  /// Slots; -1 for none. A row is also a bucket, so that the table needs only one buffer.
   private struct Links {
     @Narrow var previous = -1
     @Narrow var next = -1
@@ -52,8 +54,12 @@ struct UnitTable: ~Copyable {
   @inline(__always)
   private func slot(of unit: UnitHandle) -> Int {
     precondition(rows[unit.slot].links[Index.all.rawValue].previous >= 0, "the unit has ended")
+    precondition(rows[unit.slot].unit.serial == unit.serial, "another unit has taken the slot")
     return unit.slot
   }
+
+  @inline(__always)
+  private func handle(at slot: Int) -> UnitHandle { UnitHandle(slot: slot, serial: rows[slot].unit.serial) }
 
   // MARK: Changing
 
@@ -174,7 +180,7 @@ extension UnitTable {
     guard !isEmpty, case let first = self[bucket(of: wanted), index].firstOfBucket, first >= 0 else { return nil }
     var slot = first
     repeat {
-      if key(of: slot, index) == wanted, fits(UnitHandle(slot: slot)) { return UnitHandle(slot: slot) }
+      if key(of: slot, index) == wanted, fits(handle(at: slot)) { return handle(at: slot) }
       slot = self[slot, index].next
     } while slot != first
     return nil
@@ -201,7 +207,7 @@ extension UnitTable {
     if rows[slot].unit.isStrand { strandCount += 1 }
     link(slot, .all)
     linkByKeys(slot)
-    return UnitHandle(slot: slot)
+    return handle(at: slot)
   }
 
   @inline(never)

@@ -87,21 +87,29 @@ struct Horizon: Sendable {
     _ observation: WorkObservation, at now: SimInstant, isDisturbed: @autoclosure () -> Bool,
     hasComeRound: (WorkUnit) -> Bool
   ) {
-    if case .arrived(let unit, _) = observation, case let latency = deployment[unit.node].latency, Self.isLong(latency)
-    {
-      delay(by: latency, Delay(.handler, unit.root, unit.handler.index), at: now)
-    } else if case .began(let unit, let step) = observation, let length = longWork(at: step) {
-      delay(by: length, Delay(.step, unit.root, step.index), at: now)
-    } else if case .retrying(let unit, let step, let attempt) = observation {
+    switch observation {
+    case .arrived(let unit, _):
+      let latency = deployment[unit.node].latency
+      if Self.isLong(latency) { delay(by: latency, Delay(.handler, unit.root, unit.handler.index), at: now) }
+    case .began(let unit, let step):
+      if let length = longWork(at: step) { delay(by: length, Delay(.step, unit.root, step.index), at: now) }
+    case .retrying(let unit, let step, let attempt):
       noteRetry(attempt, of: step, root: unit.root, at: now, isDisturbed())
-    } else if case .delivered(let record, let attempt) = observation {
-      noteDelivery(attempt, of: record, at: now, isDisturbed())
-    } else if case .lock(let unit, .taken) = observation, let lease = graph[unit.node].lockLease?.finite {
+    case .delivered(let record, let attempt): noteDelivery(attempt, of: record, at: now, isDisturbed())
+    case .lock(let unit, let change):
+      guard case .taken = change, let lease = graph[unit.node].lockLease?.finite else { break }
       delay(by: lease, Delay(.handler, unit.root, unit.handler.index, attempt: 1), at: now)
-    } else if case .waiting(let unit, let step) = observation, let limit = deployment[step].waitLimit {
-      if !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
-    } else if case .effect(let effect) = observation, case let wait = deployment[effect.step].sendDelay, wait > .zero {
-      if !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
+    case .waiting(let unit, let step):
+      if let limit = deployment[step].waitLimit, !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
+    case .effect(let effect):
+      let wait = deployment[effect.step].sendDelay
+      if wait > .zero, !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
+    case .attached, .accepted, .performed, .ended, .replayed, .chose, .finished, .checkpointed, .rewound, .failed,
+      .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
+      .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
+      .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
+      .passedOver, .row:
+      break
     }
   }
 

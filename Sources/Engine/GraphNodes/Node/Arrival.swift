@@ -11,7 +11,7 @@ struct Arrival: Equatable, Sendable {
     let memory: StartMemory
   }
 
-  // The fields are ordered to need no padding.
+  // The fields are ordered to need little padding.
 
   let work: WorkUnit
   /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.

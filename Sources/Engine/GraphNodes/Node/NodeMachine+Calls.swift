@@ -131,7 +131,7 @@ extension NodeMachine {
     }
     if units[unit].phase.isBeforeActing { abandonAttempt(step, unit, into: &out) }
     out.disarm(.timeout(units[unit].serial))
-    // A unit that is calling has no timer but its timeout.
+    // A unit that is calling has neither of these timers.
     if units[unit].phase != .calling {
       out.disarm(.resend(units[unit].serial))
       out.disarm(.unit(units[unit].serial))

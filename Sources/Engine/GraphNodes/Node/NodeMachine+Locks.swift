@@ -84,7 +84,7 @@ extension NodeMachine {
   private func rowLockHolder(_ transaction: UnitHandle) -> UInt64 { ~attemptID(of: transaction) }
 
   private func wakeBlocked(into out: inout LabOutbox) {
-    for unit in units.handles() where units[unit].phase == .blocked {
+    for unit in units.handles(where: { $0.phase == .blocked }) {
       units[unit].phase = .ready
       endPhaseNext(unit, into: &out)
     }

@@ -97,8 +97,9 @@ extension NodeMachine {
 
   /// Takes the strands of a unit that is killed along with it.
   func removeStrands(below top: UInt32, into out: inout LabOutbox) {
-    for strand in strands(below: top) { closeTransaction(of: strand, into: &out) }
-    for strand in strands(below: top) {
+    let strands = strands(below: top)
+    for strand in strands { closeTransaction(of: strand, into: &out) }
+    for strand in strands {
       out.disarm(.unit(units[strand].serial))
       out.disarm(.timeout(units[strand].serial))
       out.disarm(.resend(units[strand].serial))

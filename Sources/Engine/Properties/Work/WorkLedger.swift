@@ -195,20 +195,11 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   // MARK: Queries
 
-  /// Only those that fit are copied: a record is large.
   @inline(__always)
-  func works(where fits: (WorkRecord) -> Bool) -> [WorkRecord] {
-    var found: [WorkRecord] = []
-    for index in works.indices where fits(works[index]) { found.append(works[index]) }
-    return found
-  }
+  func works(where fits: (WorkRecord) -> Bool) -> [WorkRecord] { works.copies(where: fits) }
 
   @inline(__always)
-  func calls(where fits: (CallRecord) -> Bool) -> [CallRecord] {
-    var found: [CallRecord] = []
-    for index in calls.indices where fits(calls[index]) { found.append(calls[index]) }
-    return found
-  }
+  func calls(where fits: (CallRecord) -> Bool) -> [CallRecord] { calls.copies(where: fits) }
 
   /// The work that a stored record started at a consumer, if it ever arrived there.
   func work(of record: StoredRecord, at node: NodeID, handler: HandlerID) -> WorkRecord? {
@@ -545,6 +536,16 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     let index = rootIndex.value(for: root, default: roots.count)
     if index == roots.count { roots.append(RootRecord(root: root)) }
     return index
+  }
+}
+
+extension Deque {
+  /// Unlike `filter`, it copies only the elements that fit: a record is large.
+  @inline(__always)
+  fileprivate func copies(where fits: (Element) -> Bool) -> [Element] {
+    var found: [Element] = []
+    for index in indices where fits(self[index]) { found.append(self[index]) }
+    return found
   }
 }
 

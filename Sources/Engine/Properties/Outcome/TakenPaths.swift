@@ -52,7 +52,7 @@ extension Evidence {
   /// A fallback that only logs or stops leaves no trace of the failure. One that sends to an owner's queue parks it.
   private func state(afterFallbackOf call: StepID, in work: WorkRecord) -> Gap.State {
     let steps = catalogue.index.steps(of: work.unit.handler).filter {
-      $0 != call && work.begun.contains($0) && graph.nesting(of: $0).contains(call)
+      $0 != call && work.begun.contains($0) && catalogue.nestings[$0.index].contains(call)
     }
     let own = work.effects.map { catalogue.step(in: work, applying: ledger.effects[$0]) }.filter(steps.contains)
     let queues = own.compactMap { graph[$0].verb.output }
@@ -76,7 +76,7 @@ extension Evidence {
     func misleads(_ test: StepID) -> Bool {
       meetsOwnClaim(at: test, in: position, of: position) || isCountedApart(step, from: test)
     }
-    let isDeclined = graph.nesting(of: step).contains { inner in
+    let isDeclined = catalogue.nestings[step.index].contains { inner in
       guard let parent = graph[inner].parent else { return false }
       guard let branch = catalogue.index[inner].branch else {
         return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position)
@@ -91,7 +91,7 @@ extension Evidence {
     return isDeclined
       || catalogue.index.steps(of: work.unit.handler).contains { stop in
         guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
-        return !graph.nesting(of: stop).contains { inner in
+        return !catalogue.nestings[stop.index].contains { inner in
           guard let test = graph[inner].parent else { return false }
           return graph[test].row?.missing.contains(inner) != true && misleads(test)
         }
@@ -101,7 +101,7 @@ extension Evidence {
   /// True if an attempt began the `on_error` around this step, and its own claim then let the call succeed.
   func hasLeftFallback(at step: StepID, in position: Int) -> Bool {
     catalogue.hasRows && catalogue.index[step].role != .forward
-      && graph.nesting(of: step).contains { inner in
+      && catalogue.nestings[step.index].contains { inner in
         guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
         return hasFallenBack(from: call, ledger.works[position].begun) && failedCalls(at: call, in: position).isEmpty
           && meetsOwnClaim(at: call, in: position, of: position)

@@ -187,6 +187,9 @@ public struct Judgement: Equatable, Sendable {
   /// Each code once, sorted: what a scenario's `outcome` is compared with.
   public var outcome: [AnomalyCode] { anomalies.map(\.code).withoutRepeats }
 
+  /// True if there is any violation, with or without an excuse.
+  package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }
+
   public var excused: [ExcusedViolation] {
     expectations.flatMap { result in
       result.excuses.map { ExcusedViolation(expectation: result.expectation, excuse: $0) }

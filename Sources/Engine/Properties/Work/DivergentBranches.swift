@@ -37,9 +37,9 @@ extension Evidence {
 /// Declared groups: under one root at most one member may stand, unless different turns of one `choose` took them. Of
 /// rows that all triggers share, at most one under any.
 private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
-  let expected = evidence.graph.expectations
-  guard !expected.impliesExclusive, !expected.exclusive.isEmpty else { return [] }
-  let rows = evidence.catalogue.rows
+  let groups = evidence.graph.expectations.exclusive
+  guard !evidence.graph.expectations.impliesExclusive, !groups.isEmpty else { return [] }
+  let (sharedRows, commonEffects) = (evidence.catalogue.rows.sharedRows, evidence.catalogue.rows.commonEffects)
   var decisions = [[Decision]](repeating: [], count: evidence.ledger.effects.count)
   for work in evidence.ledger.works(where: { !$0.rare.branchEffects.isEmpty }) {
     for taken in work.rare.branchEffects { decisions[taken.effect].append(taken.decision) }
@@ -52,8 +52,8 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
         && (isSameWork || !retried.contains(evidence.graph[one.choose].handler.index))
     }
   }
-  return expected.exclusive.enumerated().flatMap { position, group in
-    let isCommon = group.allSatisfy { rows.sharedRows.contains($0) || rows.commonEffects.contains($0) }
+  return groups.enumerated().flatMap { position, group in
+    let isCommon = group.allSatisfy { sharedRows.contains($0) || commonEffects.contains($0) }
     let scopes = isCommon ? [Array(decisions.indices)] : evidence.ledger.roots.map(\.effects)
     return scopes.compactMap { effects -> Anomaly? in
       let members = evidence.members(of: group, among: effects, decisions: decisions)
@@ -91,16 +91,23 @@ extension Evidence {
   fileprivate func members(
     of group: [NameID], among effects: [Int], decisions: [[Decision]]
   ) -> [(name: NameID, effect: Int)] {
-    var seen: Set<[Int]> = []
-    return effects.flatMap { effect -> [(name: NameID, effect: Int)] in
-      let branches = decisions[effect].compactMap { decision -> String? in
-        if case .choose(let choose) = graph[decision.choose].verb { choose.branches[decision.option].name } else { nil }
+    func liesInBranch(_ effect: Int, named name: NameID) -> Bool {
+      decisions[effect].contains { decision in
+        guard case .choose(let choose) = graph[decision.choose].verb else { return false }
+        return choose.branches[decision.option].name == graph[name]
       }
-      let names = group.filter { isNamed($0, effect) || branches.contains(graph[$0]) }
-      guard !names.isEmpty, !isUndone[effect] else { return [] }
-      let place = [ledger.effects[effect].step.index] + decisions[effect].flatMap { [$0.choose.index, $0.option] }
-      return seen.insert(place).inserted ? names.map { ($0, effect) } : []
     }
+    func haveSamePlace(_ left: Int, _ right: Int) -> Bool {
+      ledger.effects[left].step == ledger.effects[right].step
+        && decisions[left].elementsEqual(decisions[right]) { $0.choose == $1.choose && $0.option == $1.option }
+    }
+    var members: [(name: NameID, effect: Int)] = []
+    for effect in effects where !isUndone[effect] && !members.contains(where: { haveSamePlace($0.effect, effect) }) {
+      for name in group where isNamed(name, effect) || liesInBranch(effect, named: name) {
+        members.append((name, effect))
+      }
+    }
+    return members
   }
 }
 

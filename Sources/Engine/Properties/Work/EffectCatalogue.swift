@@ -17,6 +17,12 @@ package final class EffectCatalogue: @unchecked Sendable {
   package private(set) var undos: [StepID?] = []
   /// Indexed by step: the branches around it, innermost first.
   private(set) var decisions: [[BranchPlace]] = []
+  /// Indexed by step: `Graph.nesting`.
+  let nestings: [[StepID]]
+  /// Indexed by step: `countCopies`. Empty unless a handler may skip steps.
+  private(set) var copies: [Int] = []
+  /// Indexed by step: the effects that a recognised key stands for. A transaction's inbox row covers the whole group.
+  private(set) var recognisedEffects: [[StepID]] = []
   /// False in a graph without `undo` and `compensated_by`.
   package private(set) var canUndo = false
   /// False in a graph without a `choose`.
@@ -77,12 +83,15 @@ package final class EffectCatalogue: @unchecked Sendable {
     isDurable = graph.nodes.map { $0.work == .durable }
     isStream = graph.nodes.map { $0.kind == .stream }
     hasRows = graph.hasRows
+    nestings = graph.stepIDs.map { graph.nesting(of: $0) }
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
     requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
       rows.commonEffects.contains)
     indexSteps()
     indexHandlers()
+    recognisedEffects = graph.stepIDs.map(effects(recognisedAt:))
+    if !rows.skipping.isEmpty { copies = graph.stepIDs.map(countCopies) }
     owed = graph.handlerIDs.map { flow.effects(of: $0, event: nil) }
     canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
     hasDecisions = decisions.contains { !$0.isEmpty }
@@ -147,6 +156,14 @@ package final class EffectCatalogue: @unchecked Sendable {
       decisions.append(decisions(around: id))
       let range = ordinalRange(of: step, events: &events)
       ordinals.append(ordinal(of: id, named: names[id.index], in: range, seen: &latest[step.handler.index]))
+    }
+  }
+
+  private func effects(recognisedAt step: StepID) -> [StepID] {
+    switch graph[step].verb {
+    case .transaction(let steps, _): steps.flatMap(effects(recognisedAt:))
+    case .write, .effect, .send, .publish: index[step].role == .forward ? [step] : []
+    case .compute, .call, .read, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
     }
   }
 

@@ -26,6 +26,11 @@ final class Evidence {
   private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
   /// The same over all roots; empty unless they share a field.
   private(set) lazy var effectsByName = catalogue.shared.isEmpty ? [:] : byName(Array(ledger.effects.indices))
+  /// `deadLetters`, which several predicates read.
+  private(set) lazy var deadLetterAnomalies = deadLetters(self)
+
+  /// The most effects of one root that are searched without an index.
+  static let longestScan = 32
 
   init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
     self.ledger = ledger
@@ -71,14 +76,13 @@ final class Evidence {
   func effects(named name: NameID, under root: UInt64) -> [Int] {
     if let index = namedEffects[root] { return index[name] ?? [] }
     guard let record = ledger.root(root) else { return [] }
-    guard record.effects.count > 32 else { return record.effects.filter { isNamed(name, $0) } }
+    guard record.effects.count > Self.longestScan else { return record.effects.filter { isNamed(name, $0) } }
     namedEffects[root] = byName(record.effects)
     return namedEffects[root]?[name] ?? []
   }
 
   func isNamed(_ name: NameID, _ effect: Int) -> Bool {
-    let record = ledger.effects[effect]
-    return catalogue.isNamed(name, effect: record.identity.name, step: record.step)
+    catalogue.isNamed(name, effect: ledger.effects[effect].identity.name, step: ledger.effects[effect].step)
   }
 
   private func byName(_ effects: [Int]) -> [NameID: [Int]] {

@@ -39,7 +39,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
 
 private func lostInChannels(_ evidence: Evidence) -> [Anomaly] {
   let jobs = evidence.ledger.works { evidence.catalogue.isStream[$0.unit.node.index] }
-  return deadLetters(evidence).filter { $0.code == .lost } + jobs.flatMap { lostOutput(of: $0, evidence) }
+  return evidence.deadLetterAnomalies.filter { $0.code == .lost } + jobs.flatMap { lostOutput(of: $0, evidence) }
 }
 
 /// What a stream job has published and checkpointed, and no channel has: nobody waited for the confirmation, or the

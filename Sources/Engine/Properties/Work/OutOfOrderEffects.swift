@@ -22,7 +22,7 @@ func outOfOrderEffects(_ evidence: Evidence) -> [Anomaly] {
 
 private struct EffectOrder {
   /// Where effects come over one another: the same name, at the same place, for the same value of the same field.
-  struct Row: Hashable {
+  struct Row: Fingerprintable, Equatable {
     var place: Edge.End
     var name: NameID
     /// The field with its value, packed.
@@ -31,6 +31,11 @@ private struct EffectOrder {
     var records: ChannelID?
     /// Roots are in order only among those of one entry point.
     var entryPoint: Int?
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(name)
+      fingerprinter.feed(key)
+    }
   }
   /// A trigger's place in the order of one row.
   struct Turn {
@@ -49,7 +54,7 @@ private struct EffectOrder {
   /// False where no handler's triggers are ordered.
   private let hasOrders: Bool
   private(set) var anomalies: [Anomaly] = []
-  private var latest: [Row: Latest] = [:]
+  private var latest = LookupTable<Row, Latest>()
   /// Positions in `anomalies`, by effect, key and root.
   private var reported: [[UInt64]: Int] = [:]
 
@@ -62,14 +67,14 @@ private struct EffectOrder {
   private var catalogue: EffectCatalogue { evidence.catalogue }
 
   mutating func take(_ application: Application) {
-    let effect = ledger.effects[application.effect]
     guard !evidence.isCompensation[application.effect] else { return }
     var isReported = false
-    for turn in turns(of: application, effect) {
-      if let known = latest[turn.row], known.position > turn.position {
+    for turn in turns(of: application) {
+      let known = latest[turn.row]
+      if let known, known.position > turn.position {
         if !isReported { report(turn, by: ledger.works[application.work].unit, at: application.at) }
         isReported = true
-      } else if latest[turn.row]?.position != turn.position {
+      } else if known?.position != turn.position {
         latest[turn.row] = Latest(position: turn.position, at: application.at)
       }
     }
@@ -78,7 +83,7 @@ private struct EffectOrder {
   /// A trigger in the dead letters whose effects a later one has applied: redriven, it would come over them, but for
   /// writes that know their version.
   mutating func takeParkedWork() {
-    for anomaly in parkedWork(evidence) {
+    for anomaly in hasOrders ? parkedWork(evidence) : [] {
       guard let handler = anomaly.handler, case .channel(let channel) = anomaly.subject,
         let position = position(ofRoot: anomaly.root, in: channel, parkedAt: anomaly.step)
       else { continue }
@@ -115,19 +120,20 @@ private struct EffectOrder {
 
   /// The rows that an application writes to, with its trigger's place in each: that of its own key first, then those of
   /// its handler and of the callers above.
-  private func turns(of application: Application, _ effect: EffectRecord) -> [Turn] {
+  private func turns(of application: Application) -> [Turn] {
+    let identity = ledger.effects[application.effect].identity
     let unit = ledger.works[application.work].unit
-    let place = place(of: effect.step, at: unit.node)
+    let place = place(of: ledger.effects[application.effect].step, at: unit.node)
     var turns: [Turn] = []
     func add(_ key: UInt64, _ handler: HandlerID, _ records: ChannelID?, _ position: Int) {
-      var row = Row(place: place, name: effect.identity.name, key: key, records: records)
+      var row = Row(place: place, name: identity.name, key: key, records: records)
       if records == nil, case .entry(let entry, _) = RootNumber(unit.root) { row.entryPoint = entry }
       if !turns.contains(where: { $0.row == row }) {
         turns.append(Turn(row: row, position: position, handler: handler))
       }
     }
-    if KeyValue(packed: effect.identity.key).field != nil, let root = ledger.position(ofRoot: unit.root) {
-      add(effect.identity.key, unit.handler, nil, root)
+    if KeyValue(packed: identity.key).field != nil, let root = ledger.position(ofRoot: unit.root) {
+      add(identity.key, unit.handler, nil, root)
     }
     guard hasOrders else { return turns }
     for above in evidence.callers(of: application.work).map({ ledger.works[$0].unit }) {

@@ -5,14 +5,14 @@ import ProgressGraph
 /// has used up its attempts and waits for a person.
 func parkedWork(_ evidence: Evidence) -> [Anomaly] {
   let runs = evidence.unfinished.filter { $0.suspendedAt >= 0 && evidence.isUnfinishedRun($0) }
-  return deadLetters(evidence).filter { $0.code == .parked }
+  return evidence.deadLetterAnomalies.filter { $0.code == .parked }
     + runs.map { Anomaly(.parked, in: $0.unit, step: $0.suspendedAt) }
 }
 
 /// One anomaly for each parked record that nobody redrove: PARKED, or LOST where the dead-letter queue has not kept it.
 func deadLetters(_ evidence: Evidence) -> [Anomaly] {
+  guard evidence.ledger.stored.contains(where: { $0.consumers.contains { $0.parkedAt >= 0 } }) else { return [] }
   let (ledger, graph) = (evidence.ledger, evidence.graph)
-  guard ledger.stored.contains(where: { $0.consumers.contains { $0.parkedAt >= 0 } }) else { return [] }
   let byWork = Dictionary(grouping: ledger.stored) { [$0.root, $0.path] }
   var anomalies: [Anomaly] = []
   for record in ledger.stored {

@@ -23,10 +23,10 @@ func partialWork(_ evidence: Evidence) -> [Anomaly] {
       evidence.graph[work.unit.node].kind != .external
     else { continue }
     if work.effects.isEmpty, work.rare.recognised.isEmpty { continue }
+    if skipping.contains(work.unit.handler), !evidence.owesSteps(work) { continue }
     let standing = evidence.standingEffects(ofWork: index)
     guard standing > 0,
-      work.isFinished || standing < evidence.catalogue.expectedEffects(of: work) || evidence.abandonsCalls(work),
-      !skipping.contains(work.unit.handler) || evidence.owesSteps(work)
+      work.isFinished || standing < evidence.catalogue.expectedEffects(of: work) || evidence.abandonsCalls(work)
     else { continue }
     let last = work.effects.map { evidence.ledger.effects[$0].lastAt }.max() ?? work.lastSeenAt
     let step = max(last, work.failedAt, work.interruptedAt)
@@ -63,25 +63,14 @@ extension Evidence {
     let work = ledger.works[index]
     let applied = work.effects.lazy.filter { [self] in catalogue.index[ledger.effects[$0].step].role == .forward }
     let elsewhere = work.rare.recognised.reduce(0) { sum, step in
-      sum
-        + catalogue.recognisedEffects(of: step).filter { own in
-          !applied.contains { ledger.effects[$0].step == own }
-        }.count
+      let effects = catalogue.recognisedEffects[step.index]
+      return sum + effects.count { own in !applied.contains { ledger.effects[$0].step == own } }
     }
     return applied.count { !isUndone[$0] } + elsewhere
   }
 }
 
 extension EffectCatalogue {
-  /// The effects that a recognised key stands for: a transaction's inbox row covers the whole group.
-  func recognisedEffects(of step: StepID) -> [StepID] {
-    switch graph[step].verb {
-    case .transaction(let steps, _): steps.flatMap { recognisedEffects(of: $0) }
-    case .write, .effect, .send, .publish: index[step].role == .forward ? [step] : []
-    case .compute, .call, .read, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
-    }
-  }
-
   /// How many effects of its own the work would have had, had it gone on along its path.
   func expectedEffects(of work: WorkRecord) -> Int {
     let path = WorkPath(work: work, isEnded: hasRefused(work))

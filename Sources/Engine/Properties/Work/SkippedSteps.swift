@@ -13,25 +13,24 @@ extension Evidence {
       guard stands(effect), graph[step].handler == work.unit.handler, catalogue.index[step].role == .forward else {
         return false
       }
-      let siblings = copies(of: step) > 1 ? [step] : []
-      return (siblings + successors(of: step, in: work)).contains { !isDone($0, for: work) }
+      return catalogue.copies[step.index] > 1 && !isDone(step, for: work) || owesSuccessor(of: step, in: work)
     }
   }
 
-  /// The steps that are certain to run after `start`, up to the `stop` or `fail` step that ended this work.
-  private func successors(of start: StepID, in work: WorkRecord) -> [StepID] {
-    let around = graph.nesting(of: start)
-    var found: [StepID] = []
+  /// True if a step is not done that is certain to run after `start`, and before the `stop` or `fail` step that ended
+  /// this work.
+  private func owesSuccessor(of start: StepID, in work: WorkRecord) -> Bool {
+    let around = catalogue.nestings[start.index]
     for step in catalogue.index.steps(of: work.unit.handler) where step > start {
-      let path = graph.nesting(of: step).prefix { !around.contains($0) }
+      let path = catalogue.nestings[step.index].prefix { !around.contains($0) }
       guard let outermost = path.last, isBehind(outermost, around) else { continue }
       let isCertain =
         path.allSatisfy { graph[$0].when == nil || work.begun.contains($0) }
-        && path.dropFirst().allSatisfy(alwaysRunsItsSteps) && catalogue.index[step].role == .forward
+        && path.dropFirst().allSatisfy(catalogue.alwaysRunsItsSteps) && catalogue.index[step].role == .forward
       if graph[step].verb.endsHandler, isCertain || work.begun.contains(step) { break }
-      if isCertain { found.append(step) }
+      if isCertain, !isDone(step, for: work) { return true }
     }
-    return found
+    return false
   }
 
   /// True if `step` has the same parent step as one of the steps in `around`, and is in the same branch of it.
@@ -40,26 +39,8 @@ extension Evidence {
     return catalogue.index[sibling].branch == catalogue.index[step].branch
   }
 
-  private func alwaysRunsItsSteps(_ group: StepID) -> Bool {
-    if case .transaction = graph[group].verb { return true }
-    if case .parallel(_, .all) = graph[group].verb { return true }
-    return if case .each(_, _, .all) = graph[group].verb { true } else { false }
-  }
-
-  /// How many times the enclosing `each` steps run this step; 1 if a `stop` or `fail` inside them can prevent that.
-  private func copies(of step: StepID) -> Int {
-    guard graph[step].parent != nil else { return 1 }
-    let groups = graph.nesting(of: step).dropFirst().prefix(while: alwaysRunsItsSteps)
-    // Iterations that share one idempotency key apply one effect between them, so they count as one.
-    guard let outermost = groups.last, graph[step].verb.key.map({ graph.isFresh($0) }) ?? true else { return 1 }
-    let canEnd = catalogue.index.steps(of: graph[step].handler).contains {
-      graph[$0].verb.endsHandler && graph.nesting(of: $0).contains(outermost)
-    }
-    return canEnd ? 1 : graph.mostExecutions(of: step) / graph.mostExecutions(of: outermost)
-  }
-
   private func isDone(_ step: StepID, for work: WorkRecord) -> Bool {
-    let isCommon = catalogue.rows.guarded.contains(step)
+    let (isCommon, copies) = (catalogue.rows.guarded.contains(step), catalogue.copies[step.index])
     func counts(_ other: WorkRecord) -> Bool { isCommon || other.unit.root == work.unit.root }
     if case .call(let call) = graph[step].verb {
       let made = ledger.calls.count { record in
@@ -67,7 +48,7 @@ extension Evidence {
         if case .failed = record.outcome { return call.onError != .fail }
         return record.outcome == .answered || !call.isAwaited
       }
-      return made >= copies(of: step)
+      return made >= copies
     }
     if work.rare.recognised.contains(step) || work.rare.outdated.contains(step) { return true }
     if let channel = graph[step].verb.output {
@@ -75,17 +56,17 @@ extension Evidence {
         graph[effect.step].verb.output == channel && graph[effect.step].verb.event == graph[step].verb.event
           && (isCommon || effect.identity.root == work.unit.root)
       }
-      return sent >= copies(of: step)
+      return sent >= copies
     }
     if let name = graph[step].verb.ownEffect {
-      return (isCommon ? effects(named: name) : effects(named: name, for: work.unit.root)).count >= copies(of: step)
+      return (isCommon ? effects(named: name) : effects(named: name, for: work.unit.root)).count >= copies
     }
     let inner = catalogue.index.steps(of: work.unit.handler).filter { graph[$0].parent == step }
     func areDone(_ steps: [StepID]) -> Bool {
       steps.filter { catalogue.index[$0].role == .forward && (graph[$0].when == nil || work.begun.contains($0)) }
         .prefix { !graph[$0].verb.endsHandler }.allSatisfy { isDone($0, for: work) }
     }
-    if alwaysRunsItsSteps(step) { return areDone(inner) }
+    if catalogue.alwaysRunsItsSteps(step) { return areDone(inner) }
     guard inner.contains(where: { catalogue.index[$0].branch != nil && !catalogue.reach(of: $0).isEmpty }) else {
       return true
     }
@@ -107,11 +88,32 @@ extension Evidence {
   }
 }
 
+extension EffectCatalogue {
+  fileprivate func alwaysRunsItsSteps(_ group: StepID) -> Bool {
+    if case .transaction = graph[group].verb { return true }
+    if case .parallel(_, .all) = graph[group].verb { return true }
+    return if case .each(_, _, .all) = graph[group].verb { true } else { false }
+  }
+
+  /// How many times the enclosing `each` steps run this step; 1 if a `stop` or `fail` inside them can prevent that.
+  func countCopies(of step: StepID) -> Int {
+    let groups = nestings[step.index].dropFirst().prefix(while: alwaysRunsItsSteps)
+    // Iterations that share one idempotency key apply one effect between them, so they count as one.
+    guard let outermost = groups.last, graph[step].verb.key.map(freshKeys.contains) ?? true else { return 1 }
+    let copies = graph.mostExecutions(of: step) / graph.mostExecutions(of: outermost)
+    guard copies != 1 else { return 1 }
+    let canEnd = index.steps(of: graph[step].handler).contains {
+      graph[$0].verb.endsHandler && nestings[$0.index].contains(outermost)
+    }
+    return canEnd ? 1 : copies
+  }
+}
+
 /// LOST: a handler found its row and skipped an effect as already done, but the effect is expected `once` per value of
 /// a different field, and no work applied it for this trigger's value.
 func skippedValues(_ evidence: Evidence) -> [Anomaly] {
+  guard !evidence.graph.expectations.oncePerValue.isEmpty else { return [] }
   let (graph, ledger) = (evidence.graph, evidence.ledger)
-  guard !graph.expectations.oncePerValue.isEmpty else { return [] }
   return graph.stepIDs.flatMap { read -> [Anomaly] in
     let names = evidence.catalogue.index.steps(deduplicatedBy: read)
       .filter { evidence.catalogue.index[$0].isCertain || graph[$0].parent == read }

@@ -44,26 +44,28 @@ extension Evidence {
 
   /// What a transaction skips may hold steps without an effect; an external's one effect goes by the calling step.
   fileprivate func bearsEffect(_ step: StepID, in work: WorkRecord) -> Bool {
-    !catalogue.recognisedEffects(of: step).isEmpty || graph[step].handler != work.unit.handler
+    !catalogue.recognisedEffects[step.index].isEmpty || graph[step].handler != work.unit.handler
   }
 
   /// True when what the receiver recognised was done, or turned away as old, under the same root: then the key did its
   /// duty.
   func isKnown(_ step: StepID, in work: WorkRecord) -> Bool {
     guard let root = ledger.root(work.unit.root) else { return false }
-    let own = catalogue.recognisedEffects(of: step)
+    let own = catalogue.recognisedEffects[step.index]
     let steps = own.isEmpty ? [step] : own
-    let names = steps.flatMap { catalogue.names[$0.index] }
-    if names.contains(where: { !rejectedWrites(of: $0, under: work.unit.root).isEmpty }) { return true }
     func isSame(_ effect: Int) -> Bool {
-      let record = ledger.effects[effect]
+      let applying = ledger.effects[effect].step
       return steps.contains { candidate in
-        candidate == record.step
-          || catalogue.names[candidate.index].contains(where: catalogue.names[record.step.index].contains)
+        candidate == applying
+          || catalogue.names[candidate.index].contains(where: catalogue.names[applying.index].contains)
       }
     }
-    // Nearly always it is among those of its name.
-    return names.contains { effects(named: $0, under: root.root).contains(where: isSame) }
-      || root.effects.contains(where: isSame)
+    func hasName(where fits: (NameID) -> Bool) -> Bool {
+      steps.contains { catalogue.names[$0.index].contains(where: fits) }
+    }
+    // Under a large root it is nearly always among those of its name.
+    let isLarge = root.effects.count > Self.longestScan
+    return isLarge && hasName { effects(named: $0, under: root.root).contains(where: isSame) }
+      || root.effects.contains(where: isSame) || hasName { !rejectedWrites(of: $0, under: work.unit.root).isEmpty }
   }
 }

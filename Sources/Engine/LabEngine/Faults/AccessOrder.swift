@@ -1,6 +1,6 @@
 import ClusterModel
 import GraphNodes
-package import MachineContract
+import MachineContract
 package import Primitives
 package import ProgressGraph
 import Simulation
@@ -16,45 +16,58 @@ package struct AccessOrder: Sendable {
     package let position: Int
   }
 
-  package enum Resource: Hashable, Sendable {
+  package enum Resource: Fingerprintable, Equatable, Sendable {
     case row(NodeID, name: NameID, value: UInt64)
     /// The admission of work to a broker or node, treated as a contested resource. Holds its first machine's id.
     case door(MachineID)
+
+    package func feed(into fingerprinter: inout Fingerprinter) {
+      switch self {
+      case .row(let node, let name, let value):
+        fingerprinter.feed(node.index << 32 | name.index)
+        fingerprinter.feed(value)
+      case .door(let machine): fingerprinter.feed(machine.index)
+      }
+    }
+  }
+
+  package struct Access: Sendable {
+    package let step: StepID
+    let outcome: RowEvent.Outcome
+
+    /// Equal for accesses with the same step and outcome.
+    package var kind: UInt64 { UInt64(step.index << 8 | Int(outcome.rawValue)) }
   }
 
   package struct Event: Sendable {
     package let resource: Resource
     /// The read or write of a database row that this event is; nil if the event is an arrival at a node or broker.
-    package let access: RowEvent?
+    package let access: Access?
     package let root: UInt64
     /// The id of the piece of work that caused this event, as in `WorkUnit.path`; 0 for a top-level trigger.
     let path: UInt64
+    /// An id of the logical thread that caused this event. Events with the same id cannot be reordered.
+    let actor: UInt64
     package let gate: Gate?
     /// The number of `hold` faults (injected delays) that had begun by this event.
     package let holds: Int
     /// False for a retry or poll after the first few. The race search skips those, as they show nothing new.
     let isNews: Bool
-    /// For a conditional write: the rows that its attempt read. A write to any of them makes the condition fail.
-    var reads: [Resource] = []
-
-    /// An id of the logical thread that caused this event. Events with the same id cannot be reordered.
-    var actor: UInt64 { access.map { UInt64($0.attempt) } ?? root.fingerprint ^ path }
+    /// True for a write that fails if a row has changed which its attempt read.
+    var isConditional = false
+    /// The position of the last read of a row that the same attempt made before this event.
+    var previousRead: Int?
 
     /// True if the event changes its resource: a row write, a row lock, or an arrival (which affects later admission).
     var changes: Bool { access.map { $0.outcome == .wrote || $0.outcome == .locked } ?? true }
-
-    func conflicts(with other: Event) -> Bool {
-      changes && (other.resource == resource || other.reads.contains(resource))
-        || other.changes && (other.resource == resource || reads.contains(other.resource))
-    }
   }
 
   private static let rounds = 3
 
   private let deployment: Deployment
   package private(set) var events: [Event] = []
-  /// The event with which each top-level trigger entered the system, by trigger id.
-  package private(set) var triggers: [UInt64: Event] = [:]
+  /// By trigger id, the position of the event with which a top-level trigger entered the system.
+  private var triggers = LookupTable<UInt64, Int>()
   /// Indexed by machine.
   private var arrivals: [Int]
   /// Indexed by `position(of:)`.
@@ -62,7 +75,8 @@ package struct AccessOrder: Sendable {
   private var repeats = LookupTable<UInt64, Int>()
   /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
   private var gates = LookupTable<UInt64, Gate>()
-  private var readRows: [UInt32: [Resource]] = [:]
+  /// By attempt, the position of its last read of a row.
+  private var lastReads = LookupTable<UInt64, Int>()
   private var holds = 0
 
   init(_ deployment: Deployment) {
@@ -70,6 +84,9 @@ package struct AccessOrder: Sendable {
     arrivals = Array(repeating: 0, count: deployment.firstReplica)
     points = Array(repeating: 0, count: 2 * deployment.graph.steps.count)
   }
+
+  /// The event with which a top-level trigger entered the system.
+  package func entry(of root: UInt64) -> Event? { triggers[root].map { events[$0] } }
 
   /// How often work has passed a point before or after a step.
   func passes(of point: FaultPoint) -> Int { Self.position(of: point).map { points[$0] } ?? 0 }
@@ -83,23 +100,41 @@ package struct AccessOrder: Sendable {
 
   /// Pairs each event with the last earlier conflicting event of every other logical thread, as indices into `events`.
   ///
-  /// - Parameter doors: the nodes and brokers upstream of a database row. Only arrivals at these can conflict.
-  package func conflicts(at doors: Set<MachineID>) -> [(earlier: Int, later: Int)] {
-    let relevant = positions(at: doors)
-    return relevant.indices.flatMap { index in
-      let later = events[relevant[index]]
-      var seen: Set<UInt64> = [later.actor]
-      return relevant[..<index].reversed()
-        .filter { events[$0].conflicts(with: later) && seen.insert(events[$0].actor).inserted }
-        .map { ($0, relevant[index]) }
+  /// - Parameter doors: indexed by machine, true upstream of a database row. Only arrivals at these can conflict.
+  package func conflicts(at doors: [Bool]) -> [(earlier: Int, later: Int)] {
+    let relevant = events.indices.filter { matters($0, at: doors) }
+    var pairs: [(earlier: Int, later: Int)] = []
+    // By logical thread, the last event that needs no further partner in it.
+    var paired = LookupTable<UInt64, Int>()
+    for (count, later) in relevant.enumerated() {
+      for index in (0..<count).reversed() {
+        let earlier = relevant[index]
+        guard events[earlier].actor != events[later].actor, disturbs(earlier, later) || disturbs(later, earlier),
+          paired.updateValue(later, forKey: events[earlier].actor) != later
+        else { continue }
+        pairs.append((earlier, later))
+      }
     }
+    return pairs
+  }
+
+  /// True if one event changes the resource of the other, or a row on which the other's condition depends.
+  private func disturbs(_ one: Int, _ other: Int) -> Bool {
+    guard events[one].changes else { return false }
+    var next: Int? = other
+    while let position = next {
+      if events[position].resource == events[one].resource { return true }
+      next = events[other].isConditional ? events[position].previousRead : nil
+    }
+    return false
   }
 
   /// A hash that is equal for runs that differ only in the order of non-conflicting events.
-  package func signature(at doors: Set<MachineID>) -> UInt64 {
-    var histories: [Resource: UInt64] = [:]
+  package func signature(at doors: [Bool]) -> UInt64 {
+    var histories = LookupTable<Resource, UInt64>()
     var sum: UInt64 = 0
-    for event in positions(at: doors).map({ events[$0] }) {
+    for position in events.indices where matters(position, at: doors) {
+      let event = events[position]
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(histories[event.resource])
       fingerprinter.feed(event.root)
@@ -112,15 +147,13 @@ package struct AccessOrder: Sendable {
     return sum
   }
 
-  /// The indices of the events whose order matters. Omits arrivals at a node that can process all of them at once.
-  private func positions(at doors: Set<MachineID>) -> [Int] {
-    events.indices.filter { position in
-      guard events[position].isNews, case .door(let door) = events[position].resource else {
-        return events[position].isNews
-      }
-      guard doors.contains(door), let node = deployment.node(at: door) else { return doors.contains(door) }
-      return deployment.graph[node].serial != nil || arrivals[door.index] > deployment.places(of: node) ?? .max
+  /// Whether the order of an event matters. That of arrivals at a node that can process all of them at once does not.
+  private func matters(_ position: Int, at doors: [Bool]) -> Bool {
+    guard events[position].isNews, case .door(let door) = events[position].resource else {
+      return events[position].isNews
     }
+    guard doors[door.index], let node = deployment.node(at: door) else { return doors[door.index] }
+    return deployment.graph[node].serial != nil || arrivals[door.index] > deployment.places(of: node) ?? .max
   }
 
   // MARK: Reading
@@ -155,11 +188,12 @@ package struct AccessOrder: Sendable {
   /// Returns the last injection point of the work that a timer resumes.
   private mutating func read(_ cause: ActionRecord<LabMachine>.Cause, at machine: MachineID) -> Gate? {
     switch cause {
-    case .timer(let timer): return gates.removeValue(forKey: Self.key(timer, machine))
+    case .timer(let timer):
+      if machine.index < deployment.firstReplica { return gates.removeValue(forKey: Self.key(timer, machine)) }
     case .work(let root, let path): arrive((root, path), at: machine)
     case .trigger(let root):
       arrive((root, 0), at: machine)
-      triggers[root] = triggers[root] ?? events.last
+      if triggers[root] == nil { triggers[root] = events.count - 1 }
     }
     return nil
   }
@@ -176,10 +210,12 @@ package struct AccessOrder: Sendable {
     let door = deployment.firstInstance(of: machine)
     arrivals[door.index] += 1
     let gate = Gate(machine: door, point: .at(.start), nth: arrivals[door.index], position: events.count)
-    let isNews = count(work.root.fingerprint ^ work.path &+ door.fingerprint)
+    let actor = work.root.fingerprint ^ work.path
+    let isNews = count(actor &+ door.fingerprint)
     events.append(
       Event(
-        resource: .door(door), access: nil, root: work.root, path: work.path, gate: gate, holds: holds, isNews: isNews))
+        resource: .door(door), access: nil, root: work.root, path: work.path, actor: actor, gate: gate, holds: holds,
+        isNews: isNews))
   }
 
   private mutating func pass(_ point: FaultPoint, at machine: MachineID) -> Gate {
@@ -188,18 +224,18 @@ package struct AccessOrder: Sendable {
       machine: deployment.firstInstance(of: machine), point: point, nth: passes(of: point), position: events.count)
   }
 
-  private mutating func note(_ access: RowEvent, behind gate: Gate?) {
-    guard let row = deployment[access.step].row else { return }
-    let unit = access.unit
+  private mutating func note(_ observed: RowEvent, behind gate: Gate?) {
+    guard let row = deployment[observed.step].row else { return }
+    let (unit, attempt) = (observed.unit, UInt64(observed.attempt))
+    let access = Access(step: observed.step, outcome: observed.outcome)
     let value = deployment.value(of: row.field, root: unit.root).packed
-    let round = unit.root.fingerprint ^ unit.path &+ UInt64(access.step.index << 8 | Int(access.outcome.rawValue))
-    var event = Event(
-      resource: .row(unit.node, name: row.name, value: value), access: access, root: unit.root, path: unit.path,
-      gate: gate,
-      holds: holds, isNews: count(round))
-    if row.isRead { readRows[access.attempt, default: []].append(event.resource) }
-    if row.isConditional { event.reads = readRows[access.attempt] ?? [] }
-    events.append(event)
+    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind)
+    let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
+    events.append(
+      Event(
+        resource: .row(unit.node, name: row.name, value: value), access: access, root: unit.root, path: unit.path,
+        actor: attempt, gate: gate, holds: holds, isNews: isNews, isConditional: row.isConditional,
+        previousRead: previousRead))
   }
 
   private mutating func count(_ round: UInt64) -> Bool {

@@ -3,6 +3,7 @@ import LabEngine
 import MachineContract
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Simulation
 
@@ -31,10 +32,10 @@ struct RaceSearch: Sendable {
   }
 
   private let setup: RunSetup
-  /// The nodes and brokers whose messages can lead to an access to a database row.
-  private let upstream: Set<MachineID>
-  /// The nodes with a step that reads or writes a database row.
-  private let owners: Set<MachineID>
+  /// Indexed by machine: true for the nodes and brokers whose messages can lead to an access to a database row.
+  private let upstream: [Bool]
+  /// Indexed by machine: true for the nodes with a step that reads or writes a database row.
+  private let owners: [Bool]
 
   /// How many snapshots of the base run are kept, at equal distances, for its other orders to continue from.
   private static let snapshots = 24
@@ -43,8 +44,12 @@ struct RaceSearch: Sendable {
     self.setup = setup
     let graph = setup.deployment.graph
     let handlers = graph.steps.filter { $0.row != nil }.map(\.handler)
-    owners = Set(handlers.map { setup.deployment.machine(of: graph[$0].node) })
-    upstream = Set(
+    func marking(_ machines: [MachineID]) -> [Bool] {
+      let marked = Set(machines)
+      return (0..<setup.deployment.firstReplica).map { marked.contains(MachineID($0)) }
+    }
+    owners = marking(handlers.map { setup.deployment.machine(of: graph[$0].node) })
+    upstream = marking(
       GraphIndex(graph).flow().reversed.reached(from: handlers.map(\.index)).compactMap { vertex in
         let channel = vertex - graph.handlers.count
         return channel < 0
@@ -52,20 +57,47 @@ struct RaceSearch: Sendable {
       })
   }
 
+  /// A `hold` fault as a plain value. Most reversals are duplicates or beyond the bounds, and never become a `Fault`.
+  private struct Hold: Equatable, Sendable {
+    let target: FaultTarget
+    let point: FaultPoint
+    let nth: Int
+    let until: StepID?
+    let times: Int
+
+    var fault: Fault { Fault(kind: .hold(target, until: until, times: times), point: point, nth: nth, text: "") }
+  }
+
+  /// The holds of a schedule, as the key of a table.
+  private struct Plan: Fingerprintable, Equatable {
+    let holds: [Hold]
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      for hold in holds {
+        if case .node(let node) = hold.target { fingerprinter.feed(node) }
+        if case .before(.step(let step)) = hold.point { fingerprinter.feed(step) }
+        if case .after(.step(let step)) = hold.point { fingerprinter.feed(step) }
+        fingerprinter.feed(hold.until)
+        fingerprinter.feed(hold.nth << 32 | hold.times)
+      }
+    }
+  }
+
   /// The delays (`hold` faults) that force one interleaving.
   private struct Schedule: Sendable {
     /// The injected delays (`hold` faults) of this interleaving, in the order in which they begin.
-    var holds: [Fault] = []
+    var holds: [Hold] = []
     /// Other `hold` faults to try if the last of `holds` ends before the event that it waits for. They delay the
     /// trigger itself, because work that waits for a deadline (a redelivery) can overtake only an unstarted trigger.
-    var fallback: [Fault]?
+    var fallback: [Hold]?
   }
 
   private struct Trial: Sendable {
+    /// Nil for the run without further holds, which has been judged before.
     var run: SearchTally.Run?
     var isComplete = false
     var order: UInt64 = 0
-    var outcomes: [[Int]] = []
+    var outcomes: [UInt64] = []
     /// Computes the schedules that each swap two conflicting events of this run. Lazy, as most runs are duplicates.
     var reversals: @Sendable () -> [Schedule] = { [] }
     var isOvertaken = false
@@ -77,7 +109,8 @@ struct RaceSearch: Sendable {
     -> Result
   {
     var result = Result(tally: SearchTally(setup.deployment.graph))
-    var (orders, outcomes, planned) = (Set<UInt64>(), Set<[Int]>(), Set<[Fault]>())
+    var (orders, outcomes) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
+    var planned = LookupTable<Plan, Bool>()
     var (level, depth, runs) = ([Schedule()], 0, 0)
     let snapshots = snapshots(of: base, pace: pace)
     while !level.isEmpty {
@@ -94,22 +127,24 @@ struct RaceSearch: Sendable {
         level = []
         for (position, (schedule, trial)) in zip(batch, trials).enumerated() {
           runs += 1
-          guard trial.isComplete, var run = trial.run else {
+          guard trial.isComplete else {
             result.tally.isComplete = false
             result.tally.omissions.add(.bound, count: batch.count - position + level.count + next.count)
             return result
           }
-          run.ranks.append(FaultMenu.Rank(.hold, depth, nth: runs))
-          if depth > 0 { result.tally.take(run) }
+          if var run = trial.run {
+            run.ranks.append(FaultMenu.Rank(.hold, depth, nth: runs))
+            result.tally.take(run)
+          }
           result.tally.coverage.merge(trial.coverage)
-          if trial.outcomes.count(where: { outcomes.insert($0).inserted }) > 0, depth > 0 {
+          if trial.outcomes.count(where: { outcomes.insert($0) }) > 0, depth > 0 {
             result.newPaths.append(named(schedule.holds))
           }
-          if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(holds).inserted {
+          if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(Plan(holds: holds)) {
             level.append(Schedule(holds: holds))
           }
-          guard orders.insert(trial.order).inserted else { continue }
-          next += trial.reversals().filter { planned.insert($0.holds).inserted }
+          guard orders.insert(trial.order) else { continue }
+          next += trial.reversals().filter { planned.insert(Plan(holds: $0.holds)) }
         }
       }
       (level, depth) = (next, depth + 1)
@@ -126,24 +161,28 @@ struct RaceSearch: Sendable {
     }
   }
 
-  private func attempt(_ holds: [Fault], on base: SearchTally.Run, from snapshots: [OrderedRun], pace: () -> Pace)
+  private func attempt(_ holds: [Hold], on base: SearchTally.Run, from snapshots: [OrderedRun], pace: () -> Pace)
     -> Trial
   {
     // A run asks only every few hundred actions, and the rest of this one may be shorter.
     guard pace() == .goOn else { return Trial(coverage: SearchCoverage(setup.deployment.graph)) }
-    var resumed = OrderedRun.resuming(snapshots, under: holds)
+    var resumed = OrderedRun.resuming(snapshots, under: holds.map { $0.fault })
     resumed.finish(pace: pace)
     let run = resumed.execution
     let order = resumed.order
     var trial = Trial(isComplete: run.isComplete, coverage: run.coverage)
     guard run.isComplete else { return trial }
-    var judged = base
-    (judged.judgement, judged.faults, judged.steps) = (run.judgement, base.faults + named(holds), run.simulator.steps)
-    trial.run = judged
+    if !holds.isEmpty {
+      var judged = base
+      (judged.judgement, judged.steps) = (run.judgement, run.simulator.steps)
+      // The tally keeps the faults of a run only for a violation, so no other run needs their text.
+      judged.faults += judged.judgement.hasViolation ? named(holds) : holds.map { $0.fault }
+      trial.run = judged
+    }
     // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
     // Swapping the two triggers counts as a new order: it needs other delays, and so leads to other event swaps.
     trial.order = order.signature(at: owners)
-    trial.outcomes = order.events.compactMap { $0.access.map { [$0.step.index, Int($0.outcome.rawValue)] } }
+    trial.outcomes = order.events.compactMap { $0.access?.kind }
     trial.isOvertaken = run.simulator.isLastHoldOvertaken
     let inherited = base.faults.count(where: \.kind.isHold)
     trial.reversals = { reversals(in: order, holds: holds, behind: inherited) }
@@ -155,9 +194,9 @@ struct RaceSearch: Sendable {
   /// For each pair of conflicting events, the `hold` faults that delay the earlier event until after the later one.
   ///
   /// - Parameter inherited: how many `hold` faults the run already had before the race search added `holds`.
-  private func reversals(in order: AccessOrder, holds: [Fault], behind inherited: Int) -> [Schedule] {
+  private func reversals(in order: AccessOrder, holds: [Hold], behind inherited: Int) -> [Schedule] {
     order.conflicts(at: upstream).compactMap { conflict in
-      func holding(_ event: AccessOrder.Event) -> [Fault]? {
+      func holding(_ event: AccessOrder.Event) -> [Hold]? {
         guard let gate = event.gate else { return nil }
         let hold = hold(at: gate, reversing: conflict, in: order)
         // Keep the `hold` faults that began before this event, so that the new run is identical up to the event.
@@ -168,13 +207,13 @@ struct RaceSearch: Sendable {
         return kept
       }
       let (first, second) = (order.events[conflict.earlier], order.events[conflict.later])
-      let trigger = first.access != nil && first.root != second.root ? order.triggers[first.root] : nil
+      let trigger = first.access != nil && first.root != second.root ? order.entry(of: first.root) : nil
       return holding(first).map { Schedule(holds: $0, fallback: trigger.flatMap(holding)) }
     }
   }
 
   private func hold(at gate: AccessOrder.Gate, reversing conflict: (earlier: Int, later: Int), in order: AccessOrder)
-    -> Fault
+    -> Hold
   {
     let goal = order.events[conflict.later]
     let times = (gate.position...conflict.later).count { position in
@@ -182,12 +221,16 @@ struct RaceSearch: Sendable {
       return position != conflict.earlier && other.access?.step == goal.access?.step
         && (goal.access != nil || other.resource == goal.resource)
     }
-    let kind = FaultKind.hold(setup.menu.end(gate.machine), until: goal.access?.step, times: times)
-    return Fault(kind: kind, point: gate.point, nth: gate.nth, text: "")
+    return Hold(
+      target: setup.menu.end(gate.machine), point: gate.point, nth: gate.nth, until: goal.access?.step, times: times)
   }
 
-  /// Most reversals are duplicates or beyond the bounds, so a hold gets its text only when it is run.
-  private func named(_ holds: [Fault]) -> [Fault] {
-    holds.map { setup.menu.offer($0.kind, $0.point, $0.nth, .init(.hold, 0)).fault }
+  private func named(_ holds: [Hold]) -> [Fault] {
+    holds.map { setup.menu.offer($0.fault.kind, $0.point, $0.nth, .init(.hold, 0)).fault }
   }
+}
+
+extension LookupTable where Value == Bool {
+  /// Returns true if the key is new.
+  fileprivate mutating func insert(_ key: Key) -> Bool { updateValue(true, forKey: key) == nil }
 }

@@ -45,12 +45,16 @@ public protocol Model: Sendable {
   func environmentReads(_ event: Event<M>) -> Bool
   func historyReads(_ event: Event<M>) -> Bool
 
+  /// False if `record` ignores its cluster, so that the search need not build one. The default is true.
+  var recordsMachines: Bool { get }
+
   /// Hashes every field of a machine's state that `record` reads.
   func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter)
 }
 
 extension Model {
   public var lateAnswers: Int? { nil }
+  public var recordsMachines: Bool { true }
   public func isAnswer(_ message: M.Message) -> Bool { false }
 }
 

@@ -44,7 +44,7 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
     case arrival(number: Int)
   }
 
-  fileprivate struct Entry: Equatable, Sendable {
+  fileprivate struct Entry: Sendable {
     let machine: MachineID
     let kind: Kind
     /// Microseconds from now; 0 for what takes no time and comes among the messages.
@@ -68,6 +68,13 @@ public struct PatientClock<M: Machine>: Equatable, Sendable {
     entries = arrivals.enumerated().map { number, arrival in
       Entry(machine: arrival.1, kind: .arrival(number: number), remaining: isUntimed ? 0 : arrival.0.microseconds)
     }
+  }
+
+  /// Written out, because the `==` of an array of entries is not specialized for the machine.
+  public static func == (left: Self, right: Self) -> Bool {
+    (left.restart, left.isUntimed, left.entries.count) == (right.restart, right.isUntimed, right.entries.count)
+      && left.entries.indices.allSatisfy { left.entries[$0].isSame(as: right.entries[$0]) }
+      && left.operations == right.operations
   }
 
   public func agenda(_ cluster: Cluster<M>) -> Agenda {
@@ -187,6 +194,10 @@ extension PatientClock.Entry {
     case .expiry: false
     case .restart, .arrival: true
     }
+  }
+
+  fileprivate func isSame(as other: Self) -> Bool {
+    machine == other.machine && remaining == other.remaining && kind == other.kind
   }
 
   fileprivate mutating func pass(_ time: Int64) { remaining -= min(remaining, time) }

@@ -126,5 +126,6 @@ struct GraphRules: Model {
 
   func environmentReads(_ event: Event<M>) -> Bool { PatientClock.reads(event) }
   func historyReads(_ event: Event<M>) -> Bool { WorkHistory.reads(event) }
+  var recordsMachines: Bool { false }
   func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) {}
 }

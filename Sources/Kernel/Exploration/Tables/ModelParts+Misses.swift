@@ -32,8 +32,7 @@ extension ModelParts {
     let own = input.verb == .other ? [] : [input.number]
     var others = mustBeLocal ? [] : row.cells.filter(PartRow.isPart)
     if let position = others.firstIndex(where: own.contains) { others.remove(at: position) }
-    let before = cluster(links: row.links, inFlight: own + others) { row.slots[$0] }
-    var after = before
+    var after = cluster(links: row.links, inFlight: own + others) { row.slots[$0] }
     var scratch = scratches.withLock { $0.popLast() } ?? Cluster<M>.Scratch()
     defer { scratches.withLock { $0.append(scratch) } }
     guard let isLocal = after.applyTellingLocality(action(for: input), into: &scratch) else { return Step.impossible }
@@ -41,7 +40,7 @@ extension ModelParts {
     var changes: [(machine: Int, slot: UInt32)] = []
     for machine in row.slots.indices {
       let slot = after.slots.shared(at: machine)
-      if !slot.isIdentical(to: before.slots.shared(at: machine)) {
+      if !slot.isIdentical(to: slots.values[tables.parts[row.slots[machine]].value]) {
         changes.append((machine, number(of: slot, at: machine)))
       }
     }
@@ -55,9 +54,8 @@ extension ModelParts {
   }
 
   private func history(after step: Step, paying cost: UInt32, from row: PartRow) -> UInt32 {
-    let cluster = cluster(links: step.links, inFlight: []) { machine in
-      step.changes.first { $0.machine == machine }?.slot ?? row.slots[machine]
-    }
+    func slot(of machine: Int) -> UInt32 { step.changes.first { $0.machine == machine }?.slot ?? row.slots[machine] }
+    let cluster = origin.model.recordsMachines ? cluster(links: step.links, inFlight: [], slot: slot) : origin.cluster
     let before = tables.parts[row.history].value
     var history = histories.values[before]
     origin.model.record(events(numbered: step.historyEvents), paying: self.cost(cost), cluster, in: &history)

@@ -76,12 +76,12 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   func number(of shared: SlotTable<M>.Shared, at machine: Int) -> UInt32 {
     // A crashed machine's fingerprint omits its memory. Many states differ only there, so hash it to avoid collisions.
-    let slot = shared.slot
-    let former = slot.status == .up ? 0 : slot.machine.fingerprint
-    let hash = slot.fingerprint &+ former &+ UInt64(machine)
+    let former = shared.slot.status == .up ? 0 : shared.slot.machine.fingerprint
+    let hash = shared.slot.fingerprint &+ former &+ UInt64(machine)
     return slots.number(
-      of: shared, hash: hash, isSame: { known, _ in known.slot.behaves(like: slot) },
+      of: shared, hash: hash, isSame: { known, _ in known.slot.behaves(like: shared.slot) },
       make: { value in
+        let slot = shared.slot
         var part = part(.slot, value) {
           $0.feed(MachineID(machine))
           $0.feed(slot)

@@ -6,13 +6,13 @@ import ProgressGraph
 struct Design: Sendable {
   let graph: Graph
   let index: GraphIndex
-  let coupling: CouplingReport
+  let coupling: RuleMetrics
   /// By handler: why one trigger can start it twice; nil where nothing does.
   private(set) var repetitions: [Repetition?] = []
 
   init(_ graph: Graph) {
     self.graph = graph
-    coupling = CouplingReport(graph)
+    coupling = RuleMetrics(graph)
     index = coupling.wiring.index
     repetitions = findRepetitions()
   }

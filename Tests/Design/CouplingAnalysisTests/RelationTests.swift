@@ -22,6 +22,19 @@ import Testing
     }
   }
 
+  @Test(arguments: seeds) func `the rules read the metrics of the report`(seed: UInt64) throws {
+    let report = try coupling(RandomDesign(seed: seed).yaml)
+    let rules = RuleMetrics(report.graph)
+    let metrics: [any CouplingMetric] = [
+      rules.roots, rules.cycles, rules.depth, rules.slowest, rules.retries, rules.orchestrators, rules.singlePoints,
+      rules.coupling, rules.availability, rules.tracking,
+    ]
+    for metric in metrics {
+      let same = try #require(report.metrics.first { type(of: $0) == type(of: metric) })
+      #expect(metric.value(in: report.graph) == same.value(in: report.graph))
+    }
+  }
+
   @Test(arguments: seeds) func `counts made in bands are the sizes of the sets`(seed: UInt64) throws {
     let report = try coupling(RandomDesign(seed: seed).yaml)
     for node in report.graph.nodeIDs {

@@ -37,8 +37,8 @@ enum UnattainableAvailability: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     guard let budget = graph.budgets.first(where: { $0.metric == "availability" }),
-      let lowest = design.coupling.availability.lowest, let weakest = design.coupling.availability.weakest,
-      lowest < budget.limit
+      case let availability = design.coupling.availability, let lowest = availability.lowest,
+      let weakest = availability.weakest, lowest < budget.limit
     else { return [] }
     let needed = design.coupling.coupling.needed(by: weakest)
     return [

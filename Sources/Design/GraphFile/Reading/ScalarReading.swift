@@ -8,9 +8,15 @@ typealias ScalarProblem = Spelling.Problem
 /// counts, dates.
 enum ScalarReading {
   static func duration(_ text: String) -> Result<SimDuration, ScalarProblem> {
-    Result { () throws(ScalarProblem) in try TypedDuration(text) }
-      .flatMap { $0.canonical == text ? .success($0.length) : .failure(.otherType) }
+    typedDuration(text).flatMap { $0.canonical == text ? .success($0.length) : .failure(.otherType) }
   }
+
+  /// A duration in any spelling.
+  static func typedDuration(_ text: String) -> Result<TypedDuration, ScalarProblem> {
+    durations.value(for: text) { Result { () throws(ScalarProblem) in try TypedDuration(text) } }
+  }
+
+  private static let durations = TextCache<Result<TypedDuration, ScalarProblem>>()
 
   static func latency(_ text: String) -> Result<DurationRange, ScalarProblem> {
     if text.first == "~" {
@@ -42,10 +48,10 @@ enum ScalarReading {
     let isNegative = text.first == "-"
     let digits = isNegative ? text.dropFirst() : text[...]
     guard !digits.isEmpty, digits.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else { return .failure(.otherType) }
-    let bounds =
-      range.upperBound == .max
-      ? "at least \(range.lowerBound)" : "between \(range.lowerBound) and \(range.upperBound)"
     guard let number = Int(text), range.contains(number) else {
+      let bounds =
+        range.upperBound == .max
+        ? "at least \(range.lowerBound)" : "between \(range.lowerBound) and \(range.upperBound)"
       return .failure(.outOfRange("the number must be \(bounds)"))
     }
     return .success(number)

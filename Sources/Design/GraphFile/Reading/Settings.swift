@@ -5,7 +5,7 @@ import Primitives
 struct Settings {
   /// The settings that the graph file states explicitly. Only these have a source location for a diagnostic.
   var written = Item.noKeys
-  var system: RealSystem?
+  @Boxed var system: RealSystem? = nil
   var defaults = Item.noKeys
 
   subscript(key: String) -> Item? { written[key] ?? defaults[key] }

@@ -92,7 +92,12 @@ struct Defaults: ExpressibleByStringInterpolation, Sendable {
 
   /// The defaults, parsed on demand since few files need them. Their locations are in no file: never report them.
   var item: Item {
-    if text.isEmpty { return .noKeys }
+    text.isEmpty ? .noKeys : Self.items.value(for: text, make: parse)
+  }
+
+  private static let items = TextCache<Item>()
+
+  private func parse() -> Item {
     var findings = Findings(source: TextGuard.clean(Array("{\(text)}".utf8), file: "defaults").0)
     guard let item = YamlDocument.read(&findings) else { preconditionFailure("the defaults `\(text)` are not YAML") }
     return item
@@ -104,12 +109,6 @@ extension Item {
 
   /// True if the node's engine runs a declarative state machine, as Step Functions does, instead of user code.
   package var isStateMachine: Bool { RealSystem.engine(of: self)?.defaults.item["managed"]?.text == "true" }
-
-  /// This map, with missing keys taken from `defaults`.
-  func over(_ defaults: Item?) -> Item {
-    guard let further = defaults?.pairs else { return self }
-    return Item(content: .map((pairs ?? []) + further.filter { self[$0.name] == nil }), place: place)
-  }
 }
 
 extension Findings {

@@ -10,24 +10,13 @@ import Text
 /// reports them.
 struct Respelling {
   /// The names defined in the file, which keep their spelling: `wait: 2 days` is a timer unless that names a signal.
-  private var names: Set<String> = []
+  private let names: Set<String>
 
   static func canonical(_ document: Item, as shape: Shape) -> Item {
-    var respelling = Respelling()
-    respelling.collectNames(in: document)
-    return respelling.item(document, shape)
+    Respelling(names: document.names(alsoUnder: namingKeys, skipping: "scenarios")).item(document, shape)
   }
 
   private static let namingKeys: Set = ["signal", "reply_to", "send", "publish"]
-
-  private mutating func collectNames(in item: Item) {
-    for element in item.elements ?? [] { collectNames(in: element) }
-    for pair in item.pairs ?? [] where pair.name != "scenarios" {
-      names.insert(pair.name)
-      if Self.namingKeys.contains(pair.name), let name = pair.value.text { names.insert(name) }
-      collectNames(in: pair.value)
-    }
-  }
 
   // MARK: Collections
 
@@ -36,8 +25,8 @@ struct Respelling {
     case nil: item
     case .scalar(let forms): scalar(item, forms)
     case .list(let element, _, _): item.elements == nil ? item : item.mapChildren { self.item($0, element) }
-    case .names(_, let value, _): map(item) { _ in value }
-    case .table(let table): map(item) { table.key($0)?.shape }
+    case .names(_, let value, _): item.mapValues { self.item($1, value) }
+    case .table(let table): item.mapValues { self.item($1, table.key($0)?.shape) }
     case .variants(let variants): self.item(item, table(of: item, among: variants).map(Shape.table))
     case .mixed(let forms, let list, let map):
       self.item(item, item.pairs != nil ? map : item.elements != nil ? list : forms.map(Shape.scalar))
@@ -46,21 +35,16 @@ struct Respelling {
     }
   }
 
-  private func map(_ map: Item, shape: (String) -> Shape?) -> Item {
-    guard let pairs = map.pairs else { return map }
-    return map.map(pairs: pairs.map { Pair(key: $0.key, value: item($0.value, shape($0.name))) })
-  }
-
   private func table(of item: Item, among variants: Variants) -> Table? {
     switch variants.discriminator {
     case .presence:
-      let keys = (item.pairs ?? []).map(\.name)
+      guard let pairs = item.pairs, !pairs.isEmpty else { return nil }
+      for pair in pairs {
+        if let table = variants.table(pair.name) { return table }
+      }
       // If the step's verb is misspelt, use the nearest known verb, so that the step's other values are still checked.
       var guess = NearestName()
-      let verb =
-        keys.first { variants.table($0) != nil }
-        ?? keys.first.flatMap { guess.nearest(to: $0, among: variants.tables.map(\.name)) }
-      return verb.flatMap(variants.table)
+      return guess.nearest(to: pairs[0].name, among: variants.tables.map(\.name)).flatMap(variants.table)
     case .value(let key):
       let word = item[key]?.text ?? variants.impliedVariant(of: item)
       return word.flatMap { Spelling.word($0, among: variants.tables.map(\.name)) }.flatMap(variants.table)
@@ -93,7 +77,7 @@ extension Shape.Scalar {
     case .flag: Spelling.flag(text).map(String.init)
     case .count: try Spelling.wholeNumber(text)
     case .number: try Spelling.decimal(text)
-    case .duration: try TypedDuration(text).canonical
+    case .duration: try ScalarReading.typedDuration(text).get().canonical
     case .latency: try Self.latency(Spelling.trimmed(text))
     case .percentage: try Self.percentage(Spelling.trimmed(text))
     case .word(let words): Spelling.word(text, among: words)

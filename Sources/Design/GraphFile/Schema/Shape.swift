@@ -74,11 +74,13 @@ struct Table: Sendable {
   /// What the table describes, with its article: "a node".
   let noun: String
   let keys: [Key]
+  let requiredNames: [String]
   private let positions: [String: Int]
 
   init(_ noun: String, _ keys: [Key]) {
     self.noun = noun
     self.keys = keys
+    requiredNames = keys.filter(\.isRequired).map(\.name)
     positions = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ($0.element.name, $0.offset) })
   }
 
@@ -98,11 +100,21 @@ struct Variants: Sendable {
   /// In the order of the documentation.
   let tables: [(name: String, table: Table)]
   /// A key that can stand in for the discriminator, and the variant that each of its values implies.
-  var substitute: (key: String, variant: @Sendable (String) -> String?)?
+  let substitute: Substitute?
+  private let tablesByName: [String: Table]
+
+  typealias Substitute = (key: String, variant: @Sendable (String) -> String?)
+
+  init(
+    noun: String, discriminator: Discriminator, tables: [(name: String, table: Table)], substitute: Substitute? = nil
+  ) {
+    (self.noun, self.discriminator, self.tables, self.substitute) = (noun, discriminator, tables, substitute)
+    tablesByName = Dictionary(tables.map { ($0.name, $0.table) }) { first, _ in first }
+  }
 
   func impliedVariant(of item: Item) -> String? { substitute.flatMap { item[$0.key]?.text.flatMap($0.variant) } }
 
-  func table(_ name: String) -> Table? { tables.first { $0.name == name }?.table }
+  func table(_ name: String) -> Table? { tablesByName[name] }
 }
 
 extension Shape {

@@ -69,11 +69,11 @@ extension Findings {
         unknownKey(pair, in: table, elsewhere: elsewhere)
       }
     }
-    for required in table.keys where required.isRequired && !pairs.contains(where: { $0.name == required.name }) {
+    for required in table.requiredNames where !pairs.contains(where: { $0.name == required }) {
       let isUnknownHere = pairs.contains { table.key($0.name) == nil }
       // A misspelt key is one mistake, not two.
       if isUnknownHere, elsewhere == nil { continue }
-      error(.missingKey, at: key ?? item, "\(table.noun) needs `\(required.name)`")
+      error(.missingKey, at: key ?? item, "\(table.noun) needs `\(required)`")
     }
   }
 
@@ -218,7 +218,11 @@ extension Findings {
     var form = forms[0]
     for candidate in forms where best == .otherType {
       // Respelling has recognised it, though not as this form: `wait: 2 months` beside a signal of that name.
-      if item.typed != nil, forms.contains(where: isName), misspelling(text, candidate) != .otherType { continue }
+      if !isName(candidate), item.typed != nil, forms.contains(where: isName),
+        misspelling(text, candidate) != .otherType
+      {
+        continue
+      }
       // A text that is nearly one form is that form misspelt, even where another form would take it as a name.
       guard let problem = verdict(item, text, candidate) else { return }
       (best, form) = (problem == .otherType ? misspelling(text, candidate) : problem, candidate)

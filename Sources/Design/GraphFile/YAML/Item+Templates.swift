@@ -46,11 +46,6 @@ extension Item {
     return copy
   }
 
-  package func mapChildren(_ change: (Item) -> Item) -> Item {
-    pairs.map { map(pairs: $0.map { Pair(key: $0.key, value: change($0.value)) }) }
-      ?? elements.map { list($0.map(change)) } ?? self
-  }
-
   /// Sets a key of this map. A nil value has no effect.
   package mutating func set(_ key: String, _ value: Item?) {
     guard let value else { return }

@@ -53,6 +53,7 @@ package struct YamlDocument {
   private mutating func read() -> Item? {
     do {
       guard let root = try YamlParser.document(in: source.bytes, hasDecimalCommas: !isForeign) else { return empty() }
+      if let plain = root.plainTree { return plain }
       let document = item(root, depth: 0).item
       // What is left of a bomb says nothing about the design.
       return expanded > Self.maximumExpandedAliases ? nil : document

@@ -1,0 +1,59 @@
+/// Passes over every value of a document. They are in this optimized module because each draft of a design takes them.
+extension Item {
+  /// This tree without the byte ranges and styles of its collections. Nil if it needs more than that to be read: it has
+  /// a tag, an anchor, an alias, a merge key, a repeated key, or a key that is not a scalar.
+  package var plainTree: Item? {
+    guard notation == nil, !isAlias else { return nil }
+    switch content {
+    case .empty, .faulty, .scalar: return self
+    case .list(var elements):
+      for position in elements.indices {
+        guard let element = elements[position].plainTree else { return nil }
+        elements[position] = element
+      }
+      return Item(content: .list(elements), place: place)
+    case .map(var pairs):
+      var names = Set<String>(minimumCapacity: pairs.count)
+      for position in pairs.indices {
+        guard let name = pairs[position].key.plainTree?.text, name != "<<", names.insert(name).inserted,
+          let value = pairs[position].value.plainTree
+        else { return nil }
+        pairs[position].value = value
+      }
+      return Item(content: .map(pairs), place: place)
+    }
+  }
+
+  /// The keys at any depth, and the scalars under `namingKeys`. Leaves out each `skipped` key and its value.
+  package func names(alsoUnder namingKeys: Set<String>, skipping skipped: String) -> Set<String> {
+    var names: Set<String> = []
+    func collect(in item: Item) {
+      for element in item.elements ?? [] { collect(in: element) }
+      for pair in item.pairs ?? [] where pair.name != skipped {
+        names.insert(pair.name)
+        if let name = pair.value.text, namingKeys.contains(pair.name) { names.insert(name) }
+        collect(in: pair.value)
+      }
+    }
+    collect(in: self)
+    return names
+  }
+
+  /// Changes each value of a map, given its key. Any other item stays as it is.
+  package func mapValues(_ change: (String, Item) -> Item) -> Item {
+    guard let pairs else { return self }
+    let changed = pairs.map { Pair(key: $0.key, value: change($0.name, $0.value)) }
+    return Item(content: .map(changed), place: place, origin: origin)
+  }
+
+  package func mapChildren(_ change: (Item) -> Item) -> Item {
+    guard let elements else { return mapValues { change($1) } }
+    return Item(content: .list(elements.map(change)), place: place, origin: origin)
+  }
+
+  /// This map, with missing keys taken from `defaults`.
+  package func over(_ defaults: Item?) -> Item {
+    guard let further = defaults?.pairs else { return self }
+    return Item(content: .map((pairs ?? []) + further.filter { self[$0.name] == nil }), place: place)
+  }
+}

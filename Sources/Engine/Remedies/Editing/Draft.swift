@@ -24,6 +24,8 @@ struct Draft: Sendable {
   }
 
   var bytes: [UInt8] { text.bytes }
+  /// Equal for drafts with the same text.
+  var key: YamlText.Key { text.key }
   var size: Int { changes.reduce(0) { $0 + $1.size } }
 
   var patch: FilePatch {
@@ -53,7 +55,7 @@ struct Draft: Sendable {
 
   /// Returns the design with these text operations applied; nil if they change nothing, fail, or make it invalid.
   func performing(_ operations: [Change.Operation]) -> Draft? {
-    guard let next = editing(operations), next.bytes != bytes else { return nil }
+    guard let next = editing(operations), next.key != key else { return nil }
     return next.reloaded.flatMap { $0.graph == graph ? nil : $0 }
   }
 
@@ -66,7 +68,7 @@ struct Draft: Sendable {
   }
 
   private func load() -> LoadedGraph {
-    parsed.design(for: bytes) { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
+    parsed.design(for: key) { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
   }
 
   /// Applies edits that only set keys, and parses the text once at the end. Nil if they must be applied one by one.
@@ -74,7 +76,7 @@ struct Draft: Sendable {
     var next = self
     for change in settings {
       guard let edited = next.editing(change.operations) else { return nil }
-      let isNew = edited.bytes != next.bytes
+      let isNew = edited.key != next.key
       next = edited
       if isNew { next.changes.append(change) }
     }

@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import Documents
 import GraphFile
 import LabEngine
 import Primitives
@@ -44,12 +45,15 @@ final class CheckGoal: Goal {
   /// The long scenarios that quick checks omit, until a full check of an edited design fails in them.
   private(set) var deferred: Set<String> = []
   /// The reports of quick checks, cached by design text. Cleared when the quick checks gain a fault (`witnesses`).
-  private var reports: [[UInt8]: GraphReport] = [:]
+  private var reports: [YamlText.Key: GraphReport] = [:]
+  /// The reports of the design rules alone, cached by design text.
+  private var lintReports: [YamlText.Key: GraphReport] = [:]
   /// The texts of the edited designs whose quick check took too long. For look-up only.
-  private var abandoned: Set<[UInt8]> = []
+  private var abandoned: Set<YamlText.Key> = []
 
   /// The number of actions from which a scenario costs more than the rest of a quick check.
   private static let longScenario = 20_000
+  private static let mostLintReports = 1_024
 
   init(_ request: FixRequest, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace) {
     (self.request, self.crew, self.pace) = (request, crew, pace)
@@ -90,13 +94,16 @@ final class CheckGoal: Goal {
 
   func linted(_ draft: Draft) -> CheckTrial {
     _ = commit(runs: 0)
-    return trial(draft, Lab.lint(draft.loaded, request.rules), isWhole: false)
+    let report = lintReports[draft.key] ?? Lab.lint(draft.loaded, request.rules)
+    if lintReports.count == Self.mostLintReports { lintReports = [:] }
+    lintReports[draft.key] = report
+    return trial(draft, report, isWhole: false)
   }
 
   /// Checks edited designs against the rules, scenarios and known failing faults only. Returns none if cancelled,
   /// because a truncated check would seem to find fewer defects.
   func quickly(_ all: [Draft]) -> [CheckTrial] {
-    let unknown = all.filter { reports[$0.bytes] == nil && !abandoned.contains($0.bytes) }
+    let unknown = all.filter { reports[$0.key] == nil && !abandoned.contains($0.key) }
     var options = options(for: all.first)
     (options.onlySites, options.omittedScenarios) = (witnesses, deferred)
     let found = crew.map(unknown.count) { [options, runs, pace, request] position in
@@ -108,9 +115,9 @@ final class CheckGoal: Goal {
     }
     guard commit(runs: found.reduce(0) { $0 + $1.report.runs }, drafts: found.count) else { return [] }
     for (draft, (report, isTooLong)) in zip(unknown, found) {
-      if isTooLong { abandoned.insert(draft.bytes) } else { reports[draft.bytes] = report }
+      if isTooLong { abandoned.insert(draft.key) } else { reports[draft.key] = report }
     }
-    return all.compactMap { draft in reports[draft.bytes].map { trial(draft, $0, isWhole: false) } }
+    return all.compactMap { draft in reports[draft.key].map { trial(draft, $0, isWhole: false) } }
   }
 
   /// Runs the full check, as `headway check` does; nil if it was cancelled.

@@ -74,10 +74,10 @@ struct RepairSearch<Target: Goal> {
   /// that fixes a loss but duplicates a charge is right once the charge has a `key`.
   private mutating func improve(_ trial: Result, against problem: Result.Problem, detours: Int) -> Result? {
     // Build the edited designs lazily, because each costs a parse and checking may stop at the first success.
-    var (proposals, seen) = (goal.proposals(against: problem, in: trial).makeIterator(), Set([trial.draft.bytes]))
+    var (proposals, seen) = (goal.proposals(against: problem, in: trial).makeIterator(), Set([trial.draft.key]))
     let drafts = AnyIterator { [goal] in
       while !goal.isStopped, let draft = proposals.next().map(trial.draft.making) {
-        if seen.insert(draft.bytes).inserted { return draft }
+        if seen.insert(draft.key).inserted { return draft }
       }
       return Draft?.none
     }

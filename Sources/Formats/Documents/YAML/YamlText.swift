@@ -13,8 +13,15 @@ package struct YamlText: Sendable {
   package init(_ bytes: [UInt8]) throws(NoPlace) {
     guard let root = try? YamlParser.document(in: bytes, hasDecimalCommas: true) else { throw NoPlace() }
     var anchors: [String: Item] = [:]
-    (self.bytes, self.root) = (bytes, root.resolvingAliases(&anchors))
+    (self.bytes, self.root) = (bytes, bytes.contains(UInt8(ascii: "&")) ? root.resolvingAliases(&anchors) : root)
   }
+
+  /// The bytes as a key. Unoptimized callers would hash and compare a bare array one generic call per byte.
+  package struct Key: Hashable, Sendable {
+    package let bytes: [UInt8]
+  }
+
+  package var key: Key { Key(bytes: bytes) }
 
   /// Replaces non-overlapping ranges, given in text order. Comments inside a range move to their own lines above it.
   mutating func splice(_ changes: [(range: Range<Int>, text: String)]) throws(NoPlace) {

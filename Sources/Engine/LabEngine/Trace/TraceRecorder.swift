@@ -13,6 +13,7 @@ package struct TraceRecorder: Sendable {
   /// The number of earlier events that `takeEvents` has removed.
   private(set) var taken = 0
   private(set) var translator: EventTranslator
+  private let linksCauses: Bool
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
   /// The origins of timers and open choices, which a machine numbers in one sequence.
   private var originOfTimer = LookupTable<TimerKey, Int>()
@@ -26,7 +27,11 @@ package struct TraceRecorder: Sendable {
     func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(machine.index << 32 | Int(generation)) }
   }
 
-  package init(_ deployment: Deployment) { translator = EventTranslator(deployment) }
+  /// - Parameter linksCauses: false to leave out the causes, and the `duplicated` events, which depend on them.
+  package init(_ deployment: Deployment, linksCauses: Bool = true) {
+    translator = EventTranslator(deployment)
+    self.linksCauses = linksCauses
+  }
 
   /// Records the events of one action, and those of the faults injected with it.
   ///
@@ -44,7 +49,7 @@ package struct TraceRecorder: Sendable {
     for interference in interferences where interference.envelope == nil {
       append(translator.event(for: interference), at: interference.instant, cause: nil)
     }
-    let cause = cause(of: action, happened)
+    let cause = linksCauses ? cause(of: action, happened) : nil
     let first = events.count
     append(translator.event(for: action), at: time, cause: cause)
     // The cluster sees just another message: only the action shows that it is a duplicate.
@@ -53,7 +58,7 @@ package struct TraceRecorder: Sendable {
       var traced = translator.event(for: event)
       if !owners.isEmpty { traced?.owner = owners[position] }
       append(traced, at: time, cause: cause)
-      remember(event, events.count > first ? taken + events.count - 1 : cause)
+      if linksCauses { remember(event, events.count > first ? taken + events.count - 1 : cause) }
     }
     for interference in interferences {
       guard let envelope = interference.envelope else { continue }

@@ -13,7 +13,7 @@ extension Diagnosis {
     return channels(.leaseExpired).flatMap { id -> [Proposal] in
       let attempts = index.consumingNodes(of: id).filter { !broken.contains($0) }.map { node in
         let reader = graph.reader(node, of: id)
-        let batch = min(reader.batch, max(1, all(.sent, .published).count))
+        let batch = min(reader.batch, max(1, count(of: .sent, .published)))
         return (workTime(of: node) + outage) * Int64(batch) + reader.window
       }
       let channel = graph[id]
@@ -27,7 +27,7 @@ extension Diagnosis {
 
   var channelSettings: [Proposal] {
     var changes = channels(.expired).map {
-      set("retention", .duration(max(span(upTo: all(.expired)), outage.withMargin)), on: $0, .retention)
+      set("retention", .duration(max(span(upTo: .expired), outage.withMargin)), on: $0, .retention)
     }
     if shows(.dup) { changes += deduplication(at: channels(.storedAgain)) }
     var logs: [Proposal] = []
@@ -45,7 +45,7 @@ extension Diagnosis {
   }
 
   func deduplication(at channels: [ChannelID]) -> Proposal {
-    let window = max(span(upTo: all(.storedAgain, .sent, .published)), .seconds(300))
+    let window = max(span(upTo: .storedAgain, .sent, .published), .seconds(300))
     return channels.map { set("dedup", .duration(window), on: $0, .dedupWindow) }
   }
 
@@ -106,11 +106,11 @@ extension Diagnosis {
     guard shows(.ooo) else { return [] }
     let proposer = proposer(for: suspects)
     // If the network reordered messages, drop single-edit proposals: `serial` alone only preserves arrival order.
-    let isReordered = !all(.heldBack, .delayed).isEmpty
+    let isReordered = count(of: .heldBack, .delayed) > 0
     return proposer.orders.filter { !isReordered || $0.count > 1 } + proposer.proposals(of: .version)
   }
 
-  private var isPoisoned: Bool { !all(.poisoned).isEmpty }
+  private var isPoisoned: Bool { count(of: .poisoned) > 0 }
 
   private var readers: [Consumption] { graph.channelIDs.flatMap(index.consumptions(of:)) }
 }

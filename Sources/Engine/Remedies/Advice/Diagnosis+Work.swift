@@ -26,7 +26,7 @@ extension Diagnosis {
     for id in publishers where graph[id].kind == .stream && graph[id].guarantee != .exactlyOnce {
       changes.append(set("guarantee", "exactly_once", on: id, .guarantee))
     }
-    let memory = YamlValue.duration(max(span(upTo: all(.wrote, .did)), .hours(24)))
+    let memory = YamlValue.duration(max(span(upTo: .wrote, .did), .hours(24)))
     for id in eachOnce(publishers + suspects) where shows(.dup) {
       let forgetsKeys = graph[id].dedupWindow != nil && anomalies.contains(where: \.isForgotten)
       guard forgetsKeys || graph[id].startMemory != .forever else { continue }
@@ -44,7 +44,7 @@ extension Diagnosis {
   }
 
   var races: [Proposal] {
-    guard shows(.stale, .dup, .diverge) || !all(.held).isEmpty else { return [] }
+    guard shows(.stale, .dup, .diverge) || count(of: .held) > 0 else { return [] }
     return nodes(.foundRow, .missedRow).flatMap { node in
       let rows = proposer(for: [node])
       return rows.actsBeforeWriting(node) ? rows.locks + rows.conditionalWrites : rows.conditionalWrites + rows.locks
@@ -112,7 +112,7 @@ extension Diagnosis {
   /// Two proposals for a call's timeout: long enough for the callee's own work, and for the callee's backlog too.
   private func timeouts(for call: Call, _ id: StepID) -> [Proposal] {
     let work = max(call.timeout, workTime(of: call.target) + outage).withMargin
-    let backlog = span(upTo: all(.replied).filter { $0.place == .node(call.target) })
+    let backlog = span(upTo: .replied) { $0.place == .node(call.target) }
     return [work, max(work, backlog)].map {
       [set("timeout", .duration($0), on: id, .timeouts)] + callersWaiting($0, for: id)
     }

@@ -16,18 +16,18 @@ struct Diagnosis: ChangeSource {
   /// The problems to fix, each an anomaly code with its subject. `anomalies` holds their individual occurrences.
   let symptoms: [Advice.Symptom]
   let anomalies: [Anomaly]
-  private let events: [TraceEvent.Verb: [TraceEvent]]
+  private let trace: TraceIndex
 
   init(_ trial: RunTrial, of symptoms: [Advice.Symptom]) {
     (draft, index, faults, self.symptoms) = (trial.draft, GraphIndex(trial.draft.graph), trial.faults, symptoms)
     anomalies = symptoms.flatMap { trial.anomalies[$0] ?? [] }
-    events = Dictionary(grouping: trial.trace, by: \.verb)
+    trace = trial.trace
   }
 
   /// The candidate fixes, best first: those that remove the cause, make it harmless, or change how a node works.
   var proposals: [Proposal] {
     // No lease is long enough for every pause, so if a node was paused, propose idempotency keys before longer leases.
-    let isPaused = !all(.paused).isEmpty
+    let isPaused = count(of: .paused) > 0
     let groups = [
       [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], isPaused ? [] : lockLeases, races,
       isPaused ? [] : longerLeases, nodeSettings, channelSettings, readerSettings, journaling, ordering, keys,
@@ -80,26 +80,21 @@ struct Diagnosis: ChangeSource {
 
   var showsUnfinishedWork: Bool { shows(.lost, .stuck, .parked, .partial, .saga, .orphan) }
 
-  func all(_ verbs: TraceEvent.Verb...) -> [TraceEvent] { all(verbs) }
+  func count(of verbs: TraceEvent.Verb...) -> Int { trace.count(of: verbs) }
 
-  private func all(_ verbs: [TraceEvent.Verb]) -> [TraceEvent] { verbs.flatMap { events[$0] ?? [] } }
-
-  func steps(_ verbs: TraceEvent.Verb..., where fits: (TraceEvent) -> Bool = { _ in true }) -> [StepID] {
-    eachOnce(all(verbs).filter(fits).compactMap(\.site)).filter { $0.index < graph.steps.count }
+  func steps(_ verbs: TraceEvent.Verb..., where fits: ((TraceEvent) -> Bool)? = nil) -> [StepID] {
+    trace.steps(verbs, where: fits).filter { $0.index < graph.steps.count }
   }
 
   func steps(failing reason: FailureReason) -> [StepID] {
     steps(.failed, .branchFailed, .gaveUp) { $0.detail == .failure(reason) }
   }
 
-  func nodes(_ verbs: TraceEvent.Verb..., where fits: (TraceEvent) -> Bool = { _ in true }) -> [NodeID] {
-    eachOnce(all(verbs).filter(fits).compactMap { if case .node(let node) = $0.place { node } else { nil } })
-      .filter { $0.index < graph.nodes.count }
+  func nodes(_ verbs: TraceEvent.Verb..., where fits: ((TraceEvent) -> Bool)? = nil) -> [NodeID] {
+    trace.nodes(verbs, where: fits).filter { $0.index < graph.nodes.count }
   }
 
-  func channels(_ verbs: TraceEvent.Verb...) -> [ChannelID] {
-    eachOnce(all(verbs).compactMap { if case .channel(let channel) = $0.place { channel } else { nil } })
-  }
+  func channels(_ verbs: TraceEvent.Verb...) -> [ChannelID] { trace.channels(verbs) }
 
   /// The nodes to try edits on: those whose work has the anomalies, then those that crashed, failed or gave up.
   var suspects: [NodeID] {
@@ -119,7 +114,9 @@ struct Diagnosis: ChangeSource {
   var isLongOutage: Bool { outage >= .hours(1) }
 
   /// A duration that covers the run from its start to the last of these events, with a margin.
-  func span(upTo moments: [TraceEvent]) -> SimDuration { ((moments.map(\.time).max() ?? .start) - .start).withMargin }
+  func span(upTo verbs: TraceEvent.Verb..., where fits: ((TraceEvent) -> Bool)? = nil) -> SimDuration {
+    ((trace.lastTime(of: verbs, where: fits) ?? .start) - .start).withMargin
+  }
 
   /// The approximate time that a node takes to run all its steps once when nothing fails.
   func workTime(of node: NodeID) -> SimDuration {

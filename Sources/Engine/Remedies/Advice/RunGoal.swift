@@ -71,7 +71,7 @@ final class RunGoal: Goal {
     let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
-    let obstacle = Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 && !remaining.isEmpty ? .budget : nil)
+    let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 ? .budget : nil)
     return Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)
   }
 
@@ -133,14 +133,19 @@ final class RunGoal: Goal {
     // Record at once if the trace is sure to be read, or the run is too long to repeat.
     let isRecorded = target == nil || !plan.isReadable
     let options = failure.options
-    let run = Lab.execute(deployment, plan, options, recording: isRecorded) {
+    func limitedPace() -> Pace {
       defer { left -= Execution.stepsPerQuestion }
       return left > 0 ? pace() : .stop
     }
+    let run =
+      isRecorded
+      ? Lab.executeListingEvents(deployment, plan, options, pace: limitedPace)
+      : Lab.execute(deployment, plan, options, recording: false, pace: limitedPace)
     budget -= run.execution.simulator.steps
     guard let judgement = run.judgement else { return nil }
-    return RunTrial(run.execution, judgement, of: draft) { [trace = run.trace] in
-      isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true).trace
+    let hasPoison = run.execution.faults.contains { if case .poison = $0.kind { true } else { false } }
+    return RunTrial(run.execution, judgement, of: draft, mayHavePoison: hasPoison) { [trace = run.trace] in
+      isRecorded ? trace : Lab.executeListingEvents(deployment, plan, options).trace
     }
   }
 }

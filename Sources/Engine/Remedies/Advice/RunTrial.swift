@@ -33,8 +33,12 @@ struct RunTrial: Trial {
 
   /// - Parameters:
   ///   - run: a finished run.
+  ///   - mayHavePoison: false if no step of the run was poisoned, which saves a look at the trace.
   ///   - record: gives the trace of the run. It is called at most once, and for most trials never.
-  init(_ run: Execution, _ judgement: Judgement, of draft: Draft, record: @escaping () -> [TraceEvent]) {
+  init(
+    _ run: Execution, _ judgement: Judgement, of draft: Draft, mayHavePoison: Bool = true,
+    record: @escaping () -> [TraceEvent]
+  ) {
     let trace = LazyTrace(record)
     let (graph, deployed) = (draft.graph, run.deployment.graph)
     (self.draft, faults, traces) = (draft, run.faults, [trace])
@@ -43,7 +47,7 @@ struct RunTrial: Trial {
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
-    parksOnlyPoison = parked.isEmpty || parked.count <= trace.events.count { $0.verb == .poisoned }
+    parksOnlyPoison = parked.isEmpty || mayHavePoison && parked.count <= trace.index.count(of: [.poisoned])
     for anomaly in judgement.anomalies {
       let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))
       if anomalies[symptom] == nil { symptoms.append(symptom) }
@@ -56,7 +60,7 @@ struct RunTrial: Trial {
     }
   }
 
-  var trace: [TraceEvent] { traces.count == 1 ? traces[0].events : traces.flatMap(\.events) }
+  var trace: TraceIndex { traces.count == 1 ? traces[0].index : TraceIndex(traces.flatMap(\.events)) }
 
   /// Adds those `wanted` anomalies that appear only in `other`, a different interleaving of this run, with its trace.
   mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
@@ -98,9 +102,9 @@ struct RunTrial: Trial {
   private var abandonedRuns: Int {
     guard mayHaveDurableFailure else { return 0 }
     let trace = trace
-    guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
-    return trace.count { event in
-      guard event.verb == .failed, event.detail != .failure(.terminal), event.detail != .failure(.cancelled),
+    guard !trace.hasCompensation else { return 0 }
+    return trace.count(of: [.failed]) { event in
+      guard event.detail != .failure(.terminal), event.detail != .failure(.cancelled),
         case .node(let node) = event.place
       else {
         return false
@@ -118,6 +122,7 @@ struct RunTrial: Trial {
 private final class LazyTrace {
   private let record: () -> [TraceEvent]
   lazy var events = record()
+  lazy var index = TraceIndex(events)
 
   init(_ record: @escaping () -> [TraceEvent]) { self.record = record }
 }

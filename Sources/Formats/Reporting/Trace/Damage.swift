@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 import ProgressGraph
 import Properties

@@ -1,3 +1,4 @@
+import LabEngine
 public import Results
 
 /// Gives each request of a trace one name.

@@ -1,3 +1,4 @@
+import LabEngine
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -14,7 +15,7 @@ struct RequestTrace {
 
   init(_ all: [TraceEvent], root: UInt64?, graph: Graph?) {
     (self.all, self.root, self.graph) = (all, root, graph)
-    own = root == nil ? [] : all.indices.filter { all.request(at: $0) == root }
+    own = root == nil ? [] : all.positions(ofRequest: root)
   }
 
   subscript(position: Int) -> TraceEvent { all[position] }
@@ -35,7 +36,7 @@ struct RequestTrace {
   func place(named name: String) -> Edge.End? {
     let owner = name.withoutInstance
     return graph?.node(named: owner).map { .node($0) } ?? graph?.channel(named: owner).map { .channel($0) }
-      ?? all.first { $0.actor.withoutInstance == owner }?.place
+      ?? all.firstPlace(ofOwner: owner)
   }
 
   /// The step of the design that an event is about; nil for steps that the deployment adds.
@@ -103,16 +104,6 @@ func shortName(_ name: String) -> String { clipped(name, to: 32) }
 /// Without the noun, a name such as `charged` reads as a second verb.
 func performs(_ effect: String) -> String { "performs \(effect.hasSuffix("ed") ? "the effect " : "")\(effect)" }
 
-extension [TraceEvent] {
-  /// The request of an event. The network's events belong to the request that sent the message.
-  func request(at position: Int) -> UInt64? {
-    let event = self[position]
-    if let root = event.root { return root }
-    guard event.place == nil, let cause = event.cause, cause < position else { return nil }
-    return request(at: cause)
-  }
-}
-
 extension TraceEvent {
   /// The actor without the number of its instance or replica.
   var node: String { actor.withoutInstance }
@@ -133,8 +124,4 @@ extension TraceEvent {
   fileprivate func stores(into channel: String) -> Bool {
     verb == .storedAgain ? node == channel : (verb == .sent || verb == .published) && object == channel
   }
-}
-
-extension String {
-  var withoutInstance: String { String(prefix { $0 != "/" }) }
 }

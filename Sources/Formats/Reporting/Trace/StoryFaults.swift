@@ -1,4 +1,5 @@
 import GraphNodes
+import LabEngine
 import MachineContract
 import Primitives
 import Results

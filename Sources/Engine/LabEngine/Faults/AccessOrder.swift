@@ -188,8 +188,7 @@ package struct AccessOrder: Sendable {
   /// Returns the last injection point of the work that a timer resumes.
   private mutating func read(_ cause: ActionRecord<LabMachine>.Cause, at machine: MachineID) -> Gate? {
     switch cause {
-    case .timer(let timer):
-      if machine.index < deployment.firstReplica { return gates.removeValue(forKey: Self.key(timer, machine)) }
+    case .timer(let timer): return gates.isEmpty ? nil : gates.removeValue(forKey: Self.key(timer, machine))
     case .work(let root, let path): arrive((root, path), at: machine)
     case .trigger(let root):
       arrive((root, 0), at: machine)

@@ -26,7 +26,9 @@ extension Evidence {
 
   /// The shortest outage that explains why a call ran out of attempts; nil if it did not run out.
   private func retrySpan(of record: CallRecord) -> SimDuration? {
-    guard case .call(let call) = graph[record.step].verb else { return nil }
+    guard record.outcome != .answered || isHeldByEngine(record), case .call(let call) = graph[record.step].verb else {
+      return nil
+    }
     let backoff = graph.backoff(of: record.step)
     let retries = record.attempts - 1
     // Assume the lowest retry limit: the run does not record which error kind used up the workflow engine's retries.

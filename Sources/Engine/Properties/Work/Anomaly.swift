@@ -185,7 +185,11 @@ public struct Judgement: Equatable, Sendable {
   public var failed: Int { failures.count }
 
   /// Each code once, sorted: what a scenario's `outcome` is compared with.
-  public var outcome: [AnomalyCode] { anomalies.map(\.code).withoutRepeats }
+  public var outcome: [AnomalyCode] {
+    var codes: [AnomalyCode] = []
+    for anomaly in anomalies where !codes.contains(anomaly.code) { codes.append(anomaly.code) }
+    return codes
+  }
 
   /// True if there is any violation, with or without an excuse.
   package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }

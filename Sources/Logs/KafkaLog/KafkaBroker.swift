@@ -168,6 +168,7 @@ extension KafkaBroker {
     out.persist(.records(from: offset, records))
   }
 
+  @inline(__always)
   func announceAppended(from first: UInt64, into out: inout Out) {
     guard out.detail == .all else { return }
     for offset in first..<max(first, log.endOffset) {

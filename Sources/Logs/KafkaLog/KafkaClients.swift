@@ -25,13 +25,13 @@ extension KafkaBroker {
   // MARK: Appends
 
   mutating func onAppend(_ request: UInt64, _ payload: Payload, from client: MachineID?, into out: inout Out) {
-    guard leadership != nil else {
+    guard case .some = leadership else {
       redirect(request, client: client, hint: image.partition.leader, into: &out)
       return
     }
     let produced = KafkaProduced(producer: client, sequence: request)
     if configuration.idempotence, let offset = log.offset(of: produced) {
-      waitForCommit(KafkaPendingAppend(offset: offset, request: request, client: client))
+      leadership?.waitForCommit(KafkaPendingAppend(offset: offset, request: request, client: client))
       answerAppends(into: &out)
       return
     }
@@ -42,32 +42,24 @@ extension KafkaBroker {
       return
     }
     let offset = log.endOffset
-    waitForCommit(KafkaPendingAppend(offset: offset, request: request, client: client))
+    leadership?.waitForCommit(KafkaPendingAppend(offset: offset, request: request, client: client))
     let record = KafkaRecord(leaderEpoch: image.partition.leaderEpoch, produced: produced, payload: payload)
-    write([record], at: offset, into: &out)
+    write([log.chained(record)], at: offset, into: &out)
     tendLeadership(into: &out)
   }
 
-  private mutating func waitForCommit(_ append: KafkaPendingAppend) {
-    guard var appends = leadership?.appends, !appends.contains(append) else { return }
-    appends.insert(append, at: appends.firstIndex { $0.offset > append.offset } ?? appends.count)
-    leadership?.appends = appends
-  }
-
   mutating func answerAppends(into out: inout Out) {
-    guard let leadership, !leadership.appends.isEmpty else { return }
     let end: UInt64 =
       switch configuration.acks {
       case .all: highWatermark
       case .leader: ownEnd
       case .none: log.endOffset
       }
-    let done = leadership.appends.prefix { $0.offset < end }
-    self.leadership?.appends.removeFirst(done.count)
     // NOT_ENOUGH_REPLICAS_AFTER_APPEND: the high watermark went on without `min_isr` copies, so nothing is confirmed.
     let isEnough = configuration.commitsNeedMinISR || image.partition.isr.count >= configuration.minISR
-    guard configuration.acks != .all || isEnough else { return }
-    for append in done { acknowledge(append, into: &out) }
+    while let append = leadership?.takeAppend(before: end) {
+      if configuration.acks != .all || isEnough { acknowledge(append, into: &out) }
+    }
   }
 
   private func acknowledge(_ append: KafkaPendingAppend, into out: inout Out) {
@@ -104,7 +96,7 @@ extension KafkaBroker {
   }
 
   mutating func answerReads(into out: inout Out) {
-    guard let leadership, !leadership.reads.isEmpty, tailIsKnown(leadership) else { return }
+    guard leadership?.reads.isEmpty == false, let leadership, tailIsKnown(leadership) else { return }
     // Whoever the controller took out of the set, in this epoch, cannot have been elected before.
     let done = leadership.reads.prefix { $0.awaited.intersection(leadership.maximalISR).isEmpty }
     self.leadership?.reads.removeFirst(done.count)

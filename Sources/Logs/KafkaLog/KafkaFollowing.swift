@@ -37,7 +37,7 @@ extension KafkaBroker {
       // Beyond the own end there would be a gap. Below it only where late answers are taken.
       guard reply.offset <= log.endOffset else { return }
       let known = Int(log.endOffset - reply.offset)
-      write(Array(reply.records.dropFirst(known)), at: log.endOffset, into: &out)
+      write(known == 0 ? reply.records : Array(reply.records.dropFirst(known)), at: log.endOffset, into: &out)
       moveHighWatermark(to: min(reply.highWatermark, log.endOffset), into: &out)
     }
     sendFetch(confirming: reply.confirm, into: &out)

@@ -11,11 +11,10 @@ extension KafkaBroker {
   // MARK: Growing
 
   mutating func proposeExpansion(into out: inout Out) {
-    guard let leadership, leadership.pendingChange == nil else { return }
     var isr = image.partition.isr
     for replica in image.partition.replicas {
-      guard let position = group.position(of: replica), !isr.contains(position) else { continue }
-      if isCaughtUp(position, leadership) { isr.insert(position) }
+      guard let position = group.position(of: replica), !isr.contains(position), let leadership else { continue }
+      if leadership.pendingChange == nil, isCaughtUp(position, leadership) { isr.insert(position) }
     }
     if isr != image.partition.isr { propose(isr, into: &out) }
   }

@@ -17,7 +17,7 @@ extension KafkaBroker {
   mutating func becomeLeader(into out: inout Out) {
     let partition = image.partition
     var followers = Array(repeating: KafkaFollower(), count: group.brokerCount)
-    var appends: [KafkaPendingAppend] = []
+    var appends = Deque<KafkaPendingAppend>()
     if let before = leadership {
       for position in group.positions where partition.isr.contains(position) || !configuration.fetchInCurrentEpoch {
         followers[position] = before.followers[position]
@@ -90,6 +90,7 @@ extension KafkaBroker {
   }
 
   /// What the leader's log says against the follower's being a beginning of it.
+  @inline(__always)
   private func divergence(of fetch: KafkaFetch) -> KafkaEpochEnd? {
     switch configuration.truncation {
     case .epoch:
@@ -161,14 +162,14 @@ extension KafkaBroker {
   /// Committed is what every member of the maximal in-sync set holds: whoever the controller may elect is among them,
   /// as long as the set is large enough that nobody is eligible beside it (KIP-966).
   private mutating func advanceHighWatermark(into out: inout Out) {
-    guard let leadership else { return }
+    guard let maximalISR = leadership?.maximalISR else { return }
     let isr = image.partition.isr
     if configuration.commitsNeedMinISR, isr.count < configuration.minISR { return }
-    let counted = configuration.maximalISR ? leadership.maximalISR : isr
+    let counted = configuration.maximalISR ? maximalISR : isr
     guard !counted.isEmpty else { return }
     var end = ownEnd
     for position in group.positions where counted.contains(position) && position != self.position {
-      end = min(end, leadership.followers[position].endOffset ?? 0)
+      end = min(end, leadership?.followers[position].endOffset ?? 0)
     }
     if end > highWatermark { moveHighWatermark(to: end, into: &out) }
   }

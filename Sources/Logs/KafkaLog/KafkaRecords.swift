@@ -22,9 +22,11 @@ public struct KafkaProduced: Hashable, Sendable, Fingerprintable {
 /// One record of the partition's log.
 public struct KafkaRecord: Equatable, Sendable, Fingerprintable {
   /// Of the leader that appended it first.
-  public var leaderEpoch: UInt64
-  public var produced: KafkaProduced
-  public var payload: Payload
+  public let leaderEpoch: UInt64
+  public let produced: KafkaProduced
+  public let payload: Payload
+  /// The fingerprint of this record and all before it.
+  fileprivate var prefix = PrefixMemo()
 
   public init(leaderEpoch: UInt64, produced: KafkaProduced, payload: Payload) {
     self.leaderEpoch = leaderEpoch
@@ -52,46 +54,46 @@ public struct KafkaEpochEnd: Equatable, Sendable, Fingerprintable {
 
 /// A replica's log: records from offset 0 on, without gaps, in epochs that never decrease.
 ///
-/// The leader-epoch cache is what `epochEnd` finds in it. Each slot also carries the fingerprint of everything up to
+/// The leader-epoch cache is what `epochEnd` finds in it. Each record also carries the fingerprint of everything up to
 /// it, so that feeding a log costs the same however long it is.
 public struct KafkaRecords: Equatable, Sendable {
-  private struct Slot: Equatable, Sendable {
-    var record: KafkaRecord
-    /// Of this record and all before it.
-    var prefix: UInt64
-  }
-
   /// By offset.
-  private var slots: [Slot] = []
-  /// Where each producer's record is; of repeated ones the last.
+  private var records: [KafkaRecord] = []
+  /// Where each producer's record is; of repeated ones the last. Only leaders look records up, so it is built on
+  /// demand, and covers the records before `indexedEnd`.
   private var offsets = LookupTable<KafkaProduced, UInt64>()
+  private var indexedEnd = 0
 
   public init() {}
 
   /// LEO: one past the last record.
-  public var endOffset: UInt64 { UInt64(slots.count) }
+  public var endOffset: UInt64 { UInt64(records.count) }
 
   /// Of the last record; 0 while there is none.
-  public var lastEpoch: UInt64 { slots.last?.record.leaderEpoch ?? 0 }
+  public var lastEpoch: UInt64 { records.last?.leaderEpoch ?? 0 }
 
   public subscript(offset: UInt64) -> KafkaRecord {
     precondition(offset < endOffset, "offset \(offset) of a log that ends at \(endOffset)")
-    return slots[Int(offset)].record
+    return records[Int(offset)]
   }
 
-  public func offset(of produced: KafkaProduced) -> UInt64? { offsets[produced] }
+  public mutating func offset(of produced: KafkaProduced) -> UInt64? {
+    extendIndex()
+    return offsets[produced]
+  }
 
   /// At most `limit` records from an offset on.
   public func records(from offset: UInt64, limit: Int) -> [KafkaRecord] {
     guard offset < endOffset else { return [] }
     let start = Int(offset)
-    // No key path: in a generic type it is built anew with every call.
-    return slots[start..<min(start + limit, slots.count)].map { $0.record }
+    let end = min(start + limit, records.count)
+    // The usual case. A literal is allocated faster than the copy of a slice.
+    return end == start + 1 ? [records[start]] : Array(records[start..<end])
   }
 
   public func payloads(from offset: UInt64, to end: UInt64) -> [Payload] {
     guard offset < min(end, endOffset) else { return [] }
-    return slots[Int(offset)..<Int(min(end, endOffset))].map(\.record.payload)
+    return records[Int(offset)..<Int(min(end, endOffset))].map(\.payload)
   }
 
   /// The largest epoch here that is not beyond this one, and where it ends; where there is none, the epoch asked for,
@@ -99,30 +101,45 @@ public struct KafkaRecords: Equatable, Sendable {
   public func epochEnd(of epoch: UInt64) -> KafkaEpochEnd {
     let end = firstOffset(beyond: epoch)
     guard end > 0 else { return KafkaEpochEnd(epoch: epoch, endOffset: 0) }
-    return KafkaEpochEnd(epoch: slots[end - 1].record.leaderEpoch, endOffset: UInt64(end))
+    return KafkaEpochEnd(epoch: records[end - 1].leaderEpoch, endOffset: UInt64(end))
   }
 
-  public mutating func append(_ record: KafkaRecord) {
-    offsets[record.produced] = endOffset
-    var fingerprinter = Fingerprinter(seed: slots.last?.prefix ?? 0)
-    fingerprinter.feed(record)
-    slots.append(Slot(record: record, prefix: fingerprinter.value))
+  /// The record with its `prefix` as the next one of this log.
+  @inline(__always)
+  func chained(_ record: KafkaRecord) -> KafkaRecord {
+    var next = record
+    next.prefix.extend(lastPrefix) { $0.feed(record) }
+    return next
   }
+
+  public mutating func append(_ record: KafkaRecord) { records.append(chained(record)) }
 
   /// Deletes everything from an offset on.
   public mutating func truncate(to end: UInt64) {
+    guard end < endOffset else { return }
+    extendIndex()
     while endOffset > end {
-      let produced = slots.removeLast().record.produced
+      let produced = records.removeLast().produced
       if offsets[produced] == endOffset { offsets[produced] = nil }
     }
+    indexedEnd = records.count
+  }
+
+  public static func == (left: Self, right: Self) -> Bool { left.records == right.records }
+
+  private var lastPrefix: UInt64 { records.last?.prefix.value ?? 0 }
+
+  private mutating func extendIndex() {
+    for offset in indexedEnd..<records.count { offsets[records[offset].produced] = UInt64(offset) }
+    indexedEnd = records.count
   }
 
   private func firstOffset(beyond epoch: UInt64) -> Int {
     var low = 0
-    var high = slots.count
+    var high = records.count
     while low < high {
       let middle = (low + high) / 2
-      if slots[middle].record.leaderEpoch <= epoch { low = middle + 1 } else { high = middle }
+      if records[middle].leaderEpoch <= epoch { low = middle + 1 } else { high = middle }
     }
     return low
   }
@@ -131,7 +148,7 @@ public struct KafkaRecords: Equatable, Sendable {
 extension KafkaRecords: Fingerprintable {
   /// The last prefix stands for every record.
   public func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(slots.count)
-    fingerprinter.feed(slots.last?.prefix ?? 0)
+    fingerprinter.feed(records.count)
+    fingerprinter.feed(lastPrefix)
   }
 }

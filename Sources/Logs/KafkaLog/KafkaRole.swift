@@ -70,9 +70,19 @@ public struct KafkaLeadership: Equatable, Sendable {
   /// The LEO when it was last looked who lags.
   var lagMark: UInt64
   /// Sorted by offset.
-  var appends: [KafkaPendingAppend] = []
+  var appends = Deque<KafkaPendingAppend>()
   /// In the order in which they were asked for.
   var reads: [KafkaPendingRead] = []
+
+  mutating func waitForCommit(_ append: KafkaPendingAppend) {
+    guard !appends.contains(append) else { return }
+    appends.insert(append, at: appends.firstIndex { $0.offset > append.offset } ?? appends.count)
+  }
+
+  /// Removes the oldest unanswered append, if its offset is below `end`.
+  mutating func takeAppend(before end: UInt64) -> KafkaPendingAppend? {
+    appends.isEmpty || appends[0].offset >= end ? nil : appends.removeFirst()
+  }
 }
 
 /// An append that a leader took and has not answered.
@@ -111,7 +121,8 @@ extension KafkaLeadership: Fingerprintable {
     fingerprinter.feed(maximalISR)
     fingerprinter.feed(pendingChange)
     fingerprinter.feed(lagMark)
-    fingerprinter.feed(appends)
+    fingerprinter.feed(appends.count)
+    for append in appends { fingerprinter.feed(append) }
     fingerprinter.feed(reads)
   }
 }

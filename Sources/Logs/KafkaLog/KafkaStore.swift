@@ -18,6 +18,18 @@ public struct KafkaBrokerStore: Equatable, Sendable, Fingerprintable {
 
   public init(directory: KafkaDirectoryID = .first) { self.directory = directory }
 
+  fileprivate mutating func absorb(_ write: KafkaWrite) {
+    switch write {
+    case .records(let offset, let records):
+      log.truncate(to: offset)
+      precondition(log.endOffset == offset, "a write would leave a gap in the log")
+      for record in records { log.append(record) }
+    case .highWatermark(let offset): highWatermark = offset
+    case .cleanShutdown(let brokerEpoch): cleanShutdown = brokerEpoch
+    case .metadata: preconditionFailure("a broker keeps no metadata log")
+    }
+  }
+
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(log)
     fingerprinter.feed(highWatermark)
@@ -72,24 +84,14 @@ extension KafkaStore: Fingerprintable {
   }
 
   mutating func absorb(_ write: KafkaWrite) {
-    switch (self, write) {
-    case (.broker(var store), .records(let offset, let records)):
-      // The parked store shares nothing with the one that is changed, so that no log is copied.
-      self = .broker(KafkaBrokerStore())
-      store.log.truncate(to: offset)
-      precondition(store.log.endOffset == offset, "a write would leave a gap in the log")
-      for record in records { store.log.append(record) }
+    // Consumed, so that the log stays uniquely referenced.
+    switch consume self {
+    case .broker(var store):
+      store.absorb(write)
       self = .broker(store)
-    case (.broker(var store), .highWatermark(let highWatermark)):
-      store.highWatermark = highWatermark
-      self = .broker(store)
-    case (.broker(var store), .cleanShutdown(let brokerEpoch)):
-      store.cleanShutdown = brokerEpoch
-      self = .broker(store)
-    case (.controller, .metadata(let store)):
+    case .controller:
+      guard case .metadata(let store) = write else { preconditionFailure("a controller keeps only the metadata log") }
       self = .controller(store)
-    case (.broker, .metadata), (.controller, .records), (.controller, .highWatermark), (.controller, .cleanShutdown):
-      preconditionFailure("a machine writes to its own kind of disk")
     }
   }
 }

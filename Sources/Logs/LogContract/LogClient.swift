@@ -119,7 +119,7 @@ public struct LogClient<User: LogUser>: Equatable, Fingerprintable, Sendable {
 
   private mutating func advance(into out: inout Outbox<User.Host>) {
     if let count = reads, case .read? = waiting.first { reads = count + 1 } else { nextRequest += 1 }
-    waiting.remove(at: 0)
+    _ = waiting.removeFirst()
     attempts = 0
     if groupsAppends, waiting.count > 1 { groupWaiting() }
     if waiting.isEmpty {
@@ -131,6 +131,7 @@ public struct LogClient<User: LogUser>: Equatable, Fingerprintable, Sendable {
 
   private mutating func groupWaiting() {
     var payloads: [Payload] = []
+    payloads.reserveCapacity(waiting.count)
     while case .append(let payload)? = waiting.first {
       payloads.append(payload)
       waiting.remove(at: 0)

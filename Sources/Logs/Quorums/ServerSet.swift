@@ -19,7 +19,7 @@ public struct ServerSet: Equatable, Sendable, Fingerprintable {
   @inlinable public var count: Int { bits.nonzeroBitCount }
   @inlinable public var isEmpty: Bool { bits == 0 }
 
-  @inlinable
+  @inlinable @inline(__always)
   public func contains(_ position: Int) -> Bool { bits & Self.bit(position) != 0 }
 
   @inlinable
@@ -46,13 +46,13 @@ public struct ServerSet: Equatable, Sendable, Fingerprintable {
   @inlinable
   public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(machines: bits) }
 
-  @usableFromInline
+  @inlinable
   init(bits: UInt64) { self.bits = bits }
 
-  @usableFromInline
+  @inlinable @inline(__always)
   static func bit(_ position: Int) -> UInt64 {
-    precondition((0..<64).contains(position), "a group has at most 64 servers")
-    return 1 << UInt64(position)
+    precondition(position >= 0 && position < 64, "a group has at most 64 servers")
+    return 1 &<< UInt64(position)
   }
 }
 
@@ -61,7 +61,7 @@ extension ServerSet: Sequence {
   public struct Iterator: IteratorProtocol {
     @usableFromInline var rest: UInt64
 
-    @usableFromInline
+    @inlinable
     init(rest: UInt64) { self.rest = rest }
 
     @inlinable

@@ -11,12 +11,17 @@ public struct RaftEntries: Equatable, Sendable {
   /// Not private, or other modules could not specialize its comparison.
   struct Slot: Equatable, Sendable {
     var entry: RaftEntry
-    /// Of this entry and all before it. Of memberships it tells only where they are.
-    var prefix: UInt64
     /// How many of the entries up to here are values.
     var values: UInt64
     /// The index of the last membership up to here; zero where there is none.
     var membershipIndex: UInt64
+
+    var prefix: UInt64 { entry.prefix.value }
+
+    static func == (left: Self, right: Self) -> Bool {
+      left.prefix == right.prefix && left.entry == right.entry && left.values == right.values
+        && left.membershipIndex == right.membershipIndex
+    }
   }
 
   /// Boxed: searches copy logs by the million, and few of them have a snapshot.
@@ -51,6 +56,8 @@ public struct RaftEntries: Equatable, Sendable {
   /// How many values the log holds.
   public var valueCount: UInt64 { slots.last?.values ?? UInt64(snapshot.values.count) }
 
+  private var lastPrefix: UInt64 { slots.last?.prefix ?? snapshot.prefix }
+
   var tip: LogTip { LogTip(epoch: slots.last?.entry.term ?? snapshot.lastTerm, index: lastIndex) }
 
   /// The entry at an index in `firstIndex...lastIndex`.
@@ -74,26 +81,19 @@ public struct RaftEntries: Equatable, Sendable {
   public func entries(from index: UInt64, limit: Int) -> [RaftEntry] {
     guard index >= firstIndex, index <= lastIndex else { return [] }
     let start = Int(index - firstIndex)
-    // No key path: in a generic type it is built anew with every call.
+    // The usual case. A literal is allocated faster than the result of `map`.
+    if index == lastIndex, limit > 0 { return [slots[start].entry] }
     return slots[start..<min(start + limit, slots.count)].map { $0.entry }
   }
 
   public mutating func append(_ entry: RaftEntry) {
-    var fingerprinter = Fingerprinter(seed: slots.last?.prefix ?? snapshot.prefix)
-    var slot = Slot(entry: entry, prefix: 0, values: valueCount, membershipIndex: membershipIndex)
+    var slot = Slot(entry: entry, values: valueCount, membershipIndex: membershipIndex)
+    slot.entry.chain(after: lastPrefix)
     switch entry.content {
-    case .value:
-      fingerprinter.feed(entry)
-      slot.values += 1
-    case .noOp:
-      fingerprinter.feed(entry)
-    case .membership:
-      // Whoever looks at machines under other names must find their sets under those names, so `feed` adds the sets.
-      fingerprinter.feed(entry.term)
-      fingerprinter.feed(2 as UInt64)
-      slot.membershipIndex = lastIndex + 1
+    case .value: slot.values += 1
+    case .noOp: break
+    case .membership: slot.membershipIndex = lastIndex + 1
     }
-    slot.prefix = fingerprinter.value
     slots.append(slot)
   }
 
@@ -110,7 +110,7 @@ public struct RaftEntries: Equatable, Sendable {
     let first = max(index, firstIndex)
     truncate(from: first)
     precondition(lastIndex == first - 1, "a write would leave a gap in the log")
-    for entry in entries.dropFirst(Int(first - index)) { append(entry) }
+    for position in entries.indices where position >= first - index { append(entries[position]) }
   }
 }
 
@@ -194,7 +194,7 @@ extension RaftEntries {
   public var membershipIndex: UInt64 { slots.last?.membershipIndex ?? snapshot.membershipIndex }
 
   /// The last membership; nil where there is none.
-  public var membership: RaftMembership? { membership(at: membershipIndex) }
+  public var membership: RaftMembership? { membershipIndex == 0 ? nil : membership(at: membershipIndex) }
 
   /// The membership that stands at an index; nil where none does. Of those that the snapshot covers it knows the last.
   private func membership(at index: UInt64) -> RaftMembership? {
@@ -268,7 +268,7 @@ extension RaftEntries: Fingerprintable {
   /// servers have in this fingerprint; the rest follows from them. A log that has all its entries feeds no snapshot.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(lastIndex)
-    fingerprinter.feed(slots.last?.prefix ?? snapshot.prefix)
+    fingerprinter.feed(lastPrefix)
     var place = membershipIndex
     while place > 0 {
       fingerprinter.feed(membership(at: place))

@@ -244,24 +244,26 @@ extension RaftMachine {
 
   /// The other members, by position.
   public var peers: ServerSet {
-    var peers = membership.all
-    if let own = configuration.position(of: id) { peers.remove(own) }
-    return peers
+    @inline(__always) get {
+      var peers = membership.all
+      if let own = configuration.position(of: id) { peers.remove(own) }
+      return peers
+    }
   }
 
   func announceAppended(from first: UInt64, into out: inout Outbox<Self>) {
-    guard first <= log.lastIndex else { return }
+    guard out.detail == .all, first <= log.lastIndex else { return }
     for index in first...log.lastIndex {
       let entry = log[index]
-      out.observe(detail: .appended(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
+      out.observe(.appended(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
     }
   }
 
   func announceCommitted(after last: UInt64, into out: inout Outbox<Self>) {
-    guard last < commitIndex else { return }
+    guard out.detail == .all, last < commitIndex else { return }
     for index in (last + 1)...commitIndex {
       let entry = log[index]
-      out.observe(detail: .committed(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
+      out.observe(.committed(index: index, epoch: entry.term, entry: entry.content.entryFingerprint))
     }
   }
 }

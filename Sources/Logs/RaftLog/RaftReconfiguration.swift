@@ -7,7 +7,7 @@ public import Quorums
 // availability alone.
 extension RaftMachine {
   /// The membership in force here.
-  public var membership: RaftMembership { log.membership ?? configuration.initialMembership }
+  public var membership: RaftMembership { @inline(__always) get { log.membership ?? configuration.initialMembership } }
 
   var isMember: Bool {
     guard let own = configuration.position(of: id) else { return false }

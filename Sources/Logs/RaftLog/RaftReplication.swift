@@ -39,10 +39,9 @@ extension RaftMachine {
 
   /// Takes an entry into the own log. The caller sends it.
   mutating func appendOwn(_ content: RaftContent, into out: inout Outbox<Self>) {
-    let entry = RaftEntry(term: currentTerm, content: content)
-    log.append(entry)
+    log.append(RaftEntry(term: currentTerm, content: content))
     announceAppended(from: log.lastIndex, into: &out)
-    out.persist(.entries(from: log.lastIndex, [entry]))
+    out.persist(.entries(from: log.lastIndex, [log[log.lastIndex]]))
     noteOwnCopy()
     advanceCommit(into: &out)
   }
@@ -155,8 +154,11 @@ extension RaftMachine {
   }
 
   mutating func advanceCommit(into out: inout Outbox<Self>) {
-    let reached = replicatedIndex
-    guard role == .leader, reached > commitIndex else { return }
+    guard role == .leader else { return }
+    // With a quorum of zero, an entry is committed once it is there.
+    let quorum = configuration.replicationQuorum
+    let reached = quorum == 0 ? log.lastIndex : membership.quorumIndex(of: matchIndex, size: quorum)
+    guard reached > commitIndex else { return }
     // An entry of an older term may be on a quorum and still be overwritten by a leader that never saw it; it is
     // committed only along with an entry of this term (§5.4.2, Figure 8).
     guard !configuration.commitCurrentTermOnly || log.term(at: reached) == currentTerm else { return }
@@ -167,13 +169,6 @@ extension RaftMachine {
     answerReads(into: &out)
     if configuration.replication == .pull { answerParked(into: &out) }
     completeReconfiguration(into: &out)
-  }
-
-  /// The last index that enough members hold.
-  private var replicatedIndex: UInt64 {
-    // Nobody's copy is needed: an entry is committed once it is there.
-    if configuration.replicationQuorum == 0 { return log.lastIndex }
-    return membership.quorumIndex(of: matchIndex, size: configuration.replicationQuorum)
   }
 
   private mutating func commit(through index: UInt64, into out: inout Outbox<Self>) {
@@ -242,7 +237,7 @@ extension RaftMachine {
       guard agreed < append.entries.count else { return }
     }
     let first = base + UInt64(agreed) + 1
-    let added = Array(append.entries[agreed...])
+    let added = agreed == 0 ? append.entries : Array(append.entries[agreed...])
     let deletes = first <= log.lastIndex
     guard deletes || !added.isEmpty else { return }
     if deletes {

@@ -33,8 +33,11 @@ import Testing
 
   private func fields(of value: Any) -> [String] { Mirror(reflecting: value).children.compactMap(\.label) }
 
-  private static let record = KafkaRecord(
-    leaderEpoch: 1, produced: KafkaProduced(producer: nil, sequence: 1), payload: BenchPayload(1))
+  private static let record = makeRecord(epoch: 1)
+
+  private static func makeRecord(epoch: UInt64) -> KafkaRecord {
+    KafkaRecord(leaderEpoch: epoch, produced: KafkaProduced(producer: nil, sequence: 1), payload: BenchPayload(1))
+  }
 
   @Test func `every field of a broker is fed`() {
     let changes: [(String, (inout Broker) -> Void)] = [
@@ -57,7 +60,7 @@ import Testing
       ("epochStart", { $0.epochStart = 7 }), ("followers", { $0.followers[1].isParked = false }),
       ("maximalISR", { $0.maximalISR.remove(1) }), ("pendingChange", { $0.pendingChange = change }),
       ("lagMark", { $0.lagMark = 7 }),
-      ("appends", { $0.appends = [KafkaPendingAppend(offset: 1, request: 1, client: nil)] }),
+      ("appends", { $0.appends.append(KafkaPendingAppend(offset: 1, request: 1, client: nil)) }),
       ("reads", {
         let id = KafkaReadID(client: nil, request: 1)
         $0.reads = [KafkaPendingRead(id: id, position: 1, awaited: ServerSet())]
@@ -152,13 +155,18 @@ import Testing
   @Test func `a log's fingerprint depends on every record and on their order`() {
     func log(_ epochs: [UInt64]) -> KafkaRecords {
       var log = KafkaRecords()
-      for epoch in epochs { log.append(Self.changed(Self.record) { $0.leaderEpoch = epoch }) }
+      for epoch in epochs { log.append(Self.makeRecord(epoch: epoch)) }
       return log
     }
     var again = log([1, 1, 2, 2])
     again.truncate(to: 3)
     #expect(again.fingerprint == log([1, 1, 2]).fingerprint)
     expectDistinct([log([1, 1, 2]), log([1, 2, 2]), log([1, 1]), log([2, 1, 1]), log([])].map(\.fingerprint))
+
+    // A record that is copied from another log brings that log's cached prefix along.
+    var copied = log([2])
+    copied.append(log([1, 2])[1])
+    #expect(copied.fingerprint == log([2, 2]).fingerprint && copied == log([2, 2]))
   }
 
   /// Epochs and where they end (KIP-101): the largest that is not beyond the one asked for.
@@ -167,7 +175,7 @@ import Testing
   ])
   func `an epoch ends where the next one starts`(asked: UInt64, epoch: UInt64, end: UInt64) {
     var log = KafkaRecords()
-    for epoch in [1, 1, 3, 3, 3, 4] as [UInt64] { log.append(Self.changed(Self.record) { $0.leaderEpoch = epoch }) }
+    for epoch in [1, 1, 3, 3, 3, 4] as [UInt64] { log.append(Self.makeRecord(epoch: epoch)) }
     #expect(log.epochEnd(of: asked) == KafkaEpochEnd(epoch: epoch, endOffset: end))
     #expect(KafkaRecords().epochEnd(of: asked) == KafkaEpochEnd(epoch: asked, endOffset: 0))
   }

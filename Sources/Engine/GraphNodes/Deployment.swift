@@ -28,8 +28,6 @@ public final class Deployment: Sendable {
   public let consumers: [[NodeID]]
   /// Indexed by `ChannelID`: the name under which a record put there counts as an effect.
   public let channelNames: [NameID]
-  /// Indexed like `consumers`.
-  let readers: [[Reader]]
   /// Indexed by `ChannelID`: the queues that take a copy of each of its records.
   let subscribers: [[ChannelID]]
   /// True where some `on_error` goes by the text of a `fail`.
@@ -113,7 +111,6 @@ public final class Deployment: Sendable {
     placementsByOwner = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0) })
     consumers = graph.channelIDs.map(index.consumingNodes)
     rows = DesignRows(graph, consumers: consumers, impliedEffects: implied)
-    readers = rows.consumers.map { $0.map(\.reader) }
     subscribers = graph.channelIDs.map(index.subscribers)
     catchesByName = graph.steps.contains { step in
       guard case .call(let call) = step.verb else { return false }
@@ -138,7 +135,7 @@ public final class Deployment: Sendable {
     channelNames = other.channelNames
     waits = other.waits
     placementsByOwner = other.placementsByOwner
-    (readers, subscribers, catchesByName) = (other.readers, other.subscribers, other.catchesByName)
+    (subscribers, catchesByName) = (other.subscribers, other.catchesByName)
     (instances, rows, hasRows) = (other.instances, other.rows, other.hasRows)
     var isShared = other.isShared
     for field in fields where field.index < isShared.count { isShared[field.index] = true }

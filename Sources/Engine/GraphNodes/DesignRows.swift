@@ -169,12 +169,17 @@ public final class ConsumerRow: Sendable {
   /// How many deliveries all instances hold at once, and how many of them they work on.
   let capacity: Int
   let places: Int
+  /// As `Graph.isConnected`.
+  let isConnected: Bool
+  let hasBackoff: Bool
 
   init(_ id: NodeID, of channel: ChannelID, in graph: Graph) {
     let node = graph[id]
     reader = graph.reader(id, of: channel)
     deliveryLimit = reader.limit(at: node)?.deliveries
     fateAtLimit = reader.limit(at: node)?.then ?? .block
+    isConnected = graph.isConnected(reader)
+    hasBackoff = reader.backoff != nil
     handler = node.handlers.first { graph[$0].triggers.contains(.channel(channel)) }
     let isUnlimited = node.holdsNoThread && reader.concurrency == nil
     places = isUnlimited ? .max : (reader.concurrency ?? node.concurrency) * node.instances

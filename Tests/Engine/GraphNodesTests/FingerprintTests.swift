@@ -291,9 +291,10 @@ import Testing
       changed { $0.prefetching = MachineID(1) },
     ]
     #expect(unfed.allSatisfy { $0.fingerprint == plain.fingerprint })
+    let constant = ["deployment", "channel", "settings", "consumers"]
     #expect(
       Set(Self.fields(of: plain, parts: ["consumerStates"]))
-        == Set(fed + ["deployment", "channel", "settings", "nextLease", "heldInBatch", "storedCount", "prefetching"]))
+        == Set(fed + constant + ["nextLease", "heldInBatch", "storedCount", "prefetching"]))
   }
 
   private static let parking = LaneEntry.State.parking(consumer: NodeID(2), repeats: 0)

@@ -10,7 +10,7 @@ extension BrokerMachine {
     if commitProcessed(lease, of: consumer, into: &out) { return }
     guard let found = leased(lease, by: consumer) else {
       if !acceptLate(lease, from: consumer, into: &out) { answerLate(lease, for: sender, into: &out) }
-      guard settings.acceptsLateAcks || reader(of: consumer).pulls else { return }
+      guard settings.acceptsLateAcks || row(of: consumer).reader.pulls else { return }
       offerUntaken(to: consumer, into: &out)
       return serve(consumer, into: &out)
     }
@@ -72,7 +72,7 @@ extension BrokerMachine {
 
   /// Redelivers at once the records that the consumer refused, because one of its instances has capacity again.
   private func offerUntaken(to consumer: NodeID, into out: inout LabOutbox) {
-    if deployment.machines(of: consumer).count > 1 || reader(of: consumer).pulls {
+    if deployment.machines(of: consumer).count > 1 || row(of: consumer).reader.pulls {
       revokeUntaken(of: consumer, into: &out)
     }
   }
@@ -88,6 +88,7 @@ extension BrokerMachine {
   // MARK: After the lease
 
   /// Under `late_ack: accepted`, remembers an expired lease so that its delivery can still be acknowledged.
+  @inline(__always)
   func keepAnswerable(_ entry: LaneEntry) {
     guard settings.acceptsLateAcks, entry.lease.end == .lapsed || entry.lease.end == .overdue,
       let (lease, consumer) = entry.holder, !isStream(consumer)

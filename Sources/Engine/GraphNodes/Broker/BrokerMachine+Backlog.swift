@@ -8,9 +8,8 @@ extension BrokerMachine {
   var backlog: Backlog {
     var backlog = undelivered
     var prefetched = 0
-    for consumer in readers.indices where readers[consumer].prefetch > 0 {
-      let places = deployment.rows.consumers[channel.index][consumer].places
-      let extra = max(0, consumerStates[consumer].busy - places)
+    for consumer in rows.indices where rows[consumer].reader.prefetch > 0 {
+      let extra = max(0, consumerStates[consumer].busy - rows[consumer].places)
       prefetched = settings.kind == .topic ? max(prefetched, extra) : prefetched + extra
     }
     if prefetched > 0 { (backlog.waiting, backlog.oldest) = (backlog.waiting + prefetched, backlog.unfinished) }
@@ -23,11 +22,12 @@ extension BrokerMachine {
     for lane in lanes.indices {
       if lanes[lane].partition == 0 { inGroup = 0 }
       guard !lanes[lane].entries.isEmpty else { continue }
-      backlog.unfinished = min(backlog.unfinished, lanes[lane].entries[0].number)
-      guard let first = lanes[lane].firstWaiting else { continue }
-      inGroup += lanes[lane].waitingCount
+      let entries = lanes[lane].entries
+      backlog.unfinished = min(backlog.unfinished, entries[0].number)
+      guard let first = entries.firstWaiting else { continue }
+      inGroup += entries.waitingCount
       backlog.waiting = max(backlog.waiting, inGroup)
-      backlog.oldest = min(backlog.oldest, lanes[lane].entries[first].number)
+      backlog.oldest = min(backlog.oldest, entries[first].number)
     }
     return backlog
   }
@@ -41,13 +41,15 @@ extension BrokerMachine {
   func dropOverflow(into out: inout LabOutbox) {
     guard let limit = settings.maxWaiting, settings.overflow == .dropOldest else { return }
     for group in settings.kind == .topic ? consumers.map(Optional.some) : [consumers.first] {
-      while lanes(of: group).reduce(0, { $0 + lanes[$1].waitingCount }) > limit, let (lane, entry) = oldest(of: group) {
+      while lanes(of: group).reduce(0, { $0 + lanes[$1].entries.waitingCount }) > limit,
+        let (lane, entry) = oldest(of: group)
+      {
         guard let consumer = group else {
           out.observe(.expired(trigger(remove(lane, entry, into: &out).message, consumer: nil)))
           continue
         }
         if let lease = lanes[lane].entries[entry].holder?.lease { out.disarm(.lease(lease)) }
-        if reader(of: consumer).deadLetters == nil {
+        if row(of: consumer).reader.deadLetters == nil {
           retire(lane, entry, by: consumer, as: .dropped, into: &out)
         } else {
           park(lane, entry, by: consumer, repeats: 0, into: &out)
@@ -57,7 +59,7 @@ extension BrokerMachine {
   }
 
   private func oldest(of group: NodeID?) -> (lane: Int, entry: Int)? {
-    lanes(of: group).compactMap { lane in lanes[lane].firstWaiting.map { (lane: lane, entry: $0) } }
+    lanes(of: group).compactMap { lane in lanes[lane].entries.firstWaiting.map { (lane: lane, entry: $0) } }
       .min { lanes[$0.lane].entries[$0.entry].number < lanes[$1.lane].entries[$1.entry].number }
   }
 

@@ -19,6 +19,7 @@ extension BrokerMachine {
   }
 
   /// What to do with a record whose delivery failed: `block` (redeliver) until its delivery limit, then its policy.
+  @inline(__always)
   func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
     let row = deployment.consumer(consumer, of: channel)
     guard counts(entry.lease), let limit = row.deliveryLimit else { return .block }
@@ -42,7 +43,7 @@ extension BrokerMachine {
       return retire(lane, entry, by: consumer, as: .expired, into: &out)
     }
     lanes[lane].set(entry, to: .parking(consumer: consumer, repeats: repeats))
-    guard let dead = reader(of: consumer).deadLetters else { return }
+    guard let dead = row(of: consumer).reader.deadLetters else { return }
     var parked = lanes[lane].entries[entry].message
     parked.id = parkedID(of: parked.id, by: consumer)
     parked.channel = dead

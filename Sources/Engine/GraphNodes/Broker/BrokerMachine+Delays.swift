@@ -10,11 +10,10 @@ extension BrokerMachine {
   /// Hides an entry for the `delay` of the step that sent it, except a dead letter, which has already waited. A
   /// restarted broker does not know the elapsed time, and restarts the delay unless it remembers a delivery.
   func hide(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
-    guard let step = lanes[lane].entries[entry].message.effect?.step,
-      case .send(let send) = deployment.graph[step].verb,
-      send.delay > .zero, lanes[lane].entries[entry].deliveries == 0
+    guard let step = lanes[lane].entries[entry].message.effect?.step, deployment[step].sendDelay > .zero,
+      lanes[lane].entries[entry].deliveries == 0
     else { return }
-    delay(lane, entry, by: send.delay, into: &out)
+    delay(lane, entry, by: deployment[step].sendDelay, into: &out)
   }
 
   /// True for a delay or retry backoff that is longer than a consumer may hold a record.

@@ -38,13 +38,12 @@ extension BrokerMachine {
   ///
   /// - Returns: true if delivery stopped because a batch became full, so that the caller should call again.
   private func serve(lane: Int, into out: inout LabOutbox) -> Bool {
-    var next = lanes[lane].first(.ready)
-    guard next != nil, lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
+    var next = lanes[lane].entries.firstIndex(in: .ready)
+    guard next != nil, var consumer = nextConsumer(for: lane) else { return false }
     let order = order(of: lane)
     let withBatchOut = order == .none ? [] : groupsWithBatchOut(lane, order)
     while let entry = next {
-      guard let consumer = lanes[lane].filling?.consumer ?? consumerWithRoom(for: lane) else { return false }
-      next = lanes[lane].first(.ready, from: entry + 1)
+      next = lanes[lane].entries.firstIndex(in: .ready, from: entry + 1)
       var uncommitted: UInt64?
       if let group = group(of: lanes[lane].entries[entry], in: order) {
         let isOnlyGroup = order == .partition || lanes[lane].entries.count(.key, group) == lanes[lane].entries.count
@@ -56,7 +55,9 @@ extension BrokerMachine {
         uncommitted = lastProcessed(lane, before: entry, key: key)
       }
       deliver(lane, entry, to: consumer, following: uncommitted, into: &out)
-      if readers[consumer].batch > 1, lanes[lane].filling == nil { return true }
+      if rows[consumer].reader.batch > 1, lanes[lane].filling == nil { return true }
+      guard next != nil, let following = nextConsumer(for: lane) else { return false }
+      consumer = following
     }
     return false
   }
@@ -75,13 +76,17 @@ extension BrokerMachine {
     }
     // Check only the first record in each delivery state: any others would belong to the same outstanding batch.
     let stages: [LaneEntry.Stage] = [.held, .acknowledging, .returned, .delayed, .parking, .leaving]
-    return entry > 0 && stages.contains { lanes[lane].first($0).map { $0 < entry && holdsUp(lane, $0) } ?? false }
+    guard entry > 0 else { return false }
+    for stage in stages {
+      if let first = lanes[lane].entries.firstIndex(in: stage), first < entry, holdsUp(lane, first) { return true }
+    }
+    return false
   }
 
   private func holdsUp(_ lane: Int, _ entry: Int) -> Bool {
     switch lanes[lane].entries[entry].state {
     case .processed: false
-    case .acknowledging(_, let consumer): !isStream(consumer) && reader(of: consumer).prefetch == 0
+    case .acknowledging(_, let consumer): !isStream(consumer) && row(of: consumer).reader.prefetch == 0
     case .ready, .delayed, .leased, .parking, .retiring, .exhausted: !isFilling(lane, entry)
     }
   }
@@ -99,20 +104,24 @@ extension BrokerMachine {
 
   /// The ordering groups that have a batch in flight. A failed batch's records are redelivered together, not singly.
   private func groupsWithBatchOut(_ lane: Int, _ order: TopicOrder) -> Set<UInt64> {
-    guard candidates(for: lane).contains(where: { readers[$0].batch > 1 }) else { return [] }
+    guard candidates(for: lane).contains(where: { rows[$0].reader.batch > 1 }) else { return [] }
     let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { !isFilling(lane, $0) }
     return Set(leased.compactMap { group(of: lanes[lane].entries[$0], in: order) })
   }
 
+  @inline(never)
   private func deliver(
     _ lane: Int, _ entry: Int, to consumer: Int, following: UInt64?, into out: inout LabOutbox
   ) {
     let number = newLease()
-    lanes[lane].entries[entry].deliveries += 1
-    lanes[lane].set(entry, to: .leased(number: number, consumer: consumers[consumer], isHeld: true))
-    lanes[lane].entries[entry].lease = LeaseState()
+    let node = consumers[consumer]
+    lanes[lane].update(entry) { record in
+      record.deliveries += 1
+      record.state = .leased(number: number, consumer: node, isHeld: true)
+      record.lease = LeaseState()
+    }
     let record = lanes[lane].entries[entry]
-    out.observe(.delivered(trigger(record.message, consumer: consumers[consumer]), attempt: record.deliveries))
+    out.observe(.delivered(trigger(record.message, consumer: node), attempt: record.deliveries))
     var delivery = Delivery(
       message: record.message, lease: number, attempt: record.deliveries,
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),
@@ -122,10 +131,10 @@ extension BrokerMachine {
       consumerStates[consumer].busy += 1
       takeToken(for: consumer, into: &out)
     }
-    if readers[consumer].batch > 1 {
+    if rows[consumer].reader.batch > 1 {
       let batch = lanes[lane].filling?.delivery.lease ?? number
       lanes[lane].entries[entry].lease.batch = batch
-      heldInBatch[batch, default: 1] += 1
+      heldInBatch.update(batch, default: 1) { $0 += 1 }
       fill(lane, with: delivery, for: consumer, into: &out)
     } else {
       send(delivery, to: consumer, into: &out)
@@ -134,19 +143,18 @@ extension BrokerMachine {
     noteDelivery(lane, entry, into: &out)
   }
 
-  func send(_ delivery: Delivery, to consumer: Int, into out: inout LabOutbox) {
+  func send(_ delivery: consuming Delivery, to consumer: Int, into out: inout LabOutbox) {
     // Prefetched records that must stay in order wait at the broker and skip the network, which could reorder them.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
     }
     let machine = deployment.machine(of: consumers[consumer])
+    let (lease, attempt) = (delivery.lease, delivery.attempt)
     out.send(.deliver(delivery), to: machine)
     // Probe whether the consumer got the delivery only if deliveries can run out, pile up, or be acknowledged late.
-    guard settings.counts != .calls,
-      delivery.attempt > 1 || settings.acceptsLateAcks
-        || deployment.rows.consumers[channel.index][consumer].deliveryLimit != nil
+    guard settings.counts != .calls, attempt > 1 || settings.acceptsLateAcks || rows[consumer].deliveryLimit != nil
     else { return }
-    out.send(.instant(.offer(lease: delivery.lease)), to: machine)
+    out.send(.instant(.offer(lease: lease)), to: machine)
   }
 
   func newLease() -> UInt64 {
@@ -161,16 +169,16 @@ extension BrokerMachine {
   }
 
   private func fill(
-    _ lane: Int, with delivery: Delivery, for consumer: Int, into out: inout LabOutbox
+    _ lane: Int, with delivery: consuming Delivery, for consumer: Int, into out: inout LabOutbox
   ) {
     if lanes[lane].filling == nil {
       lanes[lane].filling = OpenBatch(consumer: consumer, delivery: delivery)
       // Wait at least 20 ms even without a batch window, because records that arrive within one poll form a batch.
-      out.arm(.window(lane: lane), after: .exactly(max(readers[consumer].window, .milliseconds(20))))
+      out.arm(.window(lane: lane), after: .exactly(max(rows[consumer].reader.window, .milliseconds(20))))
     } else {
       lanes[lane].filling?.delivery.others.append(delivery)
     }
-    if lanes[lane].filling?.delivery.others.count == readers[consumer].batch - 1 { closeBatch(lane, into: &out) }
+    if lanes[lane].filling?.delivery.others.count == rows[consumer].reader.batch - 1 { closeBatch(lane, into: &out) }
   }
 
   func closeBatch(_ lane: Int, into out: inout LabOutbox) {
@@ -181,16 +189,16 @@ extension BrokerMachine {
   }
 
   /// The positions of the record delivered under this lease and, if that record began a batch, of the whole batch.
-  func batch(_ lease: UInt64) -> [(lane: Int, entry: Int)] {
+  func batch(_ lease: UInt64) -> SmallList<(lane: Int, entry: Int)> {
     let first = leased(lease)
-    if let first, candidates(for: first.lane).allSatisfy({ readers[$0].batch == 1 }) { return [first] }
-    guard readers.contains(where: { $0.batch > 1 }) else { return [] }
+    if let first, candidates(for: first.lane).allSatisfy({ rows[$0].reader.batch == 1 }) { return [first] }
+    guard rows.contains(where: { $0.reader.batch > 1 }) else { return [] }
     for lane in first.map({ $0.lane..<$0.lane + 1 }) ?? lanes.indices {
       let entries = lanes[lane].entries
       let members = lanes[lane].out.filter { (entries[$0].lease.batch ?? entries[$0].holder?.lease) == lease }
       guard let oldest = members.first else { continue }
       guard entries[oldest].lease.batch != nil else { return [(lane, oldest)] }
-      return members.filter { entries[$0].lease.batch != nil }.map { (lane, $0) }
+      return members.reduce(into: []) { if entries[$1].lease.batch != nil { $0.append((lane, $1)) } }
     }
     return []
   }
@@ -204,23 +212,21 @@ extension BrokerMachine {
     return consumer..<consumer + 1
   }
 
-  private func capacity(of consumer: Int) -> Int {
-    deployment.rows.consumers[channel.index][consumer].capacity
-  }
-
   /// True if exactly one worker pulls from this record sequence (`lane`) and may acknowledge late. Lease expiry then
   /// has no effect while the worker holds a record, because no other worker can pull that record.
   func hasSoleWorker(_ lane: Int) -> Bool {
     guard settings.acceptsLateAcks, case let candidates = candidates(for: lane), candidates.count == 1 else {
       return false
     }
-    return readers[candidates.lowerBound].pulls && capacity(of: candidates.lowerBound) == 1
+    return rows[candidates.lowerBound].reader.pulls && rows[candidates.lowerBound].capacity == 1
   }
 
-  private func consumerWithRoom(for lane: Int) -> Int? {
+  /// The consumer whose batch is being filled, or else the least busy one that has room.
+  private func nextConsumer(for lane: Int) -> Int? {
+    if let consumer = lanes[lane].filling?.consumer { return consumer }
     var idlest: Int?
     for consumer in candidates(for: lane)
-    where consumerStates[consumer].busy < capacity(of: consumer) && hasToken(for: consumer) {
+    where consumerStates[consumer].busy < rows[consumer].capacity && hasToken(for: consumer) {
       if let idlest, consumerStates[idlest].busy <= consumerStates[consumer].busy { continue }
       idlest = consumer
     }

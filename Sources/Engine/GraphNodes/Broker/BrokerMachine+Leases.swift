@@ -19,6 +19,7 @@ extension BrokerMachine {
   func isFetched(by consumer: NodeID) -> Bool { deployment[consumer].acknowledgement == .fetch }
 
   /// The time until the broker next checks a delivered record's lease, for expiry or for a heartbeat.
+  @inline(__always)
   private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
     if isFetched(by: consumer) { return min(settings.lease, Self.pollInterval) }
     guard isRenewed(by: consumer), entry.isHeld || entry.isProcessed else { return settings.lease }
@@ -42,12 +43,12 @@ extension BrokerMachine {
   func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     let record = lanes[lane].entries[entry]
     guard let (lease, consumer) = record.holder else { return }
-    if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
+    if record.lease.end == .failed, let backoff = row(of: consumer).reader.backoff {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
       let wait = backoff.wait(afterRetries: record.deliveries - 1)
       // Without a backoff, requeue at once so the record keeps its position, but use a timer after many deliveries.
       let isAtOnce = wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
-      if isAtOnce && deployment.graph.isConnected(reader(of: consumer)) || outlastsHold(wait) {
+      if isAtOnce && row(of: consumer).isConnected || outlastsHold(wait) {
         revoke(lane, entry, into: &out)
         if wait > .zero, lanes[lane].entries[entry].state == .ready { delay(lane, entry, by: wait, into: &out) }
       } else {
@@ -74,9 +75,8 @@ extension BrokerMachine {
       return .pollingInOutage
     }
     guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling else { return .fixed }
-    let reader = reader(of: consumer)
     let isUnlimited = deployment.consumer(consumer, of: channel).deliveryLimit == nil || !counts(record.lease)
-    if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil {
+    if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && row(of: consumer).hasBackoff {
       return .polling
     }
     return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .pollingInOutage : .fixed
@@ -151,7 +151,7 @@ extension BrokerMachine {
         }
       }
     }
-    if deployment.graph.isConnected(reader(of: consumer)) { revokeUntaken(of: consumer, into: &out) }
+    if row(of: consumer).isConnected { revokeUntaken(of: consumer, into: &out) }
     serve(into: &out)
   }
 
@@ -171,12 +171,12 @@ extension BrokerMachine {
   ) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if end == .overdue { disconnect(consumer, holding: lease, into: &out) }
-    if end != .failed || reader(of: consumer).backoff == nil {
+    if end != .failed || !row(of: consumer).hasBackoff {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
     lanes[lane].entries[entry].lease.end = end
     if isStream(consumer) { endSession(of: consumer) }
-    if end == .lapsed, case .every = reader(of: consumer).commit {
+    if end == .lapsed, case .every = row(of: consumer).reader.commit {
       rewindGroup(lane, entry, into: &out)
     } else {
       revoke(lane, entry, into: &out)

@@ -12,18 +12,20 @@ extension BrokerMachine {
   /// without consumers expires only dead letters, since any other expiry timer would just keep the run from ending.
   private var retention: SimDuration? {
     guard consumers.isEmpty else { return settings.retention }
-    let isDeadLetters = settings.isDeclared && deployment.readers.joined().contains { $0.deadLetters == channel }
+    let isDeadLetters =
+      settings.isDeclared && deployment.rows.consumers.joined().contains { $0.reader.deadLetters == channel }
     return settings.retention.flatMap { isDeadLetters && $0 <= deployment.graph.horizon ? $0 : nil }
   }
 
-  func keep(_ entry: LaneEntry, _ lane: Int, into out: inout LabOutbox) {
+  func keep(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     if let (_, _, kept) = deadLetters(of: lane) {
       // A retention longer than the run's time limit (`horizon`) must not count as pending work and prolong the run.
       let purpose: TimerPurpose = kept <= deployment.graph.horizon ? .work : .expiry
-      out.armDurably(.age(lane: lane, message: entry.message.id), after: .exactly(kept), purpose: purpose)
+      let message = lanes[lane].entries[entry].message.id
+      out.armDurably(.age(lane: lane, message: message), after: .exactly(kept), purpose: purpose)
     }
     guard let retention else { return }
-    out.armDurably(.retention(lane: lane, offset: entry.offset), after: .exactly(retention))
+    out.armDurably(.retention(lane: lane, offset: lanes[lane].entries[entry].offset), after: .exactly(retention))
   }
 
   /// Removes a finished record from a broker's record sequence (`lane`), and cancels its retention timers.
@@ -52,7 +54,7 @@ extension BrokerMachine {
   }
 
   func delete(_ lane: Int, _ entry: Int, for consumer: NodeID, into out: inout LabOutbox) {
-    if settings.parksExpired, reader(of: consumer).deadLetters != nil {
+    if settings.parksExpired, row(of: consumer).reader.deadLetters != nil {
       park(lane, entry, by: consumer, repeats: 0, into: &out)
     } else {
       retire(lane, entry, by: consumer, as: .expired, into: &out)
@@ -65,7 +67,7 @@ extension BrokerMachine {
   /// (`keeps_age`). Only this broker saw the first send, so it owns the retention timer.
   private func deadLetters(of lane: Int) -> (queue: ChannelID, consumer: NodeID, retention: SimDuration)? {
     guard settings.keepsAge, let consumer = lanes[lane].group ?? consumers.first,
-      let queue = reader(of: consumer).deadLetters
+      let queue = row(of: consumer).reader.deadLetters
     else { return nil }
     return deployment.graph[queue].retention.map { (queue, consumer, $0) }
   }

@@ -16,7 +16,7 @@ extension BrokerMachine {
     guard isStream(holder) else { return false }
     let found = entry(.lease, lease, of: holder) { $0.isProcessed }
     guard let (lane, last) = found else { return false }
-    while let entry = lanes[lane].first(.processed), entry <= last {
+    while let entry = lanes[lane].entries.firstIndex(in: .processed), entry <= last {
       guard case .processed(let number, let consumer) = lanes[lane].entries[entry].state else { break }
       lanes[lane].set(entry, to: .acknowledging(number: number, consumer: consumer))
       log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)

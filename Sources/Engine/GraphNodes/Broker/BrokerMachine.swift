@@ -16,6 +16,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   public let channel: ChannelID
   /// The channel's settings, which never change.
   @Boxed private(set) var settings: Channel
+  let consumers: [NodeID]
   var log: LogClient<BrokerMachine>
   /// The log is being read; nothing is served.
   var isReading = false
@@ -27,7 +28,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   /// Indexed like `consumers`.
   var consumerStates: [ConsumerState]
   /// By batch: its records that take room, and one more while it is filled. Follows from the lanes; look-up only.
-  var heldInBatch: [UInt64: Int] = [:]
+  var heldInBatch = LookupTable<UInt64, Int>()
   /// Records that have entered the lanes.
   var storedCount = 0
   /// Within one step only: the instance that takes the next delivery from its buffer.
@@ -54,10 +55,11 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   var absent: [NodeID] = []
 
   var hold: SimDuration { deployment[channel].hold }
-  var consumers: [NodeID] { deployment.consumers[channel.index] }
-  var readers: [Reader] { deployment.readers[channel.index] }
+  /// Indexed like `consumers`.
+  var rows: [ConsumerRow] { deployment.rows.consumers[channel.index] }
 
-  func reader(of consumer: NodeID) -> Reader { readers[consumers.firstIndex(of: consumer) ?? 0] }
+  @inline(__always)
+  func row(of consumer: NodeID) -> ConsumerRow { rows[consumers.firstIndex(of: consumer) ?? 0] }
 
   struct ConsumerState: Equatable, Sendable {
     /// Deliveries that it has not finished.
@@ -82,15 +84,17 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
     self.channel = channel
     self.deployment = deployment
     _settings = deployment.rows.channelSettings[channel.index]
+    consumers = deployment.consumers[channel.index]
     log = deployment.client(of: .channel(channel), incarnation: 0)
     lanes = Deque(Self.lanes(of: channel, in: deployment))
-    consumerStates = deployment.consumers[channel.index].map { _ in ConsumerState() }
+    consumerStates = Array(repeating: ConsumerState(), count: consumers.count)
   }
 
   public init(copying other: BrokerMachine) {
     deployment = other.deployment
     channel = other.channel
     _settings = other._settings
+    consumers = other.consumers
     log = other.log
     isReading = other.isReading
     lanes = other.lanes
@@ -256,7 +260,7 @@ extension BrokerMachine {
       for record in records { replay(record, into: &out) }
       for lane in lanes.indices {
         for entry in lanes[lane].entries.indices {
-          keep(lanes[lane].entries[entry], lane, into: &out)
+          keep(lane, entry, into: &out)
           hide(lane, entry, into: &out)
           resumeDelivery(lane, entry, into: &out)
         }
@@ -338,7 +342,7 @@ extension BrokerMachine {
   private func enqueue(_ message: ChannelMessage, into out: inout LabOutbox) {
     for lane in enqueue(message) {
       let last = lanes[lane].entries.count - 1
-      keep(lanes[lane].entries[last], lane, into: &out)
+      keep(lane, last, into: &out)
       hide(lane, last, into: &out)
       if let group = lanes[lane].group, absent.contains(group) {
         retire(lane, last, by: group, as: .passedOver, into: &out)
@@ -368,6 +372,7 @@ extension BrokerMachine {
     return Int(key.fingerprint % UInt64(count))
   }
 
+  @inline(__always)
   func trigger(_ message: ChannelMessage, consumer: NodeID?) -> StoredTrigger {
     StoredTrigger(
       channel: channel, message: message.id, root: message.root, path: message.path, consumer: consumer)
@@ -388,6 +393,7 @@ extension BrokerMachine {
   }
 
   /// The lanes that a consumer may be served from; all of them for nil.
+  @inline(__always)
   func lanes(of consumer: NodeID?) -> Range<Int> {
     guard let consumer, settings.kind == .topic, let position = consumers.firstIndex(of: consumer) else {
       return lanes.indices
@@ -427,7 +433,7 @@ extension BrokerMachine {
     }
     guard
       settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
-        || readers.contains(where: { $0.backoff != nil || $0.pulls })
+        || rows.contains(where: { $0.hasBackoff || $0.reader.pulls })
         || consumers.contains(where: {
           deployment.graph[$0].instances > 1 || deployment[$0].acknowledgement == .fetch
         })

@@ -8,7 +8,7 @@ public struct Lane: Equatable, Sendable {
   public internal(set) var entries = IndexedList<LaneEntry>()
   /// The offset that the next record appended to this sequence will get.
   var nextOffset: UInt64 = 0
-  @Rare var filling: OpenBatch?
+  var filling: OpenBatch?
 
   mutating func append(_ message: ChannelMessage, number: Int) {
     entries.append(LaneEntry(message: message, offset: nextOffset, number: number))
@@ -20,23 +20,10 @@ public struct Lane: Equatable, Sendable {
   /// Changes a record's delivery state, and keeps the indexes of that state up to date.
   @inline(__always)
   mutating func update(_ entry: Int, _ change: (inout LaneEntry) -> Void) {
-    let (stage, lease, untaken) = (entries[entry].key(.stage), entries[entry].key(.lease), entries[entry].key(.untaken))
-    change(&entries[entry])
-    entries.reindex(entry, in: .stage, formerKey: stage)
-    entries.reindex(entry, in: .lease, formerKey: lease)
-    entries.reindex(entry, in: .untaken, formerKey: untaken)
-  }
-
-  func first(_ stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
-    entries.firstIndex(.stage, stage.rawValue, from: start)
-  }
-
-  /// The number of records that are ready for delivery, or were offered to an unavailable consumer.
-  var waitingCount: Int { entries.count(.stage, LaneEntry.Stage.ready.rawValue) + entries.count(.untaken, 0) }
-
-  var firstWaiting: Int? {
-    let (ready, untaken) = (first(.ready), entries.firstIndex(.untaken, 0))
-    return ready.map { min($0, untaken ?? $0) } ?? untaken
+    let (old, new) = entries[entry].stateKeys(around: change)
+    if new.stage != old.stage { entries.reindex(entry, in: .stage, formerKey: old.stage) }
+    if new.lease != old.lease { entries.reindex(entry, in: .lease, formerKey: old.lease) }
+    if new.untaken != old.untaken { entries.reindex(entry, in: .untaken, formerKey: old.untaken) }
   }
 
   func all(_ stage: LaneEntry.Stage) -> [Int] { entries.positions(.stage, stage.rawValue) }
@@ -54,6 +41,22 @@ public struct Lane: Equatable, Sendable {
 
   /// The indices of the records that are delivered to a consumer and not yet acknowledged or committed, ascending.
   public var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
+}
+
+/// These are not methods of `Lane`, because each call would copy the lane.
+extension IndexedList<LaneEntry> {
+  @inline(__always)
+  func firstIndex(in stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
+    firstIndex(.stage, stage.rawValue, from: start)
+  }
+
+  /// The number of records that are ready for delivery, or were offered to an unavailable consumer.
+  var waitingCount: Int { count(.stage, LaneEntry.Stage.ready.rawValue) + count(.untaken, 0) }
+
+  var firstWaiting: Int? {
+    let (ready, untaken) = (firstIndex(in: .ready), firstIndex(.untaken, 0))
+    return ready.map { Swift.min($0, untaken ?? $0) } ?? untaken
+  }
 }
 
 public struct LaneEntry: Equatable, Sendable {
@@ -135,6 +138,16 @@ extension LaneEntry: Indexed {
     case .key: message.key ?? 0
     }
   }
+
+  fileprivate typealias StateKeys = (stage: UInt64?, lease: UInt64?, untaken: UInt64?)
+
+  /// Applies a change, and returns the keys of the delivery state before and after it.
+  @inline(__always)
+  fileprivate mutating func stateKeys(around change: (inout LaneEntry) -> Void) -> (old: StateKeys, new: StateKeys) {
+    let old = (key(.stage), key(.lease), key(.untaken))
+    change(&self)
+    return (old, (key(.stage), key(.lease), key(.untaken)))
+  }
 }
 
 /// The broker's state for a record's current delivery.
@@ -171,7 +184,7 @@ struct LeaseState: Equatable, Sendable {
 struct OpenBatch: Equatable, Sendable {
   /// The consumer that will receive the batch, as an index into the channel's consumers.
   let consumer: Int
-  var delivery: Delivery
+  @Boxed var delivery: Delivery
 }
 
 /// The open batch and the lease times are hashed without a marker, because adding one would change the state hashes of

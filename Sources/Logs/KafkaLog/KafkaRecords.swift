@@ -63,6 +63,8 @@ public struct KafkaRecords: Equatable, Sendable {
   /// demand, and covers the records before `indexedEnd`.
   private var offsets = LookupTable<KafkaProduced, UInt64>()
   private var indexedEnd = 0
+  /// Truncating a repeated record also forgets the earlier one, so `offsets` may no longer follow from `records`.
+  private var wasTruncated = false
 
   public init() {}
 
@@ -122,10 +124,17 @@ public struct KafkaRecords: Equatable, Sendable {
       let produced = records.removeLast().produced
       if offsets[produced] == endOffset { offsets[produced] = nil }
     }
-    indexedEnd = records.count
+    (indexedEnd, wasTruncated) = (records.count, true)
   }
 
-  public static func == (left: Self, right: Self) -> Bool { left.records == right.records }
+  public static func == (left: Self, right: Self) -> Bool {
+    guard left.records == right.records else { return false }
+    guard left.wasTruncated || right.wasTruncated else { return true }
+    var (left, right) = (left, right)
+    left.extendIndex()
+    right.extendIndex()
+    return left.offsets == right.offsets
+  }
 
   private var lastPrefix: UInt64 { records.last?.prefix.value ?? 0 }
 

@@ -39,6 +39,21 @@ import Testing
     KafkaRecord(leaderEpoch: epoch, produced: KafkaProduced(producer: nil, sequence: 1), payload: BenchPayload(1))
   }
 
+  @Test func `equal logs find the same offsets`() {
+    var short = KafkaRecords()
+    short.append(Self.record)
+    let other = KafkaRecord(
+      leaderEpoch: 1, produced: KafkaProduced(producer: nil, sequence: 2), payload: BenchPayload(2))
+    for extra in [other, Self.record] {
+      var truncated = short
+      truncated.append(extra)
+      truncated.truncate(to: 1)
+      let isEqual = truncated == short
+      let offset = truncated.offset(of: Self.record.produced)
+      #expect(isEqual == (offset == 0))
+    }
+  }
+
   @Test func `every field of a broker is fed`() {
     let changes: [(String, (inout Broker) -> Void)] = [
       ("status", { $0.status = .stopping }), ("incarnation", { $0.incarnation = 7 }),

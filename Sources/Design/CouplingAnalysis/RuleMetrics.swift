@@ -28,7 +28,7 @@ package final class RuleMetrics: Sendable {
 
   // MARK: Computed on each use, because few designs need them
 
-  package var coupling: TemporalCoupling { TemporalCoupling(wiring) }
+  package var temporal: TemporalCoupling { TemporalCoupling(wiring) }
   package var availability: PathAvailability { PathAvailability(wiring) }
   package var tracking: CompletionTracking { CompletionTracking(wiring) }
 }

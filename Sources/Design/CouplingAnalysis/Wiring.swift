@@ -29,8 +29,8 @@ public struct WiredCall: Equatable, Sendable {
 
 /// How the nodes of a graph hang together: the lists that all metrics are computed from.
 ///
-/// Owner: a `CouplingReport` or `RuleMetrics`, made once for a graph. *Places* are the nodes, then the channels: a topic with a
-/// hundred producers and a hundred consumers is two hundred arcs, and not ten thousand.
+/// Owner: a `CouplingReport` or `RuleMetrics`, made once for a graph. *Places* are the nodes, then the channels: a
+/// topic with a hundred producers and a hundred consumers is two hundred arcs, and not ten thousand.
 public struct Wiring: Sendable {
   public let graph: Graph
   public let index: GraphIndex

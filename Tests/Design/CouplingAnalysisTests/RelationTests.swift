@@ -27,7 +27,7 @@ import Testing
     let rules = RuleMetrics(report.graph)
     let metrics: [any CouplingMetric] = [
       rules.roots, rules.cycles, rules.depth, rules.slowest, rules.retries, rules.orchestrators, rules.singlePoints,
-      rules.coupling, rules.availability, rules.tracking,
+      rules.temporal, rules.availability, rules.tracking,
     ]
     for metric in metrics {
       let same = try #require(report.metrics.first { type(of: $0) == type(of: metric) })

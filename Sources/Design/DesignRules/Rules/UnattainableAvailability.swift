@@ -40,7 +40,7 @@ enum UnattainableAvailability: Rule {
       case let availability = design.coupling.availability, let lowest = availability.lowest,
       let weakest = availability.weakest, lowest < budget.limit
     else { return [] }
-    let needed = design.coupling.coupling.needed(by: weakest)
+    let needed = design.coupling.temporal.needed(by: weakest)
     return [
       Finding(
         graph[weakest].name,

@@ -22,6 +22,6 @@ import Testing
     let deployment = Deployment(graph, logs: .ideal)
     var expected = Lab.execute(deployment, plan, RunOptions(), recording: true).trace
     for position in expected.indices { (expected[position].cause, expected[position].owner) = (nil, nil) }
-    #expect(Lab.executeListingEvents(deployment, plan, RunOptions()).trace == expected)
+    #expect(Lab.execute(deployment, plan, RunOptions(), recording: true, linksCauses: false).trace == expected)
   }
 }

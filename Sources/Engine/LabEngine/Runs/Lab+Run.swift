@@ -90,27 +90,29 @@ extension Lab {
     return report
   }
 
-  /// - Parameter fewRounds: records only the first and last rounds of a redelivery that never ends. The anomalies stay
-  ///   the same, but deliveries and repeated effects are not all counted.
+  /// - Parameters:
+  ///   - linksCauses: false leaves causes and attempts out of the trace, since they cost as much as the run itself.
+  ///   - fewRounds: records only the first and last rounds of a redelivery that never ends. The anomalies stay the
+  ///     same, but deliveries and repeated effects are not all counted.
   package static func execute(
-    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool, fewRounds: Bool = false,
-    pace: () -> Pace = { .goOn }
+    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool, linksCauses: Bool = true,
+    fewRounds: Bool = false, pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    var trace = TraceRecorder(execution.deployment)
+    var trace = TraceRecorder(execution.deployment, linksCauses: linksCauses)
     if !recording { execution.finishForgetting(pace: pace) }
     if recording, fewRounds { execution.skipLoops() }
     if recording {
-      var attempts = AttemptRecorder(execution.deployment)
+      var attempts = linksCauses ? AttemptRecorder(execution.deployment) : nil
       while let action = execution.advance(pace: pace) {
         let (events, step, now) = (execution.simulator.events, execution.simulator.steps, execution.simulator.now)
-        let owners = attempts.record(events, step: step, at: now)
+        let owners = attempts?.record(events, step: step, at: now) ?? []
         trace.record(action, events, execution.simulator.interferences, owners: owners, step: step, at: now)
       }
     }
     if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.rest == .settled {
-      return execute(deployment, plan, options, recording: true, pace: pace)
+      return execute(deployment, plan, options, recording: true, linksCauses: linksCauses, pace: pace)
     }
     return FinishedRun(
       plan: plan, deployment: deployment, execution: execution,

@@ -1,8 +1,6 @@
-package import GraphNodes
 package import Primitives
 import ProgressGraph
 package import Results
-import Simulation
 
 /// The events of a trace by verb, for questions about which parts of a design did what.
 package struct TraceIndex {
@@ -47,23 +45,5 @@ package struct TraceIndex {
       }
     }
     return values
-  }
-}
-
-extension Lab {
-  /// Executes a run and records its events without their causes and attempts, which cost as much as the run itself.
-  package static func executeListingEvents(
-    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, pace: () -> Pace = { .goOn }
-  ) -> FinishedRun {
-    var execution = Execution(
-      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    var trace = TraceRecorder(execution.deployment, linksCauses: false)
-    while let action = execution.advance(pace: pace) {
-      let (events, step, now) = (execution.simulator.events, execution.simulator.steps, execution.simulator.now)
-      trace.record(action, events, execution.simulator.interferences, owners: [], step: step, at: now)
-    }
-    return FinishedRun(
-      plan: plan, deployment: deployment, execution: execution,
-      judgement: execution.isStopped ? nil : execution.judgement, trace: trace.events)
   }
 }

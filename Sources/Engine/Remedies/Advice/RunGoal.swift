@@ -137,15 +137,12 @@ final class RunGoal: Goal {
       defer { left -= Execution.stepsPerQuestion }
       return left > 0 ? pace() : .stop
     }
-    let run =
-      isRecorded
-      ? Lab.executeListingEvents(deployment, plan, options, pace: limitedPace)
-      : Lab.execute(deployment, plan, options, recording: false, pace: limitedPace)
+    let run = Lab.execute(deployment, plan, options, recording: isRecorded, linksCauses: false, pace: limitedPace)
     budget -= run.execution.simulator.steps
     guard let judgement = run.judgement else { return nil }
     let hasPoison = run.execution.faults.contains { if case .poison = $0.kind { true } else { false } }
     return RunTrial(run.execution, judgement, of: draft, mayHavePoison: hasPoison) { [trace = run.trace] in
-      isRecorded ? trace : Lab.executeListingEvents(deployment, plan, options).trace
+      isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true, linksCauses: false).trace
     }
   }
 }

@@ -338,6 +338,8 @@ extension Module {
   private var releaseFlags: [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
     let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
+    // Instantiating a type from its mangled name scans all conformances of the program, which slows short commands.
+    let metadata = frontend("-disable-concrete-type-metadata-mangled-name-accessors")
     // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
     let unchecked = frontend("-sil-verify-none", "-disable-llvm-verify")
     // With one object file, the support code that several files need is generated once. Few loops here gain from
@@ -345,7 +347,7 @@ extension Module {
     let compact =
       frontend("-enable-single-module-llvm-emission")
       + ["-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0"].flatMap { ["-Xllvm", $0] }
-    return common + optimization + (Self.isFullBuild ? [] : ["-enable-testing"] + unchecked + compact)
+    return common + metadata + optimization + (Self.isFullBuild ? [] : ["-enable-testing"] + unchecked + compact)
   }
 
   /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.

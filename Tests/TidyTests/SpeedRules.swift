@@ -1,4 +1,4 @@
-/// Constructs that look harmless, but are slow where every action passes.
+/// Constructs that look harmless, but are slow or miscompiled where every action passes.
 extension TidyRule {
   static let speed: [TidyRule] = [
     TidyRule(
@@ -12,6 +12,15 @@ extension TidyRule {
         "func set(_ flag: WritableKeyPath<Slot<M>, Bool>) {}",
       ],
       good: ["holds.contains { $0.freezes }", #"let text = "\(slot.name)\n""#, #"// \.freezes"#],
-      snippetPath: "Sources/Kernel/Simulation/Snippet.swift")
+      snippetPath: "Sources/Kernel/Simulation/Snippet.swift"),
+    TidyRule(
+      name: "no-mutable-span",
+      why:
+        "after `mutableSpan`, Swift 6.3.1 drops the uniqueness check of other arrays, so a write changes their copies",
+      applies: { $0.isSource },
+      faults: { try matchingLines(of: #"\bmutableSpan\b"#, in: $0.code) },
+      bad: ["var rows = rows.mutableSpan"],
+      good: ["let rows = rows.span", "// mutableSpan"],
+      snippetPath: "Sources/Kernel/Simulation/Snippet.swift"),
   ]
 }

@@ -78,7 +78,8 @@ struct ChainOfFive {
     var steps = 0
     var visits = 0
     let duration = processorSeconds {
-      var simulator = Simulator(Cluster(deployment), timing: timing, seed: 1, actions: actions, faults: [])
+      var simulator = Simulator(
+        Cluster(deployment), timing: timing, seed: 1, actions: PlannedActions(actions), faults: [])
       while simulator.hurry(until: .distantFuture) == nil {
         if isCounting { visits += endedVisits(in: simulator.record) }
       }
@@ -91,7 +92,9 @@ struct ChainOfFive {
   }
 
   private static func endedVisits(in record: ActionRecord<LabMachine>) -> Int {
-    record.outbox.work.indices.count { if case .replied(_, nil) = record.outbox.work[$0] { true } else { false } }
+    record.outbox.work.indices.count {
+      if case .replied(_, nil) = record.outbox.work[$0].observation { true } else { false }
+    }
   }
 
   /// Reads a peer's line of `name=number` words.

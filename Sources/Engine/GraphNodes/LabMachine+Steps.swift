@@ -21,6 +21,8 @@ extension LabMachine {
 
   public mutating func step(firing timer: LabTimer, into out: inout LabOutbox) {
     dispatch(into: &out) {
+      // Most timers, so they skip the large frame of `fire`.
+      if case .node(.unit(let serial)) = timer { return $0.endPhase(of: serial, into: &$1) }
       if case .node(let timer) = timer { $0.fire(timer, into: &$1) } else { misrouted() }
     } broker: {
       if case .broker(let timer) = timer { $0.fire(timer, into: &$1) } else { misrouted() }

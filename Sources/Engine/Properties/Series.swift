@@ -18,8 +18,9 @@ package struct Series: Equatable, Codable, Sendable {
     limit = min(load.duration.map { $0 * 4 } ?? .forever, .hours(100 * 365 * 24)).microseconds
   }
 
+  @inline(__always)
   package mutating func add(at instant: SimInstant) {
-    if instant.microseconds < limit { sums[slot(of: instant.microseconds)] += 1 }
+    if instant.microseconds < limit, case let slot = slot(of: instant.microseconds) { sums[slot] += 1 }
   }
 
   /// Adds a value that stays constant over an interval, weighted by time.
@@ -77,10 +78,16 @@ package struct Gauge: Sendable {
 
   package init(for load: Load) { series = Series(for: load) }
 
+  @inline(__always)
   package mutating func set(_ level: Int, at now: SimInstant) {
-    series.add(self.level, from: since, to: now)
-    integral = integral + (now - since) * Int64(self.level)
+    if self.level != 0, now != since { integrate(until: now) }
     (self.level, most, since) = (level, max(most, level), now)
+  }
+
+  @inline(never)
+  private mutating func integrate(until now: SimInstant) {
+    series.add(level, from: since, to: now)
+    integral = integral + (now - since) * Int64(level)
   }
 
   package func closed(at now: SimInstant) -> Gauge {

@@ -106,12 +106,12 @@ public struct Envelope<M: Machine>: Equatable, Sendable {
 /// A timer that is running.
 public struct ArmedTimer<M: Machine>: Equatable, Sendable {
   public let timer: M.Timer
-  public let range: DurationRange
   public let purpose: TimerPurpose
   /// True where the deadline is stored outside the machine.
   public let isDurable: Bool
   /// Tells two armings of one timer apart; never part of a fingerprint.
   public let generation: UInt32
+  public let range: DurationRange
 }
 
 /// A choice that a machine left to its driver.

@@ -45,14 +45,17 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
   var options = Cluster<M>.Scratch.Options()
   /// Complete only in a traced run.
   public private(set) var events: [Event<M>] = []
-  /// The timer of `Scratch.boundary`, as a position in `outbox.timers`.
-  public internal(set) var boundary: (request: Int, machine: MachineID)?
+  /// The machine of `Scratch.boundary`, whose timer is the last of `outbox.timers`.
+  var boundaryMachine: MachineID?
   /// The zero-latency messages of the current step.
   var instant = Table<(message: M.Message, to: MachineID)>()
   /// True once a machine has sent a zero-latency message. No event records such a message.
   var hasSentInstant = false
-  /// How many of `outbox.observed` have their machine.
-  private var attributed = 0
+
+  /// The timer of `Scratch.boundary`, as a position in `outbox.timers`.
+  public var boundary: (request: Int, machine: MachineID)? {
+    @inline(__always) get { boundaryMachine.map { (outbox.timers.count &- 1, $0) } }
+  }
 
   @inline(__always)
   func reset(for options: Cluster<M>.Scratch.Options) {
@@ -62,22 +65,12 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
     outbox.detail = options.detail
     outbox.ordersObservations = options.ordersObservations || options.isTraced
     outbox.reset()
-    attributed = 0
     crashed = nil
     cues.removeAll()
     ended = (0, 0)
     waitsForDisk = false
-    boundary = nil
+    boundaryMachine = nil
     hasSentInstant = false
-  }
-
-  /// Attributes the new observations to the machine that has just taken a step.
-  @inline(__always)
-  func attributeObservations(to machine: MachineID) {
-    while attributed < outbox.observed.indices.upperBound {
-      outbox.observed[attributed].peer = machine
-      attributed &+= 1
-    }
   }
 
   /// Records a frequent event, which only a traced run needs.

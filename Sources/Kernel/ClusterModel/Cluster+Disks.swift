@@ -7,18 +7,27 @@ extension Cluster {
   ///
   /// It waits for every earlier write of its machine, not only for those of its own step: a search found two leaders in
   /// one term when a repeated vote request was answered while the vote itself was still being written.
-  @inline(never)
+  @inline(__always)
   mutating func send(
     from machine: MachineID, to receiver: MachineID, _ purpose: TimerPurpose, _ record: ActionRecord<M>
   ) {
-    if M.isInstant(record.outbox.messages[record.outbox.messages.indices.lowerBound]) {
+    guard M.isInstant(record.outbox.messages[0]) || !self[machine].pending.isEmpty else {
+      return postNext(from: machine, to: receiver, purpose, record)
+    }
+    deferNext(from: machine, to: receiver, purpose, record)
+  }
+
+  /// Keeps the next message until the end of the step if it has no latency, and else until the pending writes are done.
+  @inline(never)
+  private mutating func deferNext(
+    from machine: MachineID, to receiver: MachineID, _ purpose: TimerPurpose, _ record: ActionRecord<M>
+  ) {
+    if M.isInstant(record.outbox.messages[0]) {
       record.instant.append((record.outbox.messages.removeFirst(), receiver))
       return
     }
-    let pending = slots[machine.index].pending.count
-    guard pending > 0 else { return postNext(from: machine, to: receiver, purpose, record) }
     let message = record.outbox.messages.removeFirst()
-    let needed = slots[machine.index].writesCompleted &+ UInt32(pending)
+    let needed = slots[machine.index].writesCompleted &+ UInt32(self[machine].pending.count)
     slots[machine.index].held.append(
       Slot.HeldMessage(message: message, receiver: receiver, purpose: purpose, writesNeeded: needed))
     record.waitsForDisk = true

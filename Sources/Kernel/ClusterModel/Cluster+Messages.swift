@@ -21,6 +21,7 @@ extension Cluster {
       record.cause = (header.to, .work(root: root, path: path))
     }
     if !services.isEmpty { countComing(message, to: header.to, -1) }
+    record.outbox.source = header.to
     slots[header.to.index].machine.step(receiving: message, from: header.from, into: &record.outbox)
     interpretOutputs(of: header.to, header.purpose, endsAction: true, record)
     return true
@@ -51,6 +52,7 @@ extension Cluster {
   mutating func deliverInstant(from sender: MachineID, _ record: ActionRecord<M>) {
     record.hasSentInstant = true
     let first = record.instant.removeFirst()
+    guard !record.instant.isEmpty else { return deliverInstant(first.message, from: sender, to: first.to, record) }
     // The receiver's own zero-latency messages come before the rest of these.
     var rest: [(message: M.Message, to: MachineID)] = []
     while !record.instant.isEmpty { rest.append(record.instant.removeFirst()) }
@@ -67,6 +69,7 @@ extension Cluster {
     else {
       return bounce(message, from: sender, to: receiver, record)
     }
+    record.outbox.source = receiver
     slots[receiver.index].machine.step(receiving: message, from: sender, into: &record.outbox)
     interpretOutputs(of: receiver, .work, record)
   }
@@ -105,18 +108,24 @@ extension Cluster {
   }
 
   /// Moves the next message of the outbox into the network.
+  @inline(never)
   mutating func postNext(from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ record: ActionRecord<M>) {
-    let next = record.outbox.messages.indices.lowerBound
     var (to, purpose) = (to, purpose)
     if !services.isEmpty, !services[to.index].isEmpty {
-      let message = record.outbox.messages[next]
-      to = route(message, from: from, to: to)
-      countComing(message, to: to, 1)
+      to = admit(record.outbox.messages[0], from: from, toInstanceOf: to)
     }
-    if purpose == .background, M.isWork(record.outbox.messages[next]) { purpose = .work }
+    if purpose == .background, M.isWork(record.outbox.messages[0]) { purpose = .work }
     let id = envelopes.insert(from: from, to: to, purpose, record.outbox.messages.removeFirst())
     record.cues.append(.sent(id, purpose))
     record.trace(.sent(id))
+  }
+
+  /// Picks the instance that gets a message, and counts the message as its load.
+  @inline(never)
+  private mutating func admit(_ message: M.Message, from: MachineID, toInstanceOf service: MachineID) -> MachineID {
+    let instance = route(message, from: from, to: service)
+    countComing(message, to: instance, 1)
+    return instance
   }
 
   public func isSevered(from: MachineID, to: MachineID) -> Bool {

@@ -26,7 +26,7 @@ extension Cluster {
     public var events: [Event<M>] { record.events }
 
     /// The machine whose step boundary is not armed yet. The caller must call `crossBoundary` or `armBoundary` next.
-    public var boundary: MachineID? { record.boundary?.machine }
+    public var boundary: MachineID? { record.boundaryMachine }
 
     /// Hands the events of the last action to the caller, and forgets that action.
     public mutating func takeEvents() -> [Event<M>] {

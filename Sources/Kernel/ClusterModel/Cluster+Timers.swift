@@ -25,6 +25,7 @@ extension Cluster {
     if record.options.keepsCause { record.cause = (machine, .timer(armed.timer)) }
     record.endTimer(armed.purpose)
     record.trace(.fired(machine, armed))
+    record.outbox.source = machine
     slots[machine.index].fire(armed, in: slot, into: &record.outbox)
     interpretOutputs(of: machine, armed.purpose, endsAction: true, record)
   }
@@ -38,7 +39,7 @@ extension Cluster {
     if isLast, record.options.defersBoundary, case .exactly(.zero) = record.outbox.timers[request].range,
       record.outbox.timers[request].purpose == .work, record.instant.isEmpty
     {
-      record.boundary = (request, machine)
+      record.boundaryMachine = machine
     } else {
       arm(request, hash, isDurable: false, of: machine, record)
     }
@@ -84,12 +85,14 @@ extension Cluster {
   // MARK: Step boundaries
 
   /// Does the action that fires `scratch.boundary`, and leaves the cluster as if that timer had been armed.
+  @inline(__always)
   public mutating func crossBoundary(into scratch: inout Scratch) {
     guard let (request, machine) = scratch.record.boundary else { return }
     let timer = scratch.record.outbox.timers[request].timer
     scratch.begin()
     let record = scratch.record
     if record.options.keepsCause { record.cause = (machine, .timer(timer)) }
+    record.outbox.source = machine
     slots[machine.index].fireUnarmed(timer, into: &record.outbox)
     interpretOutputs(of: machine, .work, endsAction: true, record)
   }

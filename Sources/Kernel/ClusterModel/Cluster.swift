@@ -166,6 +166,7 @@ extension Cluster {
       commit(write, at: machine)
       slots[machine.index].machine.learn(write)
     }
+    record.outbox.source = machine
     record.outbox.observe(missed.observation)
     interpretOutputs(of: machine, .work, record)
     return true
@@ -209,6 +210,7 @@ extension Cluster {
     _ machine: MachineID, _ input: Input<M>, _ purpose: TimerPurpose, endsAction: Bool = false,
     _ record: ActionRecord<M>
   ) {
+    record.outbox.source = machine
     slots[machine.index].machine.step(input, into: &record.outbox)
     interpretOutputs(of: machine, purpose, endsAction: endsAction, record)
   }
@@ -217,15 +219,16 @@ extension Cluster {
   mutating func interpretOutputs(
     of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false, _ record: ActionRecord<M>
   ) {
-    record.attributeObservations(to: machine)
-    let positions = record.outbox.entries.indices
-    for position in positions {
+    var position = 0
+    while position < record.outbox.entries.count {
       let entry = record.outbox.entries[position]
+      position &+= 1
       switch entry.kind {
       case .work, .load, .log: observe(entry, of: machine, record)
       case .send: send(from: machine, to: entry.peer, purpose, record)
       case .sendAhead: postNext(from: machine, to: entry.peer, purpose, record)
-      case .arm: rearm(entry.position, of: machine, isLast: endsAction && position == positions.upperBound &- 1, record)
+      case .arm:
+        rearm(entry.position, of: machine, isLast: endsAction && position == record.outbox.entries.count, record)
       case .armDurably: armDurably(entry.position, of: machine, record)
       case .disarm:
         disarm(entry.position, of: machine, record)
@@ -245,9 +248,9 @@ extension Cluster {
   private mutating func observe(_ entry: OutboxEntry, of machine: MachineID, _ record: ActionRecord<M>) {
     if entry.kind == .work {
       record.cues.append(.work(entry.position, machine))
-      record.trace(.observed(machine, .work(record.outbox.work[entry.position])))
+      record.trace(.observed(machine, .work(record.outbox.work[entry.position].observation)))
     } else if entry.kind == .load {
-      record.trace(.observed(machine, .load(record.outbox.load[entry.position])))
+      record.trace(.observed(machine, .load(record.outbox.load[entry.position].observation)))
     } else {
       if !record.outbox.log[entry.position].isDetail { record.cues.append(.newEpoch(machine)) }
       record.trace(.observed(machine, .log(record.outbox.log[entry.position])))

@@ -94,8 +94,8 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   @inline(__always)
   mutating func arm(_ request: TimerRequest<M>, hash: UInt32, isDurable: Bool, at machine: MachineID) -> TimerID {
     let armed = ArmedTimer<M>(
-      timer: request.timer, range: request.range, purpose: request.purpose, isDurable: isDurable,
-      generation: nextGeneration)
+      timer: request.timer, purpose: request.purpose, isDurable: isDurable, generation: nextGeneration,
+      range: request.range)
     nextGeneration &+= 1
     return TimerID(slot: timerTable.insert(armed, hash: hash), generation: armed.generation, machine: machine)
   }
@@ -111,6 +111,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
 
 extension Slot: Fingerprintable {
   /// Left out: incarnation, timer generations and counts of writes, which tell the past and not the future.
+  @inline(__always)
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(status.rawValue) | (isPaused ? 2 : 0) | (isRefusing ? 4 : 0))
     fingerprinter.feed(store)

@@ -20,6 +20,14 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
     var hash: UInt32 = 0
     var next: Int32
     var firstOfBucket: Int32 = -1
+
+    @inline(__always)
+    mutating func fill(with armed: ArmedTimer<M>, hash: UInt32, next: Int32) {
+      (self.armed, isUsed, self.hash, self.next) = (armed, true, hash, next)
+    }
+
+    @inline(__always)
+    mutating func free(next: Int32) { (isUsed, self.next) = (false, next) }
   }
 
   /// The count is zero or a power of two.
@@ -60,6 +68,7 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
 
   func slot(of timer: M.Timer) -> Int32? { slot(of: timer, hash: M.hash(of: timer)) }
 
+  @inline(__always)
   func slot(of timer: M.Timer, hash: UInt32) -> Int32? {
     guard count > 0 else { return nil }
     var slot = rows[Int(hash) & (rows.count &- 1)].firstOfBucket
@@ -76,25 +85,17 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
     let slot = Int(firstFree)
     firstFree = rows[slot].next
     count += 1
-    var rows = rows.mutableSpan
-    let bucket = Int(hash) & (rows.count - 1)
-    rows[slot].armed = armed
-    rows[slot].isUsed = true
-    rows[slot].hash = hash
-    rows[slot].next = rows[bucket].firstOfBucket
-    rows[bucket].firstOfBucket = Int32(slot)
+    let next = exchange(&rows[Int(hash) & (rows.count - 1)].firstOfBucket, with: Int32(slot))
+    rows[slot].fill(with: armed, hash: hash, next: next)
     return Int32(slot)
   }
 
+  @inline(__always)
   mutating func remove(at slot: Int32) {
     count -= 1
     // After a burst, copies and scans should not pay for its rows. Only an empty table can shrink: ids name slots.
-    if count == 0, rows.count > 64 {
-      self = TimerTable()
-      return
-    }
+    if count == 0, rows.count > 64 { return shrink() }
     let nextFree = exchange(&firstFree, with: slot)
-    var rows = rows.mutableSpan
     let (bucket, next) = (Int(rows[Int(slot)].hash) & (rows.count - 1), rows[Int(slot)].next)
     var previous = Int(rows[bucket].firstOfBucket)
     if previous == slot {
@@ -103,9 +104,11 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
       while rows[previous].next != slot { previous = Int(rows[previous].next) }
       rows[previous].next = next
     }
-    rows[Int(slot)].isUsed = false
-    rows[Int(slot)].next = nextFree
+    rows[Int(slot)].free(next: nextFree)
   }
+
+  @inline(never)
+  private mutating func shrink() { self = TimerTable() }
 
   /// Keeps only the timers that survive a crash, each in its slot.
   mutating func keepDurable() {
@@ -124,7 +127,7 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
   /// Precondition: every row is used.
   @inline(never)
   private mutating func grow(filling armed: ArmedTimer<M>) {
-    let (used, capacity) = (rows.count, max(2, 2 * rows.count))
+    let (used, capacity) = (rows.count, max(4, 2 * rows.count))
     rows.reserveCapacity(capacity)
     for slot in used..<capacity { rows.append(Row(armed: armed, next: slot + 1 < capacity ? Int32(slot + 1) : -1)) }
     firstFree = Int32(used)

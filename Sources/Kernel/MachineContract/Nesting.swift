@@ -47,8 +47,8 @@ extension Outbox {
         let choice = inner.choices.removeFirst()
         choose(timer(choice.token), weights: choice.weights)
       case .persist, .commit: enter(entry.kind, writes.append(write(inner.writes.removeFirst())))
-      case .work: if withObservations { observe(inner.work[entry.position]) }
-      case .load: if withObservations { observe(inner.load[entry.position]) }
+      case .work: if withObservations { observe(inner.work[entry.position].observation) }
+      case .load: if withObservations { observe(inner.load[entry.position].observation) }
       case .log: if withObservations { observe(inner.log[entry.position]) }
       }
     }

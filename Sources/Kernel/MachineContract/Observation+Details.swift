@@ -14,6 +14,19 @@ extension WorkObservation {
       true
     }
   }
+
+  /// True for what every request makes when nothing goes wrong. In most runs, only verdicts and metrics read these.
+  @inlinable @inline(__always)
+  public var isRoutine: Bool {
+    switch self {
+    case .started, .arrived, .began, .performed, .ended, .called, .answered, .finished, .replied: true
+    case .due, .missed, .failed, .callFailed, .retrying, .acknowledged, .accepted, .replayed, .chose, .checkpointed,
+      .checkpointStored, .outputAborted, .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating,
+      .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .replyIgnored, .stored,
+      .storedAgain, .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .lock:
+      false
+    }
+  }
 }
 
 extension LogObservation {

@@ -257,10 +257,10 @@ extension AppliedEffect: Fingerprintable {
 
 /// One firing of a timer that triggers a handler.
 public struct TimerFiring: Hashable, Sendable {
-  public var node: NodeID
-  public var handler: HandlerID
   /// The root trigger that it is (`RootNumber`).
   public var root: UInt64
+  public var node: NodeID
+  public var handler: HandlerID
   /// `every` rather than `cron`: kept by its schedule until the work is done.
   public var isDurable: Bool
 
@@ -274,14 +274,14 @@ public struct TimerFiring: Hashable, Sendable {
 
 /// A signal, or a reply to a message, at the node whose wait it is for.
 public struct ReceivedSignal: Hashable, Sendable {
+  /// The root trigger of its sender.
+  public var root: UInt64
   /// The same however often it is sent.
   public var id: UInt64
   /// The wait that it completes.
   public var name: NameID
   /// The node that waits, or will.
   public var node: NodeID
-  /// The root trigger of whoever sent it.
-  public var root: UInt64
 
   public init(id: UInt64, name: NameID, node: NodeID, root: UInt64) {
     self.id = id
@@ -293,10 +293,10 @@ public struct ReceivedSignal: Hashable, Sendable {
 
 /// A trigger that a channel stores, as one consumer sees it.
 public struct StoredTrigger: Hashable, Sendable {
-  public var channel: ChannelID
-  public var message: UInt64
   public var root: UInt64
   public var path: UInt64
+  public var message: UInt64
+  public var channel: ChannelID
   /// The consuming node. Nil where the record is only stored and the graph tells who consumes the channel; an
   /// invocation in the durable-execution engine names its target from the start.
   public var consumer: NodeID?

@@ -38,8 +38,8 @@ extension Outbox {
     case .choose: .choose(choices[at].token, weights: choices[at].weights)
     case .persist: .persist(writes[at])
     case .commit: .commit(writes[at])
-    case .work: .observe(.work(work[at]))
-    case .load: .observe(.load(load[at]))
+    case .work: .observe(.work(work[at].observation))
+    case .load: .observe(.load(load[at].observation))
     case .log: .observe(.log(log[at]))
     }
   }

@@ -10,16 +10,16 @@ public struct Outbox<M: Machine>: ~Copyable {
   public var timers = Table<TimerRequest<M>>()
   public var choices = Table<(token: M.Timer, weights: [UInt32])>()
   public var writes = Table<M.Write>()
-  public var work = Table<WorkObservation>()
-  public var load = Table<LoadObservation>()
+  public var work = Table<ObservedWork>()
+  public var load = Table<ObservedLoad>()
   public var log = Table<LogObservation>()
-  /// The order of `work` and `load`. The driver sets `peer` to the machine that made the observation.
-  public var observed = Table<OutboxEntry>()
 
   public let workspace = M.makeWorkspace()
   public var detail = ObservationDetail.all
-  /// False leaves `observed` out of `entries`, for a driver that does not need its order among the other outputs.
+  /// False leaves `work` and `load` out of `entries`, for a driver that does not need their order among the outputs.
   public var ordersObservations = true
+  /// The machine that is taking a step. The driver sets it.
+  public var source = MachineID(raw: 0)
 
   public init() {}
 
@@ -38,6 +38,12 @@ public struct Outbox<M: Machine>: ~Copyable {
     enter(.arm, timers.append(TimerRequest(timer: timer, range: range, purpose: purpose)))
   }
 
+  /// Arms a timer of no length. Inlined, because most steps of a node end with one.
+  @inline(__always)
+  public mutating func armAtOnce(_ timer: M.Timer) {
+    enter(.arm, timers.append(TimerRequest(timer: timer, range: .immediately, purpose: .work)))
+  }
+
   public mutating func armDurably(_ timer: M.Timer, after range: DurationRange, purpose: TimerPurpose = .work) {
     enter(.armDurably, timers.append(TimerRequest(timer: timer, range: range, purpose: purpose)))
   }
@@ -52,7 +58,9 @@ public struct Outbox<M: Machine>: ~Copyable {
 
   @inline(__always)
   public mutating func observe(_ observation: WorkObservation) {
-    if detail != .measures || !observation.isDetail { note(.work, work.append(observation)) }
+    if detail != .measures || !observation.isDetail {
+      note(.work, work.append(ObservedWork(observation: observation, machine: source)))
+    }
   }
 
   @inline(__always)
@@ -66,18 +74,21 @@ public struct Outbox<M: Machine>: ~Copyable {
     if detail == .all { observe(observation()) }
   }
 
-  public mutating func observe(_ observation: LoadObservation) { note(.load, load.append(observation)) }
+  @inline(__always)
+  public mutating func observe(_ observation: LoadObservation) {
+    note(.load, load.append(ObservedLoad(observation: observation, machine: source, workBefore: work.count)))
+  }
 
   /// Reports the state that a step leaves. In `entries` it precedes the last output, which may be a boundary.
+  @inline(__always)
   public mutating func report(_ observation: LoadObservation) {
     observe(observation)
-    guard ordersObservations, entries.indices.count > 1, let last = entries.indices.last else { return }
+    guard ordersObservations, case let last = entries.count - 1, last > 0 else { return }
     (entries[last - 1], entries[last]) = (entries[last], entries[last - 1])
   }
 
   @inline(__always)
   private mutating func note(_ kind: OutboxEntry.Kind, _ position: Int) {
-    observed.append(OutboxEntry(kind, position))
     if ordersObservations { enter(kind, position) }
   }
 
@@ -94,7 +105,6 @@ public struct Outbox<M: Machine>: ~Copyable {
     work.removeAll()
     load.removeAll()
     log.removeAll()
-    observed.removeAll()
   }
 }
 
@@ -105,7 +115,7 @@ public struct OutboxEntry: BitwiseCopyable, Sendable {
   }
 
   public let kind: Kind
-  private var rawPeer: UInt16
+  private let rawPeer: UInt16
   private let rawPosition: UInt32
 
   @inline(__always)
@@ -117,10 +127,21 @@ public struct OutboxEntry: BitwiseCopyable, Sendable {
 
   public var position: Int { Int(rawPosition) }
   /// The receiver of a message.
-  public var peer: MachineID {
-    get { MachineID(raw: rawPeer) }
-    set { rawPeer = newValue.raw }
-  }
+  public var peer: MachineID { MachineID(raw: rawPeer) }
+}
+
+/// A row of `Outbox.work`: an observation and the machine that made it.
+public struct ObservedWork: Sendable {
+  public let observation: WorkObservation
+  public let machine: MachineID
+}
+
+/// A row of `Outbox.load`.
+public struct ObservedLoad: Sendable {
+  public let observation: LoadObservation
+  public let machine: MachineID
+  /// How many observations of work the action made before this one.
+  public let workBefore: Int
 }
 
 public struct TimerRequest<M: Machine>: Sendable {

@@ -14,12 +14,10 @@ public func naturalLogarithm(_ number: Double) -> Double {
   }
   let ratio = (mantissa - 1) / (mantissa + 1)
   let square = ratio * ratio
-  var sum = 0.0
-  var odd = 21.0
-  while odd >= 1 {
-    sum = sum * square + 1 / odd
-    odd -= 2
-  }
+  // Written out, so that the divisions are constants.
+  func extend(_ sum: Double, _ odd: Double) -> Double { sum * square + 1 / odd }
+  let tail = extend(extend(extend(extend(extend(1 / 21, 19), 17), 15), 13), 11)
+  let sum = extend(extend(extend(extend(extend(tail, 9), 7), 5), 3), 1)
   return 2 * ratio * sum + exponent * 0.6931471805599453
 }
 

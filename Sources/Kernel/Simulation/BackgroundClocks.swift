@@ -70,6 +70,10 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   func clock(of machine: MachineID) -> Int { Int(clockOfMachine[machine.index]) }
 
+  @inline(never)
+  mutating func insert(_ due: Due<Content>, of machine: MachineID) { self[clock(of: machine)].insert(due) }
+
+  @inline(never)
   mutating func disturb(_ machine: MachineID, at instant: SimInstant) {
     self[0].disturb(at: instant)
     self[clock(of: machine)].disturb(at: instant)

@@ -49,8 +49,8 @@ public struct FaultInjector<M: Machine>: Sendable {
 
   func isInOutage(at now: SimInstant) -> Bool { spans.contains { $0.begun <= now && now < $0.end } }
 
-  func operation(of fault: Int, at position: Int) -> PlannedFault<M>.Operation {
-    entries[fault].fault.injections[position].operation
+  func operation(of fault: Int, at position: Int32) -> PlannedFault<M>.Operation {
+    entries[fault].fault.injections[Int(position)].operation
   }
 
   /// Adds a fault to the plan, and returns its index there.

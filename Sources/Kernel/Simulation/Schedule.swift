@@ -3,14 +3,19 @@ import Primitives
 /// When something is due.
 struct Turn: Comparable, Sendable {
   var instant: SimInstant
-  /// Breaks ties: of two things due at one instant the one scheduled first comes first.
+  /// Breaks ties: of two things due at one instant the one scheduled first comes first. Unique in a schedule.
   let sequence: UInt64
 
   /// Later than all that is scheduled.
   static var never: Turn { Turn(instant: .distantFuture, sequence: .max) }
 
+  /// Both fields as one number, which compares in two instructions.
+  @inline(__always)
+  private var rank: Int128 { Int128(instant.microseconds) << 64 | Int128(sequence) }
+
+  @inline(__always)
   static func < (left: Turn, right: Turn) -> Bool {
-    left.instant != right.instant ? left.instant < right.instant : left.sequence < right.sequence
+    left.rank < right.rank
   }
 }
 
@@ -35,16 +40,19 @@ struct Due<Content: Sendable>: Sendable {
 
 /// What is due, earliest first.
 ///
-/// A binary heap would do, but most entries would pass through all its levels. So three sorted lists take the common
-/// cases. Which of the four holds an entry decides nothing but the speed.
+/// A binary heap would do, but most entries would pass through all its levels. So sorted lists take the common cases.
+/// Where an entry is kept decides nothing but the speed.
 struct Schedule<Content: Sendable>: Sendable {
-  private enum Source { case heap, ascending, foreseen }
+  private enum Source {
+    case heap, foreseen
+    case lane(UInt8)
+  }
 
-  /// A few entries that are due soon, latest first.
+  /// A few entries, latest first: those that are due soon, and all of a small schedule.
   private var soon: [Due<Content>] = []
   private var soonEnds = SimInstant.start
-  /// Entries that came in the order in which they are due, as timeouts of one length do.
-  private var ascending = Deque<Due<Content>>()
+  /// Each has entries that came in the order in which they are due, as timeouts of one length do.
+  private var lanes: [Deque<Due<Content>>] = []
   /// What was known from the start, earliest first. Copies share it, since only `foreseenTaken` changes.
   private var foreseen: [Due<Content>] = []
   private var foreseenTaken = 0
@@ -54,11 +62,16 @@ struct Schedule<Content: Sendable>: Sendable {
   /// The earliest of all.
   private var earliest = Turn.never
 
+  private static var mostSoon: Int { 48 }
+  /// While `soon` has fewer entries, it also takes late ones.
+  private static var fewSoon: Int { 20 }
+  private static var mostLanes: Int { 6 }
+
   /// Nil where nothing is due.
   var first: Turn? { @inline(__always) get { isEmpty ? nil : earliest } }
 
   var isEmpty: Bool { @inline(__always) get { earliest.sequence == Turn.never.sequence } }
-  var count: Int { soon.count + ascending.count + foreseen.count - foreseenTaken + heap.count }
+  var count: Int { lanes.reduce(soon.count + foreseen.count - foreseenTaken + heap.count) { $0 + $1.count } }
 
   /// Everything in the order in which it is due. O(n log n).
   var inOrder: [Due<Content>] { unordered.sorted { $0.precedes($1) } }
@@ -69,36 +82,41 @@ struct Schedule<Content: Sendable>: Sendable {
     for due in soon.reversed() { all.append(due) }
     for due in foreseen[foreseenTaken...] { all.append(due) }
     for due in heap { all.append(due) }
-    for due in ascending { all.append(due) }
+    for lane in lanes { for due in lane { all.append(due) } }
     return all
   }
 
   /// Adds many at once: costs a sort, and nothing when others come and go.
-  mutating func foresee(_ dues: [Due<Content>]) { replaceAll(with: unordered + dues) }
+  mutating func foresee(_ dues: consuming [Due<Content>]) {
+    dues += unordered
+    replaceAll(with: consume dues)
+  }
 
+  @inline(__always)
   mutating func insert(_ due: Due<Content>) {
     if due.turn < earliest { earliest = due.turn }
-    if due.turn.instant <= soonEnds, soon.count < 32 { return insertSoon(due) }
-    let isAscending = ascending.isEmpty || ascending[ascending.count - 1].precedes(due)
-    if isAscending { ascending.append(due) } else { push(due) }
-    if due.turn < later.turn { later = (due.turn, isAscending ? .ascending : .heap) }
+    if due.turn.instant <= soonEnds, soon.count < Self.mostSoon { insertSoon(due) } else { insertLater(due) }
   }
 
   @inline(__always)
   mutating func popFirst() -> Due<Content>? {
     guard !isEmpty else { return nil }
-    let due = earliest == later.turn ? popLater() : soon.removeLast()
-    earliest = soon.isEmpty ? later.turn : min(later.turn, soon[soon.count - 1].turn)
+    let due = earliest.sequence == later.turn.sequence ? popLater() : soon.removeLast()
+    earliest = later.turn
+    if let next = soon.last?.turn, next < earliest { earliest = next }
     soonEnds = due.turn.instant + .milliseconds(50)
     return due
   }
 
   /// Takes out what is meant, in the order in which it was due. O(n log n).
   mutating func remove(where isMeant: (Due<Content>) -> Bool) -> [Due<Content>] {
-    var (taken, kept): ([Due<Content>], [Due<Content>]) = ([], [])
-    for due in unordered { if isMeant(due) { taken.append(due) } else { kept.append(due) } }
-    if !taken.isEmpty { replaceAll(with: kept) }
-    return taken.sorted { $0.precedes($1) }
+    var all = unordered
+    let kept = all.partition(by: isMeant)
+    guard kept < all.count else { return [] }
+    let taken = all[kept...].sorted { $0.precedes($1) }
+    all.removeLast(taken.count)
+    replaceAll(with: consume all)
+    return taken
   }
 
   /// Moves everything to another instant. O(n log n).
@@ -106,49 +124,67 @@ struct Schedule<Content: Sendable>: Sendable {
     replaceAll(with: unordered.map { Due(instant: instant($0), sequence: $0.turn.sequence, content: $0.content) })
   }
 
-  private mutating func replaceAll(with dues: [Due<Content>]) {
+  private mutating func replaceAll(with dues: consuming [Due<Content>]) {
+    dues.sort { $0.precedes($1) }
     self = Schedule()
-    foreseen = dues.sorted { $0.precedes($1) }
+    foreseen = dues
     findLater()
     earliest = later.turn
   }
 
-  @inline(__always)
+  @inline(never)
   private mutating func insertSoon(_ due: Due<Content>) {
     var hole = soon.count
+    if soon.capacity == 0 { soon.reserveCapacity(Self.fewSoon) }
     soon.append(due)
     guard hole > 0, soon[hole - 1].precedes(due) else { return }
-    var soon = soon.mutableSpan
-    while hole > 0, soon[hole - 1].precedes(due) {
-      soon[hole] = soon[hole - 1]
-      hole -= 1
-    }
+    repeat {
+      soon[hole] = soon[hole &- 1]
+      hole &-= 1
+    } while hole > 0 && soon[hole &- 1].precedes(due)
     soon[hole] = due
   }
 
-  private mutating func popLater() -> Due<Content> {
-    defer { findLater() }
-    switch later.source {
-    case .heap: return popHeap()
-    case .ascending: return ascending.removeFirst()
-    case .foreseen:
-      foreseenTaken += 1
-      return foreseen[foreseenTaken - 1]
+  @inline(never)
+  private mutating func insertLater(_ due: Due<Content>) {
+    var lane = 0
+    while lane < lanes.count, let last = lanes[lane].last?.turn, due.turn < last { lane &+= 1 }
+    if lane == lanes.count {
+      if soon.count < Self.fewSoon { return insertSoon(due) }
+      if lane < Self.mostLanes { lanes.append(Deque()) }
     }
+    if lane < lanes.count { lanes[lane].append(due) } else { push(due) }
+    if due.turn < later.turn { later = (due.turn, lane < lanes.count ? .lane(UInt8(lane)) : .heap) }
+  }
+
+  @inline(never)
+  private mutating func popLater() -> Due<Content> {
+    let due: Due<Content>
+    switch later.source {
+    case .heap: due = popHeap()
+    case .lane(let lane): due = lanes[Int(lane)].removeFirst()
+    case .foreseen:
+      due = foreseen[foreseenTaken]
+      foreseenTaken &+= 1
+    }
+    findLater()
+    return due
   }
 
   @inline(__always)
   private mutating func findLater() {
-    later = (heap.isEmpty ? .never : heap[0].turn, .heap)
-    if !ascending.isEmpty, ascending[0].turn < later.turn { later = (ascending[0].turn, .ascending) }
-    if foreseenTaken < foreseen.count, foreseen[foreseenTaken].turn < later.turn {
-      later = (foreseen[foreseenTaken].turn, .foreseen)
+    var found = (turn: heap.isEmpty ? .never : heap[0].turn, source: Source.heap)
+    for lane in lanes.indices where !lanes[lane].isEmpty && lanes[lane][0].turn < found.turn {
+      found = (lanes[lane][0].turn, .lane(UInt8(truncatingIfNeeded: lane)))
     }
+    if foreseenTaken < foreseen.count, foreseen[foreseenTaken].turn < found.turn {
+      found = (foreseen[foreseenTaken].turn, .foreseen)
+    }
+    later = found
   }
 
   private mutating func push(_ due: Due<Content>) {
     heap.append(due)
-    var heap = heap.mutableSpan
     var hole = heap.count - 1
     while hole > 0, due.precedes(heap[(hole - 1) / 2]) {
       heap[hole] = heap[(hole - 1) / 2]
@@ -160,7 +196,6 @@ struct Schedule<Content: Sendable>: Sendable {
   private mutating func popHeap() -> Due<Content> {
     let (first, last) = (heap[0], heap.removeLast())
     guard !heap.isEmpty else { return first }
-    var heap = heap.mutableSpan
     var hole = 0
     while case var child = 2 &* hole &+ 1, child < heap.count {
       if child &+ 1 < heap.count, heap[child &+ 1].turn < heap[child].turn { child &+= 1 }

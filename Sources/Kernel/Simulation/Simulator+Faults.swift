@@ -28,7 +28,7 @@ extension Simulator {
     guard case .at(let instant) = injector.entries[fault].fault.trigger else { return }
     precondition(instant >= now, "a fault that was due belongs to another run")
     for (position, injection) in injector.entries[fault].fault.injections.enumerated() {
-      let content = Content.inject(fault: fault, position: position)
+      let content = Content.inject(fault: fault, position: Int32(position))
       work.insert(Due(instant: instant + injection.delay, sequence: injectionSequence, content: content))
       outstanding += 1
       injectionSequence += 1
@@ -42,7 +42,7 @@ extension Simulator {
       if injection.delay == .zero, instant == now, hasBegun {
         injector.enqueue(injection.operation, of: fault)
       } else {
-        schedule(.inject(fault: fault, position: position), at: instant + injection.delay)
+        schedule(.inject(fault: fault, position: Int32(position)), at: instant + injection.delay)
         lastFault = max(lastFault, instant + injection.delay)
       }
     }

@@ -83,13 +83,13 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(7 as UInt64)
       fingerprinter.feed(machine)
       fingerprinter.feed(cluster[machine].choice(generation: generation).map { $0.token })
-      fingerprinter.feed(option)
+      fingerprinter.feed(Int(option))
     case .arrival(let number):
       fingerprinter.feed(9 as UInt64)
       fingerprinter.feed(number == 0 ? arrivals?.count ?? 0 : -number)
     case .act(let position):
       fingerprinter.feed(4 as UInt64)
-      feed(planned[position], into: &fingerprinter)
+      feed(planned(position), into: &fingerprinter)
     case .inject(let fault, let position):
       fingerprinter.feed(5 as UInt64)
       feed(injector.operation(of: fault, at: position), into: &fingerprinter)

@@ -120,6 +120,7 @@ extension Simulator {
   /// Withholds a timer, returning true, if it would resume work that a `hold` fault delays, or is a frozen deadline.
   mutating func isHeld(_ id: TimerID, for wait: SimDuration) -> Bool {
     let (content, machine) = (Content.fire(id), id.machine)
+    guard isFrozen || holds.indices.contains(where: { holds[$0].stage == .due }) else { return false }
     guard let timer = cluster[id], timer.purpose != .background else { return false }
     if cluster.isDeadline(timer, of: machine) {
       if isFrozen { frozen.append((content, wait)) }

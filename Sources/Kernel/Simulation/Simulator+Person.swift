@@ -67,14 +67,14 @@ extension Simulator {
       let choice = cluster[machine].choice(generation: generation)
       guard let choice, cluster[machine].isRunning else { return [] }
       return choice.options.map { option in
-        let content = Content.choose(machine, generation: generation, option: option)
+        let content = Content.choose(machine, generation: generation, option: Int32(option))
         return (content, .choose(machine, choice.token, option: option))
       }
     // The load and the disks keep their own time.
     case .arrival, .sync: return []
     case .act(let position):
-      if case .invoke(let machine, _) = planned[position], cluster[machine].isPaused { return [] }
-      return [(content, planned[position])]
+      if case .invoke(let machine, _) = planned(position), cluster[machine].isPaused { return [] }
+      return [(content, planned(position))]
     case .inject(let fault, let position):
       guard case .act(let action) = injector.operation(of: fault, at: position) else { return [] }
       return [(content, action)]

@@ -61,6 +61,6 @@ extension Simulator {
   /// Schedules the completion of all unsynced writes.
   private mutating func sync(_ disk: Int) {
     for purpose in lazyDisks[disk].unsynced { scheduleWrite(at: lazyDisks[disk].machine, purpose) }
-    lazyDisks[disk].unsynced = []
+    lazyDisks[disk].unsynced.removeAll(keepingCapacity: true)
   }
 }

@@ -46,13 +46,13 @@ public struct Simulator<M: Machine>: Sendable {
     case deliver(EnvelopeID)
     case fire(TimerID)
     case completeWrite(MachineID, incarnation: UInt32)
-    case choose(MachineID, generation: UInt32, option: Int)
+    case choose(MachineID, generation: UInt32, option: Int32)
     /// A planned action.
     case act(Int)
     /// A trigger of `arrivals`.
     case arrival(number: Int)
     /// An injection of a fault, by its position in the plan of the fault.
-    case inject(fault: Int, position: Int)
+    case inject(fault: Int, position: Int32)
     /// A message held back to be overtaken, which nothing overtook.
     case release(fault: Int)
     /// The periodic sync of one of `lazyDisks`.
@@ -68,7 +68,7 @@ public struct Simulator<M: Machine>: Sendable {
 
   let timing: TimingProfile
   /// What comes from outside.
-  let planned: [Action<M>]
+  let planned: @Sendable (Int) -> Action<M>
   public internal(set) var arrivals: ArrivalProcess<M>?
   /// Until then no attempt is left out: under load, each one takes a place from somebody.
   public var pollsFullyUntil = SimInstant.start
@@ -122,13 +122,13 @@ public struct Simulator<M: Machine>: Sendable {
   ///   - groups: machines that keep each other up; no machine is in two of them.
   ///   - choices: those that are made as told instead of drawn.
   public init(
-    _ cluster: Cluster<M>, timing: TimingProfile, seed: UInt64, actions: [(SimInstant, Action<M>)],
+    _ cluster: Cluster<M>, timing: TimingProfile, seed: UInt64, actions: PlannedActions<M>,
     faults: [PlannedFault<M>], groups: [BackgroundGroup] = [], choices forced: ForcedChoices = .none
   ) {
     self.cluster = cluster
     background = BackgroundClocks(groups, machineCount: cluster.slots.count)
     self.timing = timing
-    planned = actions.map { $0.1 }
+    planned = actions.action
     for fault in faults { _ = injector.add(fault, matches: 0) }
     let generator = SeededGenerator(seed: seed)
     network = generator.fork(label: "network")
@@ -143,12 +143,12 @@ public struct Simulator<M: Machine>: Sendable {
     injectionSequence = sequence
     sequence += Self.mostInjections
     for fault in faults.indices { prepare(fault) }
-    outstanding += actions.count
+    outstanding += actions.instants.count
     work.foresee(
-      actions.indices.map { position in
-        Due(instant: actions[position].0, sequence: sequence + UInt64(position), content: .act(position))
+      actions.instants.indices.map { position in
+        Due(instant: actions.instants[position], sequence: sequence + UInt64(position), content: .act(position))
       })
-    sequence += UInt64(actions.count)
+    sequence += UInt64(actions.instants.count)
   }
 
   /// How much longer each piece of work takes at a machine now.
@@ -187,6 +187,7 @@ public struct Simulator<M: Machine>: Sendable {
 
   /// - Parameter action: what was done. An untraced run does not name its deliveries, timers and writes.
   /// - Returns: nil if there was an action to do.
+  @inline(never)
   private mutating func act(until limit: SimInstant, naming action: inout Action<M>?) -> Rest? {
     // Those of the start, before any action, are told with the first one.
     if !interferences.isEmpty, steps > 0 { interferences.removeAll() }
@@ -266,6 +267,7 @@ extension Simulator {
   ///   - tellsDetails: false omits the observations with `isDetail`, unless a fault waits for one.
   ///   - keepsCause: fills in `record.cause`.
   /// - Returns: nil where there was an action to do.
+  @inline(never)
   public mutating func hurry(until limit: SimInstant, tellsDetails: Bool = true, keepsCause: Bool = false) -> Rest? {
     scratch.options.isTraced = false
     scratch.options.defersBoundary = !hasOpenHolds
@@ -304,16 +306,20 @@ extension Simulator {
 // MARK: - What comes next
 
 extension Simulator {
+  @inline(__always)
   private mutating func nextDue(until limit: SimInstant) -> Content? {
-    if let (clock, turn) = nextBackground() {
-      guard turn.instant <= limit, let due = background[clock].popFirst() else { return nil }
-      now = max(now, due.turn.instant)
-      return due.content
-    }
+    if let (clock, turn) = nextBackground() { return turn.instant <= limit ? takeBackground(of: clock) : nil }
     guard !isOnlyExpiring, let instant = work.first?.instant, instant <= limit, let due = work.popFirst()
     else { return nil }
     now = max(now, due.turn.instant)
     if due.content.comesFromOutside { outstanding -= 1 }
+    return due.content
+  }
+
+  @inline(never)
+  private mutating func takeBackground(of clock: Int) -> Content? {
+    guard let due = background[clock].popFirst() else { return nil }
+    now = max(now, due.turn.instant)
     return due.content
   }
 
@@ -345,11 +351,12 @@ extension Simulator {
       return unlessPaused(machine, content, .completeWrite(machine))
     case .choose(let machine, let generation, let option):
       guard let choice = cluster[machine].choice(generation: generation) else { return nil }
-      return unlessPaused(machine, content, .choose(machine, choice.token, option: option))
+      return unlessPaused(machine, content, .choose(machine, choice.token, option: Int(option)))
     case .act(let position):
-      guard case .invoke(let first, let operation) = planned[position] else { return planned[position] }
+      let action = planned(position)
+      guard case .invoke(let first, let operation) = action else { return action }
       let machine = cluster.instanceForWork(at: first)
-      if watchesArrivals, isHeld(content, planned[position], at: machine) { return nil }
+      if watchesArrivals, isHeld(content, action, at: machine) { return nil }
       return unlessPaused(machine, content, .invoke(machine, operation))
     case .arrival(let number):
       return arrive(number)
@@ -384,8 +391,8 @@ extension Simulator {
 extension Simulator {
   @inline(__always)
   private mutating func takeInEvents() {
-    workInFlight -= record.ended.work
-    expiriesInFlight -= record.ended.expiries
+    workInFlight &-= record.ended.work
+    expiriesInFlight &-= record.ended.expiries
     if !record.cues.isEmpty { takeInCues() }
     if record.waitsForDisk, !lazyDisks.isEmpty { syncForHeldMessages() }
   }
@@ -393,9 +400,7 @@ extension Simulator {
   private mutating func takeInCues() {
     for position in record.cues.indices {
       switch record.cues[position] {
-      case .work(let position, let machine):
-        if injector.watchesWork { planFaults(triggeredBy: record.outbox.work[position], at: machine) }
-        if hasOpenHolds { showHolds(record.outbox.work[position], at: machine) }
+      case .work(let position, let machine): if injector.watchesWork || hasOpenHolds { watch(position, at: machine) }
       case .sent(let id, let purpose): sent(id, purpose)
       case .armed(let request, let id): armed(record.outbox.timers[request], as: id)
       case .choiceOpened(let position, let machine): opened(choice: position, at: machine)
@@ -410,10 +415,17 @@ extension Simulator {
   }
 
   @inline(never)
+  private mutating func watch(_ position: Int, at machine: MachineID) {
+    let observation = record.outbox.work[position].observation
+    if injector.watchesWork { planFaults(triggeredBy: observation, at: machine) }
+    if hasOpenHolds { showHolds(observation, at: machine) }
+  }
+
+  @inline(never)
   private mutating func opened(choice position: Int, at machine: MachineID) {
     let choice = record.choices[position]
     if choice.purpose == .work { workInFlight += 1 }
-    let option = decide(choice)
+    let option = Int32(decide(choice))
     schedule(.choose(machine, generation: choice.generation, option: option), at: now)
   }
 
@@ -425,6 +437,7 @@ extension Simulator {
     resume(machine)
   }
 
+  @inline(__always)
   private mutating func armed(_ timer: TimerRequest<M>, as id: TimerID) {
     count(timer.purpose, 1)
     if timer.purpose != .background, timer.range.isRandom { lastRandomTimer = steps }
@@ -435,6 +448,7 @@ extension Simulator {
 
   /// A day of attempts every few milliseconds shows no more than its first and its last ones. So polling thins out away
   /// from the beginning and the end of faults, and has its true rhythm around them.
+  @inline(__always)
   private mutating func paced(_ wait: SimDuration, _ timer: TimerRequest<M>, of machine: MachineID) -> SimDuration {
     guard timer.purpose == .work else { return wait }
     let isThinned = wait != .zero && now >= pollsFullyUntil
@@ -489,16 +503,21 @@ extension Simulator {
     for content in waiting { schedule(content, at: now) }
   }
 
+  @inline(__always)
   private mutating func sent(_ id: EnvelopeID, _ purpose: TimerPurpose) {
     if purpose == .work { workInFlight += 1 }
-    guard injector.watchesMessages else {
-      return schedule(.deliver(id), at: now + network.draw(timing.network))
-    }
+    if injector.watchesMessages { return sentUnderFaults(id) }
+    schedule(.deliver(id), at: now + network.draw(timing.network))
+  }
+
+  @inline(never)
+  private mutating func sentUnderFaults(_ id: EnvelopeID) {
     guard let envelope = cluster[id], let extra = intercept(envelope) else { return }
     schedule(.deliver(id), at: now + network.draw(timing.network) + extra)
     releaseOvertaken(by: envelope, after: extra)
   }
 
+  @inline(__always)
   mutating func schedule(_ content: Content, at instant: SimInstant, _ purpose: TimerPurpose = .work) {
     let due = Due(instant: instant, sequence: sequence, content: content)
     sequence += 1
@@ -506,7 +525,7 @@ extension Simulator {
     // Only timers stop with a quiet group's clock. A replica may be waiting for a background message or write, as a
     // Kafka follower does for its fetch, and would never take part in an append again.
     if purpose == .background, case .fire(let id) = content {
-      background[background.clock(of: id.machine)].insert(due)
+      background.insert(due, of: id.machine)
     } else {
       work.insert(due)
     }

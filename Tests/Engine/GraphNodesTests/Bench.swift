@@ -45,8 +45,8 @@ struct Bench {
     }
     simulator = Simulator(
       Cluster(deployment), timing: TimingProfile(), seed: seed,
-      actions: (0..<roots).map { (.start, .invoke(start, .trigger(root: UInt64($0 + 1)))) }, faults: faults + extra,
-      choices: choices)
+      actions: PlannedActions((0..<roots).map { (.start, .invoke(start, .trigger(root: UInt64($0 + 1)))) }),
+      faults: faults + extra, choices: choices)
   }
 
   mutating func run(for limit: SimDuration = .hours(1)) {

@@ -154,7 +154,8 @@ import Testing
     let start = deployment.machine(of: try #require(source.workflow.start))
     let roots: ClosedRange<UInt64> = 1...(same.isEmpty ? 1 : 2)
     var simulator = Simulator(
-      cluster, timing: TimingProfile(), seed: 1, actions: roots.map { (.start, .invoke(start, .trigger(root: $0))) },
+      cluster, timing: TimingProfile(), seed: 1,
+      actions: PlannedActions(roots.map { (.start, .invoke(start, .trigger(root: $0))) }),
       faults: faults, choices: mutant.choices)
     var judge = WorkJudge(graph: deployment.graph, same: same)
     var stored: Set<UInt64> = []

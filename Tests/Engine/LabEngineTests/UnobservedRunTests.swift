@@ -51,6 +51,18 @@ import Testing
     #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
   }
 
+  /// Long work moves the horizon by observations that a hurried run shows to few observers.
+  @Test(arguments: ["latency: 2d, do: [{effect: mail}]", "do: [{compute: render, takes: 2d}, {effect: mail}]"])
+  func `long work is not cut off`(handler: String) throws {
+    let deployment = try deployment("nodes:\n  job: {\(handler)}")
+    var stepped = Execution(deployment, load: .single, faults: [], seed: 1)
+    var hurried = stepped
+    while stepped.advance() != nil {}
+    hurried.finish()
+    #expect(hurried.rest == .settled && hurried.simulator.now >= .start + .hours(48))
+    #expect(hurried.fingerprint == stepped.fingerprint && hurried.judgement == stepped.judgement)
+  }
+
   /// A clone that lacked a field, or shared one, would let a snapshot differ from the run that it was taken of.
   @Test(arguments: 1...UInt64(Sweep.count(40)))
   func `snapshots change neither the run nor each other`(seed: UInt64) throws {
@@ -72,13 +84,11 @@ import Testing
     guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], facts: facts, size: 1, progressLimit: 1)
     else { return nil }
     while run.simulator.steps < 1_000, run.advance() != nil {
-      for event in run.simulator.events {
-        if case .observed(let machine, .work(let observation)) = event {
-          cohorts.observe(observation, on: machine, step: run.simulator.steps, at: run.simulator.now)
-        } else if case .crashed(let machine, _, _) = event, let node = run.deployment.node(at: machine) {
-          cohorts.noteLostMemory(of: node, on: machine, step: run.simulator.steps)
-        }
+      let (record, step) = (run.simulator.record, run.simulator.steps)
+      if let machine = record.crashed, let node = run.deployment.node(at: machine) {
+        cohorts.noteLostMemory(of: node, on: machine, step: step)
       }
+      cohorts.observe(record.outbox.work, in: record.outbox.work.indices, step: step, at: run.simulator.now)
     }
     return cohorts
   }
@@ -130,15 +140,17 @@ import Testing
   }
 
   @Test(arguments: ["concurrency: 1", "instances: 2, max_waiting: 2", "work: durable, concurrency: 1"])
-  func `a run that is not judged is measured the same`(server: String) throws {
+  func `a run that is not judged, or is stepped, is measured the same`(server: String) throws {
     let (loaded, plan) = try LoadRun.plan(
       LoadRun.pair(call: "retry: 1", server: server), "~8/s for 10s", ["{pause: api, at: 2s, for: 2s}"])
     var judged = Execution(
       Deployment(try #require(loaded.graph), logs: .ideal), load: plan.load, faults: plan.faults, seed: 1)
-    var unjudged = judged
+    var (unjudged, stepped) = (judged, judged)
     unjudged.judgesWork = false
     judged.finish()
     unjudged.finish()
+    while stepped.advance() != nil {}
+    #expect(stepped.loadReport == judged.loadReport)
     #expect(unjudged.simulator.cluster == judged.simulator.cluster)
     #expect(unjudged.loadReport != nil && unjudged.loadReport == judged.loadReport)
   }

@@ -200,9 +200,8 @@ struct JudgedRun {
     var run = Execution(deployment, load: plan.load, faults: [], seed: 1)
     var cohorts = try #require(CohortJudge(graph: deployment.graph, same: [], size: 1, progressLimit: 1))
     while run.advance() != nil {
-      for case .observed(let machine, .work(let observation)) in run.simulator.events {
-        cohorts.observe(observation, on: machine, step: run.simulator.steps, at: run.simulator.now)
-      }
+      let (record, step) = (run.simulator.record, run.simulator.steps)
+      cohorts.observe(record.outbox.work, in: record.outbox.work.indices, step: step, at: run.simulator.now)
     }
     #expect(run.judgement.anomalies.count { $0.waits.cycleStart != nil } == 40)
     #expect(!cohorts.isMistaken && cohorts.verdict(settled: true, facts: run.facts) == run.judgement)

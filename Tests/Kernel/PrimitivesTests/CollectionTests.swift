@@ -47,6 +47,16 @@ import Testing
     }
   }
 
+  @Test func `removing from a look-up table leaves its copy alone`() {
+    var table = LookupTable<UInt64, Int>()
+    for key in 0..<40 { table[UInt64(key)] = key }
+    for removed in 0..<40 {
+      let copy = table
+      table.removeValue(forKey: UInt64(removed))
+      #expect((removed..<40).allSatisfy { copy[UInt64($0)] == $0 } && copy.count == table.count + 1)
+    }
+  }
+
   @Test func `a serial table is a dictionary, also for keys outside its window`() {
     var dice = Dice()
     var (table, dictionary) = (SerialTable<Int>(), [UInt64: Int]())

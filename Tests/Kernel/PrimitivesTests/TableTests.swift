@@ -16,12 +16,12 @@ import Testing
   }
 
   @Test(arguments: 1...5 as ClosedRange<UInt64>)
-  func `a table keeps positions, and releases each element once`(seed: UInt64) {
+  func `a table keeps its order, and releases each element once`(seed: UInt64) {
     var chance = SeededGenerator(seed: seed)
     var alive = 0
     do {
       var table = Table<Tracked>()
-      var expected: [(position: Int, number: Int)] = []
+      var expected: [Int] = []
       for number in 0..<1_000 {
         let roll = chance.next(below: 200)
         if roll == 0 {
@@ -29,13 +29,15 @@ import Testing
           expected = []
         } else if roll < 80, !expected.isEmpty {
           let first = table.removeFirst().number
-          #expect(first == expected.removeFirst().number)
+          #expect(first == expected.removeFirst())
         } else {
           alive += 1
-          expected.append((table.append(Tracked(number) { alive -= 1 }), number))
+          let position = table.append(Tracked(number) { alive -= 1 })
+          #expect(position == expected.count)
+          expected.append(number)
         }
-        let (positions, numbers) = (Array(table.indices), table.indices.map { table[$0].number })
-        #expect(positions == expected.map(\.position) && numbers == expected.map(\.number) && alive == expected.count)
+        let numbers = table.indices.map { table[$0].number }
+        #expect(numbers == expected && alive == expected.count)
       }
     }
     #expect(alive == 0)
@@ -49,6 +51,9 @@ import Testing
       if case let position = Int(chance.next(below: 5)), position < expected.count {
         list.remove(at: position)
         expected.remove(at: position)
+      } else if chance.next(below: 4) == 0 {
+        list.removeFirst { $0 % 3 == 0 }
+        if let position = expected.firstIndex(where: { $0 % 3 == 0 }) { expected.remove(at: position) }
       } else {
         list.append(number)
         expected.append(number)

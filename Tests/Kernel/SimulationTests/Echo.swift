@@ -83,8 +83,8 @@ final class Drive {
   ) {
     simulator = Simulator(
       Cluster(Array(repeating: (machine: Echo(), store: Echo.Disk()), count: 2)), timing: timing, seed: seed,
-      actions: load.map { (.start + .milliseconds($0), .invoke($1, Echo.Tell(orders: $2))) }, faults: faults,
-      choices: choices)
+      actions: PlannedActions(load.map { (.start + .milliseconds($0), .invoke($1, Echo.Tell(orders: $2))) }),
+      faults: faults, choices: choices)
   }
 
   /// One that goes on from the same state by itself.

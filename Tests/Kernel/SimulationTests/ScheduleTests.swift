@@ -67,6 +67,33 @@ import Testing
     }
   }
 
+  /// A backlog of timeouts of several lengths and random delays fills the sorted lists and the heap.
+  @Test(arguments: 1...10 as ClosedRange<UInt64>)
+  func `a large schedule and its copies keep the order`(seed: UInt64) {
+    var generator = SeededGenerator(seed: seed)
+    var schedule = Schedule<UInt64>()
+    var reference: [Entry] = []
+    var copies: [(Schedule<UInt64>, [Entry])] = []
+    var now = SimInstant.start
+    for sequence in 0..<1_500 as Range<UInt64> {
+      let isTimeout = generator.next(below: 2) == 0
+      let milliseconds = isTimeout ? 100 * generator.next(below: 9) : generator.next(below: 900)
+      let instant = now + SimDuration(microseconds: Int64(1_000 * milliseconds))
+      schedule.insert(Due(instant: instant, sequence: sequence, content: sequence))
+      reference.append(Entry(instant: instant, sequence: sequence))
+      if sequence % 500 == 499 { copies.append((schedule, reference)) }
+      guard generator.next(below: 5) > 0, let due = schedule.popFirst() else { continue }
+      let expected = Self.takeFirst(&reference)
+      #expect(Entry(due.turn) == expected)
+      now = due.turn.instant
+    }
+    for (var copy, expected) in copies {
+      var popped: [Entry] = []
+      while let due = copy.popFirst() { popped.append(Entry(due.turn)) }
+      #expect(popped == expected.sorted { ($0.instant, $0.sequence) < ($1.instant, $1.sequence) })
+    }
+  }
+
   /// Adds up to twenty at once, in no order.
   private func foresee(
     _ schedule: inout Schedule<UInt64>, _ reference: inout [Entry], _ sequence: inout UInt64,

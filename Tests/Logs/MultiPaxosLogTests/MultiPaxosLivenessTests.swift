@@ -21,7 +21,7 @@ import Testing
     let planned = appends + faults.map { (SimInstant.start + .milliseconds($0.0), $0.1) }
     var simulator = Simulator(
       Cluster(MultiPaxos.settledGroup(Self.group)), timing: TimingProfile(), seed: seed,
-      actions: planned.sorted { $0.0 < $1.0 }, faults: [])
+      actions: PlannedActions(planned.sorted { $0.0 < $1.0 }), faults: [])
     var found: [UInt64] = []
     while case .acted = simulator.advance(until: SimInstant.start + .seconds(6)) {
       for case .observed(_, .log(.acknowledged(let request, _, _))) in simulator.events { found.append(request) }

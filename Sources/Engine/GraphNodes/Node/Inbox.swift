@@ -22,7 +22,7 @@ struct Inbox: Equatable, Sendable {
   mutating func add(_ arrival: consuming Arrival, atFront: Bool, into out: inout LabOutbox) {
     arrival.ticket = issueTicket(into: &out)
     if let maxWait, arrival.isRequest { out.arm(.maxWait(ticket: arrival.ticket), after: .exactly(maxWait)) }
-    if atFront { arrivals.prepend(arrival) } else { arrivals.append(arrival) }
+    if atFront { arrivals.prepend(arrival) } else { arrivals.append(consume arrival) }
   }
 
   mutating func remove(at position: Int, into out: inout LabOutbox) -> Arrival {

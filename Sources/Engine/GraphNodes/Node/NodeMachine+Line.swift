@@ -10,22 +10,34 @@ extension NodeMachine {
   }
 
   /// Admits a request or a trigger, unless the node's `max_waiting` or `rate` limit refuses it.
-  func offer(_ arrival: __owned Arrival, into out: inout LabOutbox) {
+  @inline(__always)
+  func offer(_ arrival: consuming Arrival, into out: inout LabOutbox) {
+    let isUnlimited = peersWithLine == 0 && !deployment[id].hasAdmissionLimit
+    if isUnlimited || passesLimits(arrival, into: &out) { admit(consume arrival, into: &out) }
+  }
+
+  /// Returns false after shedding the arrival or passing it to another instance. Otherwise takes a rate token.
+  @inline(never)
+  private func passesLimits(_ arrival: Arrival, into out: inout LabOutbox) -> Bool {
     if peersWithLine != 0, !hasRoom, !hasLine, isMovable(arrival) {
       let peer = peersWithLine.trailingZeroBitCount
-      return out.send(PeerNotice.Content.joins(arrival, lineAt: peer).message, to: deployment.machines(of: id)[peer])
+      out.send(PeerNotice.Content.joins(arrival, lineAt: peer).message, to: deployment.machines(of: id)[peer])
+      return false
     }
     if let limit = node.admission.maxWaiting, occupancy.waiting >= limit,
       workers.isLimited ? workers.isFull : !hasRoom || isBlocked(arrival)
     {
-      return shed(arrival, into: &out)
+      shed(arrival, into: &out)
+      return false
     }
-    if let rate = node.admission.rate {
-      guard bucket.hasToken(at: rate) else { return shed(arrival, into: &out) }
-      takeToken(into: &out)
-      tellPeers(.tookToken, into: &out)
+    guard let rate = node.admission.rate else { return true }
+    guard bucket.hasToken(at: rate) else {
+      shed(arrival, into: &out)
+      return false
     }
-    admit(arrival, into: &out)
+    takeToken(into: &out)
+    tellPeers(.tookToken, into: &out)
+    return true
   }
 
   private func shed(_ arrival: Arrival, into out: inout LabOutbox) {
@@ -35,9 +47,9 @@ extension NodeMachine {
 
   // MARK: Waiting
 
-  func joinLine(_ arrival: __owned Arrival, atFront: Bool = false, into out: inout LabOutbox) {
+  func joinLine(_ arrival: consuming Arrival, atFront: Bool = false, into out: inout LabOutbox) {
     let isMovable = isMovable(arrival)
-    inbox.add(arrival, atFront: atFront, into: &out)
+    inbox.add(consume arrival, atFront: atFront, into: &out)
     if isMovable { tellPeers(.lineWaits(at: instance), into: &out) }
   }
 

@@ -67,6 +67,7 @@ extension NodeMachine {
   }
 
   /// The step in hand; nil between the first begin of a whole handler's transaction and its first step.
+  @inline(never)
   func currentStep(of unit: UnitHandle) -> StepID? {
     switch self[programOf: unit].instructions[units[unit].position] {
     case .perform(let step), .choose(let step), .fork(let step): step
@@ -113,7 +114,7 @@ extension NodeMachine {
 
   private func perform(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if node.work == .durable, wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
-    if isPoisoned(step, unit, into: &out) {
+    if !database.poisons.isEmpty, isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
       out.disarm(.timeout(units[unit].serial))
       out.disarm(.resend(units[unit].serial))
@@ -167,15 +168,16 @@ extension NodeMachine {
   func completeStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
-    guard isRecorded(step, unit) else { return endStep(unit, into: &out) }
+    guard node.work == .durable, isRecorded(step, unit) else { return end(step, unit, into: &out) }
     if deployment.hasRows, let step { storeReads(at: step, unit, into: &out) }
     units[unit].phase = .performed
     endPhaseNext(unit, into: &out)
   }
 
   /// The step is done and, where there is a record, recorded.
-  func endStep(_ unit: UnitHandle, into out: inout LabOutbox) {
-    let step = currentStep(of: unit)
+  func endStep(_ unit: UnitHandle, into out: inout LabOutbox) { end(currentStep(of: unit), unit, into: &out) }
+
+  private func end(_ step: StepID?, _ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].attempts.execution != 0 { closeAttempts(of: unit, into: &out) }
     if let step {
       out.observe(.ended(units[unit].work, step))
@@ -360,8 +362,7 @@ extension NodeMachine {
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
   func isPoisoned(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
-    guard !database.poisons.isEmpty, let position = database.poisons.firstIndex(where: { $0.step == step })
-    else { return false }
+    guard let position = database.poisons.firstIndex(where: { $0.step == step }) else { return false }
     let root = units[unit].work.root
     if let bound = database.poisons[position].root { return bound == root }
     guard database.poisons[position].passed.insert(root) else { return false }

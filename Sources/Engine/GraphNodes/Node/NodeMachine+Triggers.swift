@@ -44,7 +44,7 @@ extension NodeMachine {
     offer(
       Arrival(
         work: work, identity: identity(of: request), isCompensation: request.isCompensation,
-        attempt: request.attempt, waiters: waiter.map { [$0] } ?? [], blackBox: blackBox,
+        attempt: request.attempt, waiters: SmallList(waiter), blackBox: blackBox,
         isInvocation: request.isReliable, memory: isEngine ? .forever : startMemory(hasKey: request.key != nil)),
       into: &out)
   }
@@ -89,14 +89,12 @@ extension NodeMachine {
   }
 
   func admit(_ arrival: consuming Arrival, into out: inout LabOutbox) {
-    guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
-    if node.work == .durable { arrival.identity = assignRun(to: arrival) }
-    if node.work == .durable, attach(arrival, into: &out) {
-      return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
-    }
-    guard !isBlocked(arrival) else { return joinLine(arrival, into: &out) }
+    guard phase != .recovering, hasRoom else { return joinLine(consume arrival, into: &out) }
+    if node.work == .durable, joinsRun(&arrival, into: &out) { return }
     let lease = arrival.lease
-    let unit = units.insert(Unit(serial: takeSerial(), trigger: arrival))
+    if lease != nil || node.serial != nil, isBlocked(arrival) { return joinLine(consume arrival, into: &out) }
+    let serial = takeSerial()
+    let unit = units.insert(Unit(serial: serial, trigger: consume arrival))
     if storesLock { lock(unit, into: &out) }
     if node.acknowledgement == .poll { storePositions(of: units[unit].trigger, into: &out) }
     if let lease, node.acknowledgement == .before {
@@ -106,6 +104,15 @@ extension NodeMachine {
     } else {
       arrive(unit, into: &out)
     }
+  }
+
+  /// Names the arrival's durable run, and attaches the arrival if that run exists.
+  @inline(never)
+  private func joinsRun(_ arrival: inout Arrival, into out: inout LabOutbox) -> Bool {
+    arrival.identity = assignRun(to: arrival)
+    guard attach(arrival, into: &out) else { return false }
+    dissolve(arrival.batch, of: arrival.work.handler, into: &out)
+    return true
   }
 
   /// True while work with the same value of the node's `serial` field is in hand. What completes a wait of the node is
@@ -217,14 +224,20 @@ extension NodeMachine {
   }
 
   func answer(_ unit: UnitHandle, _ failure: FailureReason?, into out: inout LabOutbox) {
-    let waiters = exchange(&units[unit].trigger.waiters, with: SmallList())
-    if units[unit].trigger.isInvocation, failure?.isTerminal ?? true {
-      history.invocationResults.insert(units[unit].work.trigger, failure)
-    }
+    if units[unit].trigger.isInvocation, failure?.isTerminal ?? true { remember(failure, of: unit) }
     units[unit].hasReplied = true
-    guard !waiters.isEmpty else { return }
-    out.observe(.replied(units[unit].work, failure))
-    for waiter in waiters { reply(to: waiter, failure, of: units[unit].work, into: &out) }
+    guard !units[unit].trigger.waiters.isEmpty else { return }
+    let work = units[unit].work
+    out.observe(.replied(work, failure))
+    for position in units[unit].trigger.waiters.indices {
+      reply(to: units[unit].trigger.waiters[position], failure, of: work, into: &out)
+    }
+    units[unit].trigger.waiters = SmallList()
+  }
+
+  @inline(never)
+  private func remember(_ failure: FailureReason?, of invocation: UnitHandle) {
+    history.invocationResults.insert(units[invocation].work.trigger, failure)
   }
 
   private func remove(_ unit: UnitHandle, into out: inout LabOutbox) {
@@ -232,7 +245,7 @@ extension NodeMachine {
     units.remove(unit)
     // What a join left behind goes on, under the limit of the unit that began it.
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
-    admitWaiting(into: &out)
+    if !inbox.isEmpty { admitWaiting(into: &out) }
     lookForWork(into: &out)
   }
 

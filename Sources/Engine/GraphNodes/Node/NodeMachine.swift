@@ -277,8 +277,7 @@ extension NodeMachine {
 
   func fire(_ timer: NodeTimer, into out: inout LabOutbox) {
     switch timer {
-    case .unit(let serial):
-      if let unit = units.handle(of: serial) { endPhase(unit, into: &out) }
+    case .unit(let serial): endPhase(of: serial, into: &out)
     case .timeout(let serial):
       if let unit = units.handle(of: serial) { failCall(unit, .timedOut, into: &out) }
     case .resend(let serial):
@@ -331,7 +330,9 @@ extension NodeMachine {
   }
 
   /// The unit's timer fired: what it waited for is over.
-  private func endPhase(_ unit: UnitHandle, into out: inout LabOutbox) {
+  @inline(never)
+  func endPhase(of serial: UInt32, into out: inout LabOutbox) {
+    guard let unit = units.handle(of: serial) else { return }
     switch units[unit].phase {
     case .arrived: recordStart(unit, into: &out)
     case .latency:
@@ -381,7 +382,6 @@ extension NodeMachine {
   }
 
   /// Lets a phase end at once, in an action of its own.
-  func endPhaseNext(_ unit: UnitHandle, into out: inout LabOutbox) {
-    out.arm(.unit(units[unit].serial), after: .immediately)
-  }
+  @inline(__always)
+  func endPhaseNext(_ unit: UnitHandle, into out: inout LabOutbox) { out.armAtOnce(.node(.unit(units[unit].serial))) }
 }

@@ -211,7 +211,7 @@ struct Unit: Equatable, Sendable {
   @inline(__always)
   init(serial: UInt32, trigger: consuming Arrival, position: Int = 0) {
     self.serial = serial
-    self.trigger = trigger
+    self.trigger = consume trigger
     self.position = position
   }
 

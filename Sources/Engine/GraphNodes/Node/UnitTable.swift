@@ -1,3 +1,4 @@
+import MachineContract
 import Primitives
 
 /// A unit's slot in its node's `UnitTable`. Slots are reused, so state refers to a unit by its serial instead.
@@ -22,9 +23,9 @@ struct UnitTable: ~Copyable {
   }
 
   private struct Row {
-    /// Stale in a free row.
+    /// Stale in a free row, and with a serial that no run reaches, so that no handle fits.
     var unit: Unit
-    /// By `Index`. In a free row, `all` has no `previous`, and its `next` continues the free list.
+    /// By `Index`. In a free row, the `next` of `all` continues the free list.
     var links = InlineArray<4, Links>(repeating: Links())
   }
 
@@ -53,8 +54,7 @@ struct UnitTable: ~Copyable {
 
   @inline(__always)
   private func slot(of unit: UnitHandle) -> Int {
-    precondition(rows[unit.slot].links[Index.all.rawValue].previous >= 0, "the unit has ended")
-    precondition(rows[unit.slot].unit.serial == unit.serial, "another unit has taken the slot")
+    precondition(rows[unit.slot].unit.serial == unit.serial, "the unit has ended")
     return unit.slot
   }
 
@@ -65,11 +65,17 @@ struct UnitTable: ~Copyable {
 
   @discardableResult @inline(__always)
   mutating func insert(_ unit: consuming Unit) -> UnitHandle {
-    guard firstFree >= 0 else { return enter(rows.append(Row(unit: unit))) }
+    if firstFree < 0 { firstFree = addRow() }
     let slot = firstFree
     firstFree = self[slot, .all].next
-    rows[slot].unit = unit
+    rows[slot].unit = consume unit
     return enter(slot)
+  }
+
+  @inline(never)
+  private mutating func addRow() -> Int {
+    let work = WorkUnit(node: NodeID(0), handler: HandlerID(0), root: 0, path: 0, trigger: 0)
+    return rows.append(Row(unit: Unit(serial: .max, trigger: Arrival(work: work, identity: 0))))
   }
 
   mutating func remove(_ unit: UnitHandle) {
@@ -84,7 +90,7 @@ struct UnitTable: ~Copyable {
     unlink(unit.slot, .serial)
     unlink(unit.slot, .identity)
     unlink(unit.slot, .awaited)
-    self[unit.slot, .all].previous = -1
+    rows[unit.slot].unit.serial = .max
     self[unit.slot, .all].next = exchange(&firstFree, with: unit.slot)
   }
 
@@ -213,12 +219,19 @@ extension UnitTable {
   @inline(never)
   private mutating func doubleBuckets() {
     for bucket in 0...mask {
-      for index in [Index.serial, .identity, .awaited] { self[bucket, index].firstOfBucket = -1 }
+      self[bucket, .serial].firstOfBucket = -1
+      self[bucket, .identity].firstOfBucket = -1
+      self[bucket, .awaited].firstOfBucket = -1
     }
     mask = 2 * mask + 1
-    for unit in handles() { linkByKeys(unit.slot) }
+    var slot = self[0, .all].firstOfBucket
+    for _ in 0..<count {
+      linkByKeys(slot)
+      slot = self[slot, .all].next
+    }
   }
 
+  @inline(__always)
   private mutating func linkByKeys(_ slot: Int) {
     link(slot, .serial)
     link(slot, .identity)

@@ -173,7 +173,7 @@ package struct AccessOrder: Sendable {
     var gate = record.cause.flatMap { read($0.kind, at: $0.machine) }
     for position in record.cues.indices {
       if case .work(let position, let machine) = record.cues[position] {
-        gate = read(record.outbox.work[position], at: machine, behind: gate)
+        gate = read(record.outbox.work[position].observation, at: machine, behind: gate)
       } else if case .armed(let request, let id) = record.cues[position], id.machine.index < deployment.firstReplica {
         gates[Self.key(record.outbox.timers[request].timer, id.machine)] = gate
       }

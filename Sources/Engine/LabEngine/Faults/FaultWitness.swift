@@ -30,6 +30,7 @@ package struct FaultWitness: Sendable {
   /// The simulator's number for a fault, by its position in the plan.
   package func number(at position: Int) -> Int? { planned[position].number }
 
+  /// May not see the observations with `isRoutine`.
   @inline(__always)
   mutating func observe(_ observation: WorkObservation) {
     guard countsRecords, case .stored(let trigger) = observation,

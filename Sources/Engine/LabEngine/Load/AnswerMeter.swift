@@ -39,6 +39,7 @@ package struct AnswerMeter: Sendable {
     }
   }
 
+  @inline(__always)
   mutating func start(at now: SimInstant, in phases: LoadPhases) {
     let period = phases.period(of: now)
     while periods.count <= period { periods.append(Tally()) }

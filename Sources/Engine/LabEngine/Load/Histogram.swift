@@ -10,19 +10,23 @@ package struct Histogram: Sendable {
 
   package init() {}
 
+  @inline(__always)
   package mutating func add(_ duration: SimDuration) {
     let shift = max(0, 58 - duration.microseconds.leadingZeroBitCount)
     let bucket = 32 * shift + Int(duration.microseconds >> shift)
-    if bucket >= counts.count { counts += repeatElement(0, count: bucket + 1 - counts.count) }
+    if bucket >= counts.count { extend(to: bucket + 1) }
     counts[bucket] += 1
     (count, sum, longest) = (count + 1, sum + duration, max(longest, duration))
   }
 
   mutating func add(_ other: Histogram) {
-    counts += repeatElement(0, count: max(0, other.counts.count - counts.count))
+    extend(to: other.counts.count)
     for bucket in other.counts.indices { counts[bucket] += other.counts[bucket] }
     (count, sum, longest) = (count + other.count, sum + other.sum, max(longest, other.longest))
   }
+
+  @inline(never)
+  private mutating func extend(to buckets: Int) { counts += repeatElement(0, count: max(0, buckets - counts.count)) }
 
   /// The upper bound of the bucket that contains the percentile.
   package func percentile(_ percent: Int) -> SimDuration {

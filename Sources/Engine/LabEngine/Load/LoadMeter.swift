@@ -67,17 +67,22 @@ package struct LoadMeter: Sendable {
   func countsTriggers(of node: NodeID) -> Bool { node == graph.workflow.start || graph[node].kind == .client }
 
   /// Measures an action that has observations, and returns whether there are `idleUsers`.
-  mutating func observe(_ record: ActionRecord<LabMachine>, at step: RunStep, lastFault: SimInstant) -> Bool {
+  @inline(__always)
+  fileprivate mutating func observe(_ record: ActionRecord<LabMachine>, at step: RunStep, lastFault: SimInstant) -> Bool
+  {
     advance(to: step, lastFault: lastFault)
-    for position in record.outbox.observed.indices {
-      let entry = record.outbox.observed[position]
-      if entry.kind == .load {
-        observe(record.outbox.load[entry.position], at: entry.peer)
-      } else if !record.outbox.work[entry.position].isDetail {
-        observe(work: entry.position, of: record, at: entry.peer)
+    var (work, load) = (0, 0)
+    while true {
+      if load < record.outbox.load.count, record.outbox.load[load].workBefore == work {
+        observe(record.outbox.load[load].observation, at: record.outbox.load[load].machine)
+        load &+= 1
+      } else if work < record.outbox.work.count {
+        observe(record.outbox.work[work].observation, at: record.outbox.work[work].machine)
+        work &+= 1
+      } else {
+        return !idleUsers.isEmpty
       }
     }
-    return !idleUsers.isEmpty
   }
 
   // MARK: Time
@@ -90,6 +95,7 @@ package struct LoadMeter: Sendable {
     if lastFault > self.lastFault { noteFault(until: lastFault) }
   }
 
+  @inline(never)
   private mutating func noteFault(until lastFault: SimInstant) {
     self.lastFault = lastFault
     phases.disturb(from: now.time, until: lastFault)
@@ -108,9 +114,9 @@ package struct LoadMeter: Sendable {
   // MARK: Work
 
   /// Updates the meters from an observation. Must not depend on `isDetail` observations, which a fault search omits.
-  @inline(never)
-  private mutating func observe(work position: Int, of record: ActionRecord<LabMachine>, at machine: MachineID) {
-    let observation = record.outbox.work[position]
+  @inline(__always)
+  private mutating func observe(_ observation: WorkObservation, at machine: MachineID) {
+    guard !observation.isDetail else { return }
     if case .called(let unit, let step, let request, let attempt) = observation {
       startCall(step, key: request ^ unit.root, attempt: attempt)
     } else if case .answered(let unit, let step, let request) = observation {
@@ -137,22 +143,26 @@ package struct LoadMeter: Sendable {
     }
   }
 
+  @inline(never)
   private mutating func startTrigger(_ root: UInt64, of node: NodeID, at instant: SimInstant) {
     if case .load = RootNumber(root) { triggers += 1 }
     openTriggers.set((instant, nil), forKey: root)
     start(at: node, instant)
   }
 
+  @inline(never)
   private mutating func moveTrigger(_ root: UInt64, to machine: MachineID) {
     if let trigger = openTriggers[root], trigger.machine != machine {
       openTriggers.set((trigger.since, machine), forKey: root)
     }
   }
 
+  @inline(__always)
   private mutating func endTrigger(of unit: WorkUnit, _ failure: FailureReason?) {
     if unit.trigger == unit.root { endTrigger(unit.root, of: unit.node, failure) }
   }
 
+  @inline(never)
   private mutating func endTrigger(_ root: UInt64, of node: NodeID, _ failure: FailureReason?) {
     guard let trigger = openTriggers.removeValue(forKey: root) else { return }
     end(at: node, failure, since: trigger.since)
@@ -161,6 +171,7 @@ package struct LoadMeter: Sendable {
     idleUsers.append(trigger.since == now.time ? .milliseconds(1) : .zero)
   }
 
+  @inline(never)
   private mutating func startCall(_ step: StepID, key: UInt64, attempt: Int) {
     guard let call = deployment[step].call else { return }
     // Resubmitting a `reliable` call to the workflow engine is not a new attempt, so do not count it again.
@@ -172,6 +183,7 @@ package struct LoadMeter: Sendable {
     start(at: call.target, now.time)
   }
 
+  @inline(never)
   private mutating func endCall(_ step: StepID, key: UInt64, _ failure: FailureReason?) {
     guard let call = deployment[step].call, let (since, period) = openCalls.removeValue(forKey: key)
     else {
@@ -198,7 +210,8 @@ package struct LoadMeter: Sendable {
 
   // MARK: Lines and limits
 
-  mutating func observe(_ observation: LoadObservation, at machine: MachineID) {
+  @inline(__always)
+  private mutating func observe(_ observation: LoadObservation, at machine: MachineID) {
     switch observation {
     case .occupancy(let node, let busy, let waiting):
       nodes[node.index].set(instance(machine, of: node), busy: busy, waiting: waiting, at: now.time)
@@ -231,5 +244,13 @@ package struct LoadMeter: Sendable {
   @inline(__always)
   private func instance(_ machine: MachineID, of node: NodeID) -> Int {
     machine.raw == node.raw ? 0 : deployment.machines(of: node).firstIndex(of: machine) ?? 0
+  }
+}
+
+extension Boxed<LoadMeter> {
+  /// Out of line, so that a run without a meter does not pay for its stack frame.
+  @inline(never)
+  mutating func observe(_ record: ActionRecord<LabMachine>, at step: RunStep, lastFault: SimInstant) -> Bool {
+    wrappedValue.observe(record, at: step, lastFault: lastFault)
   }
 }

@@ -6,8 +6,7 @@ package import Properties
 /// Measures the slots and the queue of one node, over all its instances.
 package struct NodeMeter: Sendable {
   private struct Instance {
-    var busy = 0
-    var waiting = 0
+    var level = (busy: 0, waiting: 0)
     /// The time at which each waiting request joined the node's queue, by the id of its queue entry.
     var waitingSince = SerialTable<SimInstant>()
   }
@@ -24,16 +23,19 @@ package struct NodeMeter: Sendable {
     (busy, line) = (Gauge(for: load), Gauge(for: load))
   }
 
+  @inline(never)
   mutating func set(_ instance: Int, busy held: Int, waiting: Int, at now: SimInstant) {
-    busy.set(busy.level + held - instances[instance].busy, at: now)
-    if waiting > 0 || line.level > 0 { line.set(line.level + waiting - instances[instance].waiting, at: now) }
-    (instances[instance].busy, instances[instance].waiting) = (held, waiting)
+    let former = exchange(&instances[instance].level, with: (held, waiting))
+    busy.set(busy.level + held - former.busy, at: now)
+    if waiting > 0 || line.level > 0 { line.set(line.level + waiting - former.waiting, at: now) }
   }
 
+  @inline(never)
   mutating func join(_ instance: Int, ticket: UInt32, at now: SimInstant) {
     instances[instance].waitingSince.set(now, forKey: UInt64(ticket))
   }
 
+  @inline(never)
   mutating func leave(_ instance: Int, ticket: UInt32, at now: SimInstant) {
     guard let since = instances[instance].waitingSince.removeValue(forKey: UInt64(ticket)), since < now else { return }
     waits.add(now - since)
@@ -65,6 +67,7 @@ package struct ChannelMeter: Sendable {
 
   var stored: Int { backlog.stored }
 
+  @inline(never)
   mutating func set(_ new: Backlog, at now: RunStep, afterwards: SimInstant) {
     catchUp(to: now, afterwards: afterwards)
     for _ in 0..<max(0, new.stored - stored) { storedAt.append(now.time) }

@@ -1,16 +1,17 @@
-package import ClusterModel
+import ClusterModel
 package import GraphNodes
-package import Primitives
+import Primitives
 package import ProgressGraph
+package import Simulation
 
 /// The actions that a load and the timers of a design start.
 extension Execution {
   /// The firings of every timer, and a load that is even.
-  package static func actions(of load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {
+  package static func actions(of load: Load, in deployment: Deployment) -> PlannedActions<LabMachine> {
     let timers = TimerSchedule(deployment.graph, load: load).actions(in: deployment)
-    guard load.starts.isEmpty else { return triggers(atStartsOf: load, in: deployment) + timers }
-    guard load.isEven, let trigger = trigger(in: deployment) else { return timers }
-    return zip(Arrivals(of: load, seed: 0), 1...).map { ($0, trigger($1)) } + timers
+    guard load.starts.isEmpty else { return PlannedActions(triggers(atStartsOf: load, in: deployment) + timers) }
+    guard load.isEven, let trigger = trigger(in: deployment) else { return PlannedActions(timers) }
+    return PlannedActions(triggersAt: Array(Arrivals(of: load, seed: 0)), trigger, then: PlannedActions(timers))
   }
 
   private static func triggers(atStartsOf load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {

@@ -119,7 +119,7 @@ package struct Execution: Sendable {
       switch simulator.advance(until: limit) {
       case .rested(let rest): endUnlessExtended(rest, beyond: limit)
       case .acted(let action):
-        observeAction()
+        observeAction(skipsRoutine: false)
         return action
       }
     }
@@ -147,7 +147,7 @@ package struct Execution: Sendable {
     while mayGoOn(pace: pace) {
       let limit = limit
       guard let rest = simulator.hurry(until: limit, tellsDetails: judgesWork, keepsCause: keepsCause) else {
-        observeAction()
+        observeAction(skipsRoutine: true)
         return true
       }
       endUnlessExtended(rest, beyond: limit)
@@ -170,6 +170,7 @@ package struct Execution: Sendable {
   }
 
   /// The limit that the run has passed, if any.
+  @inline(never)
   private mutating func passedLimit() -> Ending? {
     if judging.deepestCalls > depthLimit { return .unboundedRecursion }
     if patience.isOver(at: simulator.steps) { return .nonTerminating }
@@ -199,27 +200,40 @@ package struct Execution: Sendable {
 
   // MARK: Observing
 
-  private mutating func observeAction() {
+  /// - Parameter skipsRoutine: shows routine observations only to the observers that read them in this run.
+  @inline(never)
+  private mutating func observeAction(skipsRoutine: Bool) {
     let step = RunStep(simulator.steps, at: simulator.now)
     var mayPassLimit = ending != nil || step.number >= stepLimit
     var hasIdleUsers = false
     if let machine = simulator.record.crashed { hasIdleUsers = noteCrash(of: machine, at: step) }
-    if boxedMeter != nil, !simulator.record.outbox.observed.isEmpty {
-      hasIdleUsers =
-        boxedMeter?.wrappedValue.observe(simulator.record, at: step, lastFault: simulator.lastFault) == true
+    if !simulator.record.outbox.work.isEmpty || !simulator.record.outbox.load.isEmpty {
+      let record = simulator.record
+      if boxedMeter?.observe(record, at: step, lastFault: simulator.lastFault) == true { hasIdleUsers = true }
+      if judgesWork, case let count = record.outbox.work.count, count > 0 {
+        let showsAll = !skipsRoutine || readsRoutine
+        var judged = 0
+        for position in 0..<count where showsAll || !record.outbox.work[position].observation.isRoutine {
+          watch(position, at: step, judged: &judged)
+        }
+        if judging.observe(record.outbox.work, in: judged..<count, at: step) > depthLimit { mayPassLimit = true }
+      }
     }
-    var position = 0
-    while judgesWork, position < simulator.record.outbox.observed.indices.upperBound {
-      let entry = simulator.record.outbox.observed[position]
-      if entry.kind == .work, observe(work: entry.position, on: entry.peer, at: step) { mayPassLimit = true }
-      position &+= 1
-    }
-    while hasIdleUsers, let pause = boxedMeter?.wrappedValue.idleUsers.popLast() {
-      simulator.releaseUser(afterAtLeast: pause)
-    }
+    if hasIdleUsers { releaseUsers() }
     patience.note(step, endOfFaults: simulator.endOfFaults) { judging.whole.hasNewWork(since: $0) }
     if mayPassLimit || hasIdleUsers || patience.isOver(at: step.number), !isStopped { ending = passedLimit() }
     if loops?.wrappedValue.loop.isRoundOver == true { endRound() }
+  }
+
+  /// True if `watch` has to see the observations with `isRoutine`.
+  @inline(__always)
+  private var readsRoutine: Bool {
+    if case .some = deadlines { true } else { horizon.hasLongWork || loops?.wrappedValue.loop.isRecording == true }
+  }
+
+  @inline(never)
+  private mutating func releaseUsers() {
+    while let pause = boxedMeter?.wrappedValue.idleUsers.popLast() { simulator.releaseUser(afterAtLeast: pause) }
   }
 
   /// Returns whether the crash has left users of a closed load idle.
@@ -232,31 +246,24 @@ package struct Execution: Sendable {
     return boxedMeter?.wrappedValue.idleUsers.isEmpty == false
   }
 
-  /// Read anew for each call that takes it whole. Once a `switch` has unpacked it, it would be packed again.
-  private subscript(work position: Int) -> WorkObservation {
-    @inline(__always) get { simulator.record.outbox.work[position] }
-  }
-
-  /// Returns true if the chain of calls has passed its limit.
-  @inline(__always)
-  private mutating func observe(work position: Int, on machine: MachineID, at step: RunStep) -> Bool {
-    judging.observe(self[work: position], on: machine, at: step)
-    if loops?.wrappedValue.loop.isRecording == true, case let observation = self[work: position] {
-      loops?.wrappedValue.loop.add(observation, step: step.number, at: step.time)
-    }
-    if case .some = deadlines, case let observation = self[work: position] {
-      deadlines?.observe(observation, at: step.time)
-    }
-    let observation = self[work: position]
+  /// Shows an observation to all observers but the judge and the meter, which take those of an action at once.
+  ///
+  /// - Parameter judged: how many of them the judge has seen.
+  @inline(never)
+  private mutating func watch(_ position: Int, at step: RunStep, judged: inout Int) {
+    let observation = simulator.record.outbox.work[position].observation
+    if loops?.wrappedValue.loop.isRecording == true { loops?.wrappedValue.loop.add(observation, at: step) }
+    deadlines?.observe(observation, at: step.time)
     if case .delivered(let record, let delivery) = observation, delivery > 1 {
       loops?.wrappedValue.loop.noteRedelivery(delivery, of: record)
     }
     promises.observe(observation)
     witness.observe(observation)
-    horizon.observe(observation, at: step.time, isDisturbed: step.time < simulator.endOfFaults) {
-      judging.hasComeRound($0)
+    horizon.observe(observation, at: step.time, isDisturbed: step.time < simulator.endOfFaults) { unit in
+      judging.observe(simulator.record.outbox.work, in: judged..<position + 1, at: step)
+      judged = position + 1
+      return judging.hasComeRound(unit)
     }
-    return if case .arrived = observation { judging.deepestCalls > depthLimit } else { false }
   }
 
   // MARK: Faults

@@ -15,6 +15,10 @@ struct Horizon: Sendable {
   private(set) var start: SimInstant
   /// The longest lease that counts, of those that begin again when their consumer restarts.
   private let renewedLease: SimDuration
+  /// `Graph.horizon`.
+  private let length: SimDuration
+  /// True if the latency of a node or the work of a step counts. If not, no routine observation moves the horizon.
+  private(set) var hasLongWork: Bool
   private var begun: [Place: Int] = [:]
   private var delays: Set<UInt64> = []
   /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
@@ -56,17 +60,20 @@ struct Horizon: Sendable {
     let graph = deployment.graph
     let leases = graph.channels.filter { $0.hold != $0.lease && ($0.product != nil || Self.isLong($0.lease)) }
     renewedLease = leases.compactMap(\.lease.finite).filter { $0 * 2 > graph.horizon }.max() ?? .zero
+    length = graph.horizon
+    hasLongWork = deployment.rows.nodes.contains { Self.isLong($0.latency) }
+    hasLongWork = hasLongWork || graph.stepIDs.contains { longWork(at: $0) != nil }
   }
 
   /// When a run that has not settled is judged.
   @inline(__always)
   func end(afterFaultsUntil endOfFaults: SimInstant) -> SimInstant {
-    max(endOfFaults + renewedLease, start) + graph.horizon
+    max(endOfFaults + renewedLease, start) + length
   }
 
   /// Until when the delays since the last call can recur without moving the horizon.
   mutating func takeSteadyEnd() -> SimInstant {
-    let half = SimDuration(microseconds: graph.horizon.microseconds / 2)
+    let half = SimDuration(microseconds: length.microseconds / 2)
     return longestUncounted.take().map { start + (half - $0) } ?? .distantFuture
   }
 
@@ -79,6 +86,8 @@ struct Horizon: Sendable {
     return Self.isLong(deployment[step].computeTime) ? deployment[step].computeTime : nil
   }
 
+  /// May not see the observations with `isRoutine`, unless `hasLongWork`.
+  ///
   /// - Parameters:
   ///   - isDisturbed: a fault is not over yet.
   ///   - hasComeRound: asks a judge that has seen the observation already.

@@ -20,6 +20,7 @@ package struct LogPromises: Sendable, Fingerprintable {
   /// In the order in which they were made; a broker that comes up again makes some of them once more.
   private var promises: [Promise] = []
 
+  /// May not see the observations with `isRoutine`.
   @inline(__always)
   package mutating func observe(_ observation: WorkObservation) {
     switch observation {

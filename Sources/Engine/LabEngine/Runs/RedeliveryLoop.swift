@@ -18,7 +18,7 @@ struct RedeliveryLoop: Sendable {
   typealias Mark = Simulator<LabMachine>.Mark
 
   /// A summary of one round.
-  private struct Round: Sendable {
+  fileprivate struct Round: Sendable {
     let start: Mark
     var signature = Fingerprinter()
     /// False once the round has touched something that can behave differently in a later one.
@@ -40,27 +40,21 @@ struct RedeliveryLoop: Sendable {
 
   /// More than the attempts that the checker takes for new work (`WorkJudge.hasNewWork`). A channel with fewer
   /// partitions has used each of them after this many rounds.
-  private static let roundsNeeded = 9
+  fileprivate static let roundsNeeded = 9
 
   init(_ deployment: Deployment) { self.deployment = deployment }
-
-  private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
 
   /// True while the current round may still be repeatable.
   var isRecording: Bool { @inline(__always) get { round?.isRepeatable == true } }
 
-  /// Adds an observation to the current round.
-  mutating func add(_ observation: WorkObservation, step: Int, at now: SimInstant) {
-    guard isRecording, var round else { return }
-    round.signature.feed(step - round.start.steps)
-    round.signature.feed(Int((now - round.start.instant).microseconds))
-    round.isRepeatable = add(observation, to: &round)
-    self.round = round
+  /// Adds an observation to the current round. Precondition: `isRecording`.
+  mutating func add(_ observation: WorkObservation, at step: RunStep) {
+    round?.add(observation, at: step, in: deployment)
   }
 
   /// - Parameter delivery: the number of this delivery, from 2.
   mutating func noteRedelivery(_ delivery: Int, of trigger: StoredTrigger) {
-    guard isUnlimited(trigger) else { return }
+    guard deployment.redeliversForever(trigger) else { return }
     if trigger != record?.trigger {
       // Follow another record only once it is clearly ahead: two loops would otherwise take turns.
       guard delivery > (record?.delivery ?? -1) + 2 else { return }
@@ -90,42 +84,44 @@ struct RedeliveryLoop: Sendable {
     lastSignature = round.signature.value
     return equalRounds >= Self.roundsNeeded ? round.start : nil
   }
+}
 
-  /// True if nothing depends on the number of the record's deliveries.
-  private func isUnlimited(_ record: StoredTrigger) -> Bool {
-    guard let consumer = record.consumer, record.channel != deployment.engine else { return false }
-    let row = deployment.consumer(consumer, of: record.channel)
-    return row.deliveryLimit == nil && row.reader.backoff == nil
+extension RedeliveryLoop.Round {
+  @inline(__always)
+  mutating func add(_ observation: WorkObservation, at step: RunStep, in deployment: Deployment) {
+    signature.feed(step.number - start.steps)
+    signature.feed(Int((step.time - start.instant).microseconds))
+    isRepeatable = summarize(observation, in: deployment)
   }
 
   /// Adds an observation without its ids, which are new in each round. Returns false if it rules out skipping.
   @inline(__always)
-  private func add(_ observation: WorkObservation, to round: inout Round) -> Bool {
+  private mutating func summarize(_ observation: WorkObservation, in deployment: Deployment) -> Bool {
     func feed(_ kind: Int, _ unit: WorkUnit, _ step: StepID? = nil, _ detail: Int = 0) {
-      round.signature.feed(kind | unit.handler.index << 8 | (step?.index ?? -1) << 24)
-      round.signature.feed(detail)
-      round.signature.feed(unit.root ^ unit.path)
+      signature.feed(kind | unit.handler.index << 8 | (step?.index ?? -1) << 24)
+      signature.feed(detail)
+      signature.feed(unit.root ^ unit.path)
     }
     func feed(_ kind: Int, _ record: StoredTrigger, _ detail: Int = 0) {
-      round.signature.feed(kind | record.channel.index << 8 | (record.consumer?.index ?? -1) << 24)
-      round.signature.feed(detail)
-      round.signature.feed(record.root ^ record.path)
+      signature.feed(kind | record.channel.index << 8 | (record.consumer?.index ?? -1) << 24)
+      signature.feed(detail)
+      signature.feed(record.root ^ record.path)
     }
     switch observation {
     case .arrived(let unit, _):
       feed(0, unit)
-      round.backlog.requests -= 1
-      round.backlog.attempts += 1
+      backlog.requests -= 1
+      backlog.attempts += 1
       return !deployment[unit.node].hasAdmissionLimit && deployment[unit.node].kind != .stream
     case .began(let unit, let step): feed(1, unit, step)
     case .performed(let unit, let step): feed(2, unit, step)
     case .ended(let unit, let step): feed(3, unit, step)
     case .finished(let unit):
       feed(4, unit)
-      round.backlog.attempts -= 1
+      backlog.attempts -= 1
     case .failed(let unit, let step, let reason):
       feed(5, unit, step, Int(reason.rawValue))
-      round.backlog.attempts -= 1
+      backlog.attempts -= 1
     case .strandFailed(let unit, let step, let reason): feed(6, unit, step, Int(reason.rawValue))
     case .retrying(let unit, let step, let attempt): feed(7, unit, step, attempt)
     case .effect(let effect): feed(8, effect.unit, effect.step)
@@ -133,22 +129,22 @@ struct RedeliveryLoop: Sendable {
     case .outdated(let unit, let step): feed(10, unit, step)
     case .called(let unit, let step, _, let attempt):
       feed(11, unit, step, attempt)
-      round.backlog.requests += 1
+      backlog.requests += 1
       return deployment[step].call.map { !$0.isGuarded && !$0.isReliable } ?? false
     case .answered(let unit, let step, _): feed(12, unit, step)
     case .callFailed(let unit, let step, _, let reason): feed(13, unit, step, Int(reason.rawValue))
     case .replied(let unit, let reason): feed(14, unit, nil, reason.map { Int($0.rawValue) } ?? -1)
-    case .replyIgnored(let node, _): round.signature.feed(15 | node.index << 8)
+    case .replyIgnored(let node, _): signature.feed(15 | node.index << 8)
     case .stored(let record):
       feed(16, record)
-      return addRecord(to: record.channel, &round.backlog.records)
+      return addRecord(to: record.channel, in: deployment)
     case .delivered(let record, let delivery):
-      feed(17, record, isUnlimited(record) ? 0 : delivery)
-      round.backlog.requests += 1
+      feed(17, record, deployment.redeliversForever(record) ? 0 : delivery)
+      backlog.requests += 1
     case .leaseExpired(let record): feed(18, record)
     case .acknowledged(let record):
       feed(19, record)
-      round.backlog.records -= 1
+      backlog.records -= 1
     // These come with a journal, a wait, a decision, a checkpoint or a new finding.
     case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
       .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .lock, .storedAgain,
@@ -160,9 +156,18 @@ struct RedeliveryLoop: Sendable {
 
   /// Counts the acknowledgements that a new record needs. Returns false if its channel can fill up, or has partitions
   /// that the rounds so far may not have reached.
-  private func addRecord(to id: ChannelID, _ unacknowledged: inout Int) -> Bool {
+  private mutating func addRecord(to id: ChannelID, in deployment: Deployment) -> Bool {
     let consumers = deployment.consumers[id.index].count
-    unacknowledged += graph[id].kind == .topic ? consumers : min(1, consumers)
-    return graph[id].maxWaiting == nil && graph[id].partitions < Self.roundsNeeded
+    backlog.records += deployment.graph[id].kind == .topic ? consumers : min(1, consumers)
+    return deployment.graph[id].maxWaiting == nil && deployment.graph[id].partitions < RedeliveryLoop.roundsNeeded
+  }
+}
+
+extension Deployment {
+  /// True if nothing depends on the number of the record's deliveries.
+  fileprivate func redeliversForever(_ record: StoredTrigger) -> Bool {
+    guard let node = record.consumer, record.channel != engine else { return false }
+    let row = consumer(node, of: record.channel)
+    return row.deliveryLimit == nil && row.reader.backoff == nil
   }
 }

@@ -7,16 +7,18 @@ enum RunJudge: Sendable {
   case one(WorkJudge)
   case cohorts(Boxed<CohortJudge>)
 
-  @inline(__always)
-  mutating func observe(_ observation: WorkObservation, on machine: MachineID, at step: RunStep) {
+  /// Folds in some observations of one action, and returns `deepestCalls`.
+  @discardableResult @inline(never)
+  mutating func observe(_ rows: borrowing Table<ObservedWork>, in range: Range<Int>, at step: RunStep) -> Int {
     switch consume self {
     case .one(var judge):
-      judge.observe(observation, on: machine, step: step.number, at: step.time)
+      judge.observe(rows, in: range, step: step.number, at: step.time)
       self = .one(judge)
     case .cohorts(var cohorts):
-      cohorts.wrappedValue.observe(observation, on: machine, step: step.number, at: step.time)
+      cohorts.wrappedValue.observe(rows, in: range, step: step.number, at: step.time)
       self = .cohorts(cohorts)
     }
+    return deepestCalls
   }
 
   mutating func noteLostMemory(of node: NodeID, on machine: MachineID, step: Int) {
@@ -40,6 +42,7 @@ enum RunJudge: Sendable {
 
   var cohorts: CohortJudge? { if case .cohorts(let cohorts) = self { cohorts.wrappedValue } else { nil } }
 
+  @inline(__always)
   var deepestCalls: Int {
     switch self {
     case .one(let judge): judge.deepestCalls

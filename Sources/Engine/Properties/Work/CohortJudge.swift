@@ -13,6 +13,15 @@ public struct CohortJudge: Sendable {
     var judge: WorkJudge?
     /// The verdict saved when this trigger group's checker was freed; nil if there was nothing to report.
     var verdict: Judgement?
+
+    /// Returns what `CohortJudge` tracks of the ledger; nil if the judge was freed.
+    @inline(__always)
+    mutating func observe(_ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: Int, at now: SimInstant)
+      -> (deepest: Int, hasTakenUnknownSignal: Bool)?
+    {
+      judge?.observe(rows, in: range, step: step, at: now)
+      return judge.map { ($0.ledger.deepest, $0.ledger.hasTakenUnknownSignal) }
+    }
   }
 
   /// A judge that has seen nothing.
@@ -25,7 +34,8 @@ public struct CohortJudge: Sendable {
   private var kept: [Int] = []
   private var cohortOfRoot = SerialTable<Int32>()
   private var rootCount = 0
-  private var latest: (root: UInt64, cohort: Int)?
+  /// The cohort of the last root. No root is `.max`.
+  private var latest = (root: UInt64.max, cohort: 0)
   /// The index in `kept` of the trigger group that last ignored a reply. The next such reply is probably near it.
   private var lastIgnored = 0
   /// The simulator steps of the last two `sweep` passes, which free the checkers of finished trigger groups.
@@ -55,27 +65,28 @@ public struct CohortJudge: Sendable {
 
   // MARK: Observing
 
+  /// Folds in some observations of one action.
+  @inline(never)
   public mutating func observe(
-    _ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant
+    _ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: Int, at instant: SimInstant
   ) {
-    guard let cohort = cohort(of: observation, at: step) else { return }
-    guard cohorts[cohort].judge?.observe(observation, on: machine, step: step, at: instant) != nil,
-      let ledger = cohorts[cohort].judge?.ledger
-    else {
-      isMistaken = true
-      return
+    var end = range.lowerBound
+    while end < range.upperBound {
+      let (start, root) = (end, rows[end].observation.root)
+      repeat { end &+= 1 } while end < range.upperBound && root != nil && rows[end].observation.root == root
+      guard let cohort = root == latest.root ? latest.cohort : findCohort(of: rows[start].observation, at: step)
+      else { continue }
+      guard let ledger = cohorts[cohort].observe(rows, in: start..<end, step: step, at: instant) else {
+        isMistaken = true
+        continue
+      }
+      deepestCalls = max(deepestCalls, ledger.deepest)
+      if ledger.hasTakenUnknownSignal { isMistaken = true }
     }
-    deepestCalls = max(deepestCalls, ledger.deepest)
-    if ledger.hasTakenUnknownSignal { isMistaken = true }
   }
 
   public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
     for cohort in kept { cohorts[cohort].judge?.noteLostMemory(of: node, on: machine, step: step) }
-  }
-
-  @inline(__always)
-  private mutating func cohort(of observation: WorkObservation, at step: Int) -> Int? {
-    if let latest, latest.root == observation.root { latest.cohort } else { findCohort(of: observation, at: step) }
   }
 
   @inline(never)
@@ -225,6 +236,7 @@ extension WorkJudge {
 
 extension WorkObservation {
   /// The id of the top-level trigger whose work this observation concerns; nil if there is no single one.
+  @inline(__always)
   public var root: UInt64? {
     switch self {
     case .arrived(let unit, _), .accepted(let unit), .attached(let unit), .finished(let unit), .aborted(let unit),

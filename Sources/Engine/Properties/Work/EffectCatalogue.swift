@@ -37,6 +37,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   let isCompensating: [Bool]
   /// Indexed by step; nil for a step that is no call.
   let callModes: [(isAwaited: Bool, isReliable: Bool)?]
+  /// Indexed by step.
+  let stepFacts: [(isWait: Bool, branchesOnRow: Bool, handlesRefusal: Bool)]
   /// The keys that differ on every attempt.
   let freshKeys: IdentifierSet<NameID>
   /// `Sometimes.all`, which every verdict needs.
@@ -78,6 +80,10 @@ package final class EffectCatalogue: @unchecked Sendable {
     self.shared = shared
     isCompensating = graph.stepIDs.map { index[$0].role == .compensating }
     callModes = graph.steps.map { if case .call(let call) = $0.verb { (call.isAwaited, call.isReliable) } else { nil } }
+    stepFacts = graph.steps.map { step in
+      let isWait = if case .wait = step.verb { true } else { false }
+      return (isWait, step.readsRow && step.row?.branches.isEmpty == false, step.row?.otherwise != nil)
+    }
     freshKeys = IdentifierSet(graph.names.indices.map { NameID($0) }.filter(graph.isFresh))
     sometimes = Sometimes.all(in: graph)
     isDurable = graph.nodes.map { $0.work == .durable }

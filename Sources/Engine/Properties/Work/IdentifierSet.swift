@@ -4,9 +4,8 @@ import Primitives
 ///
 /// Sets of steps are kept for every unit of every run of a search, and the steps of a handler lie side by side.
 struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
-  /// The lowest word that holds any, and its number.
+  /// The lowest word that holds any. `base` is its number.
   private var first: UInt64 = 0
-  private var base = 0
   /// The words behind it, up to the last that holds any.
   private var rest: [UInt64] {
     get { overflow ?? [] }
@@ -14,6 +13,7 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
   }
   /// Nil rather than empty, which needs no reference counting.
   private var overflow: [UInt64]?
+  @Narrow private var base = 0
 
   init() {}
 
@@ -38,6 +38,7 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
     }
   }
 
+  @inline(never)
   private mutating func insertIntoAnotherWord(_ bits: UInt64, _ word: Int) {
     if word < base {
       rest = Array(repeating: 0, count: base - word - 1) + [first] + rest

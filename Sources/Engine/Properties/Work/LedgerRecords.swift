@@ -24,24 +24,24 @@ struct WorkRecord: Sendable {
   @Narrow var lastSeenAt: EventStep = never
   /// Attempts that arrived.
   @Narrow var arrivals = 0
+  /// Steps that some attempt began, performed or replayed.
+  var begun = IdentifierSet<StepID>()
   /// The call whose request started it; nil for work that a channel, a timer or the outside started.
   @NarrowPosition var parentCall: Int?
+  /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.
+  var effects = PositionList()
+  /// Steps of the latest attempt that came to their end.
+  var ended = IdentifierSet<StepID>()
   /// How many calls lie between it and what started first.
   @Narrow var depth = 0
+  /// The step in hand, by strand.
+  var current = SmallList<(strand: StrandPath, step: StepID)>()
   /// It sent an answer of success, which may be before its end.
   var hasAnswered = false
   /// An attempt was refused because its key was cancelled.
   var wasRefused = false
   /// One of its waits ended without the signal or reply, or the last attempt at a step of its own timed out.
   var hasTimedOut = false
-  /// Steps that some attempt began, performed or replayed.
-  var begun = IdentifierSet<StepID>()
-  /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.
-  var effects = PositionList()
-  /// Steps of the latest attempt that came to their end.
-  var ended = IdentifierSet<StepID>()
-  /// The step in hand, by strand.
-  var current = SmallList<(strand: StrandPath, step: StepID)>()
   /// Its calls, one per calling step: positions in `WorkLedger.calls`.
   var calls = PositionList()
   @Boxed(sharing: RareParts.none) var rare: RareParts
@@ -70,6 +70,7 @@ struct WorkRecord: Sendable {
   }
 
   /// A further attempt begins with its first step; what stands of the last one is told by its effects.
+  @inline(__always)
   mutating func noteArrival() {
     arrivals += 1
     ended = IdentifierSet()
@@ -77,19 +78,20 @@ struct WorkRecord: Sendable {
     if !rare.retries.isEmpty { rare.retries = [] }
   }
 
+  @inline(__always)
   mutating func noteBeginning(of step: StepID, in strand: StrandPath) {
     noteStrandEnd(strand)
     current.append((strand, step))
   }
 
+  @inline(__always)
   mutating func noteEnd(of step: StepID, in strand: StrandPath) {
     ended.insert(step)
-    if let position = current.firstIndex(where: { $0 == (strand, step) }) { current.remove(at: position) }
+    current.removeFirst { $0 == (strand, step) }
   }
 
-  mutating func noteStrandEnd(_ strand: StrandPath) {
-    if let position = current.firstIndex(where: { $0.strand == strand }) { current.remove(at: position) }
-  }
+  @inline(__always)
+  mutating func noteStrandEnd(_ strand: StrandPath) { current.removeFirst { $0.strand == strand } }
 
   mutating func noteFailure(_ reason: FailureReason, at step: EventStep, isCall: Bool) {
     failedAt = step
@@ -287,15 +289,15 @@ struct SignalRecord: Sendable {
 /// A root trigger.
 struct RootRecord: Sendable {
   var root: UInt64
-  /// Where the outside started it; nil for work whose start was not seen.
-  var node: NodeID?
-  @Narrow var startedAt: EventStep = never
   /// The timer whose firing it is; nil for what the outside started.
   var timer: TimerFiring?
-  /// The work of the start node, once it arrived.
-  @NarrowPosition var work: Int?
+  /// Where the outside started it; nil for work whose start was not seen.
+  var node: NodeID?
   /// Its node crashed before it arrived.
   var isLost = false
+  @Narrow var startedAt: EventStep = never
+  /// The work of the start node, once it arrived.
+  @NarrowPosition var work: Int?
   /// Positions in `WorkLedger.effects`, each once.
   var effects: [Int] = []
 }

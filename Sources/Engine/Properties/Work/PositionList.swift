@@ -15,10 +15,27 @@ struct PositionList: RandomAccessCollection, Sendable {
     return Int(position)
   }
 
+  @inline(__always)
+  func last(where fits: (Int) -> Bool) -> Int? {
+    if let rest, let position = rest.last(where: { fits(Int($0)) }) { return Int(position) }
+    if head.1 >= 0, fits(Int(head.1)) { return Int(head.1) }
+    return head.0 >= 0 && fits(Int(head.0)) ? Int(head.0) : nil
+  }
+
+  /// Returns false if the list has the position already.
+  @discardableResult @inline(__always)
+  mutating func appendIfAbsent(_ position: Int) -> Bool {
+    guard last(where: { $0 == position }) == nil else { return false }
+    append(position)
+    return true
+  }
+
+  @inline(__always)
   mutating func append(_ position: Int) {
     if head.0 < 0 { head.0 = Int32(position) } else if head.1 < 0 { head.1 = Int32(position) } else { spill(position) }
   }
 
+  @inline(never)
   private mutating func spill(_ position: Int) {
     if rest == nil {
       rest = []

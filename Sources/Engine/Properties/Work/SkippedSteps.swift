@@ -7,6 +7,7 @@ import ProgressGraph
 /// An attempt that stops need not run its later steps. But an effect that remains applied, from any attempt, requires
 /// the steps that certainly follow it, until this work or other work on the same row has performed them.
 extension Evidence {
+  /// Precondition: the design has a step that can skip others. Otherwise `EffectCatalogue.copies` is empty.
   func owesSteps(_ work: WorkRecord) -> Bool {
     work.effects.contains { effect in
       let step = ledger.effects[effect].step

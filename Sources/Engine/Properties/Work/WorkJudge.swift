@@ -36,6 +36,14 @@ public struct WorkJudge: Sendable {
     storage.update { $0.observe(observation, on: machine, step: step, at: instant) }
   }
 
+  /// Folds in some observations of one action.
+  @inline(__always)
+  public mutating func observe(
+    _ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: Int, at instant: SimInstant
+  ) {
+    storage.update { $0.observe(rows, in: range, step: step, at: instant) }
+  }
+
   mutating func reserveCapacity(like other: WorkJudge) { storage.update { $0.reserveCapacity(like: other.ledger) } }
 
   /// Takes in that an instance of a node has lost what it had in memory: its work waits for nothing any more.

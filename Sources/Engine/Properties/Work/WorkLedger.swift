@@ -44,7 +44,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private var triggered = LookupTable<LocalKey<NodeID>, Int>()
   private var freshness: TableFreshness
   /// The work of the last observation: most observations come in runs of one unit.
-  private var latest: (key: WorkKey, work: Int)?
+  private var latest = (key: WorkKey.none, work: -1)
 
   init(catalogue: EffectCatalogue) {
     self.catalogue = catalogue
@@ -90,8 +90,17 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     triggered.reserveCapacity(other.triggered.count)
   }
 
+  @inline(never)
+  func observe(_ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: EventStep, at instant: SimInstant) {
+    guard freshness.isEmpty, catalogue.endlessSteps.isEmpty else {
+      for position in range { observe(rows[position].observation, on: rows[position].machine, step: step, at: instant) }
+      return
+    }
+    for position in range { fold(rows[position].observation, step: step) }
+  }
+
   /// Folds one observation in. Cost: a constant number of look-ups.
-  @inline(__always)
+  @inline(never)
   func observe(
     _ observation: WorkObservation, on machine: MachineID?, step: EventStep, at instant: SimInstant
   ) {
@@ -100,7 +109,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
   }
 
-  @inline(never)
+  @inline(__always)
   private func fold(_ observation: WorkObservation, step: EventStep) {
     lastSeenAt = step
     switch observation {
@@ -116,18 +125,16 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
         $0.noteDecision(
           at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
       }
-    case .performed(let unit, let at), .replayed(let unit, let at):
-      noteStep(unit, at, step: step) { if case .replayed = observation { $0.noteEnd(of: at, in: unit.strand) } }
-      // Not `ended`: a compensation that failed on its one try ends as well.
-      if catalogue.isCompensating[at.index] {
-        note(unit, step) { $0.noteUndone(at, unit.strand, step: step) }
-      }
+    case .performed(let unit, let at): notePerformed(unit, at, step: step)
+    case .replayed(let unit, let at):
+      notePerformed(unit, at, step: step)
+      note(unit, step) { $0.noteEnd(of: at, in: unit.strand) }
     case .finished(let unit):
       let isStream = catalogue.isStream[unit.node.index]
       note(unit, step) { if !isStream { $0.finishedAt = step } }
     case .checkpointed(let unit, _): note(unit, step) { $0.finishedAt = step }
     case .failed(let unit, let at, let reason):
-      let isCall = at.flatMap { catalogue.graph[$0].verb.callee } != nil
+      let isCall = at.map { catalogue.callModes[$0.index] != nil } ?? false
       note(unit, step) { $0.noteFailure(reason, at: step, isCall: isCall) }
     case .aborted(let unit): note(unit, step) { $0.abortedAt = step }
     case .attached(let unit): noteAttachment(of: unit)
@@ -135,7 +142,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .strandFailed(let unit, _, _): note(unit, step) { $0.noteStrandEnd(unit.strand) }
     case .compensating(let unit), .waiting(let unit, _): note(unit, step) { _ in }
     case .timedOut(let unit, let at):
-      note(unit, step) { if case .wait = catalogue.graph[at].verb { $0.hasTimedOut = true } }
+      note(unit, step) { if catalogue.stepFacts[at.index].isWait { $0.hasTimedOut = true } }
     case .signalled(let signal): noteSignal(signal, step: step)
     case .signalTaken(let unit, _, let signal): noteTaken(signal, by: unit, step: step)
     case .effect(let effect): noteEffect(effect, step: step)
@@ -154,9 +161,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .callFailed(let unit, let at, let request, let reason):
       noteFailure(unit, at, request: request, reason: reason, step: step)
     case .replied(let unit, let reason):
-      guard reason == nil else { break }
-      requests.updateExisting(unit.trigger) { $0.hasSucceeded = true }
-      note(unit, step) { $0.hasAnswered = true }
+      if reason == nil { noteSuccessfulReply(of: unit, step: step) }
     case .replyIgnored(_, let request): noteIgnoredReply(request, step: step)
     case .stored(let trigger), .delivered(let trigger, _): noteConsumer(of: trigger, step: step) { _ in }
     case .leaseExpired(let trigger): noteConsumer(of: trigger, step: step) { $0.hasLapsed = true }
@@ -253,15 +258,21 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(__always)
   private func workRecord(of unit: WorkUnit) -> Int {
     let key = WorkKey(unit)
-    return if let latest, latest.key == key { latest.work } else { findRecord(of: unit) }
+    return latest.key == key ? latest.work : findRecord(key, trigger: unit.trigger, strand: unit.strand)
   }
 
   @inline(never)
-  private func findRecord(of unit: WorkUnit) -> Int {
-    let index = workIndex.value(for: WorkKey(unit), default: works.count)
-    if index == works.count { works.append(WorkRecord(unit: unit)) }
-    latest = (WorkKey(unit), index)
-    return index
+  private func findRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath) -> Int {
+    latest = (key, workIndex.value(for: key, default: works.count))
+    if latest.work == works.count { addRecord(key, trigger: trigger, strand: strand) }
+    return latest.work
+  }
+
+  @inline(never)
+  private func addRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath) {
+    let unit = WorkUnit(
+      node: key.node, handler: key.handler, root: key.root, path: key.path, trigger: trigger, strand: strand)
+    works.append(WorkRecord(unit: unit))
   }
 
   /// - Returns: the position of the work.
@@ -272,23 +283,25 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     return index
   }
 
+  @inline(never)
   private func noteArrival(of unit: WorkUnit, step: EventStep) {
     let index = workRecord(of: unit)
     let call = remember(index, asStartedBy: LocalKey(place: unit.node, id: unit.trigger))
-    let depth = call.map { works[calls[$0].work].depth + 1 }
+    let depth = if let call { works[calls[call].work].depth + 1 } else { works[index].depth }
     works[index].see(at: step) { work in
       work.arrivedAt = step
       work.noteArrival()
       work.parentCall = call ?? work.parentCall
-      work.depth = depth ?? work.depth
+      work.depth = depth
     }
-    for call in works[index].calls {
+    for position in works[index].calls.indices {
+      let call = works[index].calls[position]
       calls[call].attempts = 0
       calls[call].timeouts = 0
     }
     if let call {
-      deepest = max(deepest, works[index].depth)
-      if !calls[call].callees.contains(index) { calls[call].callees.append(index) }
+      deepest = max(deepest, depth)
+      calls[call].callees.appendIfAbsent(index)
     } else if let root = rootIndex[unit.root], roots[root].work == nil, roots[root].node == unit.node {
       roots[root].work = index
     }
@@ -320,14 +333,22 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     }
   }
 
+  @inline(__always)
+  private func notePerformed(_ unit: WorkUnit, _ at: StepID, step: EventStep) {
+    // Not at `ended`: a compensation that failed on its one try ends as well.
+    let isUndo = catalogue.isCompensating[at.index]
+    noteStep(unit, at, step: step) { if isUndo { $0.noteUndone(at, unit.strand, step: step) } }
+  }
+
+  @inline(never)
   private func noteRow(_ event: RowEvent, step: EventStep) {
-    let (work, access) = (workRecord(of: event.unit), catalogue.graph[event.step])
+    let (work, access) = (workRecord(of: event.unit), catalogue.stepFacts[event.step.index])
     rows.note(event, by: work, at: step)
-    if access.readsRow, access.row?.branches.isEmpty == false {
+    if access.branchesOnRow {
       rows.noteBranch(of: event.step, by: work, isFound: event.outcome == .found)
     }
     // Without `else` the attempt fails, and the write is still owed.
-    guard event.outcome == .refused, access.row?.otherwise != nil else { return }
+    guard event.outcome == .refused, access.handlesRefusal else { return }
     note(event.unit, step) { if !$0.rare.outdated.contains(event.step) { $0.rare.outdated.append(event.step) } }
   }
 
@@ -367,6 +388,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   // MARK: Effects
 
+  @inline(never)
   private func noteEffect(_ effect: AppliedEffect, step: EventStep) {
     if let record = effect.record {
       guard origins[record] == nil else { return }
@@ -389,8 +411,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     effects[index].noteApplication(effect, at: step)
     applied &+= key.fingerprint
     noteBranches(of: index, by: work, at: effect, step: step)
-    guard !effects[index].works.contains(work) else { return }
-    effects[index].works.append(work)
+    guard effects[index].works.appendIfAbsent(work) else { return }
     works[work].effects.append(index)
     let root = rootRecord(of: effect.unit.root)
     if !effects[index].works.dropLast().contains(where: { works[$0].unit.root == effect.unit.root }) {
@@ -420,17 +441,18 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   // MARK: Requests
 
+  @inline(__always)
   private func callRecord(_ unit: WorkUnit, _ at: StepID, step: EventStep) -> Int {
     let work = note(unit, step) { $0.begun.insert(at) }
-    for index in works[work].calls.indices.reversed() {
-      let call = works[work].calls[index]
-      if calls[call].step == at, calls[call].strand == unit.strand { return call }
+    if let call = works[work].calls.last(where: { calls[$0].step == at && calls[$0].strand == unit.strand }) {
+      return call
     }
     calls.append(CallRecord(work: work, step: at, strand: unit.strand))
     works[work].calls.append(calls.count - 1)
     return calls.count - 1
   }
 
+  @inline(never)
   private func noteCall(_ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep) {
     let index = callRecord(unit, at, step: step)
     unreplied += 1
@@ -448,6 +470,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if let request = requests[unit.trigger] { calls[request.call].sharesRun = true }
   }
 
+  @inline(never)
   private func noteAnswer(
     _ unit: WorkUnit, _ at: StepID, request: UInt64, step: EventStep
   ) {
@@ -457,6 +480,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if catalogue.isCompensating[at.index] { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
   }
 
+  @inline(never)
   private func noteFailure(
     _ unit: WorkUnit, _ at: StepID, request: UInt64, reason: FailureReason, step: EventStep
   ) {
@@ -467,6 +491,12 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     calls[index].outcome = .failed(reason)
     calls[index].failedAt = step
     if reason == .timedOut, calls[index].attempts > 1 { calls[index].timeouts += 1 }
+  }
+
+  @inline(never)
+  private func noteSuccessfulReply(of unit: WorkUnit, step: EventStep) {
+    requests.updateExisting(unit.trigger) { $0.hasSucceeded = true }
+    note(unit, step) { $0.hasAnswered = true }
   }
 
   private func noteIgnoredReply(_ request: UInt64, step: EventStep) {
@@ -527,6 +557,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   // MARK: Roots
 
+  @inline(never)
   private func noteRoot(_ root: UInt64, at node: NodeID, timer: TimerFiring?, step: EventStep) {
     let index = rootRecord(of: root)
     (roots[index].node, roots[index].timer, roots[index].startedAt) = (node, timer, step)
@@ -557,6 +588,7 @@ extension WorkRecord {
   }
 
   /// Remembers the latest event that did an undo step.
+  @inline(never)
   mutating func noteUndone(_ step: StepID, _ strand: StrandPath, step at: EventStep) {
     if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand }) {
       rare.undone[known].at = at
@@ -580,6 +612,9 @@ private struct WorkKey: Equatable, Fingerprintable, Sendable {
 }
 
 extension WorkKey {
+  /// No graph has so many nodes.
+  static var none: WorkKey { WorkKey(root: 0, path: 0, node: NodeID(raw: .max), handler: HandlerID(raw: .max)) }
+
   init(_ unit: WorkUnit) { self.init(root: unit.root, path: unit.path, node: unit.node, handler: unit.handler) }
 }
 

@@ -6,6 +6,7 @@ import LabWorld
 import Primitives
 import ProgressGraph
 import Properties
+import Simulation
 
 /// What may come next in a graph, when every interleaving is explored: deliveries, writes and boundaries between steps
 /// in any order, time only when none of these is left, and what the budgets of faults allow.
@@ -68,8 +69,9 @@ struct GraphRules: Model {
 
   /// The load, and the firings of timers.
   private func arrivals(_ load: Load) -> [(SimDuration, MachineID, NodeOperation)] {
-    Execution.actions(of: load, in: deployment).compactMap { instant, action in
-      guard case .invoke(let machine, let operation) = action else { return nil }
+    let planned = Execution.actions(of: load, in: deployment)
+    return planned.instants.enumerated().compactMap { position, instant in
+      guard case .invoke(let machine, let operation) = planned.action(position) else { return nil }
       return (instant - .start, machine, operation)
     }
   }

@@ -26,12 +26,13 @@ public struct Deque<Element> {
     storage.unsafelyUnwrapped.withUnsafeMutablePointerToHeader { $0 }
   }
 
+  @inline(__always)
   public mutating func append(_ element: consuming Element) {
     if !isKnownUniquelyReferenced(&storage) || header.pointee.first + count == header.pointee.room.upperBound {
       makeRoomAtEnd()
     }
-    (header.pointee.first + count).initialize(to: element)
-    header.pointee.count += 1
+    (header.pointee.first + count).initialize(to: consume element)
+    header.pointee.count &+= 1
   }
 
   public mutating func reserveCapacity(_ capacity: Int) {
@@ -94,7 +95,7 @@ public struct Deque<Element> {
   @inline(never)
   private mutating func makeRoomAtEnd() {
     guard isKnownUniquelyReferenced(&storage), header.pointee.room.count > 2 * count else {
-      return relocate(before: 0, behind: count + 1)
+      return relocate(before: 0, behind: Swift.max(3, count + 1))
     }
     header.pointee.room.lowerBound.moveInitialize(from: header.pointee.first, count: count)
     header.pointee.first = header.pointee.room.lowerBound
@@ -118,12 +119,13 @@ public struct Deque<Element> {
 
   @inline(__always)
   private func address(at position: Int) -> UnsafePointer<Element> {
-    guard let header = storage?.header, position >= 0, position < header.count else {
+    guard let header = storage?.header, UInt(bitPattern: position) < UInt(bitPattern: header.count) else {
       preconditionFailure("no such position")
     }
     return UnsafePointer(header.first + position)
   }
 
+  @inline(__always)
   private mutating func mutableAddress(at position: Int) -> UnsafeMutablePointer<Element> {
     if !isKnownUniquelyReferenced(&storage) { relocate(before: 0, behind: count / 4 + 1) }
     return UnsafeMutablePointer(mutating: address(at: position))

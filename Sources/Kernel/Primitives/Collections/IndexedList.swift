@@ -21,7 +21,7 @@ public struct IndexedList<Element: Indexed> {
   // MARK: Changing
 
   public mutating func append(_ element: consuming Element) {
-    elements.append(element)
+    elements.append(consume element)
     if index != nil || count > Self.longestScan { extendIndex() }
   }
 

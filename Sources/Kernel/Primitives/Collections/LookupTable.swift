@@ -60,12 +60,13 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
 
   @discardableResult
   public mutating func removeValue(forKey key: Key) -> Value? {
-    guard !buckets.isEmpty else { return entry(of: key).map { takeEntry($0) } }
-    let found = bucket(of: key, key.lookupHash)
-    let (entry, last) = (Int(buckets[found].entry), entries.count - 1)
+    guard !buckets.isEmpty else { return scan(for: key).map { takeEntry($0) } }
+    let (bucket, entry) = probe(for: key, key.lookupHash)
     guard entry >= 0 else { return nil }
-    vacate(found)
-    if entry != last { buckets[bucket(of: entries[last].key, entries[last].key.lookupHash)].entry = Int32(entry) }
+    if entry < count - 1, case let last = entries[count - 1].key {
+      buckets[probe(for: last, last.lookupHash).bucket].entry = Int32(entry)
+    }
+    vacate(bucket)
     return takeEntry(entry)
   }
 
@@ -78,37 +79,39 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
 
   @inline(__always)
   private func entry(of key: Key) -> Int? {
-    guard !buckets.isEmpty else { return entries.indices.last { entries[$0].key == key } }
-    let entry = Int(buckets[bucket(of: key, key.lookupHash)].entry)
+    guard !buckets.isEmpty else { return scan(for: key) }
+    let entry = probe(for: key, key.lookupHash).entry
     return entry < 0 ? nil : entry
   }
 
-  /// The bucket that holds the key, or else the empty bucket where it would go.
   @inline(__always)
-  private func bucket(of key: Key, _ hash: UInt32) -> Int {
-    let mask = buckets.count - 1
+  private func scan(for key: Key) -> Int? { entries.indices.last { entries[$0].key == key } }
+
+  /// The bucket that holds the key, or else the empty bucket where it would go, whose entry is negative.
+  @inline(__always)
+  private func probe(for key: Key, _ hash: UInt32) -> (bucket: Int, entry: Int) {
+    let mask = buckets.count &- 1
     var bucket = Int(hash) & mask
-    while buckets[bucket].entry >= 0, buckets[bucket].hash != hash || entries[Int(buckets[bucket].entry)].key != key {
-      bucket = (bucket + 1) & mask
+    while case let entry = Int(buckets[bucket].entry), entry >= 0 {
+      if buckets[bucket].hash == hash, entries[entry].key == key { return (bucket, entry) }
+      bucket = (bucket &+ 1) & mask
     }
-    return bucket
+    return (bucket, -1)
   }
 
   private mutating func entry(of key: Key, default value: Value) -> Int {
     if buckets.isEmpty, count < Self.longestScan {
-      if let entry = entry(of: key) { return entry }
-      if isEmpty { entries.reserveCapacity(4) }
-      entries.append((key, value))
-      return count - 1
+      if let entry = scan(for: key) { return entry }
+      if isEmpty { entries.reserveCapacity(Self.longestScan) }
+    } else {
+      if 2 &* count >= buckets.count { grow(to: 2 * buckets.count) }
+      let hash = key.lookupHash
+      let (bucket, entry) = probe(for: key, hash)
+      if entry >= 0 { return entry }
+      buckets[bucket] = Bucket(hash: hash, entry: Int32(count))
     }
-    if 2 * entries.count >= buckets.count { grow(to: 2 * buckets.count) }
-    let hash = key.lookupHash
-    let bucket = bucket(of: key, hash)
-    if buckets[bucket].entry < 0 {
-      buckets[bucket] = Bucket(hash: hash, entry: Int32(entries.count))
-      entries.append((key, value))
-    }
-    return Int(buckets[bucket].entry)
+    entries.append((key, value))
+    return count &- 1
   }
 
   public mutating func reserveCapacity(_ capacity: Int) {
@@ -130,15 +133,16 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   }
 
   /// Empties a bucket by shifting back the entries that probed past it, so that no probe ends early.
+  @inline(__always)
   private mutating func vacate(_ bucket: Int) {
-    let mask = buckets.count - 1
-    var (hole, next) = (bucket, (bucket + 1) & mask)
+    let mask = buckets.count &- 1
+    var (hole, next) = (bucket, (bucket &+ 1) & mask)
     while buckets[next].entry >= 0 {
-      if (next - Int(buckets[next].hash)) & mask >= (next - hole) & mask {
+      if (next &- Int(buckets[next].hash)) & mask >= (next &- hole) & mask {
         buckets[hole] = buckets[next]
         hole = next
       }
-      next = (next + 1) & mask
+      next = (next &+ 1) & mask
     }
     buckets[hole] = Bucket()
   }

@@ -1,10 +1,10 @@
 /// A list that allocates no memory for its first element. For fields that usually have none or one.
 public struct SmallList<Element> {
-  public private(set) var first: Element?
   /// Nil rather than empty, which needs no reference counting.
   private var rest: [Element]?
+  public private(set) var first: Element?
 
-  public init() {}
+  public init(_ only: Element? = nil) { first = only }
 
   @inline(__always)
   public mutating func append(_ element: Element) {
@@ -17,6 +17,18 @@ public struct SmallList<Element> {
     if rest == nil { first = nil } else { removeOneOfSeveral(at: position) }
   }
 
+  /// Removes the first element that fits, if any does.
+  @inline(__always)
+  public mutating func removeFirst(where fits: (Element) -> Bool) {
+    guard let only = first else { return }
+    if rest != nil {
+      if let position = firstIndex(where: fits) { removeOneOfSeveral(at: position) }
+    } else if fits(only) {
+      first = nil
+    }
+  }
+
+  @inline(never)
   private mutating func appendToRest(_ element: Element) {
     if rest == nil {
       rest = []
@@ -25,6 +37,7 @@ public struct SmallList<Element> {
     rest?.append(element)
   }
 
+  @inline(never)
   private mutating func removeOneOfSeveral(at position: Int) {
     if position == 0 { first = rest?.removeFirst() } else { rest?.remove(at: position - 1) }
     if count == 1 { rest = nil }

@@ -335,8 +335,8 @@ import Testing
       return firing
     }
     let firings: [(String, TimerFiring)] = [
-      ("node", changed { $0.node = NodeID(2) }), ("handler", changed { $0.handler = HandlerID(2) }),
-      ("root", changed { $0.root = 2 }), ("isDurable", changed { $0.isDurable = true }),
+      ("root", changed { $0.root = 2 }), ("node", changed { $0.node = NodeID(2) }),
+      ("handler", changed { $0.handler = HandlerID(2) }), ("isDurable", changed { $0.isDurable = true }),
     ]
     Self.expectAllDiffer(firings, plain)
     #expect(Self.fields(of: plain) == firings.map(\.0))

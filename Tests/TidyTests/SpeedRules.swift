@@ -22,5 +22,23 @@ extension TidyRule {
       bad: ["var rows = rows.mutableSpan"],
       good: ["let rows = rows.span", "// mutableSpan"],
       snippetPath: "Sources/Kernel/Simulation/Snippet.swift"),
+    TidyRule(
+      name: "one-unsafe-container",
+      why: "in the simulator only `Table` manages memory, so that one tested type has to be right; build on it",
+      applies: { $0.isSource && simulatorTargets.contains($0.target) && !$0.path.hasSuffix("/Table.swift") },
+      faults: {
+        try matchingLines(
+          of:
+            #"\.(allocate|initialize|deinitialize|moveInitialize)\(|\.pointee\b|Unmanaged|unsafe(BitCast|Downcast|ly)"#,
+          in: $0.code)
+      },
+      bad: ["slot = .allocate(capacity: 1)", "slot.pointee.feed()", "storage.unsafelyUnwrapped.count"],
+      good: ["unsafeMutableAddress { table.address(at: position) }", "// slot.pointee"],
+      snippetPath: "Sources/Kernel/Simulation/Snippet.swift"),
+  ]
+
+  private static let simulatorTargets = [
+    "Primitives", "MachineContract", "ClusterModel", "Simulation", "GraphNodes", "Properties", "LabWorld", "LabEngine",
+    "Searching",
   ]
 }

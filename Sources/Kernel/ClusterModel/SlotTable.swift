@@ -7,27 +7,19 @@ import Synchronization
 public struct SlotTable<M: Machine>: Sendable {
   /// One slot where copies share it. Only a sole holder writes to the slot, which is what makes it safe to send.
   fileprivate final class Place: @unchecked Sendable {
-    /// Memory of its own: read from a property of a class, a slot is copied whole.
-    let slot: UnsafeMutablePointer<Slot<M>>
+    /// Has one row. Read from a property of a class, a slot would be copied whole.
+    var row = Table<Slot<M>>(capacity: 1)
     /// Its fingerprint without a renaming, or 0: the hash of a state costs by what has changed since the last one.
     /// Whoever shares the slot computes the same value, so the order of threads decides nothing.
     let knownFingerprint = Atomic<UInt64>(0)
 
-    init(_ slot: Slot<M>) {
-      self.slot = .allocate(capacity: 1)
-      self.slot.initialize(to: slot)
-    }
+    init(_ slot: __owned Slot<M>) { _ = row.appendWithinCapacity(slot) }
 
     /// Fed where it lies: handed over, it would be copied.
     func fingerprint(_ renaming: Renaming) -> UInt64 {
       var fingerprinter = Fingerprinter(renaming: renaming)
-      slot.pointee.feed(into: &fingerprinter)
+      row[0].feed(into: &fingerprinter)
       return fingerprinter.value
-    }
-
-    deinit {
-      slot.deinitialize(count: 1)
-      slot.deallocate()
     }
   }
 
@@ -38,7 +30,7 @@ public struct SlotTable<M: Machine>: Sendable {
     public init(_ slot: Slot<M>) { place = Place(slot) }
     fileprivate init(place: Place) { self.place = place }
 
-    public var slot: Slot<M> { _read { yield place.slot.pointee } }
+    public var slot: Slot<M> { _read { yield place.row[0] } }
     public func isIdentical(to other: Shared) -> Bool { place === other.place }
   }
 
@@ -73,21 +65,21 @@ extension SlotTable: RandomAccessCollection {
 
   /// Lent where it lies: a slot is large.
   public internal(set) subscript(position: Int) -> Slot<M> {
-    @inline(__always) unsafeAddress { UnsafePointer(places[position].slot) }
+    @inline(__always) unsafeAddress { UnsafePointer(places[position].row.address(at: 0)) }
     @inline(__always) unsafeMutableAddress {
       if !isKnownUniquelyReferenced(&places[position]) { unshare(position) }
       places[position].knownFingerprint.store(0, ordering: .relaxed)
-      return places[position].slot
+      return places[position].row.address(at: 0)
     }
   }
 
   @inline(never)
-  private mutating func unshare(_ position: Int) { places[position] = Place(places[position].slot.pointee) }
+  private mutating func unshare(_ position: Int) { places[position] = Place(places[position].row[0]) }
 }
 
 extension SlotTable: Equatable {
   public static func == (left: SlotTable, right: SlotTable) -> Bool {
     left.places.count == right.places.count
-      && zip(left.places, right.places).allSatisfy { $0 === $1 || $0.slot.pointee == $1.slot.pointee }
+      && zip(left.places, right.places).allSatisfy { $0 === $1 || $0.row[0] == $1.row[0] }
   }
 }

@@ -76,17 +76,13 @@ extension ReplicaGroup {
 
 /// One reusable outbox for each log protocol in use.
 public final class ProtocolOutboxes {
-  private var types: [ObjectIdentifier] = []
-  /// Indexed like `types`.
   private var outboxes: [AnyObject] = []
 
   @inline(__always)
   fileprivate func outbox<M: Machine>(for type: M.Type) -> NestedOutbox<M> {
-    let position = types.firstIndex(of: ObjectIdentifier(type)) ?? types.count
-    if position == types.count {
-      types.append(ObjectIdentifier(type))
-      outboxes.append(NestedOutbox<M>())
-    }
-    return unsafeDowncast(outboxes[position], to: NestedOutbox<M>.self)
+    for outbox in outboxes { if let outbox = outbox as? NestedOutbox<M> { return outbox } }
+    let outbox = NestedOutbox<M>()
+    outboxes.append(outbox)
+    return outbox
   }
 }

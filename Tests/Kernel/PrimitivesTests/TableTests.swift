@@ -27,9 +27,22 @@ import Testing
         if roll == 0 {
           table.removeAll()
           expected = []
-        } else if roll < 80, !expected.isEmpty {
+        } else if roll < 55, !expected.isEmpty {
           let first = table.removeFirst().number
           #expect(first == expected.removeFirst())
+        } else if roll < 100, !expected.isEmpty {
+          let position = Int(chance.next(below: UInt64(expected.count)))
+          let removed = table.remove(at: position).number
+          #expect(removed == expected.remove(at: position))
+        } else if roll < 105 {
+          table = Table(copying: table, spare: Int(roll) - 100)
+        } else if roll < 110 {
+          table.shrink()
+        } else if roll < 150 {
+          alive += 1
+          let position = Int(chance.next(below: UInt64(expected.count + 1)))
+          table.insert(Tracked(number) { alive -= 1 }, at: position)
+          expected.insert(number, at: position)
         } else {
           alive += 1
           let position = table.append(Tracked(number) { alive -= 1 })

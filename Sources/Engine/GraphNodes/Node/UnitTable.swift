@@ -42,7 +42,7 @@ struct UnitTable: ~Copyable {
 
   init(copying other: borrowing UnitTable) {
     if other.isEmpty { return }
-    for slot in other.rows.indices { rows.append(other.rows[slot]) }
+    rows = Table(copying: other.rows, spare: 2)
     (firstFree, mask, count, strandCount) = (other.firstFree, other.mask, other.count, other.strandCount)
   }
 

@@ -116,8 +116,7 @@ extension Cluster {
     if let successor = instances(of: machine).first(where: { isAvailable($0, to: machine) }),
       let timer = self[successor].machine.catchUp(afterCrash: true)
     {
-      record.outbox.arm(timer, after: .exactly(.seconds(1)))
-      interpretOutputs(of: successor, .work, record)
+      step(successor, .work, record) { $1.arm(timer, after: .exactly(.seconds(1))) }
     }
     if fate == .keepPending {
       for (message, receiver) in self[machine].machine.closingNotices() { record.instant.append((message, receiver)) }

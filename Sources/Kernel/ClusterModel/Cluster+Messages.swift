@@ -21,9 +21,9 @@ extension Cluster {
       record.cause = (header.to, .work(root: root, path: path))
     }
     if !services.isEmpty { countComing(message, to: header.to, -1) }
-    record.outbox.source = header.to
-    slots[header.to.index].machine.step(receiving: message, from: header.from, into: &record.outbox)
-    interpretOutputs(of: header.to, header.purpose, endsAction: true, record)
+    step(header.to, header.purpose, endsAction: true, record) {
+      $0.machine.step(receiving: message, from: header.from, into: &$1)
+    }
     return true
   }
 
@@ -69,9 +69,7 @@ extension Cluster {
     else {
       return bounce(message, from: sender, to: receiver, record)
     }
-    record.outbox.source = receiver
-    slots[receiver.index].machine.step(receiving: message, from: sender, into: &record.outbox)
-    interpretOutputs(of: receiver, .work, record)
+    step(receiver, .work, record) { $0.machine.step(receiving: message, from: sender, into: &$1) }
   }
 
   mutating func drop(_ id: EnvelopeID, _ record: ActionRecord<M>) -> Bool {

@@ -4,14 +4,18 @@ public import Primitives
 // Support for a search that computes a step once and reuses it in other states.
 
 extension Cluster {
-  /// Applies an action and reports whether it was local: it depended only on the links and its own machine's state, and
-  /// changed no other machine.
-  ///
-  /// - Returns: nil for an action that is not enabled.
-  public mutating func applyTellingLocality(_ action: Action<M>, into scratch: inout Scratch) -> Bool? {
+  public enum StepScope: Sendable {
+    case notEnabled
+    /// It depended only on the links and its own machine's state, and changed no other machine.
+    case local
+    case global
+  }
+
+  public mutating func applyReportingScope(_ action: Action<M>, into scratch: inout Scratch) -> StepScope {
     let isAlone = machine(of: action).map { instances(of: $0).isEmpty } ?? true
-    guard apply(action, into: &scratch) else { return nil }
-    return isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
+    guard apply(action, into: &scratch) else { return .notEnabled }
+    let isLocal = isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
+    return isLocal ? .local : .global
   }
 
   /// The machine at which an action happens: for a message, its receiver. Nil if the message is no longer in flight.

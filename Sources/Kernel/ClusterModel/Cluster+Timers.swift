@@ -25,9 +25,7 @@ extension Cluster {
     if record.options.keepsCause { record.cause = (machine, .timer(armed.timer)) }
     record.endTimer(armed.purpose)
     record.trace(.fired(machine, armed))
-    record.outbox.source = machine
-    slots[machine.index].fire(armed, in: slot, into: &record.outbox)
-    interpretOutputs(of: machine, armed.purpose, endsAction: true, record)
+    step(machine, armed.purpose, endsAction: true, record) { $0.fire(armed, in: slot, into: &$1) }
   }
 
   // MARK: Arming
@@ -35,7 +33,8 @@ extension Cluster {
   /// - Parameter isLast: nothing follows in this action, so a zero-length timer is a step boundary.
   @inline(__always)
   mutating func rearm(_ request: Int, of machine: MachineID, isLast: Bool, _ record: ActionRecord<M>) {
-    let hash = disarm(request, of: machine, record)
+    let hash = M.hash(of: record.outbox.timers[request].timer)
+    disarm(request, hash, of: machine, record)
     if isLast, record.options.defersBoundary, case .exactly(.zero) = record.outbox.timers[request].range,
       record.outbox.timers[request].purpose == .work, record.instant.isEmpty
     {
@@ -62,14 +61,12 @@ extension Cluster {
     record.trace(.armed(machine, self[machine].timerTable[id.slot]))
   }
 
-  /// Forgets the timer, also a durable one that has fired. Returns its hash.
-  @discardableResult @inline(__always)
-  mutating func disarm(_ request: Int, of machine: MachineID, _ record: ActionRecord<M>) -> UInt32 {
-    let hash = M.hash(of: record.outbox.timers[request].timer)
+  /// Forgets the timer, also a durable one that has fired.
+  @inline(__always)
+  mutating func disarm(_ request: Int, _ hash: UInt32, of machine: MachineID, _ record: ActionRecord<M>) {
     if !self[machine].ripe.isEmpty || self[machine].timerTable.mayContain(hash: hash) {
       forget(request, hash, of: machine, record)
     }
-    return hash
   }
 
   @inline(never)
@@ -92,9 +89,7 @@ extension Cluster {
     scratch.begin()
     let record = scratch.record
     if record.options.keepsCause { record.cause = (machine, .timer(timer)) }
-    record.outbox.source = machine
-    slots[machine.index].fireUnarmed(timer, into: &record.outbox)
-    interpretOutputs(of: machine, .work, endsAction: true, record)
+    step(machine, .work, endsAction: true, record) { $0.fireUnarmed(timer, into: &$1) }
   }
 
   /// Arms `scratch.boundary` after all, because something else comes first. That is no action.

@@ -166,17 +166,14 @@ extension Cluster {
       commit(write, at: machine)
       slots[machine.index].machine.learn(write)
     }
-    record.outbox.source = machine
-    record.outbox.observe(missed.observation)
-    interpretOutputs(of: machine, .work, record)
+    step(machine, .work, record) { $1.observe(missed.observation) }
     return true
   }
 
   private mutating func accept(_ machine: MachineID, _ record: ActionRecord<M>) -> Bool {
     guard setRefusing(false, machine, record) else { return false }
     if self[machine].status == .up, let timer = self[machine].machine.catchUp(afterCrash: false) {
-      record.outbox.arm(timer, after: .immediately)
-      interpretOutputs(of: machine, .work, record)
+      step(machine, .work, record) { $1.arm(timer, after: .immediately) }
     }
     return true
   }
@@ -184,8 +181,7 @@ extension Cluster {
   private mutating func resume(_ machine: MachineID, _ record: ActionRecord<M>) -> Bool {
     guard setPaused(false, machine, record) else { return false }
     if self[machine].status == .up, let timer = self[machine].machine.catchUpAfterPause() {
-      record.outbox.arm(timer, after: .immediately)
-      interpretOutputs(of: machine, .work, record)
+      step(machine, .work, record) { $1.arm(timer, after: .immediately) }
     }
     return true
   }
@@ -210,14 +206,24 @@ extension Cluster {
     _ machine: MachineID, _ input: Input<M>, _ purpose: TimerPurpose, endsAction: Bool = false,
     _ record: ActionRecord<M>
   ) {
+    step(machine, purpose, endsAction: endsAction, record) { $0.machine.step(input, into: &$1) }
+  }
+
+  /// Lets `body` write outputs in a machine's name, and interprets them.
+  ///
+  /// - Parameter endsAction: no other machine steps after this one, unless it sends a zero-latency message.
+  @inline(__always)
+  mutating func step(
+    _ machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false, _ record: ActionRecord<M>,
+    _ body: (inout Slot<M>, inout Outbox<M>) -> Void
+  ) {
     record.outbox.source = machine
-    slots[machine.index].machine.step(input, into: &record.outbox)
+    body(&slots[machine.index], &record.outbox)
     interpretOutputs(of: machine, purpose, endsAction: endsAction, record)
   }
 
-  /// - Parameter endsAction: no other machine steps after this one, unless it sends a zero-latency message.
-  mutating func interpretOutputs(
-    of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false, _ record: ActionRecord<M>
+  private mutating func interpretOutputs(
+    of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool, _ record: ActionRecord<M>
   ) {
     var position = 0
     while position < record.outbox.entries.count {
@@ -231,7 +237,7 @@ extension Cluster {
         rearm(entry.position, of: machine, isLast: endsAction && position == record.outbox.entries.count, record)
       case .armDurably: armDurably(entry.position, of: machine, record)
       case .disarm:
-        disarm(entry.position, of: machine, record)
+        disarm(entry.position, M.hash(of: record.outbox.timers[entry.position].timer), of: machine, record)
         if !self[machine].openChoices.isEmpty {
           abandonChoice(record.outbox.timers[entry.position].timer, of: machine, record)
         }

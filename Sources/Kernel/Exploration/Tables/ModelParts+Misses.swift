@@ -35,8 +35,9 @@ extension ModelParts {
     var after = cluster(links: row.links, inFlight: own + others) { row.slots[$0] }
     var scratch = scratches.withLock { $0.popLast() } ?? Cluster<M>.Scratch()
     defer { scratches.withLock { $0.append(scratch) } }
-    guard let isLocal = after.applyTellingLocality(action(for: input), into: &scratch) else { return Step.impossible }
-    guard isLocal || !mustBeLocal else { return Step.notLocal }
+    let scope = after.applyReportingScope(action(for: input), into: &scratch)
+    guard scope != .notEnabled else { return Step.impossible }
+    guard scope == .local || !mustBeLocal else { return Step.notLocal }
     var changes: [(machine: Int, slot: UInt32)] = []
     for machine in row.slots.indices {
       let slot = after.slots.shared(at: machine)

@@ -63,8 +63,6 @@ public struct KafkaRecords: Equatable, Sendable {
   /// demand, and covers the records before `indexedEnd`.
   private var offsets = LookupTable<KafkaProduced, UInt64>()
   private var indexedEnd = 0
-  /// Truncating a repeated record also forgets the earlier one, so `offsets` may no longer follow from `records`.
-  private var wasTruncated = false
 
   public init() {}
 
@@ -119,22 +117,11 @@ public struct KafkaRecords: Equatable, Sendable {
   /// Deletes everything from an offset on.
   public mutating func truncate(to end: UInt64) {
     guard end < endOffset else { return }
-    extendIndex()
-    while endOffset > end {
-      let produced = records.removeLast().produced
-      if offsets[produced] == endOffset { offsets[produced] = nil }
-    }
-    (indexedEnd, wasTruncated) = (records.count, true)
+    records.removeLast(Int(endOffset - end))
+    if indexedEnd > records.count { (offsets, indexedEnd) = (LookupTable(), 0) }
   }
 
-  public static func == (left: Self, right: Self) -> Bool {
-    guard left.records == right.records else { return false }
-    guard left.wasTruncated || right.wasTruncated else { return true }
-    var (left, right) = (left, right)
-    left.extendIndex()
-    right.extendIndex()
-    return left.offsets == right.offsets
-  }
+  public static func == (left: Self, right: Self) -> Bool { left.records == right.records }
 
   private var lastPrefix: UInt64 { records.last?.prefix.value ?? 0 }
 

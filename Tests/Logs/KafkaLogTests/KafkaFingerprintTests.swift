@@ -47,10 +47,10 @@ import Testing
     for extra in [other, Self.record] {
       var truncated = short
       truncated.append(extra)
+      let before = truncated.offset(of: extra.produced)
       truncated.truncate(to: 1)
-      let isEqual = truncated == short
-      let offset = truncated.offset(of: Self.record.produced)
-      #expect(isEqual == (offset == 0))
+      let offsets = [Self.record, other].map { truncated.offset(of: $0.produced) }
+      #expect(before == 1 && truncated == short && offsets == [0, nil])
     }
   }
 

@@ -18,7 +18,7 @@ public enum GraphReader {
   private static func read(_ bytes: [UInt8], file: String) -> Decoded {
     var findings = Findings(checking: bytes, file: file)
     if !findings.hasError, let root = YamlDocument.read(&findings) {
-      guard let key = (root.pair("from") ?? root.pair("parameters"))?.key else { return assemble(root, findings) }
+      guard let key = overlayKey(in: root) else { return assemble(root, findings) }
       findings.error(
         .misplacedKey, at: key, "\(key.kindText) belongs to an overlay, and there is no infrastructure file here",
         hint: "name one in the same folder as this file: `from: template.yaml`")
@@ -27,9 +27,30 @@ public enum GraphReader {
     return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
   }
 
+  /// Decodes an edit of a valid graph file, with the result of `decode(_:file:)`. It does not parse the text again, and
+  /// checks only the changed parts against the schema.
+  package static func decode(_ text: YamlText, editOf known: Decoded) -> Decoded {
+    precondition(known.graph != nil && known.platform == nil, "only a valid graph file has been checked whole")
+    let findings = Findings(checking: text.bytes, file: known.source.file)
+    if !findings.hasError, let root = text.root.plainTree, overlayKey(in: root) == nil {
+      let edited = EditedDocument(root, editOf: known.sources.root)
+      let decoded = assemble(canonical: edited.whole, checking: edited.changes, findings)
+      if decoded.graph != nil { return decoded }
+    }
+    return decode(text.bytes, file: known.source.file)
+  }
+
+  private static func overlayKey(in root: Item) -> Item? { (root.pair("from") ?? root.pair("parameters"))?.key }
+
   package static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
+    let canonical = Respelling.canonical(root, as: .table(Tables.graph))
+    return assemble(canonical: canonical, checking: canonical, findings)
+  }
+
+  private static func assemble(canonical root: Item, checking unchecked: Item, _ findings: Findings) -> Decoded {
     let source = findings.source
-    var assembly = GraphAssembly(findings: findings, root: Respelling.canonical(root, as: .table(Tables.graph)))
+    var assembly = GraphAssembly(findings: findings, root: root)
+    assembly.findings.check(unchecked, .table(Tables.graph))
     assembly.readGraph()
     let hasError = assembly.findings.hasError
     return Decoded(

@@ -68,7 +68,11 @@ public struct RunOptions: Equatable, Sendable {
 public enum Lab {
   /// Reads a graph.
   public static func load(_ bytes: [UInt8], file: String) -> LoadedGraph {
-    let decoded = Infrastructure.decode(bytes, file: file).rejectingUnknownWaivers()
+    load(Infrastructure.decode(bytes, file: file), file: file)
+  }
+
+  package static func load(_ decoded: Decoded, file: String) -> LoadedGraph {
+    let decoded = decoded.rejectingUnknownWaivers()
     var lines = QuotedLines(source: decoded.source)
     return LoadedGraph(
       file: file, graph: decoded.graph,

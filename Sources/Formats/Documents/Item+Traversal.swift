@@ -31,12 +31,45 @@ extension Item {
       for element in item.elements ?? [] { collect(in: element) }
       for pair in item.pairs ?? [] where pair.name != skipped {
         names.insert(pair.name)
-        if let name = pair.value.text, namingKeys.contains(pair.name) { names.insert(name) }
+        if let name = pair.value.typed ?? pair.value.text, namingKeys.contains(pair.name) { names.insert(name) }
         collect(in: pair.value)
       }
     }
     collect(in: self)
     return names
+  }
+
+  /// This value with the canonical spellings of `known`. Nil if the two were typed differently, or if a scalar is in
+  /// `excluded`.
+  package func respelled(like known: Item, excluding excluded: Set<String>) -> Item? {
+    switch (content, known.content) {
+    case (.empty, .empty): return self
+    case (.scalar(let text, let isPlain), .scalar(let canonical, let wasPlain)):
+      guard text == known.typed ?? canonical, isPlain == wasPlain, !excluded.contains(text) else { return nil }
+      return known.typed == nil ? self : Item(content: known.content, place: place, typed: text, origin: origin)
+    case (.list(var elements), .list(let others)) where elements.count == others.count:
+      for position in elements.indices {
+        guard let element = elements[position].respelled(like: others[position], excluding: excluded) else {
+          return nil
+        }
+        elements[position] = element
+      }
+      return Item(content: .list(elements), place: place, origin: origin)
+    case (.map(var pairs), .map(let others)) where pairs.count == others.count:
+      for position in pairs.indices {
+        guard pairs[position].name == others[position].name,
+          let value = pairs[position].value.respelled(like: others[position].value, excluding: excluded)
+        else { return nil }
+        pairs[position].value = value
+      }
+      return Item(content: .map(pairs), place: place, origin: origin)
+    case (.empty, _), (.faulty, _), (.scalar, _), (.list, _), (.map, _): return nil
+    }
+  }
+
+  /// The values of a map. Precondition: its keys are distinct.
+  package var valuesByKey: [String: Item] {
+    Dictionary(uniqueKeysWithValues: (pairs ?? []).map { ($0.name, $0.value) })
   }
 
   /// Changes each value of a map, given its key. Any other item stays as it is.

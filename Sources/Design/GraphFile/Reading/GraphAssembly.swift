@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// A graph while it is put together from checked items.
 ///
-/// Owner: one decode. Phases, in this order, because each needs what the earlier ones named: shapes, node and handler
+/// Owner: one decode. Phases, in this order, because each needs what the earlier ones named: node and handler
 /// names, logs, declared channels, nodes, steps (which imply channels), triggers (which may name implied channels),
 /// dead-letter queues, readers, workflow, expectations, scenarios, warnings.
 struct GraphAssembly {
@@ -44,7 +44,6 @@ struct GraphAssembly {
   }
 
   mutating func readGraph() {
-    findings.check(root, .table(Tables.graph))
     guard let pairs = root.pairs, !pairs.isEmpty else { return }
     readHeader()
     readNodeNames()

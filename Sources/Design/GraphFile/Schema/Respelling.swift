@@ -10,17 +10,17 @@ import Text
 /// reports them.
 struct Respelling {
   /// The names defined in the file, which keep their spelling: `wait: 2 days` is a timer unless that names a signal.
-  private let names: Set<String>
+  let names: Set<String>
 
-  static func canonical(_ document: Item, as shape: Shape) -> Item {
-    Respelling(names: document.names(alsoUnder: namingKeys, skipping: "scenarios")).item(document, shape)
-  }
+  init(of document: Item) { names = document.names(alsoUnder: Self.namingKeys, skipping: "scenarios") }
+
+  static func canonical(_ document: Item, as shape: Shape) -> Item { Respelling(of: document).item(document, shape) }
 
   private static let namingKeys: Set = ["signal", "reply_to", "send", "publish"]
 
   // MARK: Collections
 
-  private func item(_ item: Item, _ shape: Shape?) -> Item {
+  func item(_ item: Item, _ shape: Shape?) -> Item {
     switch shape {
     case nil: item
     case .scalar(let forms): scalar(item, forms)

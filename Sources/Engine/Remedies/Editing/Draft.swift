@@ -68,7 +68,11 @@ struct Draft: Sendable {
   }
 
   private func load() -> LoadedGraph {
-    parsed.design(for: key) { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
+    parsed.design(for: key) {
+      loaded.decoded.platform == nil
+        ? Lab.load(GraphReader.decode(text, editOf: loaded.decoded), file: loaded.file)
+        : Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
+    }
   }
 
   /// Applies edits that only set keys, and parses the text once at the end. Nil if they must be applied one by one.

@@ -7,7 +7,7 @@ package struct NoPlace: Error {
 package struct YamlText: Sendable {
   package private(set) var bytes: [UInt8]
   /// The parsed document. In it, each YAML alias keeps its own byte range but has the content of its anchor.
-  private(set) var root: Item
+  package private(set) var root: Item
 
   /// Precondition: the bytes are valid UTF-8.
   package init(_ bytes: [UInt8]) throws(NoPlace) {

@@ -51,6 +51,31 @@ import Testing
     #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
   }
 
+  /// Reflection compares all their fields, also ones that are added later.
+  @Test func `observers that a hurried run spares the routine observations ignore them`() throws {
+    var kinds: Set<String> = []
+    for seed in 1...10 as ClosedRange<UInt64> {
+      var run = try randomRun(seed, load: .single, logs: .ideal)
+      let copies = run.deployment.graph.channelIDs.map { channel in
+        (Fault(kind: .message(.duplicate, .channel(channel)), point: .at(.start), nth: 1, text: ""), true)
+      }
+      var observers = (LogPromises(), FaultWitness(run.deployment, faults: copies), run.horizon)
+      let blank = String(describing: observers)
+      while !run.horizon.hasLongWork, run.simulator.steps < 300, run.advance() != nil {
+        let record = run.simulator.record
+        let observations = record.outbox.work.indices.map { record.outbox.work[$0].observation }
+        for observation in observations where observation.isRoutine {
+          observers.0.observe(observation)
+          observers.1.observe(observation)
+          observers.2.observe(observation, at: run.simulator.now, isDisturbed: true) { _ in false }
+          kinds.insert(Mirror(reflecting: observation).children.first?.label ?? "")
+        }
+      }
+      #expect(String(describing: observers) == blank)
+    }
+    #expect(kinds.count == 9)
+  }
+
   /// Long work moves the horizon by observations that a hurried run shows to few observers.
   @Test(arguments: ["latency: 2d, do: [{effect: mail}]", "do: [{compute: render, takes: 2d}, {effect: mail}]"])
   func `long work is not cut off`(handler: String) throws {

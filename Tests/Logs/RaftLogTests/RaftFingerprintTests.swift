@@ -64,6 +64,12 @@ import Testing
     #expect(Set(fingerprints).count == fingerprints.count)
   }
 
+  @Test func `an entry from another log does not keep that log's cached prefix`() {
+    let moved = RaftEntries(entries([1, 2])).entries(from: 2, limit: 1)
+    let (copied, own) = (RaftEntries(entries([2]) + moved), RaftEntries(entries([2, 2])))
+    #expect(copied.fingerprint == own.fingerprint && copied == own)
+  }
+
   @Test func `messages, writes and stores that differ have different fingerprints`() {
     let append = RaftAppend(
       term: 1, previousIndex: 2, previousTerm: 3, entries: entries([1]), commitIndex: 4, round: 5)

@@ -49,6 +49,8 @@ public struct StepRow: Sendable {
   public let computeTime: SimDuration
   public let sendDelay: SimDuration
   public let waitLimit: SimDuration?
+  /// How often one unit or strand can come to the step.
+  public let mostExecutions: Int
   let undo: StepID?
   let isRecorded: Bool
   let isWait: Bool
@@ -62,6 +64,7 @@ public struct StepRow: Sendable {
     computeTime = if case .compute(let takes) = step.verb { takes.typical } else { .zero }
     sendDelay = if case .send(let send) = step.verb { send.delay } else { .zero }
     waitLimit = if case .wait(let wait) = step.verb { wait.limit } else { nil }
+    mostExecutions = graph.mostExecutions(of: id, countsStrands: false)
     undo = step.undo
     row = step.row.flatMap { access in step.rowName.map { ($0, access.field, step.readsRow, access.isConditional) } }
     isRecorded = step.isRecorded
@@ -171,7 +174,7 @@ public final class ConsumerRow: Sendable {
   let places: Int
   /// As `Graph.isConnected`.
   let isConnected: Bool
-  let hasBackoff: Bool
+  public let hasBackoff: Bool
 
   init(_ id: NodeID, of channel: ChannelID, in graph: Graph) {
     let node = graph[id]

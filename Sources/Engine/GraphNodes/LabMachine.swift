@@ -185,7 +185,6 @@ extension LabMachine: Machine {
   }
 
   public func pacing(of timer: LabTimer) -> Pacing {
-    if case .node(.timeout) = timer { return .fixed }
     if case .node(let timer) = timer, case .node(let node) = self { return node.shared.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {
       return broker.shared.pacing(of: .lease(lease))

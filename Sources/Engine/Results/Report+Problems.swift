@@ -119,10 +119,10 @@ extension [Problem] {
   fileprivate func mergingScenarios() -> [Problem] {
     merging { problem in
       guard let run = problem.scenario, run.expected == nil || run.passed, let cause = problem.cause else { return nil }
+      let shown = Set(run.anomalies.map { Advice.Symptom($0.code, $0.subject) })
       let hosts = indices.filter { index in
         guard let found = self[index].violation, self[index].suppression == problem.suppression else { return false }
-        return (run.passed || found.cause <= cause)
-          && run.anomalies.contains { $0.code == found.code && $0.subject == found.subject }
+        return shown.contains(Advice.Symptom(found.code, found.subject)) && (run.passed || found.cause <= cause)
       }
       let found = hosts.compactMap { self[$0].violation }
       guard Set(run.violated).isSubset(of: found.flatMap(\.expectations)) else { return nil }

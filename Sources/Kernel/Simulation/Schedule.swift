@@ -45,14 +45,14 @@ struct Due<Content: Sendable>: Sendable {
 struct Schedule<Content: Sendable>: Sendable {
   private enum Source {
     case heap, foreseen
-    case lane(UInt8)
+    case queue(UInt8)
   }
 
   /// A few entries, latest first: those that are due soon, and all of a small schedule.
   private var soon: [Due<Content>] = []
   private var soonEnds = SimInstant.start
   /// Each has entries that came in the order in which they are due, as timeouts of one length do.
-  private var lanes: [Deque<Due<Content>>] = []
+  private var queues: [Deque<Due<Content>>] = []
   /// What was known from the start, earliest first. Copies share it, since only `foreseenTaken` changes.
   private var foreseen: [Due<Content>] = []
   private var foreseenTaken = 0
@@ -65,13 +65,13 @@ struct Schedule<Content: Sendable>: Sendable {
   private static var mostSoon: Int { 48 }
   /// While `soon` has fewer entries, it also takes late ones.
   private static var fewSoon: Int { 20 }
-  private static var mostLanes: Int { 6 }
+  private static var mostQueues: Int { 6 }
 
   /// Nil where nothing is due.
   var first: Turn? { @inline(__always) get { isEmpty ? nil : earliest } }
 
   var isEmpty: Bool { @inline(__always) get { earliest.sequence == Turn.never.sequence } }
-  var count: Int { lanes.reduce(soon.count + foreseen.count - foreseenTaken + heap.count) { $0 + $1.count } }
+  var count: Int { queues.reduce(soon.count + foreseen.count - foreseenTaken + heap.count) { $0 + $1.count } }
 
   /// Everything in the order in which it is due. O(n log n).
   var inOrder: [Due<Content>] { unordered.sorted { $0.precedes($1) } }
@@ -82,7 +82,7 @@ struct Schedule<Content: Sendable>: Sendable {
     for due in soon.reversed() { all.append(due) }
     for due in foreseen[foreseenTaken...] { all.append(due) }
     for due in heap { all.append(due) }
-    for lane in lanes { for due in lane { all.append(due) } }
+    for queue in queues { for due in queue { all.append(due) } }
     return all
   }
 
@@ -147,14 +147,14 @@ struct Schedule<Content: Sendable>: Sendable {
 
   @inline(never)
   private mutating func insertLater(_ due: Due<Content>) {
-    var lane = 0
-    while lane < lanes.count, let last = lanes[lane].last?.turn, due.turn < last { lane &+= 1 }
-    if lane == lanes.count {
+    var queue = 0
+    while queue < queues.count, let last = queues[queue].last?.turn, due.turn < last { queue &+= 1 }
+    if queue == queues.count {
       if soon.count < Self.fewSoon { return insertSoon(due) }
-      if lane < Self.mostLanes { lanes.append(Deque()) }
+      if queue < Self.mostQueues { queues.append(Deque()) }
     }
-    if lane < lanes.count { lanes[lane].append(due) } else { push(due) }
-    if due.turn < later.turn { later = (due.turn, lane < lanes.count ? .lane(UInt8(lane)) : .heap) }
+    if queue < queues.count { queues[queue].append(due) } else { push(due) }
+    if due.turn < later.turn { later = (due.turn, queue < queues.count ? .queue(UInt8(queue)) : .heap) }
   }
 
   @inline(never)
@@ -162,7 +162,7 @@ struct Schedule<Content: Sendable>: Sendable {
     let due: Due<Content>
     switch later.source {
     case .heap: due = popHeap()
-    case .lane(let lane): due = lanes[Int(lane)].removeFirst()
+    case .queue(let queue): due = queues[Int(queue)].removeFirst()
     case .foreseen:
       due = foreseen[foreseenTaken]
       foreseenTaken &+= 1
@@ -174,8 +174,8 @@ struct Schedule<Content: Sendable>: Sendable {
   @inline(__always)
   private mutating func findLater() {
     var found = (turn: heap.isEmpty ? .never : heap[0].turn, source: Source.heap)
-    for lane in lanes.indices where !lanes[lane].isEmpty && lanes[lane][0].turn < found.turn {
-      found = (lanes[lane][0].turn, .lane(UInt8(truncatingIfNeeded: lane)))
+    for queue in queues.indices where !queues[queue].isEmpty && queues[queue][0].turn < found.turn {
+      found = (queues[queue][0].turn, .queue(UInt8(truncatingIfNeeded: queue)))
     }
     if foreseenTaken < foreseen.count, foreseen[foreseenTaken].turn < found.turn {
       found = (foreseen[foreseenTaken].turn, .foreseen)

@@ -32,7 +32,7 @@ public struct SlowestAnswer: CouplingMetric {
   /// In the order of the file.
   public let impatient: [Impatience]
 
-  init(_ wiring: Wiring) {
+  package init(_ wiring: Wiring) {
     let graph = wiring.graph
     let calls = Arcs(vertices: graph.handlers.count, wiring.calls.map { ($0.caller.index, $0.callee.index) })
     let components = Components(calls)

@@ -55,8 +55,11 @@ extension NodeMachine {
 
   /// Whether the end of this step goes to the journal: every step of a durable node, except in a transaction, which is
   /// recorded as a whole, and a step that the file says is not recorded.
-  func isRecorded(_ step: StepID?, _ unit: UnitHandle) -> Bool {
-    guard node.work == .durable, transaction(of: unit) == nil else { return false }
+  @inline(__always)
+  func isRecorded(_ step: StepID?, _ unit: UnitHandle) -> Bool { node.work == .durable && isJournaled(step, unit) }
+
+  private func isJournaled(_ step: StepID?, _ unit: UnitHandle) -> Bool {
+    guard transaction(of: unit) == nil else { return false }
     if let step, case .choose(let choose) = graph[step].verb { return choose.isRecorded ?? true }
     return step.map { graph[$0].isRecorded } ?? true
   }

@@ -110,7 +110,13 @@ extension NodeMachine {
     }
   }
 
+  @inline(__always)
   public func pacing(of timer: NodeTimer) -> Pacing {
+    // Every call arms a timeout, which needs no lookup.
+    if case .timeout = timer { .fixed } else { lookUpPacing(of: timer) }
+  }
+
+  private func lookUpPacing(of timer: NodeTimer) -> Pacing {
     if case .tick = timer { return .pollingInOutage }
     if case .relay = timer { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
     if case .resend(let serial) = timer, let unit = units.handle(of: serial) {

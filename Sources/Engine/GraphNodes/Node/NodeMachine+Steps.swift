@@ -168,7 +168,7 @@ extension NodeMachine {
   func completeStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
-    guard node.work == .durable, isRecorded(step, unit) else { return end(step, unit, into: &out) }
+    guard isRecorded(step, unit) else { return end(step, unit, into: &out) }
     if deployment.hasRows, let step { storeReads(at: step, unit, into: &out) }
     units[unit].phase = .performed
     endPhaseNext(unit, into: &out)

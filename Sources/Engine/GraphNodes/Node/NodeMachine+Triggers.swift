@@ -92,7 +92,7 @@ extension NodeMachine {
     guard phase != .recovering, hasRoom else { return joinLine(consume arrival, into: &out) }
     if node.work == .durable, joinsRun(&arrival, into: &out) { return }
     let lease = arrival.lease
-    if lease != nil || node.serial != nil, isBlocked(arrival) { return joinLine(consume arrival, into: &out) }
+    if isBlocked(arrival) { return joinLine(consume arrival, into: &out) }
     let serial = takeSerial()
     let unit = units.insert(Unit(serial: serial, trigger: consume arrival))
     if storesLock { lock(unit, into: &out) }
@@ -117,9 +117,14 @@ extension NodeMachine {
 
   /// True while work with the same value of the node's `serial` field is in hand. What completes a wait of the node is
   /// no such work, or a run could wait for what it keeps out itself.
+  @inline(__always)
   func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
-    if ending == nil, isPrefetched(arrival) { return true }
-    guard let field = node.serial, !deployment.waits.completesOwnWait(arrival.work.handler) else { return false }
+    if ending == nil, arrival.lease != nil, isPrefetched(arrival) { return true }
+    return if let field = node.serial { isInHand(field, of: arrival, besides: ending) } else { false }
+  }
+
+  private func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
+    guard !deployment.waits.completesOwnWait(arrival.work.handler) else { return false }
     if storesLock { return isLockedOut(arrival) }
     let value = deployment.value(of: field, root: arrival.work.root)
     return units.contains { unit in

@@ -178,7 +178,7 @@ struct Horizon: Sendable {
   @inline(never)
   private mutating func postpone(_ place: Place, until end: SimInstant) {
     let count = begun[place, default: 0]
-    guard count < graph.mostExecutions(of: place.step, countsStrands: false) else { return }
+    guard count < deployment[place.step].mostExecutions else { return }
     begun[place] = count + 1
     var turn = Fingerprinter()
     turn.feed(place.unit)

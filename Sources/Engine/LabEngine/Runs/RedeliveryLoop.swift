@@ -168,6 +168,6 @@ extension Deployment {
   fileprivate func redeliversForever(_ record: StoredTrigger) -> Bool {
     guard let node = record.consumer, record.channel != engine else { return false }
     let row = consumer(node, of: record.channel)
-    return row.deliveryLimit == nil && row.reader.backoff == nil
+    return row.deliveryLimit == nil && !row.hasBackoff
   }
 }

@@ -185,11 +185,7 @@ public struct Judgement: Equatable, Sendable {
   public var failed: Int { failures.count }
 
   /// Each code once, sorted: what a scenario's `outcome` is compared with.
-  public var outcome: [AnomalyCode] {
-    var codes: [AnomalyCode] = []
-    for anomaly in anomalies where !codes.contains(anomaly.code) { codes.append(anomaly.code) }
-    return codes
-  }
+  public var outcome: [AnomalyCode] { anomalies.isEmpty ? [] : anomalies.map { $0.code }.withoutRepeats }
 
   /// True if there is any violation, with or without an excuse.
   package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }

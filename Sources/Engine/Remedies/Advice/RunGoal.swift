@@ -140,8 +140,7 @@ final class RunGoal: Goal {
     let run = Lab.execute(deployment, plan, options, recording: isRecorded, linksCauses: false, pace: limitedPace)
     budget -= run.execution.simulator.steps
     guard let judgement = run.judgement else { return nil }
-    let hasPoison = run.execution.faults.contains { if case .poison = $0.kind { true } else { false } }
-    return RunTrial(run.execution, judgement, of: draft, mayHavePoison: hasPoison) { [trace = run.trace] in
+    return RunTrial(run.execution, judgement, of: draft) { [trace = run.trace] in
       isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true, linksCauses: false).trace
     }
   }

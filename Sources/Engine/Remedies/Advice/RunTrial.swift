@@ -33,12 +33,8 @@ struct RunTrial: Trial {
 
   /// - Parameters:
   ///   - run: a finished run.
-  ///   - mayHavePoison: false if no step of the run was poisoned, which saves a look at the trace.
   ///   - record: gives the trace of the run. It is called at most once, and for most trials never.
-  init(
-    _ run: Execution, _ judgement: Judgement, of draft: Draft, mayHavePoison: Bool = true,
-    record: @escaping () -> [TraceEvent]
-  ) {
+  init(_ run: Execution, _ judgement: Judgement, of draft: Draft, record: @escaping () -> [TraceEvent]) {
     let trace = LazyTrace(record)
     let (graph, deployed) = (draft.graph, run.deployment.graph)
     (self.draft, faults, traces) = (draft, run.faults, [trace])
@@ -47,7 +43,8 @@ struct RunTrial: Trial {
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
-    parksOnlyPoison = parked.isEmpty || mayHavePoison && parked.count <= trace.index.count(of: [.poisoned])
+    let hasPoison = run.faults.contains { if case .poison = $0.kind { true } else { false } }
+    parksOnlyPoison = parked.isEmpty || hasPoison && parked.count <= trace.index.count(of: [.poisoned])
     for anomaly in judgement.anomalies {
       let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))
       if anomalies[symptom] == nil { symptoms.append(symptom) }

@@ -55,7 +55,7 @@ extension Proposer {
         changed.steps[step.index].verb = .call(call)
         touched.append(step)
       }
-      impatient = RuleMetrics(changed).slowest.impatient
+      impatient = SlowestAnswer(Wiring(changed)).impatient
     }
     return eachOnce(touched).compactMap { step in
       guard case .call(let call) = changed[step].verb else { return nil }

@@ -26,18 +26,20 @@ extension TidyRule {
       name: "one-unsafe-container",
       why: "in the simulator only `Table` manages memory, so that one tested type has to be right; build on it",
       applies: { $0.isSource && simulatorTargets.contains($0.target) && !$0.path.hasSuffix("/Table.swift") },
-      faults: {
-        try matchingLines(
-          of:
-            #"\.(allocate|initialize|deinitialize|moveInitialize)\(|\.pointee\b|Unmanaged|unsafe(BitCast|Downcast|ly)"#,
-          in: $0.code)
+      faults: { file in
+        let memory = #"\.((de)?allocate|(de)?initialize|moveInitialize)\(|\.pointee\b|Unmanaged|unsafe[BDl]"#
+        let lendsAddresses = ["Boxed", "Deque", "SlotTable"].contains { file.path.hasSuffix("/\($0).swift") }
+        return try matchingLines(of: lendsAddresses ? memory : memory + #"|[uU]nsafe|\.address\(at:"#, in: file.code)
       },
-      bad: ["slot = .allocate(capacity: 1)", "slot.pointee.feed()", "storage.unsafelyUnwrapped.count"],
-      good: ["unsafeMutableAddress { table.address(at: position) }", "// slot.pointee"],
+      bad: [
+        "slot = .allocate(capacity: 1)", "slot.pointee.feed()", "storage.unsafelyUnwrapped.count",
+        "table.address(at: 0)[9] = row", "rows.withUnsafeBufferPointer { $0[0] }",
+      ],
+      good: ["table[position].feed()", "// slot.pointee"],
       snippetPath: "Sources/Kernel/Simulation/Snippet.swift"),
   ]
 
-  private static let simulatorTargets = [
+  private static let simulatorTargets: [String?] = [
     "Primitives", "MachineContract", "ClusterModel", "Simulation", "GraphNodes", "Properties", "LabWorld", "LabEngine",
     "Searching",
   ]

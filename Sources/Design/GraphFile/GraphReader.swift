@@ -30,7 +30,7 @@ public enum GraphReader {
   /// Decodes an edit of a valid graph file, with the result of `decode(_:file:)`. It does not parse the text again, and
   /// checks only the changed parts against the schema.
   package static func decode(_ text: YamlText, editOf known: Decoded) -> Decoded {
-    precondition(known.graph != nil && known.platform == nil, "only a valid graph file has been checked whole")
+    precondition(known.graph?.isOnPlatform == false, "only a valid graph file has been checked whole")
     let findings = Findings(checking: text.bytes, file: known.source.file)
     if !findings.hasError, let root = text.root.plainTree, overlayKey(in: root) == nil {
       let edited = EditedDocument(root, editOf: known.sources.root)

@@ -51,7 +51,7 @@ import Testing
     #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
   }
 
-  /// Reflection compares all their fields, also ones that are added later.
+  /// Their descriptions show all fields, but not the inside of an object or a `Boxed` value.
   @Test func `observers that a hurried run spares the routine observations ignore them`() throws {
     var kinds: Set<String> = []
     for seed in 1...10 as ClosedRange<UInt64> {

@@ -17,7 +17,7 @@ import Testing
       let copy = dice.roll(20) == 0 ? (deque, array) : nil
       let position = [0, array.count, dice.roll(array.count + 1)][dice.roll(3)]
       if dice.grows(in: round) || array.isEmpty {
-        deque.insert([round], at: position)
+        if position == array.count { deque.append([round]) } else { deque.insert([round], at: position) }
         array.insert([round], at: position)
       } else if dice.roll(8) == 0 {
         deque[position / 2].append(round)

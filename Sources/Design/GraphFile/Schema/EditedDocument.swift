@@ -13,22 +13,22 @@ struct EditedDocument {
   init(_ document: Item, editOf known: Item) {
     let spelling = Respelling(of: document)
     // A scalar is read differently once it names something, or no longer does.
-    let excluded = spelling.names.symmetricDifference(Respelling(of: known).names)
+    let changedNames = spelling.names.symmetricDifference(Respelling(of: known).names)
     func respelled(_ part: Item, _ shape: Shape?) -> Self {
       let canonical = spelling.item(part, shape)
       return Self(whole: canonical, changes: canonical)
     }
-    self.init(document, known, excluded) { section, former in
+    self.init(document, editOf: known, changedNames) { section, former in
       let shape = Tables.graph.key(section.name)?.shape
       guard case .names(_, let entryShape, _) = shape, let former else { return respelled(section.value, shape) }
-      return Self(section.value, former, excluded) { entry, _ in respelled(entry.value, entryShape) }
+      return Self(section.value, editOf: former, changedNames) { entry, _ in respelled(entry.value, entryShape) }
     }
   }
 
   private init(whole: Item, changes: Item) { (self.whole, self.changes) = (whole, changes) }
 
   /// - Parameter read: reads a changed value of the map, given its former value.
-  private init(_ map: Item, _ known: Item, _ excluded: Set<String>, read: (Pair, Item?) -> Self) {
+  private init(_ map: Item, editOf known: Item, _ changedNames: Set<String>, read: (Pair, Item?) -> Self) {
     guard let pairs = map.pairs else {
       self.init(whole: map, changes: map)
       return
@@ -37,7 +37,7 @@ struct EditedDocument {
     var (whole, changes) = (pairs, pairs)
     for position in pairs.indices {
       let (pair, before) = (pairs[position], former[pairs[position].name])
-      let unchanged = before.flatMap { pair.value.respelled(like: $0, excluding: excluded) }
+      let unchanged = before.flatMap { pair.value.respelled(like: $0, excluding: changedNames) }
       let part = unchanged.map { Self(whole: $0, changes: $0.unknown) } ?? read(pair, before)
       (whole[position].value, changes[position].value) = (part.whole, part.changes)
     }

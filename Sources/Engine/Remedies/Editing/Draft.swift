@@ -69,9 +69,9 @@ struct Draft: Sendable {
 
   private func load() -> LoadedGraph {
     parsed.design(for: key) {
-      loaded.decoded.platform == nil
-        ? Lab.load(GraphReader.decode(text, editOf: loaded.decoded), file: loaded.file)
-        : Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
+      graph.isOnPlatform
+        ? Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
+        : Lab.load(GraphReader.decode(text, editOf: loaded.decoded), file: loaded.file)
     }
   }
 

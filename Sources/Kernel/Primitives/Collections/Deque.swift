@@ -6,7 +6,7 @@ public struct Deque<Element> {
     init(_ table: consuming Table<Element>) { self.table = table }
   }
 
-  /// Nil until the first element is added.
+  /// Nil until the deque needs room.
   private var storage: Storage?
 
   public init() {}
@@ -18,8 +18,8 @@ public struct Deque<Element> {
 
   @inline(__always)
   public mutating func append(_ element: consuming Element) {
-    if !isKnownUniquelyReferenced(&storage) || buffer.table.isFull { makeRoomAtEnd() }
-    _ = buffer.table.appendWithinCapacity(consume element)
+    if !isKnownUniquelyReferenced(&storage) || existing.table.isFull { makeRoomAtEnd() }
+    _ = existing.table.appendWithinCapacity(consume element)
   }
 
   public mutating func reserveCapacity(_ capacity: Int) {
@@ -28,25 +28,25 @@ public struct Deque<Element> {
 
   public mutating func insert(_ element: Element, at position: Int) {
     unshare()
-    buffer.table.insert(element, at: position)
+    existing.table.insert(element, at: position)
   }
 
   @discardableResult
   public mutating func remove(at position: Int) -> Element {
     unshare()
     // A draining queue frees its memory.
-    if buffer.table.isSparse { buffer.table.shrink() }
-    return buffer.table.remove(at: position)
+    if existing.table.isSparse { existing.table.shrink() }
+    return existing.table.remove(at: position)
   }
 
   /// Equivalent to `remove(at: 0)`, but short enough to be inlined.
   @inline(__always)
   public mutating func removeFirst() -> Element {
-    isKnownUniquelyReferenced(&storage) && !buffer.table.isSparse ? buffer.table.removeFirst() : remove(at: 0)
+    isKnownUniquelyReferenced(&storage) && !existing.table.isSparse ? existing.table.removeFirst() : remove(at: 0)
   }
 
   @inline(__always)
-  private var buffer: Storage {
+  private var existing: Storage {
     guard let storage else { preconditionFailure("no such position") }
     return storage
   }
@@ -58,7 +58,7 @@ public struct Deque<Element> {
 
   @inline(never)
   private mutating func makeRoomAtEnd() {
-    if isKnownUniquelyReferenced(&storage) { return buffer.table.makeRoomAtEnd() }
+    if isKnownUniquelyReferenced(&storage) { return existing.table.makeRoomAtEnd() }
     copyStorage(spare: Swift.max(3, count + 1))
   }
 
@@ -77,10 +77,10 @@ extension Deque: RandomAccessCollection {
 
   /// Accesses an element in place, without a copy.
   public subscript(position: Int) -> Element {
-    @inline(__always) unsafeAddress { UnsafePointer(buffer.table.address(at: position)) }
+    @inline(__always) unsafeAddress { UnsafePointer(existing.table.address(at: position)) }
     @inline(__always) unsafeMutableAddress {
       unshare()
-      return buffer.table.address(at: position)
+      return existing.table.address(at: position)
     }
   }
 }

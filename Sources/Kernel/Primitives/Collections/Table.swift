@@ -12,11 +12,14 @@ public struct Table<Element>: ~Copyable {
 
   public init() {}
 
-  public init(capacity: Int) { (first, self.capacity) = (.allocate(capacity: capacity), capacity) }
+  public init(capacity: Int) {
+    precondition(capacity >= 0, "a capacity is not negative")
+    (first, self.capacity) = (.allocate(capacity: capacity), capacity)
+  }
 
   /// - Parameter spare: how many more elements fit before the buffer grows.
   public init(copying other: borrowing Table, spare: Int) {
-    self.init(capacity: other.count + spare)
+    self.init(capacity: other.count + max(0, spare))
     if let elements = other.first { first?.initialize(from: elements, count: other.count) }
     count = other.count
   }

@@ -62,7 +62,7 @@ let layers: [[Module]] = [
       "Logs/LogPictures",
       "\(protocols) ClusterModel IdealLog LogContract LogViews MachineContract Primitives Quorums Text"),
     cold("Engine/Results", "Diagnostics GraphNodes MachineContract Primitives ProgressGraph Properties"),
-    cold("Design/DesignDiff", "CouplingAnalysis DesignRules Primitives ProgressGraph"),
+    cold("Design/DesignDiff", "CouplingAnalysis DesignRules GraphFile Primitives ProgressGraph"),
   ],
   [
     hot("Logs/LogDescriptors", "\(protocols) LogContract LogPictures LogViews Primitives ProgressGraph Quorums")

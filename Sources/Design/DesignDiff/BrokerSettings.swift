@@ -1,5 +1,6 @@
 import CouplingAnalysis
 import DesignRules
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -19,7 +20,7 @@ extension DesignDiff {
       "max_hold": before.maxHold == after.maxHold ? nil : hold,
       "dedup": before.dedup == after.dedup ? nil : dedupRemark(before.sendMemory, after.sendMemory),
       "counts": before.counts == after.counts ? nil : counts,
-      "backoff": backoffRemark(before.backoff, after.backoff, of: after),
+      "backoff": backoffRemark(before.backoff, after.backoff, of: after), "factor": nil, "max_backoff": nil,
       "start": startRemark(before.start, after.start, of: after),
       "fifo": orderRemark(before.order, after.order),
     ] + consumerFailures(before, after) + deadLetters(before, after) + subscriptions(before, after)
@@ -142,31 +143,33 @@ extension DesignDiff {
   // MARK: Readers
 
   func readerChanges(of handler: HandlerID, to same: HandlerID) -> [DesignChange] {
-    let remarks = new[same].channels.flatMap { id -> [Remark?] in
+    let place: Place = new[same].name == nil ? .node(new[same].node, key: "trigger") : .handler(same)
+    return new[same].channels.flatMap { id -> [DesignChange] in
       guard let known = oldIndex.channel(named: new[id].name), old[handler].channels.contains(known) else { return [] }
       let (before, after) = (Consumption(of: known, by: handler, in: old), Consumption(of: id, by: same, in: new))
-      return batching(before.reader, after.reader, "`\(new[id].name)`") + overrides(before, after)
+      let channel = "`\(new[id].name)`"
+      return (batching(before.reader, after.reader, channel) + overrides(before, after))
+        .completed(from: old.settings(of: before.reader), to: new.settings(of: after.reader), at: " for \(channel)")
+        .changes(of: new[new[same].node].name) { _ in place }
     }
-    let place: Place = new[same].name == nil ? .node(new[same].node, key: "trigger") : .handler(same)
-    return remarks.compactMap(\.self).map { DesignChange(new[new[same].node].name, $0, at: place) }
   }
 
-  private func batching(_ before: Reader, _ after: Reader, _ channel: String) -> [Remark?] {
+  private func batching(_ before: Reader, _ after: Reader, _ channel: String) -> Settings {
     let batch = "reads \(channel) in batches of \(after.batch) instead of \(before.batch)"
     return [
-      .shift(
+      "batch": .shift(
         from: before.batch, to: after.batch,
         up: .risky(batch, because: "the whole batch must finish within the hold time", by: "HW106"),
         down: .safe(batch, because: "fewer records share one attempt")),
-      .shift(
+      "window": .shift(
         from: before.window, to: after.window,
         up: .risky("has a longer batch window for \(channel)", because: "the lease runs meanwhile", by: "HW106"),
         down: .safe("has a shorter batch window for \(channel)", because: "more of the lease is left for the work")),
-      .shift(
+      "partial": .shift(
         from: before.partial.caseIndex, to: after.partial.caseIndex,
         up: .risky("returns more of a failed batch to \(channel)", because: "finished work is repeated", by: "HW210"),
         down: .safe("returns less of a failed batch to \(channel)", because: "less work is repeated", by: "HW210")),
-      .shift(
+      "commit": .shift(
         from: before.commit.lag, to: after.commit.lag,
         up: .risky("commits to \(channel) less often", because: "more work is repeated after a crash", by: "HW202"),
         down: .safe("commits to \(channel) more often", because: "less work is repeated after a crash")),
@@ -174,7 +177,7 @@ extension DesignDiff {
   }
 
   /// Describes changes in the settings that a channel's consumer overrides. Inherited ones are reported elsewhere.
-  private func overrides(_ before: Consumption, _ after: Consumption) -> [Remark?] {
+  private func overrides(_ before: Consumption, _ after: Consumption) -> Settings {
     let (was, now, channel) = (before.reader, after.reader, after.channel)
     let inherited = (Reader(of: was.channel, in: old), Reader(of: now.channel, in: new))
     func own(_ setting: KeyPath<Reader, some Equatable>, _ remark: Remark?) -> Remark? {
@@ -201,13 +204,15 @@ extension DesignDiff {
       up: .risky("prefetches more of `\(channel.name)`", because: "their leases run while they wait"),
       down: .risky("prefetches less of `\(channel.name)`", because: "it may have to wait for the next record"))
     return [
-      own(\.deadLetters, parkingRemark(was.deadLetters, now.deadLetters, of: channel)),
+      "dlq": own(\.deadLetters, parkingRemark(was.deadLetters, now.deadLetters, of: channel)),
       // Adding or removing a dead-letter queue implies a change of the delivery limit, so report only the former.
-      own(\.maxDeliveries, (was.deadLetters == nil) == (now.deadLetters == nil) ? limit : nil),
-      own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
-      own(\.start, startRemark(was.start, now.start, of: channel)), own(\.concurrency, concurrency),
-      own(\.prefetch, prefetch),
-      .flip(
+      "max_deliveries": own(\.maxDeliveries, (was.deadLetters == nil) == (now.deadLetters == nil) ? limit : nil),
+      "backoff": own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
+      "jitter": own(\.backoff, jitter(was.backoff?.jitter, now.backoff?.jitter)),
+      "start": own(\.start, startRemark(was.start, now.start, of: channel)),
+      "concurrency": own(\.concurrency, concurrency),
+      "prefetch": own(\.prefetch, prefetch),
+      "pull": .flip(
         from: was.pulls, to: now.pulls,
         on: .safe("pulls from `\(channel.name)` when it is free", because: "no duplicate waits behind slow work"),
         off: .risky("takes records of `\(channel.name)` while busy", because: "duplicates wait behind slow work")),

@@ -1,4 +1,5 @@
 import DesignRules
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -26,7 +27,8 @@ extension DesignDiff {
     let settings =
       ordering(before, after) + schema(before, after) + lifetime(before, after) + parking(before, after)
       + feeding(before, after) + broker(before, after) + ["log": logRemark(before.log, after.log)]
-    return settings.changes(of: after.name) { .channel(id, key: $0) }
+    return settings.completed(from: old.settings(of: before), to: new.settings(of: after))
+      .changes(of: after.name) { .channel(id, key: $0) }
   }
 
   private func ordering(_ before: Channel, _ after: Channel) -> Settings {
@@ -55,7 +57,10 @@ extension DesignDiff {
   private func schema(_ before: Channel, _ after: Channel) -> Settings {
     guard let schema = before.schema else {
       guard let schema = after.schema else { return [:] }
-      return ["schema": .safe("has the schema \(schema) now", because: "its readers know what to expect", by: "HW309")]
+      return [
+        "schema": .safe("has the schema \(schema) now", because: "its readers know what to expect", by: "HW309"),
+        "compat": nil,
+      ]
     }
     let earlier = before.compatibility ?? "none"
     let isPromised = earlier != "none"
@@ -64,7 +69,8 @@ extension DesignDiff {
       return [
         "schema": isPromised
           ? .risky(change, because: "it must be \(earlier) compatible, which only a schema registry can check")
-          : .breaking(change, because: "nothing guarantees that old consumers can read it")
+          : .breaking(change, because: "nothing guarantees that old consumers can read it"),
+        "compat": nil,
       ]
     }
     guard before.compatibility != after.compatibility else { return [:] }

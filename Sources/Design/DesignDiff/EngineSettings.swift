@@ -14,6 +14,7 @@ extension DesignDiff {
         on: .risky("is managed now", because: "the check is weaker: no faults are injected into it"),
         off: .safe("is no longer managed", because: "the check is stricter")),
       "dedup_window": startMemoryRemark(before, after),
+      "offsets": nil,
       "guarantee": before.guarantee == after.guarantee
         ? nil
         : before.guarantee == .none || after.guarantee == .exactlyOnce
@@ -28,7 +29,9 @@ extension DesignDiff {
 
   private func recovery(_ before: Node, _ after: Node) -> Settings {
     // If the node's `work` mode changed, that change is reported instead of the recovery settings below.
-    guard before.work == after.work else { return [:] }
+    guard before.work == after.work else {
+      return ["attempts": nil, "timeout": nil, "pinned": nil, "takeover": nil, "state": nil]
+    }
     let isTimed = before.attemptKeeper == .server && after.attemptKeeper == .server
     return [
       "attempts": .flip(
@@ -95,7 +98,10 @@ extension DesignDiff {
       node.policy.byKind?[kind] ?? node.policy.retry ?? (node.work == .durable ? .forever : .times(0))
     }
     let attempts = Self.decisiveAttempts(from: { retry(before, $0) }, to: { retry(after, $0) }) ?? (0, 0)
+    // Each call inherits the policy, and reports these itself.
+    let hasCalls = after.handlers.flatMap(newIndex.steps).contains { new[$0].verb.callee != nil }
     return [
+      "jitter": hasCalls ? nil : jitter(before.policy.jitter, after.policy.jitter), "retry_budget": nil, "breaker": nil,
       "retry": endurance(from: attempts.0, to: attempts.1, "retries its steps", "more often", "less often"),
       "backoff": endurance(
         from: before.policy.backoff, to: after.policy.backoff, "retries its steps", "later", "sooner"),

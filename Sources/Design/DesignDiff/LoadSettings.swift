@@ -41,7 +41,7 @@ extension DesignDiff {
       because: "this changes which work is refused; see `headway load`")
   }
 
-  private func jitter(_ before: Jitter?, _ after: Jitter?) -> Remark? {
+  func jitter(_ before: Jitter?, _ after: Jitter?) -> Remark? {
     func width(_ jitter: Jitter) -> Double { if case .share(let share) = jitter { 2 * share } else { 1 } }
     guard let before, let after else { return nil }
     return .shift(

@@ -1,4 +1,5 @@
 import DesignRules
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -28,7 +29,8 @@ extension DesignDiff {
         from: before.work.caseIndex, to: after.work.caseIndex, up: .safe(work, because: "it tolerates more faults"),
         down: .risky(work, because: "retried work is duplicated, or left half done")),
     ]
-    let settings = triggers(before, after) + nature + settings(before, after)
+    let settings = (triggers(before, after) + nature + settings(before, after))
+      .completed(from: old.settings(of: before), to: new.settings(of: after))
     return handlerChanges(of: one, to: other) + settings.changes(of: after.name) { .node(other, key: $0) }
   }
 

@@ -1,4 +1,6 @@
 import DesignRules
+import GraphFile
+import Primitives
 
 /// What there is to say about something that differs, before it is told where: how bad it is, what, and why.
 struct Remark {
@@ -37,7 +39,8 @@ struct Remark {
 
 /// The remarks on the settings of one part, in order, each under its key in the file. A key may occur several times.
 ///
-/// A nil key stands for the part itself, and a nil remark for a setting that has not changed.
+/// A nil key stands for the part itself, and a nil remark for a setting that has not changed, or whose change another
+/// remark reports.
 struct Settings: ExpressibleByDictionaryLiteral {
   private var entries: [(key: String?, remark: Remark?)]
 
@@ -48,6 +51,23 @@ struct Settings: ExpressibleByDictionaryLiteral {
     var sum = left
     sum.entries += right.entries
     return sum
+  }
+
+  /// Adds a remark for each changed key that has no entry, so that a new key is reported before anybody rates it.
+  ///
+  /// - Parameter place: where in the node the settings are, such as " at `pay`".
+  func completed(from old: [Setting], to new: [Setting], at place: String = "") -> Settings {
+    guard old != new else { return self }
+    var all = self
+    for key in (new + old).map(\.key).withoutRepeats where !entries.contains(where: { $0.key == key }) {
+      let (was, now) = (old.first { $0.key == key }?.value, new.first { $0.key == key }?.value)
+      guard was != now else { continue }
+      let change =
+        now.map { "has `\(key): \($0)`\(place) " + (was.map { "instead of `\($0)`" } ?? "now") }
+        ?? "no longer has `\(key)`\(place)"
+      all.entries.append((key, .risky(change, because: "it may behave differently; check both versions")))
+    }
+    return all
   }
 
   func changes(of subject: String, at place: (_ key: String?) -> Place) -> [DesignChange] {

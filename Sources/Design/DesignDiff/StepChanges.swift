@@ -1,4 +1,5 @@
 import DesignRules
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -10,7 +11,9 @@ extension DesignDiff {
     }
     let name = new[new[same].node].name
     var changes = pairing.pairs.flatMap { pair in
-      settings(of: pair.old, pair.new).changes(of: name) { .step(pair.new, key: $0) }
+      settings(of: pair.old, pair.new)
+        .completed(from: old.settings(of: pair.old), to: new.settings(of: pair.new), at: " at `\(new[pair.new].label)`")
+        .changes(of: name) { .step(pair.new, key: $0) }
     }
     // Ten steps for one event are one change.
     var told: Set<String> = []
@@ -44,7 +47,8 @@ extension DesignDiff {
   private func settings(of one: StepID, _ other: StepID) -> Settings {
     let label = new[other].label
     return [
-      "key": keyRemark(on: one, other), "undo": undoRemark(old[one].undo, new[other].undo, label),
+      "when": nil, "event": nil, "key": keyRemark(on: one, other),
+      "undo": undoRemark(old[one].undo, new[other].undo, label),
       "cancels": cancelsRemark(old[one].cancels.map { old[$0] }, new[other].cancels.map { new[$0] }, label),
       nil: hasConsequence(other) || new[other].readsRow ? surroundings(of: one, other, label) : nil,
       "recorded": .flip(

@@ -146,6 +146,7 @@ extension DesignDiff {
           ? .risky("waits forever at `\(label)`", because: "a lost signal blocks it forever", by: "HW407")
           : .safe("waits longer at `\(label)`", because: "a late signal still counts"),
         down: .risky("waits a shorter time at `\(label)`", because: "a slow signal now comes too late")),
+      "wait": nil,
       "early": .flip(
         from: before.early == .dropped, to: after.early == .dropped,
         on: .risky("drops a signal that comes before `\(label)`", because: "the wait does not see it"),

@@ -14,6 +14,7 @@ struct ExplainCommand: ParsableCommand {
         headway explain HW201
         headway explain DUP
         headway explain as declared                    any word of a report
+        headway explain undo                           any key of the graph file
         headway explain sqs                            its defaults and surprises
         headway explain HW201 --example try.yaml       writes the failing design to a file
         headway explain outbox --format markdown       a page for your own documentation
@@ -50,13 +51,13 @@ struct ExplainCommand: ParsableCommand {
           ? ArticleMarkdown.bytes(of: article) : ArticleText.bytes(of: article, style: delivery.style))
     }
     guard case .design(let text, _) = article.example else {
-      throw CommandFailure(message: "the example of `\(article.code)` is a command, not a graph", status: EX_USAGE)
+      throw CommandFailure(message: "`\(article.code)` has no example that is a graph", status: EX_USAGE)
     }
     try Delivery(to: example, as: "--example", sparing: &files).deliver(Array((text + "\n").utf8))
   }
 
   private func unknown(_ code: String) -> CommandFailure {
-    let nearest = nearestWord(to: code, among: Article.all.flatMap { [$0.code, $0.title] })
+    let nearest = nearestWord(to: code, among: Article.words)
     let hint = nearest.map { "did you mean `\($0)`?" } ?? "`headway explain` lists all of them"
     return CommandFailure(message: "there is nothing about `\(code)`; \(hint)", status: EX_USAGE)
   }

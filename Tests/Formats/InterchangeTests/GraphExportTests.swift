@@ -30,7 +30,26 @@ import Testing
       #""step":"paid-2","write":"paid","row":"id","if":"unchanged","else":null"#,
       #""oncePerValue":[{"effect":"mail","by":"id"}]"#,
     ] { #expect(json.contains(part), "\(json)") }
-    #expect(try !text(Designs.everything, .json).contains(/"(rows|lock|pinned|stops|oncePerValue)"/))
+    #expect(try !text(Designs.everything, .json).contains(/"(rows|lock|stops|oncePerValue)"|"pinned": true/))
+  }
+
+  @Test func theJSONHasTheSettingsOfEachPart() throws {
+    let design = """
+      channels: {jobs: {product: sqs}}
+      nodes:
+        web: {kind: client, do: [{send: jobs, delay: 90s}]}
+        hotel:
+          trigger: {jobs: {prefetch: 4}}
+          latency: 1ms..2500us
+          do: [{effect: room, key: id, undo: {effect: freed, key: id, cancels: room}}]
+      """
+    let json = try text(design, .json).filter { !$0.isWhitespace }
+    for part in [
+      #""latency":"1ms..2500us""#, #""availability":"99.9%""#, #""prefetch":"4""#, #""retention":"4d""#,
+      #""verb":"send","parent":null,"undo":null,"settings":{"delay":"90s""#,
+      #""step":"room","verb":"effect","parent":null,"undo":"freed""#,
+      #""parent":"room","undo":null,"settings":{"key":"id","cancels":"room""#,
+    ] { #expect(json.contains(part), "\(part) in \(json)") }
   }
 
   @Test func aFlowchartHasEveryKindOfBoxAndLine() throws {

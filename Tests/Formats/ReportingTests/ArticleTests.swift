@@ -94,6 +94,15 @@ import Testing
     }
   }
 
+  @Test func everyKeyCanBeLookedUp() throws {
+    #expect(["tx", "undo", "call", "key", "work"].allSatisfy(Lab.keyNames.contains))
+    for name in Lab.keyNames { #expect(Article.find(name.uppercased())?.keyUses.isEmpty == false, "\(name)") }
+    let undo = String(decoding: ArticleMarkdown.bytes(of: try #require(Article.find("undo"))), as: UTF8.self)
+    #expect(undo.contains("In a step (call, write, effect): The compensation"))
+    // A term keeps its article.
+    #expect(Article.find("lease")?.kind == .term)
+  }
+
   @Test func nobodyHasToGuessTheSpelling() {
     #expect(Article.find("hw201")?.code == "HW201" && Article.find("leadercompleteness")?.kind == .law)
     #expect(Set(Article.all.map { $0.code.lowercased() }).count == Article.all.count)

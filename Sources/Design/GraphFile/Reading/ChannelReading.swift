@@ -151,33 +151,21 @@ extension GraphAssembly {
   private mutating func readChannel(_ item: Settings, _ id: ChannelID) {
     var channel = graph[id]
     channel.product = item.system?.name
-    channel.redrive = item["redrive"]?.text
+    Tables.anyChannel.read(item, into: &channel)
     channel.key = intern(item["key"])
-    if let count = item["partitions"]?.count { channel.partitions = count }
-    channel.schema = item["schema"]?.text
     channel.compatibility = item["compat"]?.text ?? (channel.schema == nil ? nil : "backward")
-    if let interval = item["every"]?.duration { channel.commitInterval = interval }
     graph.channels[id.index] = channel
   }
 
   private mutating func readDeliveries(_ keys: Settings, _ id: ChannelID) {
     var channel = graph[id]
     channel.maxDeliveries = keys.maxDeliveries(isParking: false)
-    if let lease = keys["lease"]?.limit { channel.lease = lease }
     channel.maxHold = keys["max_hold"]?.limit
     channel.backoff = keys.redeliveryBackoff
-    if let counts = keys["counts"]?.word(DeliveryCount.self) { channel.counts = counts }
     channel.acceptsLateAcks = keys["late_ack"]?.text == "accepted"
-    channel.onCrash = keys["on_crash"]?.word(CrashResponse.self) ?? .lease
-    channel.onTimeout = keys["on_timeout"]?.word(TimeoutResponse.self) ?? .continue
-    channel.remembers = keys["remembers"]?.word(DeliveryMemory.self) ?? .nothing
-    channel.delays = keys["delays"]?.word(DelayPlace.self) ?? .broker
     channel.dedup = keys["dedup"]?.sendMemory
     let hasDeadLetters = keys["dlq"].map { $0.flag != false } ?? false
     channel.parksExpired = keys["dlq_expired"]?.flag ?? (keys.traits.parksExpired && hasDeadLetters)
-    channel.maxWaiting = keys["max_waiting"]?.count
-    channel.overflow = keys["overflow"]?.word(Overflow.self) ?? .refuse
-    channel.keepsAge = keys["keeps_age"]?.flag ?? false
     if channel.kind == .topic {
       if let fifo = keys["fifo"] { channel.order = fifo.flag.map { $0 ? .partition : TopicOrder.none } ?? .key }
       if let start = keys["start"]?.word(StartPosition.self) { channel.start = start }

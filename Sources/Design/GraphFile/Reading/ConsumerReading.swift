@@ -69,14 +69,10 @@ extension GraphAssembly {
     checkRequiredKeys(keys, of: handler, channel)
 
     var reader = Reader(of: channel, in: graph)
-    if let count = keys["batch"]?.count { reader.batch = count }
-    if let window = keys["window"]?.duration { reader.window = window }
-    if let partial = keys["partial"]?.word(Reader.Partial.self) { reader.partial = partial }
+    DeliveryTables.reader.read(keys, into: &reader)
     if keys["commit"]?.text == "batch" { reader.commit = .batch }
     if let interval = keys["commit"]?.duration, interval > .zero { reader.commit = .every(interval) }
     if graph[channel].kind == .topic, let start = keys["start"]?.word(StartPosition.self) { reader.start = start }
-    reader.concurrency = keys["concurrency"]?.count
-    reader.prefetch = keys["prefetch"]?.count ?? 0
     reader.pulls = graph[node].kind != .stream && keys["pull"]?.flag == true
     reader.backoff = keys.redeliveryBackoff
     reader.deadLetters = deadLetters(of: channel, readWith: own, by: graph[node])

@@ -76,9 +76,6 @@ extension Item {
 extension GraphAssembly {
   mutating func readAdmission(_ keys: Settings, into node: inout Node) {
     node.statesConcurrency = keys.written["concurrency"] != nil
-    node.admission.maxWaiting = keys["max_waiting"]?.count
-    node.admission.maxWait = keys["max_wait"]?.duration
-    node.admission.rate = keys["rate"]?.text.flatMap { try? ScalarReading.rate($0, from: 1).get() }
     for pair in ["max_waiting", "max_wait"].compactMap(keys.written.pair) {
       if node.kind == .client {
         findings.warning(.misplacedKey, at: pair.key, "`\(pair.name)` has no effect: nothing waits at a client")

@@ -110,28 +110,16 @@ extension GraphAssembly {
   private mutating func readNode(_ pair: Pair, _ index: Int) {
     let item = settings(of: NodeID(index))
     var node = graph.nodes[index]
-    if let work = item["work"]?.word(WorkControl.self) { node.work = work }
-    if let team = item["team"]?.text { node.team = team }
-    if let share = item["availability"]?.percentage { node.availability = share }
-    if let latency = item["latency"]?.latency { node.latency = latency }
-    if let share = item["fails"]?.percentage { node.failureShare = share }
-    if let count = item["concurrency"]?.count { node.concurrency = count }
-    if let count = item["instances"]?.count { node.instances = count }
-    if let limit = item["max_runtime"] { node.maxRuntime = limit.text == "none" ? nil : limit.duration }
+    Tables.node.read(item, into: &node)
     node.statesRuntime = item.written["max_runtime"] != nil
-    if let interval = item["checkpoint"]?.duration { node.checkpointInterval = interval }
-    if let flag = item["idempotency"]?.flag { node.acceptsKeys = flag }
     // How long an engine remembers a start says nothing about the receivers of its effects.
     node.dedupWindow = item.written["dedup_window"]?.duration
     node.engine = item.system?.name
-    node.isManaged = item["managed"]?.flag ?? false
     node.policy = item.retryPolicy(in: node)
     node.readIntake(item)
     readAdmission(item, into: &node)
     node.readRecovery(item)
-    if let policy = item["skip_poison"]?.word(PoisonPolicy.self) { node.poisonPolicy = policy }
     readLock(item["serial"], into: &node)
-    node.isPinned = item["pinned"]?.flag ?? false
     if node.work == .durable {
       node.journal = item["journal"].flatMap { log($0) } ?? LogSpecification(protocol: .virtualLog)
     }
@@ -211,7 +199,6 @@ extension GraphAssembly {
 extension Node {
   /// Reads what an engine does about attempts that hang and instances that crash.
   fileprivate mutating func readRecovery(_ keys: Settings) {
-    if let value = keys["takeover"] { takeover = value.duration ?? .forever }
     if work == .durable {
       attemptKeeper = keys["attempts"]?.word(AttemptKeeper.self) ?? .worker
       if attemptKeeper == .server, let timeout = keys["timeout"]?.limit { stepTimeout = timeout }

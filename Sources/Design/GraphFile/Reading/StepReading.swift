@@ -140,13 +140,11 @@ extension GraphAssembly {
     var call = Call(target: target, handler: callee)
     let caller = graph[handler].node
     let keys = settings(of: caller).overridden(by: item)
-    if let timeout = keys["timeout"]?.limit { call.timeout = timeout }
+    StepTables.call.table.read(keys, into: &call)
     call.policy = keys.retryPolicy(in: graph[caller])
     checkRetries(in: item, of: caller)
     call.key = intern(item["key"])
     call.cache = item["cache"]?.cache
-    if let flag = item["await"]?.flag { call.isAwaited = flag }
-    if let flag = item["reliable"]?.flag { call.isReliable = flag }
     // The callee is outside of an engine that would otherwise run both sides.
     if item["reliable"]?.flag == false, item["late"] == nil, call.policy.late == .joins { call.policy.late = .ignored }
     if let policy = item["on_error"] { readErrorPolicy(policy, into: &call, at: id) }

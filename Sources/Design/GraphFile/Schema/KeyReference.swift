@@ -46,11 +46,13 @@ extension GraphReader {
 }
 
 extension Table.Key {
-  fileprivate var referenceLine: String { "- `\(name)` (\(shape.notation)): \(summary)" }
+  fileprivate var referenceLine: String {
+    "- `\(name)` (\(shape.notation)): \(summary)" + (defaultValue.map { " Default: \($0)." } ?? "")
+  }
 }
 
 extension Shape {
-  fileprivate var notation: String {
+  var notation: String {
     switch self {
     case .scalar(let forms): forms.map(\.notation).joined(separator: " | ")
     case .list(let element, _, _): "[\(element.notation), …]"
@@ -72,9 +74,10 @@ extension Shape.Scalar {
     case .name: "name"
     case .text, .reason: "text"
     case .flag: "true | false"
-    case .count, .number: "number"
+    case .count(let range): range.upperBound == .max ? "number" : "\(range.lowerBound)–\(range.upperBound)"
+    case .number: "number"
     case .duration: "duration"
-    case .latency: "duration | `10ms..50ms`"
+    case .latency: "duration | `10ms..50ms` | `~10ms`"
     case .percentage: "percentage"
     // Products and engines have their own sections.
     case .word(let words): words.count > 8 ? "name" : words.map { "`\($0)`" }.joined(separator: " | ")

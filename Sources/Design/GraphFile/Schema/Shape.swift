@@ -57,17 +57,31 @@ indirect enum Shape: Sendable {
 
 /// The keys of one kind of map.
 struct Table: Sendable {
+  /// The one declaration of a key. Validation, the JSON Schema, the reference and `explain` come from it. With a
+  /// `Field`, so do `diff`, the export and, for a plain value, its reading.
   struct Key: Sendable {
     var name: String
     var shape: Shape
     var isRequired: Bool
+    /// One sentence. The JSON Schema and the skill have nothing else.
     var summary: String
+    /// In Markdown, as is `details`. Links are relative to `docs`.
+    var defaultValue: String?
+    var details: String?
+    /// Several if the key is valid in several maps, or has several forms. The first with a value counts.
+    var fields: [Field]
 
-    init(_ name: String, _ shape: Shape, required: Bool = false, _ summary: String) {
+    init(
+      _ name: String, _ shape: Shape, required: Bool = false, _ summary: String, default defaultValue: String? = nil,
+      details: String? = nil, in fields: Field...
+    ) {
       self.name = name
       self.shape = shape
       isRequired = required
       self.summary = summary
+      self.defaultValue = defaultValue
+      self.details = details
+      self.fields = fields
     }
   }
 

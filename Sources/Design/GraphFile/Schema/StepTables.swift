@@ -1,161 +1,206 @@
-/// The steps and their modifiers, and the faults and theirs.
+import Primitives
+import ProgressGraph
+
+/// The steps and their modifiers.
 enum StepTables {
-  static let steps = Variants(noun: "a step", discriminator: .presence, tables: verbs)
-
-  private typealias Variant = (name: String, table: Table)
-
-  /// The table of a map that is identified by the key `name`.
-  private static func variant(_ name: String, _ object: Shape, _ summary: String, _ keys: [Table.Key]) -> Variant {
-    (name, Table("`\(name)`", [.init(name, object, required: true, summary)] + keys))
-  }
-
-  private static func verb(_ name: String, object: Shape, summary: String, modifiers: [Table.Key] = []) -> Variant {
-    variant(name, object, summary, modifiers + common)
-  }
-
-  private static let common: [Table.Key] = [
-    .init("when", .anyName, "Only for this event."),
-    .init("recorded", .flag, "Whether a durable node journals the step; of a `choose`, whether the decision is kept."),
-  ]
+  static let steps = Variants(
+    noun: "a step", discriminator: .presence, tables: messages + storage + waits + branches + endings)
 
   /// Steps of these kinds are numbered within their handler instead of being called after their object.
   static let verbsWithoutObject = ["tx", "wait", "choose", "parallel", "each"]
 
+  typealias Variant = (name: String, table: Table)
+
+  /// The table of a map that is identified by its first key.
+  static func variant(_ verb: Table.Key, _ modifiers: [Table.Key]) -> Variant {
+    var verb = verb
+    verb.isRequired = true
+    return (verb.name, Table("`\(verb.name)`", [verb] + modifiers))
+  }
+
+  private static func verb(_ verb: Table.Key, _ modifiers: [Table.Key] = []) -> Variant {
+    variant(verb, modifiers + common)
+  }
+
+  // MARK: Verbs
+
+  static let call = verb(
+    .init("call", .anyName, "An RPC: `node` or `node.handler`."), DeliveryTables.retries + callKeys)
+
+  private static let messages: [Variant] = [
+    verb(.init("compute", .anyName, "Local work."), [takes]),
+    call,
+    verb(
+      .init("send", .anyName, "A command on a queue."),
+      [
+        key, .init("delay", .duration, "Until it is visible.", in: .derived(\Send.delay)),
+        .init("reply_to", .anyName, "The `wait` that the consumer's reply completes.", in: .derived(\Send.replyTo)),
+      ]),
+    verb(
+      .init("publish", .anyName, "An event on a topic."),
+      [key, .init("event", .anyName, "The event's name.", in: .derived(\Step.verb.event))]),
+  ]
+
+  private static let storage: [Variant] = [
+    verb(.init("write", .anyName, "A write to the node's own database."), [key] + write),
+    verb(.init("read", .anyName, "A read of the node's own state, or of a table."), read),
+    verb(
+      .init("effect", .anyName, "An irreversible effect outside, such as an email or a charge."), [key, undo, cancels]),
+    verb(
+      .init(
+        "tx", .steps, "An atomic group of steps.",
+        details: """
+          Its writes and messages [commit together](graph-file.md#transactions); the messages go out afterwards, \
+          through an outbox. A `call` or an `effect` in it is not part of the commit.
+          """),
+      [
+        .init(
+          "dedup", .flag, "The commit includes an inbox row that deduplicates the trigger.", default: "`true`",
+          in: .computed { (step: Step) -> Bool? in if case .transaction(_, let dedup) = step.verb { dedup } else { nil }
+          })
+      ]),
+    verb(
+      .init(
+        "checkpoint", .anyName, "A durable resume point.",
+        details: "It is for a node that is not durable, or that has `resume: checkpoint`.")),
+  ]
+
+  private static let waits: [Variant] = [
+    verb(
+      .init(
+        "wait", .scalar([.duration, .name(.other)]), "A timer, a signal, or a reply.",
+        details: "See [waits and signals](graph-file.md#waits-and-signals).", in: .derived(\Wait.subject)),
+      [
+        .init("timeout", .duration, "How long it waits at most.", default: "no limit", in: .derived(\Wait.timeout)),
+        .init("else", .steps, "What runs after the timeout."), early,
+      ])
+  ]
+
+  private static let branches: [Variant] = [
+    verb(
+      .init(
+        "choose", .names(.other, .steps, minimum: 1), "A branch that the design does not determine.",
+        details: "See [branches and fan-outs](graph-file.md#branches-and-fan-outs)."),
+      [
+        .init(
+          "weights", .names(.other, .scalar([.number, .percentage]), minimum: 1), "How likely the branches are.",
+          default: "1 each",
+          in: .computed { (choose: Choose) in SettingMap(choose.branches.map { ($0.name, $0.weight.plain) }) }),
+        .init("loop", .count(1...10_000), "At most this many turns.", in: .derived(\Choose.loop)),
+      ]),
+    verb(.init("parallel", .list(.steps, minimum: 1, maximum: 10_000), "Branches that run concurrently."), [join]),
+    verb(
+      .init(
+        "each", .count(1...10_000), "This many copies of the steps run concurrently.",
+        in: .computed { (step: Step) -> Int? in if case .each(let count, _, _) = step.verb { count } else { nil } }),
+      [.init("do", .steps, required: true, "The steps."), join]),
+  ]
+
+  private static let endings: [Variant] = [
+    verb(.init("signal", .anyName, "Completes a `wait`."), [key]),
+    verb(
+      .init("reply", .text, "Answers the caller, and continues.", details: "Without it, the end replies `ok`.")),
+    verb(.init("fail", .text, "A terminal error.", details: "There is no retry, and compensations run.")),
+    verb(
+      .init(
+        "stop", .text, "Ends the handler successfully.",
+        details: """
+          It replies or acknowledges. An open `tx` commits. In `parallel` or `each`, it ends only its branch.
+          """)),
+  ]
+
+  // MARK: Modifiers
+
+  private static let common: [Table.Key] = [
+    .init("when", .anyName, "The step runs only for events with this name.", in: .derived(\Step.when)),
+    .init(
+      "recorded", .flag, "Whether a durable node journals the step; of a `choose`, whether the decision is kept.",
+      default: "`true` in a durable node",
+      details: """
+        A step that is not recorded runs again at every replay, and after each wait. On `tx`, `parallel` or `each`, it \
+        is the default for the steps inside.
+        """,
+      in: .computed { (step: Step) in
+        if case .choose(let choose) = step.verb { choose.isRecorded } else { Optional(step.isRecorded) }
+      }),
+  ]
+
   /// Of a wait, and of a node for all its waits.
-  static let early = Table.Key("early", .word("kept", "dropped"), "What becomes of a signal that precedes its wait.")
+  static let early = Table.Key(
+    "early", .word("kept", "dropped"), "What becomes of a signal that precedes its wait.", default: "`kept`",
+    details: "A node sets it for all its waits.", in: .derived(\Wait.early.rawValue))
 
-  private static let key = Table.Key("key", .anyName, "The field that identifies the effect.")
-  private static let row = Table.Key("row", .anyName, "The field whose value says which row.")
-  private static let undo = Table.Key("undo", .step, "The compensation, registered before the step runs.")
+  private static let takes = Table.Key(
+    "takes", .latency, "How long it takes.", default: "`0s`",
+    in: .computed { (step: Step) -> DurationRange? in if case .compute(let takes) = step.verb { takes } else { nil } })
+
+  private static let key = Table.Key(
+    "key", .anyName, "The field that identifies the request, message or effect.",
+    default: "of a message, its channel's",
+    details: "The receiver stores it, and [skips a repeat](graph-file.md#keys).", in: .derived(\Step.verb.key))
+
+  private static let undo = Table.Key(
+    "undo", .step, "The compensation, registered before the step runs.",
+    details: """
+      After a terminal error, the undos [run in reverse order](graph-file.md#compensation). A durable node retries \
+      each until it succeeds; other nodes try once.
+      """)
+
   private static let cancels = Table.Key(
-    "cancels", .anyName, "The effect or write of this node that it undoes, and refuses for this key afterwards.")
+    "cancels", .anyName, "The effect or write of this node that it undoes, and refuses for this key afterwards.",
+    details: "See [late requests](graph-file.md#late-requests).", in: .derived(\Step.cancels))
 
-  private static let verbs: [Variant] = [
-    verb(
-      "compute", object: .anyName, summary: "Pure local work.",
-      modifiers: [.init("takes", .latency, "How long it takes.")]),
-    verb(
-      "call", object: .anyName, summary: "An RPC: `node` or `node.handler`.",
-      modifiers: DeliveryTables.retries + call),
-    verb(
-      "send", object: .anyName, summary: "A command on a queue.",
-      modifiers: [
-        key, .init("delay", .duration, "Until it is visible."),
-        .init("reply_to", .anyName, "The `wait` that the consumer's reply completes."),
-      ]),
-    verb(
-      "publish", object: .anyName, summary: "An event on a topic.",
-      modifiers: [key, .init("event", .anyName, "The event's name.")]),
-    verb(
-      "write", object: .anyName, summary: "A write to the node's own database.",
-      modifiers: [
-        key, .init("version", .anyName, "The field by which older writes are rejected."), undo, cancels, row,
-        .init("if", .word("unchanged"), "Only if no other attempt has written a row that this attempt has read."),
-        .init("else", .steps, "What runs in place of a write that is refused."),
-      ]),
-    verb(
-      "read", object: .anyName, summary: "Own state, or a table.",
-      modifiers: [
-        .init("max_age", .duration, "How stale the answer may be."), row,
-        .init("found", .steps, "What runs if the row has been written."),
-        .init("missing", .steps, "What runs if the row has not been written."),
-      ]),
-    verb("effect", object: .anyName, summary: "An irreversible effect outside.", modifiers: [key, undo, cancels]),
-    verb(
-      "tx", object: .steps, summary: "An atomic group of steps.",
-      modifiers: [.init("dedup", .flag, "Keep an inbox row.")]),
-    verb("checkpoint", object: .anyName, summary: "A durable resume point."),
-    verb(
-      "wait", object: .scalar([.duration, .name(.other)]), summary: "A timer, a signal, or a reply.",
-      modifiers: [.init("timeout", .duration, "How long."), .init("else", .steps, "What happens then."), early]),
-    verb(
-      "choose", object: .names(.other, .steps, minimum: 1), summary: "A branch the design does not determine.",
-      modifiers: [
-        .init("weights", .names(.other, .scalar([.number, .percentage]), minimum: 1), "How likely the branches are."),
-        .init("loop", .count(1...10_000), "At most this many turns."),
-      ]),
-    verb(
-      "parallel", object: .list(.steps, minimum: 1, maximum: 10_000), summary: "Branches side by side.",
-      modifiers: [join]),
-    verb(
-      "each", object: .count(1...10_000), summary: "The same steps several times, side by side.",
-      modifiers: [.init("do", .steps, required: true, "The steps."), join]),
-    verb("signal", object: .anyName, summary: "Completes a `wait`.", modifiers: [key]),
-    verb("reply", object: .text, summary: "Answers the caller."),
-    verb("fail", object: .text, summary: "A terminal error."),
-    verb("stop", object: .text, summary: "Ends the handler successfully."),
+  private static let row = Table.Key(
+    "row", .anyName, "The field whose value says which row.",
+    details: "Unlike `key`, it skips nothing and gives no order. Not in stream jobs. See [rows](graph-file.md#rows).",
+    in: .derived(\Step.row?.field))
+
+  private static let write: [Table.Key] = [
+    .init("version", .anyName, "The field by which older writes are rejected.", in: .derived(\Step.verb.version)), undo,
+    cancels, row,
+    .init(
+      "if", .word("unchanged"), "Only if no other attempt has written a row that this attempt has read.",
+      details: "The test and the write are atomic.",
+      in: .computed { (step: Step) in step.row?.isConditional == true ? "unchanged" : nil }),
+    .init(
+      "else", .steps, "What runs in place of a write that is refused.",
+      details: "It needs `if`. Without `else` the attempt fails, and its caller or queue can retry it."),
+  ]
+
+  private static let read: [Table.Key] = [
+    .init(
+      "max_age", .duration, "How stale the table may be.",
+      in: .computed { (step: Step) -> SimDuration? in if case .read(_, _, let age) = step.verb { age } else { nil } }),
+    row, .init("found", .steps, "What runs if the row has been written.", details: "Then the handler continues."),
+    .init("missing", .steps, "What runs if the row has not been written.", details: "Then the handler continues."),
   ]
 
   private static let join = Table.Key(
-    "join", .scalar([.word(["all", "any"]), .count(1...10_000)]), "How many branches to wait for.")
+    "join", .scalar([.word(["all", "any"]), .count(1...10_000)]), "How many branches to wait for.", default: "`all`",
+    in: .computed { (step: Step) -> Join? in
+      if case .parallel(_, let join) = step.verb { return join }
+      return if case .each(_, _, let join) = step.verb { join } else { nil }
+    })
 
-  private static let call: [Table.Key] = [
+  private static let callKeys: [Table.Key] = [
     key,
     LoadTables.cache,
-    .init("await", .flag, "False: one-way."),
-    .init("reliable", .flag, "Through the durable-execution engine."),
+    .init("await", .flag, "With `false`, the call is one-way.", default: "`true`", in: .stored(\Call.isAwaited)),
+    .init(
+      "reliable", .flag, "A durable-execution engine stores the call, and retries until it completes.",
+      default: "`false`",
+      details: """
+        It also runs the callee, which recognises a retry until it crashes. In a durable node this is `late: joins`.
+        """, in: .stored(\Call.isReliable)),
     undo,
     .init(
-      "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: catches), "What a failed call does."),
+      "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: catches),
+      "What the handler does when the last attempt fails.", default: "`fail`",
+      details: "A map [picks by the error](graph-file.md#calls).",
+      in: .computed { (call: Call) in call.onError == .fail ? "fail" : call.onError == .ignore ? "ignore" : nil }),
   ]
 
   /// By kind of error, or by the text of a `fail`.
   private static let catches = Shape.names(
     .path, .mixed(scalar: [.word(["ignore"])], list: .steps, map: nil), minimum: 1)
-
-  // MARK: Faults
-
-  static let faults = Variants(noun: "a fault", discriminator: .presence, tables: kinds)
-
-  private static func fault(
-    _ name: String, object: Shape, summary: String, hasPoint: Bool = true, modifiers: [Table.Key] = []
-  ) -> Variant {
-    let points: [Table.Key] = [
-      .init("at", .duration, "A moment of virtual time."), .init("before", .path, "Before this step, or `work`."),
-      .init("during", .path, "When the step's effect is applied and not yet recorded, or `checkpoint`."),
-      .init("after", .path, "After this step, or `work`."),
-    ]
-    let nth = Table.Key("nth", .count(1...1_000_000), "Which occurrence.")
-    return variant(name, object, summary, (hasPoint ? points : []) + modifiers + [nth])
-  }
-
-  private static let lasting = Table.Key("for", .duration, "How long it lasts.")
-  private static let by = Table.Key("by", .duration, "By how much.")
-
-  private static let kinds: [Variant] = [
-    fault(
-      "crash", object: .path, summary: "A process dies; volatile state is lost.",
-      modifiers: [
-        .init("restart", .scalar([.word(["never"]), .duration]), "When it comes back."),
-        .init("disk", .word("keep", "lose_unsynced", "wipe"), "What becomes of its disk."),
-      ]),
-    fault("pause", object: .path, summary: "It stops without dying, then goes on.", modifiers: [lasting]),
-    fault("down", object: .path, summary: "It refuses all work.", modifiers: [lasting]),
-    fault("slow", object: .path, summary: "Its work takes longer.", modifiers: [lasting, by]),
-    fault("poison", object: .path, summary: "`NODE/STEP` fails on every attempt.", hasPoint: false),
-    fault(
-      "partition",
-      object: .mixed(scalar: [.link], list: .list(.scalar([.name(.path)]), minimum: 2, maximum: 2), map: nil),
-      summary: "No messages between the two sides.", modifiers: [lasting]),
-    fault("drop", object: link, summary: "A message is lost.", hasPoint: false),
-    fault("duplicate", object: link, summary: "A message arrives twice.", hasPoint: false),
-    fault("delay", object: link, summary: "A message arrives late.", hasPoint: false, modifiers: [by]),
-    fault("reorder", object: link, summary: "A message is overtaken.", hasPoint: false),
-    fault("skew", object: .path, summary: "Its clock is offset.", modifiers: [by, lasting]),
-    fault(
-      "deploy", object: .path, summary: "Its instances restart one after another.",
-      modifiers: [
-        .init("grace", .duration, "How long each instance has to finish its work."),
-        .init("changes", .path, "The step at which the new code of a durable node differs."),
-      ]),
-    fault(
-      "hold", object: .path, summary: "One piece of work waits until another has overtaken it.", hasPoint: false,
-      modifiers: [
-        .init("before", .path, "Before this step, or `work`."), .init("after", .path, "After this step."),
-        .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
-        .init("times", .count(1...1_000_000), "How often that has to happen."),
-      ]),
-  ]
-
-  private static let link = Shape.scalar([.link, .name(.other)])
 }

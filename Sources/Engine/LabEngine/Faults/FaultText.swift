@@ -132,18 +132,5 @@ public struct FaultText: Sendable {
   }
 }
 
-extension SimDuration {
-  /// As a file says it: in the largest unit that leaves no rest. Microseconds are rounded up.
-  public var written: String {
-    guard self != .forever else { return "forever" }
-    let milliseconds = (min(microseconds, .max - 999) + 999) / 1_000
-    for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000)] as [(String, Int64)]
-    where milliseconds != 0 && milliseconds % length == 0 {
-      return "\(milliseconds / length)\(unit)"
-    }
-    return "\(milliseconds)ms"
-  }
-}
-
 /// What somebody wrote, with machines called as they are today: 0.1.0 called a broker `orders/front`.
 public func withCurrentNames(_ written: String) -> String { written.replacing(/\/front\b/, with: "/broker") }

@@ -60,17 +60,7 @@ extension Load {
       }
       return words.count == 1 ? words[0] : "[\(words.joined(separator: ", "))]"
     case .closed(let users, let think, let length):
-      let pause =
-        switch think {
-        case .exactly(let time): time.exact
-        case .uniform(let low, let high): "\(low.exact)..\(high.exact)"
-        case .exponential(let mean): "~\(mean.exact)"
-        }
-      return "{users: \(users), think: \(pause), for: \(length.exact)}"
+      return "{users: \(users), think: \(think.exact), for: \(length.exact)}"
     }
   }
-}
-
-extension SimDuration {
-  fileprivate var exact: String { microseconds % 1_000 == 0 ? written : "\(microseconds)us" }
 }

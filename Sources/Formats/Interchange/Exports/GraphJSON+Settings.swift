@@ -1,9 +1,12 @@
 import Documents
+import GraphFile
 import Primitives
 import ProgressGraph
 import Reporting
 
 /// Writes broker, reader and engine settings, including product defaults. Durations are strings: `30000ms`, `forever`.
+///
+/// These fields are released, and stay. A new key needs none: `settings` has every key.
 extension GraphJSON {
   static func writeSettings(of node: Node, in graph: Graph, to writer: inout JSONWriter) {
     writer.field("engine", node.engine)
@@ -29,6 +32,7 @@ extension GraphJSON {
       writer.field("deadLetters", reader.deadLetters.map { graph[$0].name })
       writer.field("start", reader.start.rawValue)
       write(reader.backoff, to: &writer)
+      write(graph.settings(of: reader), to: &writer)
     }
     let steps = graph.stepIDs.filter { node.handlers.contains(graph[$0].handler) }
     writer.words("unrecorded", steps.filter { !graph[$0].isRecorded }.map { graph[$0].label })

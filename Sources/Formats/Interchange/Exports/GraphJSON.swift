@@ -1,4 +1,5 @@
 import Documents
+import GraphFile
 import Primitives
 public import ProgressGraph
 import Reporting
@@ -42,12 +43,22 @@ public enum GraphJSON {
     writer.field("team", node.team)
     writer.field("declared", !node.isImplied)
     writer.words("triggers", node.handlers.flatMap { graph[$0].triggers }.map { word(for: $0, in: graph) })
-    writer.words(
-      "steps",
-      node.handlers.flatMap { handler in
-        graph.stepIDs.filter { graph[$0].handler == handler }.map { graph[$0].label }
-      })
+    let steps = node.handlers.flatMap { handler in graph.stepIDs.filter { graph[$0].handler == handler } }
+    writer.words("steps", steps.map { graph[$0].label })
     writeSettings(of: node, in: graph, to: &writer)
+    write(graph.settings(of: node), to: &writer)
+    writer.list("stepSettings", steps) { writer, step in
+      writer.field("handler", graph[graph[step].handler].name)
+      writer.field("step", graph[step].label)
+      writer.field("verb", graph[step].verb.keyword)
+      writer.field("parent", graph[step].parent.map { graph[$0].label })
+      writer.field("undo", graph[step].undo.map { graph[$0].label })
+      write(graph.settings(of: step), to: &writer)
+    }
+  }
+
+  static func write(_ settings: [Setting], to writer: inout JSONWriter) {
+    writer.object("settings") { writer in for setting in settings { writer.field(setting.key, setting.value) } }
   }
 
   private static func write(_ channel: Channel, of graph: Graph, to writer: inout JSONWriter) {
@@ -59,6 +70,7 @@ public enum GraphJSON {
     writer.field("from", channel.source.map { graph[$0].name })
     writer.field("declared", channel.isDeclared)
     writeSettings(of: channel, in: graph, to: &writer)
+    write(graph.settings(of: channel), to: &writer)
   }
 
   private static func word(for trigger: Trigger, in graph: Graph) -> String {

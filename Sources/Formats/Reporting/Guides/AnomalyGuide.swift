@@ -8,8 +8,6 @@ struct AnomalyGuide {
   var what: String
   var why: String
   var example: Article.Example
-  /// What the same word means as a key of the graph file.
-  var key: String?
 
   var article: Article {
     let rules = RuleBook.guides.filter { $0.anomalies.contains { $0.rawValue == code } }
@@ -26,7 +24,6 @@ struct AnomalyGuide {
         .init(heading: "Rules that warn about it", text: rules.map { "\($0.code) \($0.title)" }.joined(separator: "\n"))
       )
     }
-    if let key { sections.append(.init(heading: "The key of the same name", text: key)) }
     return Article(code: code, title: title, kind: .anomaly, sections: sections, example: example)
   }
 
@@ -91,9 +88,7 @@ struct AnomalyGuide {
       what: "A work unit did some of its effects, and nothing will do the rest. That includes a retry that finds the "
         + "row of an earlier attempt, and stops before the steps that this attempt left undone.",
       why: "The data stays inconsistent, such as a payment without its order, until someone repairs it by hand.",
-      example: Article.example(of: "HW207", "{crash: accounts, after: account}"),
-      key: "A reader's `partial` says what is redelivered when one record of a `batch` fails: only that `record` (the "
-        + "default), the `rest` after it too, or `all` of the batch."),
+      example: Article.example(of: "HW207", "{crash: accounts, after: account}")),
     AnomalyGuide(
       code: "SAGA", title: "inconsistent saga",
       what: "A workflow across several nodes ended half done, and its finished steps were not compensated.",

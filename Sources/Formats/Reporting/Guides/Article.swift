@@ -43,7 +43,7 @@ public struct Article: Sendable {
   public enum Example: Sendable {
     /// A graph file, and the command that shows what it is about: its name, then what follows the file.
     case design(text: String, then: [String])
-    /// Whole commands, one after the other.
+    /// Whole commands, one after the other. A key may have none.
     case commands([String])
 
     static func command(_ words: String) -> Example { .commands([words]) }
@@ -55,6 +55,8 @@ public struct Article: Sendable {
   public var kind: Kind
   public var sections: [Section]
   public var example: Example
+  /// If the word that was looked up is also a key of the graph file: a paragraph for each map that has it.
+  var keyUses: [String] = []
 }
 
 extension Article {
@@ -66,8 +68,24 @@ extension Article {
     + CouplingPage.cards.map { Article($0) } + LawGuide.all.map(\.article)
     + Glossary.all.map(\.article)
 
-  /// By code or, for a law, by name; capitals do not matter.
+  /// All that `find` knows, without synonyms.
+  public static var words: [String] { all.flatMap { [$0.code, $0.title] } + Lab.keyNames }
+
+  /// By code, by key or, for a law, by name; capitals do not matter.
   public static func find(_ word: String) -> Article? {
+    guard let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
+    let title = key.summary.prefix(1).lowercased() + key.summary.dropFirst().dropLast()
+    var article =
+      listed(word) ?? Article(code: word.lowercased(), title: title, kind: .key, sections: [], example: .commands([]))
+    article.keyUses = key.paragraphs
+    return article
+  }
+
+  var sectionsWithKeyUses: [Section] {
+    sections + (keyUses.isEmpty ? [] : [Section(heading: "In a graph file", text: keyUses.joined(separator: "\n"))])
+  }
+
+  private static func listed(_ word: String) -> Article? {
     let wanted = (formerTitles[word.lowercased()] ?? word).lowercased()
     let singular = wanted.hasSuffix("s") ? String(wanted.dropLast()) : wanted
     return all.first { $0.code.lowercased() == wanted } ?? all.first { $0.title.lowercased() == wanted }

@@ -4,11 +4,11 @@ import Text
 public enum ArticleMarkdown {
   /// Where a command's output belongs stands `…`, for whoever runs it and fills it in (`Scripts/check-docs`).
   public static func bytes(of article: Article) -> [UInt8] {
-    // A term is its meaning, which begins with the title.
+    // A term is its meaning, which begins with the title. Its page leaves keys to docs/keys.md.
     let isTerm = article.kind == .term
     let title = isTerm ? article.sections.map(\.text).joined(separator: " ") : article.title + "."
     var lines = ["# \(article.code)", "", title.capitalizedFirst, ""]
-    for section in isTerm ? [] : article.sections {
+    for section in isTerm ? [] : article.sectionsWithKeyUses {
       lines += ["## \(section.heading)", ""]
       if section.isVerbatim {
         lines += ["```\(section.language)", section.text, "```", ""]
@@ -17,6 +17,7 @@ public enum ArticleMarkdown {
         lines += (rows.count > 1 ? rows.map { "- \($0)" } : rows) + [""]
       }
     }
+    guard !ArticleText.commands(for: article).isEmpty else { return Array(lines.joined(separator: "\n").utf8) }
     lines += ["## Try it", ""]
     if case .design(let text, _) = article.example, Article.isReadable(text) { lines += ["```yaml", text, "```", ""] }
     lines.append("```sh")

@@ -9,7 +9,7 @@ public enum ArticleText {
     var text = StyledText(style: style)
     text.add(article.code, .strong)
     text.line("  \(article.title)")
-    for section in article.sections {
+    for section in article.sectionsWithKeyUses {
       text.line()
       text.line(section.heading.uppercased(), .accent)
       if section.isVerbatim {
@@ -20,6 +20,7 @@ public enum ArticleText {
         for line in section.text.split(separator: "\n") { text.paragraph(String(line), indent: 2) }
       }
     }
+    guard !commands(for: article).isEmpty else { return text.bytes }
     text.line()
     text.line("TRY IT", .accent)
     for command in commands(for: article) { text.line("  \(command)") }
@@ -50,6 +51,7 @@ public enum ArticleText {
       text.line()
     }
     text.line("headway explain CODE tells more, with an example to run.", .muted)
+    text.line("It also knows every other key of the graph file.", .muted)
     return text.bytes
   }
 }

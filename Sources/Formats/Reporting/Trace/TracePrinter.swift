@@ -1,6 +1,7 @@
 import GraphNodes
 public import LabEngine
 import MachineContract
+import ProgressGraph
 public import Results
 public import Stepping
 import Text

@@ -1,4 +1,4 @@
-"""Compares Headway's model with real brokers and engines, by the experiments in Tests/Conformance.
+"""Compares Headway's model with real brokers, engines and a database, by the experiments in Tests/Conformance.
 
 Installs servers and clients under .build/conformance, runs them on 127.0.0.1, and ends them again.
 """
@@ -10,14 +10,18 @@ import shutil
 import signal
 import sys
 from collections import Counter
+from collections.abc import Sequence
 from pathlib import Path
 
 import model
+import race
+import race_run
 import traced_run
 from experiment import Experiment, Failure
 from install import ROOT, Unavailable
 from laboratory import Laboratory, client_version
 from observations import Observations
+from race import Race, read_race
 from reading import read
 from real_run import Observation
 from systems import SYSTEMS
@@ -29,6 +33,7 @@ EXIT_CODES = """exit codes:
   3  not checked: a server or client cannot be installed"""
 # A stalled machine can change what a real run does. A real difference shows every time.
 TRIES = 3
+UNOBSERVED = "new or changed since it was observed; run it with --record"
 INTERRUPTS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
@@ -74,7 +79,7 @@ def is_named(system: str, name: str) -> bool:
     return name in (system, system.partition("_")[0])
 
 
-def choose(arguments: argparse.Namespace) -> list[Experiment]:
+def choose(arguments: argparse.Namespace) -> tuple[list[Experiment], list[Race]]:
     paths = [
         path
         for path in sorted(arguments.experiments.resolve().glob("*/*.yaml"))
@@ -83,22 +88,24 @@ def choose(arguments: argparse.Namespace) -> list[Experiment]:
     ]
     if not paths:
         raise Failure("no experiment matches")
-    return [read(path) for path in paths]
+    races = [path for path in paths if path.parent.name == race.SYSTEM]
+    return [read(path) for path in paths if path not in races], [read_race(path) for path in races]
 
 
 class Comparison:
-    def __init__(self, experiments: list[Experiment], program: str) -> None:
-        self.experiments, self.program = experiments, program
-        self.stored = {each.system: Observations(each.path.parent) for each in experiments}
+    def __init__(self, experiments: list[Experiment], program: str, races: Sequence[Race] = ()) -> None:
+        self.experiments, self.program, self.races = experiments, program, list(races)
+        self.chosen: list[Experiment | Race] = [*experiments, *races]
+        self.stored = {each.system: Observations(each.path.parent) for each in self.chosen}
         self.tally: Counter[str] = Counter()
 
-    def report(self, verdict: str, experiment: Experiment, text: str) -> None:
+    def report(self, verdict: str, experiment: Experiment | Race, text: str) -> None:
         self.tally[verdict] += 1
-        print(f"{self.tally.total():3}/{len(self.experiments)} {verdict:7} {experiment.title}: {text}", flush=True)
+        print(f"{self.tally.total():3}/{len(self.chosen)} {verdict:7} {experiment.title}: {text}", flush=True)
 
     def compare_model(self, experiment: Experiment, real: list[str] | None, counts: str = "") -> None:
         if real is None:
-            return self.report("STALE", experiment, "new or changed since it was observed; run it with --record")
+            return self.report("STALE", experiment, UNOBSERVED)
         try:
             predicted = model.predict(self.program, experiment)
         except Failure as error:
@@ -113,6 +120,12 @@ class Comparison:
     def compare_stored(self) -> None:
         for experiment in self.experiments:
             self.compare_model(experiment, self.stored[experiment.system].outcome(experiment))
+        # The model has to be stepped statement by statement for these, which a Swift test does.
+        for each in self.races:
+            if outcomes := self.stored[each.system].outcomes(each):
+                self.report("ok", each, f"{race.summary(outcomes)} are stored")
+            else:
+                self.report("STALE", each, UNOBSERVED)
 
     def compare_live(self, laboratory: Laboratory) -> None:
         remaining = self.experiments
@@ -137,6 +150,20 @@ class Comparison:
                     remaining.append(experiment)
                 else:
                     self.report(verdict, experiment, text)
+        # These depend on no timing, so they are not repeated.
+        for each, observed in race_run.run(self.races, laboratory):
+            self.compare_race(each, observed)
+
+    def compare_race(self, each: Race, observed: race_run.RaceObservation | Failure) -> None:
+        if isinstance(observed, Failure):
+            return self.report("ERROR", each, str(observed))
+        (server, outcomes), stored = observed, self.stored[each.system]
+        if (expected := stored.outcomes(each)) is None:
+            self.report("STALE", each, UNOBSERVED)
+        elif difference := race.difference(outcomes, expected):
+            self.report("DIFFERS", each, f"{server}, stored from {stored.versions[0]}: {difference}")
+        else:
+            self.report("ok", each, race.summary(outcomes))
 
     def record(self, laboratory: Laboratory) -> None:
         first: dict[str, Observation | Failure] = {}
@@ -151,6 +178,21 @@ class Comparison:
             else:
                 self.stored[experiment.system].record(experiment, [other, run], client_version(experiment.system))
                 self.compare_model(experiment, run.outcome, counts(run))
+        self.record_races(laboratory)
+
+    def record_races(self, laboratory: Laboratory) -> None:
+        first: dict[str, race_run.RaceObservation | Failure] = {}
+        for each, run in race_run.run(self.races * 2, laboratory):
+            other = first.setdefault(each.name, run)
+            if other is run:
+                continue
+            if isinstance(run, Failure) or isinstance(other, Failure):
+                self.report("ERROR", each, str(run if isinstance(run, Failure) else other))
+            elif difference := race.difference(run[1], other[1]):
+                self.report("ERROR", each, f"not stable: {difference}")
+            else:
+                self.stored[each.system].store(each, {"outcomes": run[1]}, (run[0], client_version(each.system)))
+                self.report("ok", each, race.summary(run[1]))
 
     def conclude(self) -> int:
         for stored in self.stored.values():
@@ -202,9 +244,11 @@ def main() -> int:
         signal.signal(number, interrupt)
     if arguments.traces:
         return compare_traces(arguments.program)
-    comparison = Comparison(choose(arguments), arguments.program)
+    experiments, races = choose(arguments)
+    comparison = Comparison(experiments, arguments.program, races)
     # If the program has to be built first, that must not take the processor from real runs.
-    model.require_program(arguments.program)
+    if experiments:
+        model.require_program(arguments.program)
     if arguments.stored:
         comparison.compare_stored()
         return comparison.conclude()

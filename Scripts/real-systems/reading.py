@@ -2,14 +2,16 @@
 
 import hashlib
 import json
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 import yaml
 
 from experiment import Experiment, Failure, Fault, Limit, Node, Settings, Step, seconds
 from systems import SYSTEMS, keys
+
+Parsed = TypeVar("Parsed")
 
 RETRIES = "timeout retry backoff factor max_backoff"
 STEPS = {"effect": "key", "compute": "takes", "call": "timeout"}
@@ -47,10 +49,15 @@ def without(mapping: dict[str, Any], names: str) -> Settings:
 
 
 def read(path: Path) -> Experiment:
+    return parse(path, read_design)
+
+
+def parse(path: Path, reader: Callable[[Path, dict[str, Any], dict[str, Any]], Parsed]) -> Parsed:
+    """Give the reader the design, and the YAML of the lines that begin with `#|`."""
     try:
         text = path.read_text()
         notes = yaml.safe_load("\n".join(line[2:] for line in text.splitlines() if line.startswith("#|"))) or {}
-        return read_design(path, yaml.safe_load(text), notes)
+        return reader(path, yaml.safe_load(text), notes)
     except Failure as error:
         raise Failure(f"{path}: {error}") from None
     except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError) as error:

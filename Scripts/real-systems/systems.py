@@ -46,4 +46,6 @@ SYSTEMS = {
     "celery_rabbitmq": System("rabbitmq", "drive_celery", ("celery",), CELERY | keys("max_hold")),
     "temporal": System("temporal", "drive_temporal", ("temporalio",), ENGINE),
     "dbos": System("postgresql", "drive_dbos", ("dbos",), ENGINE | keys("default_executor_id")),
+    # No entry: its experiments test rows and transactions, and race.py reads them.
+    "postgres": System("postgresql", "drive_postgres", ("psycopg", "psycopg-binary"), frozenset()),
 }

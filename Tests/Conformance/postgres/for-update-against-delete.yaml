@@ -1,0 +1,29 @@
+# One client locks the row that the other deletes.
+#| tables:
+#|   job: CREATE TABLE job (id int PRIMARY KEY, state text, version int DEFAULT 0)
+#| initial:
+#|   - INSERT INTO job VALUES (1, 'queued')
+#| a:
+#|   - BEGIN
+#|   - SELECT state FROM job WHERE id = 1 FOR UPDATE
+#|   - COMMIT
+#| b:
+#|   - BEGIN
+#|   - DELETE FROM job WHERE id = 1
+#|   - COMMIT
+rows:
+  job: {by: id, states: [queued, running, done, cancelled], initial: queued}
+nodes:
+  db:
+    concurrency: 10
+    handlers:
+      a:
+        - tx:
+            - {read: job, lock: true}
+          dedup: false
+          isolation: read_committed
+      b:
+        - tx:
+            - {write: job, to: missing}
+          dedup: false
+          isolation: read_committed

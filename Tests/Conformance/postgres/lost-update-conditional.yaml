@@ -1,0 +1,35 @@
+# Each client writes back one less if the version is the one that it read, and otherwise rolls back.
+#| tables:
+#|   stock: CREATE TABLE stock (id int PRIMARY KEY, state int, version int DEFAULT 0)
+#| initial:
+#|   - INSERT INTO stock VALUES (1, 2)
+#| a:
+#|   - BEGIN
+#|   - SELECT state, version FROM stock WHERE id = 1
+#|   - sql: UPDATE stock SET state = :state - 1, version = version + 1 WHERE id = 1 AND version = :version
+#|     required: true
+#|   - COMMIT
+#| b:
+#|   - BEGIN
+#|   - SELECT state, version FROM stock WHERE id = 1
+#|   - sql: UPDATE stock SET state = :state - 1, version = version + 1 WHERE id = 1 AND version = :version
+#|     required: true
+#|   - COMMIT
+rows:
+  stock: {by: id, range: [0, 9], initial: 2}
+nodes:
+  db:
+    concurrency: 10
+    handlers:
+      a:
+        - tx:
+            - {read: stock}
+            - {write: stock, add: -1, if: unchanged}
+          dedup: false
+          isolation: read_committed
+      b:
+        - tx:
+            - {read: stock}
+            - {write: stock, add: -1, if: unchanged}
+          dedup: false
+          isolation: read_committed

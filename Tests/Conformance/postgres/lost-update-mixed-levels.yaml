@@ -1,0 +1,31 @@
+# A client that is always serializable and one at any level both write back one less than they read.
+#| tables:
+#|   stock: CREATE TABLE stock (id int PRIMARY KEY, state int, version int DEFAULT 0)
+#| initial:
+#|   - INSERT INTO stock VALUES (1, 2)
+#| a:
+#|   - BEGIN ISOLATION LEVEL SERIALIZABLE
+#|   - SELECT state FROM stock WHERE id = 1
+#|   - UPDATE stock SET state = :state - 1 WHERE id = 1
+#|   - COMMIT
+#| b:
+#|   - BEGIN
+#|   - SELECT state FROM stock WHERE id = 1
+#|   - UPDATE stock SET state = :state - 1 WHERE id = 1
+#|   - COMMIT
+rows:
+  stock: {by: id, range: [0, 9], initial: 2}
+nodes:
+  db:
+    concurrency: 10
+    handlers:
+      a:
+        - tx:
+            - {read: stock, is: {2: [{write: stock, to: 1}], 1: [{write: stock, to: 0}]}}
+          dedup: false
+          isolation: serializable
+      b:
+        - tx:
+            - {read: stock, is: {2: [{write: stock, to: 1}], 1: [{write: stock, to: 0}]}}
+          dedup: false
+          isolation: read_committed

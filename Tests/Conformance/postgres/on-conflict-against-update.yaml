@@ -1,0 +1,31 @@
+# One client inserts a row that exists, while the other updates it.
+#| tables:
+#|   job: CREATE TABLE job (id int PRIMARY KEY, state text, version int DEFAULT 0)
+#| initial:
+#|   - INSERT INTO job VALUES (1, 'queued')
+#| a:
+#|   - BEGIN
+#|   - SELECT state FROM job WHERE id = 1
+#|   - INSERT INTO job VALUES (1, 'queued') ON CONFLICT DO NOTHING
+#|   - COMMIT
+#| b:
+#|   - BEGIN
+#|   - UPDATE job SET state = 'running' WHERE id = 1
+#|   - COMMIT
+rows:
+  job: {by: id, states: [queued, running, done, cancelled], initial: queued}
+nodes:
+  db:
+    concurrency: 10
+    handlers:
+      a:
+        - tx:
+            - {read: job}
+            - {write: job, from: [missing], to: queued, else: []}
+          dedup: false
+          isolation: read_committed
+      b:
+        - tx:
+            - {write: job, to: running}
+          dedup: false
+          isolation: read_committed

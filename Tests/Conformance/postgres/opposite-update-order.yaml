@@ -1,0 +1,36 @@
+# The clients move money between two rows in opposite directions.
+#| tables:
+#|   cash: CREATE TABLE cash (id int PRIMARY KEY, state int)
+#|   savings: CREATE TABLE savings (id int PRIMARY KEY, state int)
+#| initial:
+#|   - INSERT INTO cash VALUES (1, 5)
+#|   - INSERT INTO savings VALUES (1, 5)
+#| a:
+#|   - BEGIN
+#|   - UPDATE cash SET state = state - 1 WHERE id = 1
+#|   - UPDATE savings SET state = state + 1 WHERE id = 1
+#|   - COMMIT
+#| b:
+#|   - BEGIN
+#|   - UPDATE savings SET state = state - 2 WHERE id = 1
+#|   - UPDATE cash SET state = state + 2 WHERE id = 1
+#|   - COMMIT
+rows:
+  cash: {by: id, range: [0, 9], initial: 5}
+  savings: {by: id, range: [0, 9], initial: 5}
+nodes:
+  db:
+    concurrency: 10
+    handlers:
+      a:
+        - tx:
+            - {write: cash, add: -1}
+            - {write: savings, add: 1}
+          dedup: false
+          isolation: read_committed
+      b:
+        - tx:
+            - {write: savings, add: -2}
+            - {write: cash, add: 2}
+          dedup: false
+          isolation: read_committed

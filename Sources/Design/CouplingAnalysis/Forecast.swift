@@ -42,7 +42,7 @@ struct Forecast {
         graph.stepIDs.contains { canDecideTwice($0) } || canContend && !graph.expectations.exclusive.isEmpty
       case .dup:
         graph.stepIDs.contains { graph.effectName(of: $0) != nil && (canRepeat($0) || canBeForgotten($0)) }
-          || sharesAnEffect || !graph.expectations.oncePerValue.isEmpty
+          || sharesAnEffect || !graph.expectations.oncePerValue.isEmpty || !graph.rows.isEmpty
       case .lost: canLose || canSkipGoal
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
       case .orphan: canOrphan || wiring.calls.contains(where: isNotRepeated)
@@ -54,7 +54,8 @@ struct Forecast {
         graph.expectations.allOrNone.contains(where: isInSeveralHandlers)
           || graph.stepIDs.contains { canAbort(at: $0) } || canSkip && !graph.expectations.allOrNone.isEmpty
       case .stale: graph.steps.contains { $0.verb.boundsAge } || graph.handlerIDs.contains(where: canOverwrite)
-      case .stuck: canStick || graph.nodes.contains(where: canKeepLock)
+      case .state: !graph.expectations.implies.isEmpty || graph.rows.contains { $0.range != nil }
+      case .stuck: canStick || graph.nodes.contains(where: canKeepLock) || !graph.expectations.ends.isEmpty
       }
     }
   }
@@ -94,7 +95,7 @@ struct Forecast {
     var first: [NameID: Step] = [:]
     var (handlersDiffer, keysDiffer) = (Set<NameID>(), Set<NameID>())
     for (id, step) in zip(graph.stepIDs, graph.steps) where triggers.isReached[step.handler.index] {
-      guard let name = step.verb.ownEffect else { continue }
+      guard let name = step.effect else { continue }
       let known = first[name] ?? step
       first[name] = known
       if known.handler != step.handler || index[id].isSkippable { handlersDiffer.insert(name) }
@@ -119,7 +120,7 @@ struct Forecast {
     let node = graph[graph[handler].node]
     return graph[handler].triggers.contains { trigger in
       switch trigger {
-      case .rpc, .channel, .every: true
+      case .rpc, .channel, .every, .boot, .scan: true
       case .cron: node.instances > 1 || node.work == .durable
       case .start: node.work == .durable
       }
@@ -178,7 +179,7 @@ struct Forecast {
     }
     if wiring.calls.contains(where: isSentAway) || graph.stepIDs.contains(where: waitsInMemory) { return true }
     if consumptions.contains(where: canLoseRecord) || graph.nodes.contains(where: \.canLoseOutput) { return true }
-    if graph.stepIDs.contains(where: canExhaustRun) { return true }
+    if graph.stepIDs.contains(where: canExhaustRun) || graph.steps.contains(where: \.verb.isUnconfirmed) { return true }
     return graph.handlerIDs.contains { handler in
       let node = graph[graph[handler].node]
       guard triggers.isReached[handler.index], node.kind != .client else { return false }
@@ -187,7 +188,7 @@ struct Forecast {
         switch trigger {
         case .channel: node.acknowledgement.isEarly
         case .cron: true
-        case .rpc, .every, .start: false
+        case .rpc, .every, .start, .boot, .scan: false
         }
       }
     }
@@ -312,12 +313,14 @@ struct Forecast {
   /// Whatever the node's concurrency: a lease can end, and a step that timed out can go on beside its retry.
   private func canOverwrite(_ handler: HandlerID) -> Bool {
     let steps = index.steps(of: handler).map { graph[$0] }
-    let read = Set(steps.filter(\.readsRow).map(\.rowName))
-    return steps.contains { $0.row?.isConditional == false && $0.writesRow && read.contains($0.rowName) }
+    let scan = graph.scan(of: handler).map { [graph[$0]] } ?? []
+    let read = Set((steps + scan).filter(\.readsRow).map(\.rowName))
+    return steps.contains { $0.row?.isAtomic == false && $0.writesRow && read.contains($0.rowName) }
   }
 
   /// Work that must be done is skipped, refused, or kept out by a lock until its caller gives up.
   private var canSkipGoal: Bool {
+    if !graph.rows.isEmpty { return true }
     guard graph.workflow.mustComplete || !graph.expectations.eventually.isEmpty else { return false }
     return canSkip || graph.steps.contains { $0.row?.isConditional == true }
       || graph.nodes.contains { $0.lockLease != nil }

@@ -33,6 +33,12 @@ public struct RowGuards: Sendable {
           protections[step] = max(found, protections[step] ?? found)
         }
       }
+      for claim in index.steps(of: handler).filter(isClaim).prefix(Self.most) {
+        for step in index.forwardSteps(of: handler) {
+          guard let found = protection(of: step, byClaim: claim) else { continue }
+          protections[step] = max(found, protections[step] ?? found)
+        }
+      }
     }
   }
 
@@ -57,7 +63,7 @@ public struct RowGuards: Sendable {
 
   /// True if the step runs only when the read found its row missing.
   public func isGuarded(_ step: StepID, by read: StepID) -> Bool {
-    guard let access = graph[read].row else { return false }
+    guard let access = graph[read].row, access.cases.isEmpty else { return false }
     if graph.nesting(of: step).contains(where: access.missing.contains) { return true }
     return graph.ends(access.found) && index.precedes(read, step)
   }
@@ -65,8 +71,15 @@ public struct RowGuards: Sendable {
   /// True if the step runs only when this conditional write succeeded.
   public func isGated(_ step: StepID, by write: StepID) -> Bool {
     // A write with an idempotency key does not count: a duplicate of it succeeds without testing its condition.
-    guard let access = graph[write].row, access.isConditional, graph[write].verb.identity == nil else { return false }
+    guard let access = graph[write].row, access.isConditional || isClaim(write), graph[write].verb.identity == nil
+    else { return false }
     return step == write || access.otherwise.map(graph.ends) != false && index.precedes(write, step)
+  }
+
+  /// True for a write that leaves the states in which it is accepted, so that a repeat is refused.
+  public func isClaim(_ step: StepID) -> Bool {
+    guard graph[step].writesRow, let access = graph[step].row, let states = access.states else { return false }
+    return states.allSatisfy { !states.contains(access.state(after: $0)) }
   }
 
   /// True if the node never runs two attempts with the same value of `field` at once, unless a lease expires.
@@ -79,6 +92,15 @@ public struct RowGuards: Sendable {
     return readers.compactMap(\.concurrency).reduce(node.concurrency, max) * node.instances == 1
   }
 
+  /// True if the database lets only one of two attempts commit the write after both have made the read.
+  public func isIsolated(_ read: StepID, _ write: StepID) -> Bool {
+    guard let transaction = index[read].transaction, transaction == index[write].transaction else { return false }
+    if graph.isolation(around: read).map({ $0 != .readCommitted }) == true { return true }
+    // A lock needs a row, and only a declared one is known to exist.
+    guard let access = graph[read].row, access.locks, let row = access.declared else { return false }
+    return graph.rows[row].initial != .missing
+  }
+
   /// True if both steps are writes or messages of the same transaction.
   public func commitTogether(_ one: StepID, _ other: StepID) -> Bool {
     guard !graph[one].verb.isOutside, !graph[other].verb.isOutside else { return false }
@@ -86,11 +108,22 @@ public struct RowGuards: Sendable {
     return transaction == index[other].transaction
   }
 
+  private func protection(of step: StepID, byClaim claim: StepID) -> Protection? {
+    guard !isSkippedByInbox(claim, before: step) else { return nil }
+    let isGated = isGated(step, by: claim)
+    if step == claim || commitTogether(step, claim) {
+      return isGated || graph[claim].row?.otherwise == nil ? .atomic : nil
+    }
+    return isGated
+      ? index[claim].transaction.map { $0 == index[step].transaction } == true ? .markedLater : .markedEarlier : nil
+  }
+
   private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Protection? {
     guard let field = graph[read].row?.field, isGuarded(step, by: read), !isSkippedByInbox(read, before: step) else {
       return nil
     }
-    let isAlone = isExclusive(field, in: graph[graph[step].handler].node)
+    let isAlone =
+      isExclusive(field, in: graph[graph[step].handler].node) || isIsolated(read, mark) && commitTogether(step, mark)
     let isGated = isGated(step, by: mark) && !isSkippedByInbox(mark, before: step)
     let (follows, precedes) = (index.precedes(mark, step), index.precedes(step, mark))
     if step == mark || commitTogether(step, mark) && (follows || precedes) {

@@ -53,7 +53,8 @@ struct TriggerPaths: Sendable {
       for trigger in graph[id].triggers {
         switch trigger {
         case .channel(let channel): if !isForgetful(trigger, of: id) { return .channel(channel) }
-        case .every: return .timer(node)
+        // The next firing or restart finds the row again.
+        case .every, .boot, .scan: return .timer(node)
         case .rpc, .cron, .start: break
         }
       }
@@ -99,7 +100,7 @@ struct TriggerPaths: Sendable {
     switch trigger {
     case .cron, .start: true
     case .channel(let channel): !Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
-    case .rpc, .every: false
+    case .rpc, .every, .boot, .scan: false
     }
   }
 
@@ -129,7 +130,7 @@ struct TriggerPaths: Sendable {
   /// Breadth first from the outside, nearer handlers before farther ones: a call costs a hop as long as nothing has
   /// stored the work.
   private mutating func measure() {
-    var level = graph.handlerIDs.filter { graph[$0].startsItself } + wiring.index.entryHandlers
+    var level = graph.handlerIDs.filter { graph[$0].startsItself || graph[$0].isRepair } + wiring.index.entryHandlers
     var distance = 0
     let forwarding = wiring.index.forwarding()
     var filled: Set<Int> = []

@@ -23,7 +23,7 @@ public struct DesignDiff: Sendable {
     (oldIndex, newIndex) = (GraphIndex(old), GraphIndex(new))
     listeners = Self.ears(of: newIndex)
     var found = nodeChanges() + eventChanges() + channelChanges() + effectChanges() + couplingChanges()
-    found += expectationChanges() + gateChanges() + ruleChanges()
+    found += rowChanges() + expectationChanges() + gateChanges() + ruleChanges()
     // A change that two look-ups find is told once.
     found = found.withoutRepeats
     changes = DesignChange.Weight.allCases.flatMap { weight in found.filter { $0.weight == weight } }

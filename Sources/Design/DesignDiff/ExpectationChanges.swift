@@ -101,6 +101,8 @@ private struct Demand {
     case once, atMostOnce, eventually, allOrNone, exclusive, never
     case ordered(by: String)
     case oncePerValue(of: String)
+    case ends(in: [String])
+    case implies(String)
 
     /// What may happen when nobody demands it.
     var leave: String {
@@ -113,6 +115,8 @@ private struct Demand {
       case .never: "may occur now"
       case .ordered(let field): "no longer has to be in order for each `\(field)`"
       case .oncePerValue(let field): "may happen twice for one `\(field)` now"
+      case .ends(let states): "no longer has to end in \(states.joined(separator: " or "))"
+      case .implies(let text): "no longer have to satisfy `\(text)`"
       }
     }
 
@@ -126,13 +130,15 @@ private struct Demand {
       case .never: "must never occur now"
       case .ordered(let field): "must be in order for each `\(field)` now"
       case .oncePerValue(let field): "must happen only once for each `\(field)` now"
+      case .ends(let states): "must end in \(states.joined(separator: " or ")) now"
+      case .implies(let text): "must satisfy `\(text)` now"
       }
     }
 
     /// The rule that looks for mistakes in the design because of it.
     var rule: String? {
       switch self {
-      case .once, .atMostOnce, .eventually, .exclusive, .never, .oncePerValue: nil
+      case .once, .atMostOnce, .eventually, .exclusive, .never, .oncePerValue, .ends, .implies: nil
       case .allOrNone: "HW403"
       case .ordered: "HW501"
       }
@@ -140,7 +146,8 @@ private struct Demand {
 
     /// True where whoever keeps the other one keeps this one too.
     func follows(from other: Kind) -> Bool {
-      self == other || other == .once && (self == .atMostOnce || self == .eventually)
+      if case .ends(let wide) = self, case .ends(let narrow) = other { return narrow.allSatisfy(wide.contains) }
+      return self == other || other == .once && (self == .atMostOnce || self == .eventually)
     }
   }
 
@@ -153,8 +160,9 @@ private struct Demand {
   func isMet(by others: [String: [Demand]], among names: Set<String>) -> Bool {
     let left = subjects.filter { names.contains($0) }
     switch kind {
-    case .once, .atMostOnce, .eventually, .never, .ordered, .oncePerValue: if left.isEmpty { return true }
+    case .once, .atMostOnce, .eventually, .never, .ordered, .oncePerValue, .ends: if left.isEmpty { return true }
     case .allOrNone, .exclusive: if left.count < 2 { return true }
+    case .implies: if left.isEmpty { return true }
     }
     return (others[left[0]] ?? []).contains { kind.follows(from: $0.kind) && Set($0.subjects).isSuperset(of: left) }
   }
@@ -200,12 +208,25 @@ private struct Demand {
           kind: .ordered(by: graph[ordering.field]), subjects: [graph.name(of: ordering.place)],
           place: .path(["expect", "ordered", "\(index)"])))
     }
+    for ending in expected.ends {
+      let row = graph.rows[ending.row]
+      let (name, states) = (graph[row.name], ending.states.map { "`\(row.name(of: $0))`" })
+      demands.append(Demand(kind: .ends(in: states), subjects: [name], place: .path(["expect", "ends", name])))
+    }
+    for (index, implication) in expected.implies.enumerated() {
+      let names = implication.terms.map { graph[graph.name(in: $0)] }.withoutRepeats
+      demands.append(
+        Demand(
+          kind: .implies(graph.text(of: implication)), subjects: names, place: .path(["expect", "implies", "\(index)"]))
+      )
+    }
     return demands
   }
 
   /// Everything that an expectation of the version can be about.
   static func subjects(of graph: Graph) -> Set<String> {
     var names = Set(AnomalyCode.allCases.map(\.rawValue) + graph.nodes.map(\.name) + graph.channels.map(\.name))
+    names.formUnion(graph.rows.map { graph[$0.name] })
     for step in graph.steps {
       if let name = step.verb.ownEffect ?? step.verb.event { names.insert(graph[name]) }
       if case .choose(let choose) = step.verb { names.formUnion(choose.branches.map(\.name)) }

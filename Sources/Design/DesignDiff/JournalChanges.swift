@@ -52,7 +52,9 @@ extension DesignDiff {
     case .wait(let wait): return undo + [("else", wait.otherwise)]
     case .call(let call):
       return undo + call.fallbacks.map { ($0.error.map(graph.word(for:)) ?? "on_error", $0.steps) }
-    case .read: return undo + [("found", graph[step].row?.found ?? []), ("missing", graph[step].row?.missing ?? [])]
+    case .read:
+      let branches = graph[step].row.map { [$0.found, $0.missing] + $0.cases.map(\.steps) } ?? [[], []]
+      return undo + branches.enumerated().map { (graph.name(ofBranch: $0.offset, of: step), $0.element) }
     case .write: return undo + (graph[step].row?.otherwise.map { [("else", $0)] } ?? [])
     case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop: return undo
     }

@@ -44,7 +44,10 @@ extension DesignDiff {
         guard old.channels(of: handler).isEmpty else { continue }
         let method = old[handler].name.map { "`\($0)`" } ?? "calls without a method"
         let change = "no longer handles \(method)"
-        let remark = strandedCalls(change, to: [handler]) ?? .safe(change, because: "no node in this design calls it")
+        let remark: Remark =
+          old[handler].isRepair || old[handler].isFiredByTimer
+          ? .risky(change, because: "its work is no longer done")
+          : strandedCalls(change, to: [handler]) ?? .safe(change, because: "no node in this design calls it")
         changes.append(DesignChange(old[one].name, remark, at: .handler(handler), inOld: true))
         continue
       }
@@ -53,7 +56,10 @@ extension DesignDiff {
     }
     for handler in new[other].handlers where new.channels(of: handler).isEmpty {
       guard let name = new[handler].name, !old[one].handlers.contains(where: { old[$0].name == name }) else { continue }
-      changes.append(DesignChange(new[other].name, .unused("handles `\(name)` now"), at: .handler(handler)))
+      let change = "handles `\(name)` now"
+      let remark: Remark =
+        new[handler].isRepair ? .risky(change, because: "it runs beside the work that it repairs") : .unused(change)
+      changes.append(DesignChange(new[other].name, remark, at: .handler(handler)))
     }
     return changes
   }

@@ -1,8 +1,36 @@
+import DesignRules
+import GraphFile
 import Primitives
 import ProgressGraph
 
 /// Compares the row accesses of steps and the locks of nodes.
 extension DesignDiff {
+  /// Compares the declarations under `rows`. A state that is gone may still be stored.
+  func rowChanges() -> [DesignChange] {
+    new.rows.flatMap { row -> [DesignChange] in
+      let name = new[row.name]
+      guard let before = old.rows.first(where: { old[$0.name] == name }) else {
+        return [DesignChange(name, .unused("is a new declared row"), at: .path(["rows", name]))]
+      }
+      let gone = before.states.filter { !row.states.contains($0) }.map { "`\($0)`" }
+      let added = row.states.filter { !before.states.contains($0) }.map { "`\($0)`" }
+      let settings: Settings = [
+        "states": gone.isEmpty
+          ? nil : .breaking("no longer has the state \(listed(gone))", because: "stored rows may still be in it"),
+        "states": added.isEmpty
+          ? nil : .risky("has the new state \(listed(added))", because: "instances that are not updated do not know it")
+          ,
+      ]
+      return settings.completed(from: old.settings(of: before), to: new.settings(of: row))
+        .changes(of: name) { .path(["rows", name] + [$0].compactMap(\.self)) }
+    }
+      + old.rows.map { old[$0.name] }.filter { name in !new.rows.contains { new[$0.name] == name } }.map { name in
+        DesignChange(
+          name, .risky("is no longer a declared row", because: "its state is neither shared nor checked"),
+          at: .path(["rows", name]), inOld: true)
+      }
+  }
+
   /// Compares how two versions of a step access a row. Steps in `found`, `missing` and `else` are compared separately.
   func rowSettings(of one: StepID, _ other: StepID) -> Settings {
     let (before, after, label) = (old[one].row, new[other].row, new[other].label)
@@ -17,7 +45,7 @@ extension DesignDiff {
           "writes `\(label)` only if what it read is unchanged", because: "no update is lost", by: "HW212"),
         off: .risky(
           "writes `\(label)` without a condition", because: "it can overwrite what it has not read", by: "HW212")),
-      "else": conditions != (true, true)
+      "else": before?.isGuarded != true || after?.isGuarded != true
         ? nil
         : .flip(
           from: before?.otherwise != nil, to: after?.otherwise != nil, on: goesOn,

@@ -10,6 +10,7 @@ extension DesignDiff {
     let change = "no longer has the step `\(old.phrase(of: step))`"
     if let parent = old[step].parent, old[parent].undo == step { return nil }
     switch old[step].verb {
+    case .write where old[step].isTransition: return .risky(change, because: "the row keeps its earlier state")
     case .effect(let name, _), .write(let name, _, _):
       return makes(new, old[name]) ? .risky(change, because: "the effect now happens only elsewhere") : nil
     case .send(let send): return silence(change, on: send.channel)
@@ -44,6 +45,8 @@ extension DesignDiff {
     let change = "has the new step `\(new.phrase(of: step))`"
     if let parent = new[step].parent, new[parent].undo == step { return nil }
     switch new[step].verb {
+    case .write where new[step].isTransition:
+      return .risky(change, because: "other steps find the row in another state")
     case .effect(let name, _), .write(let name, _, _):
       return makes(old, new[name])
         ? .risky(change, because: "another step has the same effect, so it can happen twice") : nil

@@ -36,7 +36,8 @@ extension DesignDiff {
   private func likeness(of step: StepID, in index: GraphIndex) -> [[String?]] {
     let graph = index.graph
     let phrase = graph.phrase(of: step)
-    let said = [phrase, graph[step].verb.event.map { graph[$0] }]
+    let target = graph.settings(of: step).first { $0.key == "to" }?.value
+    let said = [phrase, graph[step].verb.event.map { graph[$0] } ?? target]
     let heard = said + [index[step].event.map { graph[$0] }]
     let placed = heard + graph.conditions(of: step)
     return [placed + [graph[step].verb.key.map { graph[$0] }], placed, heard, said, [phrase]]

@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -6,48 +7,37 @@ import ProgressGraph
 extension Graph {
   /// Verb and object as the file has them: `effect: charge`, `call: hotel.book`.
   func phrase(of step: StepID) -> String {
-    switch self[step].verb {
-    case .compute: "compute: \(self[step].label)"
-    case .call(let call):
-      "call: " + ([self[call.target].name] + [self[call.handler].name].compactMap(\.self)).joined(separator: ".")
-    case .send(let send): "send: \(self[send.channel].name)"
-    case .publish(let publish): "publish: \(self[publish.channel].name)"
-    case .write(let name, _, _): "write: \(self[name])"
-    case .read(let name, _, _): "read: \(self[name])"
-    case .effect(let name, _): "effect: \(self[name])"
-    case .transaction: "tx"
-    case .checkpoint: "checkpoint"
-    case .wait(let wait):
-      switch wait.subject {
-      case .duration: "wait"
-      case .signal(let name): "wait: \(self[name])"
+    let object: String? =
+      switch self[step].verb {
+      case .compute: self[step].label
+      case .call(let call):
+        ([self[call.target].name] + [self[call.handler].name].compactMap(\.self)).joined(separator: ".")
+      case .send(let send): self[send.channel].name
+      case .publish(let publish): self[publish.channel].name
+      case .write(let name, _, _), .read(let name, _, _), .effect(let name, _), .signal(let name, _): self[name]
+      case .wait(let wait): if case .signal(let name) = wait.subject { self[name] } else { nil }
+      case .transaction, .checkpoint, .choose, .parallel, .each, .reply, .fail, .stop: nil
       }
-    case .choose: "choose"
-    case .parallel: "parallel"
-    case .each: "each"
-    case .signal(let name, _): "signal: \(self[name])"
-    case .reply: "reply"
-    case .fail: "fail"
-    case .stop: "stop"
-    }
+    return self[step].keyword + (object.map { ": \($0)" } ?? "")
   }
 
   /// The name of a write or an effect; nil for every other step.
-  func effect(of step: StepID) -> String? { self[step].verb.ownEffect.map { self[$0] } }
+  func effect(of step: StepID) -> String? { self[step].effect.map { self[$0] } }
 
-  /// Everything that decides whether, and how often, a step of a run is done: `refund`, `else`, `each 3`.
+  /// Everything that decides whether, and how often, a step of a run is done: `refund`, `else`, `each`.
   func conditions(of step: StepID) -> [String] {
     guard let parent = self[step].parent else { return [] }
     let around = conditions(of: parent)
     if self[parent].undo == step { return around + ["undo"] }
     switch self[parent].verb {
     case .choose(let choose): return around + choose.branches.filter { $0.steps.contains(step) }.map(\.name)
-    case .each(let count, _, _): return around + ["each \(count)"]
+    case .each: return around + ["each"]
     case .wait: return around + ["else"]
     case .call(let call):
       return around + call.fallbacks.filter { $0.steps.contains(step) }.map { $0.error.map(word(for:)) ?? "on_error" }
     case .read(let name, _, _):
-      return around + ["\(self[parent].row?.found.contains(step) == true ? "found" : "missing") \(self[name])"]
+      let branch = self[parent].row?.branches.firstIndex { $0.contains(step) } ?? 0
+      return around + ["\(self.name(ofBranch: branch, of: parent)) \(self[name])"]
     case .write(let name, _, _): return around + ["refused \(self[name])"]
     case .parallel, .transaction, .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop:
       return around

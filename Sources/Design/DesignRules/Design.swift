@@ -80,7 +80,7 @@ struct Design: Sendable {
 
   /// The names that an expectation, a waiver or a run can call the step's effect by; nil for a step without one.
   func effectName(of step: StepID) -> String? {
-    graph[step].verb.ownEffect.map { graph[$0] } ?? graph[step].verb.output.map { graph[$0].name }
+    graph[step].effect.map { graph[$0] } ?? graph[step].verb.output.map { graph[$0].name }
   }
 
   /// True for an effect, a message or a call: skipping it loses something.

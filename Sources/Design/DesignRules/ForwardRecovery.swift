@@ -37,7 +37,7 @@ extension Design {
         switch trigger {
         case .channel(let channel): isRedriven(Consumption(of: channel, by: handler, in: graph))
         case .rpc: graph.startsEverywhere || graph.workflow.start != graph[handler].node
-        case .every, .cron, .start: false
+        case .every, .cron, .start, .boot, .scan: false
         }
       }
   }
@@ -54,7 +54,8 @@ extension Design {
   private func canLeaveWorkUndone(_ step: StepID) -> Bool {
     if node(of: step).work == .durable, graph.canGiveUp(at: step) { return true }
     if graph[step].undo != nil { return true }
-    if let access = graph[step].row, access.isConditional || !access.branches.allSatisfy(\.isEmpty) { return true }
+    if let access = graph[step].row, access.isGuarded || !access.branches.allSatisfy(\.isEmpty) { return true }
+    if graph[step].verb.isUnconfirmed { return true }
     return switch graph[step].verb {
     case .call(let call): !call.isAwaited || call.onError != .fail || !call.catches.isEmpty
     case .fail, .stop, .choose, .wait, .reply, .parallel, .each: true

@@ -30,7 +30,7 @@ extension Design {
     let asked = index.forwardSteps(of: callee).prefix { id in
       if case .wait(let wait) = graph[id].verb, case .signal = wait.subject { false } else { true }
     }
-    return asked.filter { graph[$0].verb.ownEffect != nil }
+    return asked.filter { graph[$0].effect != nil }
   }
 
   /// True if a handler that cancels `effect` is triggered by a channel or called by a step of `saga`.

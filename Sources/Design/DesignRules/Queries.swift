@@ -7,7 +7,7 @@ extension Trigger {
   var isInMemory: Bool {
     switch self {
     case .cron: true
-    case .rpc, .channel, .every, .start: false
+    case .rpc, .channel, .every, .start, .boot, .scan: false
     }
   }
 }

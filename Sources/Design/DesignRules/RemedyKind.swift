@@ -20,18 +20,25 @@ public struct RemedyKind: Hashable, Sendable {
   /// What the remedy achieves, as an imperative phrase for use in advice.
   public let purpose: String
   public let scope: Scope
+  /// What the model assumes of the remedy, and its obvious SQL lacks.
+  public let needs: String?
 
-  init(_ name: String, _ title: String, to purpose: String, _ scope: Scope = .setting) {
-    (self.name, self.title, self.purpose, self.scope) = (name, title, purpose, scope)
+  init(_ name: String, _ title: String, to purpose: String, _ scope: Scope = .setting, needs: String? = nil) {
+    (self.name, self.title, self.purpose, self.scope, self.needs) = (name, title, purpose, scope, needs)
   }
+
+  private static let inbox =
+    "an inbox row: the same commit inserts the request's id under a unique index, and every retry repeats that id"
 
   public static let key = Self("key", "a `key`", to: "make repeats harmless")
   public static let providerKeys = Self(
     "providerKeys", "a provider that accepts idempotency keys", to: "use a provider that accepts idempotency keys")
   public static let idempotent = Self("idempotent", "`work: idempotent`", to: "make repeats harmless", .structure)
-  public static let transaction = Self("transaction", "one `tx`", to: "commit the steps together", .design)
+  public static let transaction = Self(
+    "transaction", "one `tx`", to: "commit the steps together", .design, needs: inbox)
   public static let transactional = Self(
-    "transactional", "`work: transactional`", to: "commit all writes at once, with an outbox for messages", .structure)
+    "transactional", "`work: transactional`", to: "commit all writes at once, with an outbox for messages", .structure,
+    needs: inbox)
   public static let durable = Self("durable", "`work: durable`", to: "resume the work where it stopped", .structure)
   public static let retry = Self("retry", "retries", to: "retry until the fault is over")
   public static let fewerRetries = Self("fewerRetries", "fewer retries", to: "limit the retries")
@@ -61,8 +68,21 @@ public struct RemedyKind: Hashable, Sendable {
   public static let freshness = Self("freshness", "more frequent commits", to: "refresh the table more often")
   public static let contract = Self("contract", "a compatible `schema`", to: "version the events")
   public static let limit = Self("limit", "limits that fit the load", to: "relieve the overload")
-  public static let conditionalWrite = Self("conditionalWrite", "a conditional write", to: "make the write conditional")
-  public static let lock = Self("lock", "a lock on the row's field", to: "lock the row from the read to the write")
+  public static let transition = Self(
+    "transition", "a guarded transition", to: "write the state only from the states that precede it", .design,
+    needs: "the states in the WHERE clause and a test of the row count, or for an insert a unique index")
+  public static let sweep = Self(
+    "sweep", "a sweep", to: "queue the work of old rows again", .structure)
+  public static let conditionalWrite = Self(
+    "conditionalWrite", "a conditional write", to: "make the write conditional",
+    needs: "a version in the WHERE clause, or a unique index if the row is missing. Both guard only the written row: "
+      + "a decision that rests on another row needs `isolation: serializable`")
+  public static let isolation = Self(
+    "isolation", "`isolation: serializable`", to: "let the database abort one of the two transactions", .design,
+    needs: "that level in every transaction on these rows, and a retry after a serialization failure")
+  public static let lock = Self(
+    "lock", "a lock on the row's field", to: "lock the row from the read to the write",
+    needs: "an existing row to lock, since FOR UPDATE locks no missing one, or an advisory lock before the first read")
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
   public static let pinned = Self("pinned", "`pinned: true`", to: "let open runs keep the code that they began with")

@@ -12,6 +12,8 @@ enum Repetition: Equatable, Sendable {
   case rerun(StepID)
   /// Every instance has its own `cron` timer.
   case timerInEachInstance
+  /// A scan selects a row for as long as it matches.
+  case scan(StepID)
 }
 
 extension Design {
@@ -38,6 +40,7 @@ extension Design {
     where Consumption(of: channel, by: handler, in: graph).canRunTwice {
       return .delivery(channel)
     }
+    if let scan = graph.scan(of: handler) { return .scan(scan) }
     let (node, callers) = (node(of: handler), index.callers(of: handler))
     if node.instances > 1, node.work != .durable, graph[handler].triggers.contains(where: \.isInMemory) {
       return .timerInEachInstance
@@ -78,6 +81,8 @@ extension Design {
         .step(step, key: "retry"), "`\(node(of: step).name)` retries after \(causeOfRetry(step))")
     case .rerun(let step):
       return Finding.Related(.step(step), "`\(node(of: step).name)` can run again and repeat this call")
+    case .scan(let step):
+      return Finding.Related(.step(step), "the next scan selects the row again, unless its state has changed")
     case .timerInEachInstance:
       let node = graph[handler].node
       return Finding.Related(.node(node, key: "instances"), "the timer fires in each instance of `\(graph[node].name)`")
@@ -111,7 +116,7 @@ extension Design {
   /// The writes and effects of a handler that only the id of its trigger protects.
   func effectsKnownByID(in handler: HandlerID) -> [StepID] {
     index.steps(of: handler).filter {
-      graph[$0].verb.ownEffect != nil && graph[$0].verb.identity == nil && isRecognised($0) && guards[$0] == nil
+      graph[$0].effect != nil && graph[$0].verb.identity == nil && isRecognised($0) && guards[$0] == nil
         && !onlySetsRow($0)
     }
   }
@@ -120,6 +125,7 @@ extension Design {
   /// counts its writes.
   private func onlySetsRow(_ step: StepID) -> Bool {
     guard graph[step].writesRow, let name = graph[step].rowName else { return false }
+    if let change = graph[step].row?.change { return if case .add = change { false } else { true } }
     let expected = graph.expectations
     return !(expected.once + expected.atMostOnce).contains(name) && !expected.never.contains(.dup)
       && !index.steps(of: graph[step].handler).contains { graph[$0].readsRow && guards.isSameRow($0, step) }

@@ -18,16 +18,19 @@ extension Design {
     let rewrites = guards.rewrites(in: handler)
     return rewrites.compactMap { read, write in
       guard let access = graph[write].row, canBothRun(read, write) else { return nil }
+      let isSafe = guards.isIsolated(read, write) || access.declared != nil && access.isAtomic
       let claims = rewrites.filter { graph[$0.read].row?.field == access.field }
       // True if the step is safe from the race: it follows a conditional write, which only the first attempt gets past.
       func isClaimed(_ step: StepID) -> Bool {
-        claims.contains { guards.isGuarded(step, by: $0.read) && guards.isGated(step, by: $0.write) }
+        claims.contains {
+          (guards.isClaim($0.write) || guards.isGuarded(step, by: $0.read)) && guards.isGated(step, by: $0.write)
+        }
       }
       let effects = index.forwardSteps(of: handler).filter { step in
         guard case .effect(_, key: nil) = graph[step].verb else { return false }
         return guards.isGuarded(step, by: read) && canBothRun(step, write) && !isClaimed(step)
       }
-      let isLost = !isTested(write) && !isClaimed(write)
+      let isLost = !isSafe && !isTested(write) && !isClaimed(write)
       guard isLost || access.isConditional && !effects.isEmpty, told.insert(graph[write].rowName).inserted else {
         return nil
       }
@@ -35,10 +38,12 @@ extension Design {
     }
   }
 
-  /// True if the write, or another in its transaction, is conditional. Such a condition covers all rows that were read.
+  /// True if the write, or another in its transaction, is conditional. Without an `isolation`, such a
+  /// condition covers all rows that were read.
   private func isTested(_ write: StepID) -> Bool {
     index.steps(of: graph[write].handler).contains { step in
       guard let access = graph[step].row, access.isConditional else { return false }
+      guard graph.isolation(around: step) == nil || guards.isSameRow(step, write) else { return false }
       return step == write
         || guards.commitTogether(step, write) && (access.otherwise == nil || guards.isGated(write, by: step))
     }

@@ -19,8 +19,10 @@ extension Graph {
 
   package func settings(of reader: Reader) -> [Setting] { DeliveryTables.reader.settings(of: reader, in: self) }
 
+  package func settings(of row: DeclaredRow) -> [Setting] { RowTables.declaration.settings(of: row, in: self) }
+
   package func settings(of step: StepID) -> [Setting] {
-    guard let table = StepTables.steps.table(self[step].verb.keyword) else {
+    guard let table = StepTables.steps.table(self[step].keyword) else {
       preconditionFailure("each verb has a table")
     }
     let common = table.settings(of: self[step], in: self)
@@ -36,16 +38,16 @@ extension Graph {
   }
 }
 
-extension Verb {
+extension Step {
   /// The key that makes a step of this kind.
   package var keyword: String {
-    switch self {
+    switch verb {
     case .compute: "compute"
     case .call: "call"
     case .send: "send"
     case .publish: "publish"
     case .write: "write"
-    case .read: "read"
+    case .read: isScan ? "scan" : "read"
     case .effect: "effect"
     case .transaction: "tx"
     case .checkpoint: "checkpoint"

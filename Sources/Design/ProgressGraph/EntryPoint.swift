@@ -28,7 +28,8 @@ extension Graph {
   /// The handler that a trigger of the load starts at this node.
   public func startHandler(of node: NodeID) -> HandlerID? {
     if node == workflow.start, let handler = workflow.loadHandler { return handler }
-    return self[node].handlers.first { self[$0].triggers.contains(.start) } ?? self[node].handlers.first
+    return self[node].handlers.first { self[$0].triggers.contains(.start) }
+      ?? self[node].handlers.first { !self[$0].isRepair }
   }
 
   /// Nil for a timer's firing, and for a trigger of a load without `starts`.

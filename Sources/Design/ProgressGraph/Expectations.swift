@@ -12,6 +12,7 @@ public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
   case partial = "PARTIAL"
   case saga = "SAGA"
   case stale = "STALE"
+  case state = "STATE"
   case stuck = "STUCK"
 
   public static func < (left: AnomalyCode, right: AnomalyCode) -> Bool { left.rawValue < right.rawValue }
@@ -34,6 +35,8 @@ public struct Expectations: Equatable, Sendable {
   public var ordered: [Ordering] = []
   /// Pairs of names, or of branches, that never both happen.
   public var exclusive: [[NameID]] = []
+  public var ends: [Ending] = []
+  public var implies: [Implication] = []
   public var answers: [Answers] = []
   public var drains: [Drains] = []
   public var never: [AnomalyCode] = []

@@ -19,6 +19,8 @@ public struct Graph: Equatable, Sendable {
   public var steps: [Step] = []
   /// Indexed by `NameID`; no name twice.
   public var names: [String] = []
+  /// Those under `rows`, in the order of the file.
+  public var rows: [DeclaredRow] = []
   public var workflow = Workflow()
   public var expectations = Expectations()
   public var scenarios: [Scenario] = []

@@ -135,19 +135,20 @@ public final class GraphIndex: Sendable {
       case .channel(let channel):
         !publishers(to: channel).isEmpty
           || ([channel] + graph[channel].subscriptions).contains { !channels(parkingIn: $0).isEmpty }
-      case .every, .cron, .start: true
+      case .every, .cron, .start, .boot, .scan: true
       }
     }
   }
 
   // MARK: Paths and cycles
 
-  /// The graph of calls and messages made by the steps for which `counts` is true. Its `Components` are the cycles.
+  /// The calls, messages and scans of the steps for which `counts` is true. Its `Components` are the cycles.
   ///
   /// Vertices are the handlers, then the channels, so a topic with 100 publishers and 100 consumers needs 200 arcs
   /// instead of 10,000.
   public func flow(through counts: (StepID) -> Bool = { _ in true }) -> Arcs {
-    var pairs = graph.stepIDs.filter(counts).compactMap { id in vertex(after: id).map { (graph[id].handler.index, $0) }
+    var pairs = graph.stepIDs.filter(counts).compactMap { id in
+      (vertex(after: id) ?? graph[id].row?.visit?.index).map { (graph[id].handler.index, $0) }
     }
     for channel in graph.channelIDs {
       let next = consumers(of: channel).map(\.index) + subscribers(of: channel).map(vertex(of:))

@@ -6,6 +6,7 @@ extension Graph {
   public var keyFields: [NameID] {
     var fields = channels.map(\.key) + nodes.map(\.serial)
     for step in steps { fields += [step.verb.key, step.verb.version, step.row?.field] }
+    fields += rows.map { $0.field }
     fields += expectations.ordered.map { $0.field } + expectations.oncePerValue.map { $0.field }
     return fields.compactMap { $0 }.filter { !isFresh($0) }.withoutRepeats
   }

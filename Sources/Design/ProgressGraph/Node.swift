@@ -141,11 +141,22 @@ public enum Trigger: Hashable, Sendable {
   case cron(SimDuration)
   /// The scenario's load: a client, or the node the workflow starts at.
   case start
+  /// The restart of an instance.
+  case boot
+  /// A row that a `scan` has selected. The loader makes a handler of the steps of each scan.
+  case scan
 
   public var isTimer: Bool {
     switch self {
     case .every, .cron: true
-    case .rpc, .channel, .start: false
+    case .rpc, .channel, .start, .boot, .scan: false
+    }
+  }
+
+  public var period: SimDuration? {
+    switch self {
+    case .every(let period), .cron(let period): period
+    case .rpc, .channel, .start, .boot, .scan: nil
     }
   }
 }
@@ -162,6 +173,12 @@ public struct Handler: Equatable, Sendable {
   public var readers: [Reader] = []
 
   public var isFiredByTimer: Bool { triggers.contains(where: \.isTimer) }
+
+  /// True if it has the steps of a `scan`.
+  public var isVisit: Bool { triggers.first == .scan }
+
+  /// True if only a scan or a restart starts it, so that it is off the main path.
+  public var isRepair: Bool { !triggers.isEmpty && triggers.allSatisfy { $0 == .scan || $0 == .boot } }
 
   /// The channels whose records start it.
   public var channels: [ChannelID] {

@@ -67,6 +67,7 @@ public enum FaultKind: Hashable, Sendable {
 
   /// A hold breaks nothing: it only picks one of the orders that latencies can lead to.
   public var isHold: Bool { if case .hold = self { true } else { false } }
+  public var isPoison: Bool { if case .poison = self { true } else { false } }
 }
 
 /// What becomes of the writes that a crash finds not yet synced, and of the disk.

@@ -22,6 +22,8 @@ public struct Step: Equatable, Sendable {
   public var isRecorded = true
   /// Of a `read` or a `write` with `row`.
   public var row: RowAccess?
+  /// Of a `tx` that states it.
+  public var isolation: Isolation?
 
   public init(
     handler: HandlerID, parent: StepID?, label: String, verb: Verb, when: NameID? = nil, undo: StepID? = nil
@@ -126,6 +128,8 @@ public struct Send: Hashable, Sendable {
   public var delay: SimDuration
   /// The name that the consumer's reply completes a `wait` for.
   public var replyTo: NameID?
+  /// False: nobody waits for the broker's confirmation, so a lost message is not sent again.
+  public var isAwaited = true
   public init(channel: ChannelID, key: NameID?, delay: SimDuration, replyTo: NameID?) {
     self.channel = channel
     self.key = key
@@ -140,6 +144,9 @@ public struct Publish: Hashable, Sendable {
   /// The step's own ordering key, else the channel's; nil spreads the records round robin.
   public var key: NameID?
   public var event: NameID?
+  /// As `Send.isAwaited`.
+  public var isAwaited = true
+
   public init(channel: ChannelID, key: NameID?, event: NameID?) {
     self.channel = channel
     self.key = key

@@ -22,6 +22,12 @@ extension Verb {
     }
   }
 
+  /// True for a `send` or `publish` with `await: false`.
+  public var isUnconfirmed: Bool {
+    if case .send(let send) = self { return !send.isAwaited }
+    return if case .publish(let publish) = self { !publish.isAwaited } else { false }
+  }
+
   /// The event that the step publishes.
   public var event: NameID? {
     if case .publish(let publish) = self { publish.event } else { nil }

@@ -5,8 +5,8 @@ public import ProgressGraph
 /// A graph laid out on machines: who is where, and each handler's program.
 ///
 /// Machines are numbered nodes first (a node's machine has the node's number), then brokers in the order of the
-/// channels, then the engine, then the further instances of nodes, then the machines of every log. One deployment is
-/// shared by all machines of a cluster and never changes.
+/// channels, then the engine, then the further instances of nodes, then the machines of every log, and last the
+/// database of the declared rows. One deployment is shared by all machines of a cluster and never changes.
 public final class Deployment: Sendable {
   /// The graph with what running it implies: names for implied effects of externals, and the engine as a channel.
   public let graph: Graph
@@ -33,6 +33,11 @@ public final class Deployment: Sendable {
   /// True where some `on_error` goes by the text of a `fail`.
   let catchesByName: Bool
   public let hasRows: Bool
+  /// True if a node scans, or has an `on boot` handler.
+  let hasRepairs: Bool
+  public let sharedRows: SharedRows
+  /// Nil for a design without `rows`.
+  public let database: MachineID?
   /// Indexed by `NodeID`.
   private let instances: [[MachineID]]
   public let rows: DesignRows
@@ -117,6 +122,9 @@ public final class Deployment: Sendable {
       return call.catches.contains { if case .named = $0.error { true } else { false } }
     }
     hasRows = graph.hasRows
+    hasRepairs = rows.nodes.contains(where: \.repairsWork)
+    sharedRows = SharedRows(index, machines: instances)
+    database = graph.rows.isEmpty ? nil : MachineID(placements.reduce(next) { $0 + $1.replicas.count })
     isShared = Array(repeating: false, count: graph.names.count)
     self.graph = graph
   }
@@ -137,6 +145,7 @@ public final class Deployment: Sendable {
     placementsByOwner = other.placementsByOwner
     (subscribers, catchesByName) = (other.subscribers, other.catchesByName)
     (instances, rows, hasRows) = (other.instances, other.rows, other.hasRows)
+    (hasRepairs, sharedRows, database) = (other.hasRepairs, other.sharedRows, other.database)
     var isShared = other.isShared
     for field in fields where field.index < isShared.count { isShared[field.index] = true }
     self.isShared = isShared
@@ -177,7 +186,7 @@ public final class Deployment: Sendable {
 
   /// The log that a machine belongs to, by binary search; nil for nodes and brokers.
   public func placement(at machine: MachineID) -> LogPlacement? {
-    guard (firstReplica..<machineCount).contains(machine.index) else { return nil }
+    guard (firstReplica..<machineCount).contains(machine.index), machine != database else { return nil }
     var (low, high) = (0, placements.count)
     while high - low > 1 {
       let middle = (low + high) / 2
@@ -244,7 +253,7 @@ public final class Deployment: Sendable {
   }
 
   /// How many machines there are.
-  public var machineCount: Int { placements.last.flatMap { $0.replicas.last.map { $0.index + 1 } } ?? firstReplica }
+  public var machineCount: Int { (database ?? placements.last?.replicas.last).map { $0.index + 1 } ?? firstReplica }
 
   /// How people call a machine: `shop`, `mailer/2`, `orders/broker`, `orders/log/2`, `order/journal/1`.
   public func name(of machine: MachineID) -> String {
@@ -257,7 +266,7 @@ public final class Deployment: Sendable {
       case .table: return name(of: placement.owner)
       }
     }
-    return "machine \(machine.raw)"
+    return machine == database ? "database" : "machine \(machine.raw)"
   }
 
   /// `orders`, `pay/journal`, `stock/snapshots`.

@@ -23,11 +23,15 @@ public struct DesignRows: Sendable {
   let isFresh: [Bool]
 
   init(_ graph: Graph, consumers: [[NodeID]], impliedEffects: [HandlerID: NameID]) {
-    steps = graph.stepIDs.map { StepRow($0, in: graph) }
+    let locked = Set(graph.stepIDs.compactMap { RowStep.lockedRow(at: $0, in: graph) })
+    steps = graph.stepIDs.map { StepRow($0, in: graph, locked: locked) }
+    let scanning = Set(graph.steps.filter(\.isScan).map(\.handler))
     retries = graph.stepIDs.map { RetryRow($0, in: graph) }
     handlers = graph.handlerIDs.map { handler in
       let isTimed = graph[graph[handler].node].attemptKeeper == .server && !graph.stepsWithLatency(in: handler).isEmpty
-      return HandlerRow(impliedEffect: impliedEffects[handler], hasLatencyInSteps: isTimed)
+      return HandlerRow(
+        impliedEffect: impliedEffects[handler], hasLatencyInSteps: isTimed,
+        leavesLockToVisits: scanning.contains(handler) || graph[handler].triggers.contains(.boot))
     }
     nodes = graph.nodeIDs.map { NodeRow($0, in: graph) }
     channels = graph.channels.map { ChannelRow(hold: $0.hold, sendMemory: $0.sendMemory, isOrdered: $0.isOrdered) }
@@ -49,26 +53,58 @@ public struct StepRow: Sendable {
   public let computeTime: SimDuration
   public let sendDelay: SimDuration
   public let waitLimit: SimDuration?
-  /// How often one unit or strand can come to the step.
+  /// How often one unit or strand can come to a wait or a delayed send; 1 for other steps.
   public let mostExecutions: Int
   let undo: StepID?
   let isRecorded: Bool
   let isWait: Bool
+  let isUnconfirmed: Bool
   /// The database row that the step reads or writes.
-  public let row: (name: NameID, field: NameID, isRead: Bool, isConditional: Bool)?
+  public let row: RowStep?
 
-  init(_ id: StepID, in graph: Graph) {
+  init(_ id: StepID, in graph: Graph, locked: Set<[Int]>) {
     let step = graph[id]
     call = if case .call(let call) = step.verb { CallRow(call) } else { nil }
     serverTimeout = graph.serverTimeout(of: id)
     computeTime = if case .compute(let takes) = step.verb { takes.typical } else { .zero }
     sendDelay = if case .send(let send) = step.verb { send.delay } else { .zero }
     waitLimit = if case .wait(let wait) = step.verb { wait.limit } else { nil }
-    mostExecutions = graph.mostExecutions(of: id, countsStrands: false)
+    mostExecutions = waitLimit != nil || sendDelay > .zero ? graph.mostExecutions(of: id, countsStrands: false) : 1
+    isUnconfirmed = step.verb.isUnconfirmed
     undo = step.undo
-    row = step.row.flatMap { access in step.rowName.map { ($0, access.field, step.readsRow, access.isConditional) } }
+    row = RowStep(step, in: graph, locked: locked)
     isRecorded = step.isRecorded
     isWait = if case .wait = step.verb { true } else { false }
+  }
+}
+
+/// The access of a step to a database row.
+public struct RowStep: Sendable {
+  public let name: NameID
+  public let field: NameID
+  @NarrowPosition public private(set) var declared: Int?
+  let initial: RowState
+  public let isRead: Bool
+  /// True with `if: unchanged`.
+  public let isConditional: Bool
+  /// True if every write locks the row, as in a database. In a row that no `rows`, `isolation` or `lock` concerns, only
+  /// conditional writes do.
+  let isLockedByWrites: Bool
+
+  fileprivate init?(_ step: Step, in graph: Graph, locked: Set<[Int]>) {
+    guard let access = step.row, let name = step.rowName else { return nil }
+    (self.name, field, isRead, isConditional) = (name, access.field, step.readsRow, access.isConditional)
+    initial = access.declared.map { graph.rows[$0].initial } ?? .missing
+    isLockedByWrites = access.declared != nil || locked.contains([graph[step.handler].node.index, name.index])
+    declared = access.declared
+  }
+
+  /// The node and the name of the step's row, if the step has a `lock` or an `isolation`.
+  fileprivate static func lockedRow(at id: StepID, in graph: Graph) -> [Int]? {
+    guard let name = graph[id].rowName, graph[id].row?.locks == true || graph.isolation(around: id) != nil else {
+      return nil
+    }
+    return [graph[graph[id].handler].node.index, name.index]
   }
 }
 
@@ -127,12 +163,17 @@ struct HandlerRow: Sendable {
   let impliedEffect: NameID?
   /// True if the attempts that a workflow server times spend the node's latency.
   let hasLatencyInSteps: Bool
+  /// True for a handler that scans or runs at boot. Under the lock of `serial`, a snapshot could never be stale.
+  let leavesLockToVisits: Bool
 }
 
 public struct NodeRow: Sendable {
   /// The node's typical latency.
   public let latency: SimDuration
   let startHandler: HandlerID?
+  let bootHandler: HandlerID?
+  /// True with a scan or an `on boot` handler.
+  let repairsWork: Bool
   /// The most units that one instance works on at once.
   let concurrency: Int
   let machineCount: Int
@@ -148,6 +189,8 @@ public struct NodeRow: Sendable {
     hasAdmissionLimit = graph[id].admission.maxWaiting != nil || graph[id].admission.maxWait != nil || rate != nil
     latency = graph[id].latency.typical
     startHandler = graph.startHandler(of: id)
+    bootHandler = graph[id].handlers.first { graph[$0].triggers.contains(.boot) }
+    repairsWork = bootHandler != nil || graph[id].handlers.contains { graph[$0].isVisit }
     machineCount = graph[id].machineCount
     holdsNoThread = graph[id].holdsNoThread
     concurrency = graph[id].handlers.flatMap { graph[$0].readers }.compactMap(\.concurrency)

@@ -7,7 +7,7 @@ extension LabMachine {
 extension NodeMachine {
   fileprivate var brokenInvariant: String? {
     guard units.isConsistent else { return "the unit table agrees with its units" }
-    guard units.count - strandCount <= capacity else { return "a node works on no more units than its capacity" }
+    guard units.slotCount <= capacity else { return "a node works on no more units than its capacity" }
     guard !units.contains(where: { ($0.phase == .joining) != ($0.fork != nil) }) else {
       return "a unit has a fork exactly while it is joining"
     }

@@ -16,6 +16,9 @@ extension LabMachine {
     } ideal: {
       guard case .node(.log(let message)) = message else { misrouted() }
       return .message(message, from: sender)
+    } database: {
+      guard case .node(.instant(.database(let notice))) = message else { misrouted() }
+      $0.receive(notice, from: sender, into: &$1)
     }
   }
 
@@ -30,6 +33,8 @@ extension LabMachine {
       if case .replica(let timer) = timer { .timer(timer) } else { misrouted() }
     } ideal: {
       if case .ideal(let timer) = timer { .timer(timer) } else { misrouted() }
+    } database: {
+      if case .node(.rowAge(let key)) = timer { $0.age(key, into: &$1) } else { misrouted() }
     }
   }
 
@@ -42,7 +47,8 @@ extension LabMachine {
     case .start(let incarnation):
       dispatch(
         into: &out, node: { $0.start(incarnation, into: &$1) }, broker: { $0.restart(incarnation, into: &$1) },
-        replica: { .start(incarnation: incarnation) }, ideal: { .start(incarnation: incarnation) })
+        replica: { .start(incarnation: incarnation) }, ideal: { .start(incarnation: incarnation) },
+        database: { _, _ in })
     case .invoke(let operation):
       dispatch(into: &out, node: { $0.invoke(operation, into: &$1) }, broker: { $0.invoke(operation, into: &$1) })
     case .persisted(.replica(let write)): dispatch(into: &out, replica: { .persisted(write) })
@@ -56,7 +62,8 @@ extension LabMachine {
   private mutating func dispatch(
     into out: inout LabOutbox, node: (NodeMachine, inout LabOutbox) -> Void = { _, _ in misrouted() },
     broker: (BrokerMachine, inout LabOutbox) -> Void = { _, _ in misrouted() },
-    replica: () -> Input<Replica> = { misrouted() }, ideal: () -> Input<IdealMachine<Record>> = { misrouted() }
+    replica: () -> Input<Replica> = { misrouted() }, ideal: () -> Input<IdealMachine<Record>> = { misrouted() },
+    database: (inout DatabaseMachine, inout LabOutbox) -> Void = { _, _ in misrouted() }
   ) {
     // Consumed, so that the machine's state stays uniquely referenced.
     switch consume self {
@@ -72,6 +79,9 @@ extension LabMachine {
     case .ideal(var machine):
       machine.wrappedValue.step(ideal(), convertingInto: &out)
       self = .ideal(machine)
+    case .database(var machine):
+      database(&machine.wrappedValue, &out)
+      self = .database(machine)
     }
   }
 }

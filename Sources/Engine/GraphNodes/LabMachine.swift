@@ -12,10 +12,12 @@ public enum LabMachine: Equatable, Sendable {
   case broker(CopyOnWrite<BrokerMachine>)
   case replica(Replica)
   case ideal(Boxed<IdealMachine<Record>>)
+  case database(Boxed<DatabaseMachine>)
 
   public init(_ node: NodeMachine) { self = .node(CopyOnWrite(node)) }
   public init(_ ideal: IdealMachine<Record>) { self = .ideal(Boxed(wrappedValue: ideal)) }
   public init(_ broker: BrokerMachine) { self = .broker(CopyOnWrite(broker)) }
+  public init(_ database: DatabaseMachine) { self = .database(Boxed(wrappedValue: database)) }
 
   // For reading only: snapshots share these objects.
   public var node: NodeMachine? { if case .node(let node) = self { node.shared } else { nil } }
@@ -98,6 +100,7 @@ extension LabMachine: Machine {
     case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(previous: old.shared))
     case (.replica(let old), .replica(let store)): .replica(.restart(from: store, previous: old))
     case (.ideal(let old), .ideal(let store)): LabMachine(IdealMachine.restart(from: store, previous: old.wrappedValue))
+    case (.database, _): previous
     case (.node, _), (.broker, _), (.replica, _), (.ideal, _):
       preconditionFailure("a machine and its store are of one kind")
     }
@@ -154,10 +157,21 @@ extension LabMachine: Machine {
     return node.shared.claim(on: message?.forNode)
   }
 
+  public static func isShared(_ write: LabWrite) -> Bool {
+    if case .node(.rows(let write)) = write { write.isShared } else { false }
+  }
+
   public mutating func learn(_ write: LabWrite) {
-    guard case .node(var node) = consume self else { preconditionFailure("only nodes share a store") }
-    if case .node(let write) = write { node.update { $0.learn(write) } } else { misrouted() }
-    self = .node(node)
+    guard case .node(let write) = write else { misrouted() }
+    switch consume self {
+    case .node(var node):
+      node.update { $0.learn(write) }
+      self = .node(node)
+    case .database(var database):
+      if case .rows(let write) = write { database.wrappedValue.rows.absorb(write) }
+      self = .database(database)
+    case .broker, .replica, .ideal: preconditionFailure("only nodes and their database share a store")
+    }
   }
 
   public func catchUp(afterCrash: Bool) -> LabTimer? {
@@ -179,6 +193,7 @@ extension LabMachine: Machine {
 
   public func role(of timer: LabTimer) -> TimerRole {
     if case .node(let timer) = timer, case .node(let node) = self { return node.shared.role(of: timer) }
+    if case .database = self { return .deadline }
     // An ideal log's only timer is the latency of an append.
     if case .ideal = timer { return .delay }
     return if case .broker(let timer) = timer { timer.role } else { .housekeeping }
@@ -198,6 +213,8 @@ extension LabMachine: Machine {
     case .broker(let machine): machine.shared.feed(into: &fingerprinter)
     case .replica(let machine): machine.feed(into: &fingerprinter)
     case .ideal(let machine): machine.wrappedValue.feed(into: &fingerprinter)
+    // Its store has the same rows.
+    case .database: break
     }
   }
 }

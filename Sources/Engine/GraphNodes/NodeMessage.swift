@@ -71,6 +71,7 @@ public enum Notice: Equatable, Sendable {
   case disconnect(ChannelID, lease: UInt64)
   /// Under `ack: poll`: the position behind this record is committed, while its work goes on.
   case committed(lease: UInt64)
+  indirect case database(DatabaseNotice)
 }
 
 /// An RPC on the wire.

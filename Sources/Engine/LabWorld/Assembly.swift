@@ -22,7 +22,9 @@ extension Cluster where M == LabMachine {
       }
     }
     for placement in deployment.placements { machines += LabMachine.group(of: placement) }
-    self.init(machines, services: deployment.graph.nodeIDs.map(deployment.machines))
+    if deployment.database != nil { machines.append((LabMachine(DatabaseMachine(in: deployment)), .node(NodeStore()))) }
+    let sharers = deployment.database.map { deployment.sharedRows.users + [$0] } ?? []
+    self.init(machines, services: deployment.graph.nodeIDs.map(deployment.machines), sharers: sharers)
   }
 }
 

@@ -12,6 +12,8 @@ extension GraphReport {
   private static let mostRunsChecked = 2_000
   /// Nor is one whose runs add up to more actions: verifying a fix alone would take as long again.
   private static let mostActionsChecked = 400_000
+  /// Most edits of a design with declared rows or sweeps fail only in a race, and so cost a whole search each.
+  private static let mostActionsWithStates = 20_000
   /// A check with more failing findings than this gets no automatic fix: the search is quadratic in their number.
   private static let mostFindings = 12
   /// Bounds the number of edited designs times the square of their steps. Each one is parsed and linted, which in a
@@ -37,6 +39,8 @@ extension GraphReport {
     let typos = [DiagnosticCode.unknownNode, .unknownChannel].map(\.rawValue)
     guard let graph = loaded.graph, !diagnostics.contains(where: { typos.contains($0.code) }) else { return }
     guard graph.steps.count <= Self.mostSteps else { return }
+    let hasStates = !graph.rows.isEmpty || graph.hasRows && graph.handlers.contains(where: \.isFiredByTimer)
+    guard !hasStates || search?.actions ?? 0 <= Self.mostActionsWithStates else { return }
     // Estimate the cost of checking one candidate fix from the lengths of the scenarios and failing runs it repeats.
     let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
       $0 / Execution.stepsPerQuestion

@@ -14,7 +14,7 @@ extension RemedyKind {
 
   private static func against(_ anomaly: AnomalyCode) -> [RemedyKind] {
     switch anomaly {
-    case .diverge: [.recorded, .dedupWindow, .conditionalWrite, .lock, .durable]
+    case .diverge: [.recorded, .dedupWindow, .conditionalWrite, .lock, .isolation, .durable]
     case .dup: [.key, .providerKeys, .lease, .dedupWindow, .transaction, .conditionalWrite, .lock, .idempotent]
     case .lost: [.acknowledgement, .deadLetters, .retry, .retention, .reliable, .durable, .queue]
     case .ooo: [.version, .order]
@@ -23,8 +23,9 @@ extension RemedyKind {
     case .parked: [.lease, .deliveries]
     case .partial: [.retry, .transaction, .acknowledgement, .undo, .pinned, .transactional, .durable, .queue]
     case .saga: [.undo, .cancels, .retry, .deliveries, .dedupWindow, .durable]
-    case .stale: [.freshness, .conditionalWrite, .lock, .lockLease]
-    case .stuck: [.deadLetters, .lease, .timeouts, .fewerRetries, .lockLease, .pinned, .durable]
+    case .stale: [.freshness, .transition, .conditionalWrite, .lock, .lockLease, .isolation]
+    case .state: [.transition, .conditionalWrite, .transaction, .lock, .isolation]
+    case .stuck: [.transition, .sweep, .deadLetters, .lease, .timeouts, .fewerRetries, .lockLease, .pinned, .durable]
     }
   }
 }

@@ -17,6 +17,8 @@ public struct Advice: Equatable, Codable, Sendable {
     case poison(StepName)
     /// This step succeeded, a later step failed permanently, and this step has no `undo`.
     case noUndo(StepName)
+    /// A row stays in this state, and no scan selects it.
+    case noSweep(row: String, state: String)
     /// A non-durable caller gave up in an outage of this length, which is too long to bridge with retries.
     case longOutage(SimDuration)
     /// The search for edits used up its budget of simulator steps before it had tried every remedy.
@@ -32,7 +34,12 @@ public struct Advice: Equatable, Codable, Sendable {
     /// The edit as text: which keys to set to which values, on which node, channel or step.
     public var edit: String
 
-    public init(purpose: String, edit: String) { (self.purpose, self.edit) = (purpose, edit) }
+    /// What the remedy needs in SQL, if that is more than it seems.
+    public var needs: String?
+
+    public init(purpose: String, edit: String, needs: String? = nil) {
+      (self.purpose, self.edit, self.needs) = (purpose, edit, needs)
+    }
   }
 
   /// The suggested edits, to be applied together; empty if no edit helped.

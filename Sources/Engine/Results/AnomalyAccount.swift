@@ -33,6 +33,13 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var waits: [Wait] = []
   /// In a deadlock, the index of the entry in `waits` that the last entry waits for; nil if there is no cycle.
   public var cycleStart: Int?
+  /// For a declared row: its name, and its states and the crashes between them, as `queued` and `(worker crashes)`.
+  public var row: String?
+  public var history: [String]?
+  /// The state that is wrong.
+  public var state: String?
+  /// For STATE and for a stuck row: what should have held, such as `map=done`.
+  public var expected: String?
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }
 }

@@ -32,6 +32,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Effects
     case wrote, sent, published, did, deduplicated, outdated
     // Rows and locks
+    case movedRow, rowCreated, rowAged, scanned, unserializable, deadlocked, booted
     case foundRow, missedRow, overwrote, writeRefused, blockedOnRow, stopped, locked, unlocked, lockExpired
     // Races
     case held, released
@@ -81,6 +82,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     /// The number of times that the effect has been applied so far.
     case repeated(Int, isKeyForgotten: Bool)
     case compensation
+    /// The state of a declared row.
+    case state(String)
   }
 
   /// The attempt that an event belongs to, as the run's record of attempts has it.
@@ -112,6 +115,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var owner: Owner?
   /// For a row read or write, an identifier that distinguishes the attempts accessing the row.
   public var attempt: UInt32?
+  /// True if that row is declared, and so the same for all nodes.
+  public var isRowShared = false
   /// The source location of the step, or else of the actor. Set in failure traces, for formats that link to it.
   public var span: SourceSpan?
 
@@ -125,22 +130,24 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var kind: Kind {
     switch verb {
     case .wrote, .sent, .published, .did: if case .repeated = detail { .anomaly } else { .effect }
+    case .movedRow, .rowCreated: .effect
     case .parked, .discarded, .expired, .suspended, .outputAborted, .passedOver, .overwrote: .anomaly
     case .crashed, .wiped, .paused, .refusing, .slowed, .clockAhead, .poisoned, .storingTwice, .severed, .dropped,
       .duplicated, .delayed, .heldBack, .codeChanged:
       .fault
-    case .restarted, .resumed, .accepting, .spedUp, .clockBack, .healed: .recovery
+    case .restarted, .booted, .resumed, .accepting, .spedUp, .clockBack, .healed: .recovery
     case .failed, .branchFailed, .aborted, .rewound, .gaveUp, .repliedError, .timedOut, .timerMissed, .lost,
-      .undeliverable, .storedAgain, .shed, .breakerOpened, .writeRefused, .lockExpired:
+      .undeliverable, .storedAgain, .shed, .breakerOpened, .writeRefused, .lockExpired, .unserializable,
+      .deadlocked:
       .failure
     case .began, .journaled, .checkpointed, .readTable, .called, .receivedReply, .replied, .receivedSignal,
-      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow:
+      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow, .scanned:
       .message
     case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired: .timer
     case .becameLeader, .truncated: .log
     case .started, .attached, .replayed, .skipped, .chose, .leftLoop, .compensating, .deduplicated, .outdated,
       .ignoredReply, .declined, .tookSignal, .breakerClosed, .shortCircuited, .cacheHit, .blockedOnRow, .stopped,
-      .locked, .unlocked, .held, .released:
+      .locked, .unlocked, .held, .released, .rowAged:
       .note
     }
   }

@@ -49,8 +49,8 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
   var boundaryMachine: MachineID?
   /// The zero-latency messages of the current step.
   var instant = Table<(message: M.Message, to: MachineID)>()
-  /// True once a machine has sent a zero-latency message. No event records such a message.
-  var hasSentInstant = false
+  /// True once a machine has sent a zero-latency message or made a shared write. No event records either.
+  var hasReachedOthers = false
 
   /// The timer of `Scratch.boundary`, as a position in `outbox.timers`.
   public var boundary: (request: Int, machine: MachineID)? {
@@ -70,7 +70,7 @@ public final class ActionRecord<M: Machine>: @unchecked Sendable {
     ended = (0, 0)
     waitsForDisk = false
     boundaryMachine = nil
-    hasSentInstant = false
+    hasReachedOthers = false
   }
 
   /// Records a frequent event, which only a traced run needs.

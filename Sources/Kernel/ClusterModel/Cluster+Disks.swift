@@ -43,12 +43,14 @@ extension Cluster {
 
   @inline(never)
   mutating func commitNext(at machine: MachineID, _ record: ActionRecord<M>) {
-    commit(record.outbox.writes.removeFirst(), at: machine)
+    commit(record.outbox.writes.removeFirst(), at: machine, record)
   }
 
-  mutating func commit(_ write: M.Write, at machine: MachineID) {
+  mutating func commit(_ write: M.Write, at machine: MachineID, _ record: ActionRecord<M>) {
+    let isShared = !sharers.isEmpty && M.isShared(write) && sharers.contains(machine)
+    if isShared { record.hasReachedOthers = true }
     M.absorb(write, into: &slots[machine.index].store)
-    for other in instances(of: machine) where other != machine {
+    for other in isShared ? sharers : instances(of: machine) where other != machine {
       M.absorb(write, into: &slots[other.index].store)
       slots[other.index].machine.learn(write)
     }

@@ -50,7 +50,7 @@ extension Cluster {
 
   /// A connection needs both ways.
   mutating func deliverInstant(from sender: MachineID, _ record: ActionRecord<M>) {
-    record.hasSentInstant = true
+    record.hasReachedOthers = true
     let first = record.instant.removeFirst()
     guard !record.instant.isEmpty else { return deliverInstant(first.message, from: sender, to: first.to, record) }
     // The receiver's own zero-latency messages come before the rest of these.

@@ -14,7 +14,7 @@ extension Cluster {
   public mutating func applyReportingScope(_ action: Action<M>, into scratch: inout Scratch) -> StepScope {
     let isAlone = machine(of: action).map { instances(of: $0).isEmpty } ?? true
     guard apply(action, into: &scratch) else { return .notEnabled }
-    let isLocal = isAlone && !scratch.record.hasSentInstant && !scratch.events.contains(where: involvesOthers)
+    let isLocal = isAlone && !scratch.record.hasReachedOthers && !scratch.events.contains(where: involvesOthers)
     return isLocal ? .local : .global
   }
 

@@ -15,6 +15,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   private(set) var services: [[MachineID]] = []
   /// Indexed like `services`: the work that is on its way to an instance. Follows from the envelopes.
   var coming: [Int] = []
+  /// The machines that share a database.
+  private(set) var sharers: [MachineID] = []
 
   public struct Link: Hashable, Comparable, Sendable {
     public let from: MachineID
@@ -25,7 +27,9 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   /// - Parameters:
   ///   - machines: each with what is on its disk at the start. No machine has had its `.start` yet: `start` does.
   ///   - services: machines that are instances of one service.
-  public init(_ machines: [(machine: M, store: M.Store)], services: [[MachineID]] = []) {
+  ///   - sharers: machines whose stores all get the writes for which `Machine.isShared` holds.
+  public init(_ machines: [(machine: M, store: M.Store)], services: [[MachineID]] = [], sharers: [MachineID] = []) {
+    self.sharers = sharers
     slots = SlotTable(machines.map { Slot(machine: $0.machine, store: $0.store) })
     for instances in services where instances.count > 1 {
       if self.services.isEmpty { self.services = Array(repeating: [], count: machines.count) }
@@ -39,7 +43,7 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   /// The same system in another state. The messages get new ids, in order.
   public func replacing(_ slots: SlotTable<M>, severedLinks: [Link], inFlight: [Envelope<M>]) -> Cluster {
     var cluster = Cluster(slots: [])
-    (cluster.slots, cluster.severedLinks, cluster.services) = (slots, severedLinks, services)
+    (cluster.slots, cluster.severedLinks, cluster.services, cluster.sharers) = (slots, severedLinks, services, sharers)
     for envelope in inFlight {
       _ = cluster.envelopes.insert(from: envelope.from, to: envelope.to, envelope.purpose, envelope.message)
     }
@@ -163,7 +167,7 @@ extension Cluster {
   private mutating func miss(_ operation: M.Operation, at machine: MachineID, _ record: ActionRecord<M>) -> Bool {
     guard let missed = M.miss(operation) else { return false }
     if let write = missed.write {
-      commit(write, at: machine)
+      commit(write, at: machine, record)
       slots[machine.index].machine.learn(write)
     }
     step(machine, .work, record) { $1.observe(missed.observation) }

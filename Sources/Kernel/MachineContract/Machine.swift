@@ -75,6 +75,9 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// - Parameter message: nil for work from outside.
   func claim(on message: Message?) -> Claim
 
+  /// Whether a commit also reaches the stores of the other services that share a database.
+  static func isShared(_ write: Write) -> Bool
+
   /// Takes in a write to its store that it has not made itself.
   mutating func learn(_ write: Write)
 
@@ -117,6 +120,7 @@ extension Machine {
   public func closingNotices() -> [(message: Message, receiver: MachineID)] { [] }
   public static func routing(of message: Message) -> Routing { .direct }
   public func claim(on message: Message?) -> Claim { .load(0, capacity: .max) }
+  public static func isShared(_ write: Write) -> Bool { false }
   public mutating func learn(_ write: Write) {}
   public func catchUp(afterCrash: Bool) -> Timer? { nil }
   public func catchUpAfterPause() -> Timer? { nil }

@@ -162,6 +162,7 @@ public enum WorkObservation: Equatable, Sendable {
 
   // MARK: Rows and locks
   case row(RowEvent)
+  case rowUpdated(RowUpdate)
   /// Only of a lock with a `lease`.
   case lock(WorkUnit, LockChange)
 

@@ -4,15 +4,19 @@ public import Primitives
 public struct RowEvent: Equatable, Sendable {
   public enum Outcome: UInt8, Sendable {
     case found, missing
-    /// A conditional write in a transaction has passed its condition, and locks the row until the commit.
+    /// A statement of a transaction locks the row until the commit.
     case locked
-    /// A conditional write waits until another write, which has locked the row, commits.
+    /// A statement waits for the transaction that has locked the row.
     case blocked
-    /// The write to the row is committed. An `effect` observation for the write comes next.
+    /// The write to the row is committed. An `effect` observation comes next, unless the write is a transition.
     case wrote
     /// A write has overwritten a row that another attempt changed after the writer read it. Comes after the `effect`.
     case stale
     case refused
+    /// A scan has taken its snapshot. `state` is the number of rows that it selected.
+    case scanned
+    /// The database aborts the transaction, which cannot be serialized or would close a cycle of waits.
+    case unserializable, deadlocked
   }
 
   public var unit: WorkUnit
@@ -20,9 +24,26 @@ public struct RowEvent: Equatable, Sendable {
   public var outcome: Outcome
   /// An id that tells apart the concurrent attempts and parallel branches on one node. No check result depends on it.
   public var attempt: UInt32
+  /// The `RowState` that the step saw or wrote.
+  public var state: Int32
 
-  public init(_ outcome: Outcome, unit: WorkUnit, step: StepID, attempt: UInt32) {
-    (self.outcome, self.unit, self.step, self.attempt) = (outcome, unit, step, attempt)
+  public init(_ outcome: Outcome, unit: WorkUnit, step: StepID, attempt: UInt32, state: Int32 = 0) {
+    (self.outcome, self.unit, self.step, self.attempt, self.state) = (outcome, unit, step, attempt, state)
+  }
+}
+
+/// A change of a declared row that no step makes: it was created in its `initial` state, or has reached an age.
+public struct RowUpdate: Equatable, Sendable {
+  /// A position in the design's `rows`.
+  public var row: Int
+  /// The row's first trigger.
+  public var root: UInt64
+  public var state: Int32
+  /// Zero for a new row.
+  public var age: SimDuration
+
+  public init(row: Int, root: UInt64, state: Int32, age: SimDuration) {
+    (self.row, self.root, self.state, self.age) = (row, root, state, age)
   }
 }
 

@@ -19,10 +19,13 @@ public final class PlannedHold<M: Machine>: Sendable {
   let nth: Int
   let end: Sign
   let times: Int
+  /// Whether deadlines stand still also while a trigger from outside is held.
+  let alwaysFreezes: Bool
 
   public init(
-    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int
+    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, alwaysFreezes: Bool = false
   ) {
+    self.alwaysFreezes = alwaysFreezes
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
   }
 }
@@ -159,7 +162,7 @@ extension Simulator {
   private mutating func begin(_ hold: Int, _ content: Content, left: SimDuration) {
     let wasFrozen = isFrozen
     (holds[hold].stage, holds[hold].held) = (.holding, (content, left))
-    holds[hold].freezes = !content.comesFromOutside
+    holds[hold].freezes = !content.comesFromOutside || holds[hold].plan.alwaysFreezes
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
     guard isFrozen, !wasFrozen else { return }

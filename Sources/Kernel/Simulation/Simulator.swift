@@ -67,8 +67,10 @@ public struct Simulator<M: Machine>: Sendable {
   }
 
   let timing: TimingProfile
-  /// What comes from outside.
-  let planned: @Sendable (Int) -> Action<M>
+  /// What comes from outside, as far as it was known at the start.
+  private let foreseen: @Sendable (Int) -> Action<M>
+  /// What `plan` has added. Its positions are negative.
+  private var added: [Action<M>] = []
   public internal(set) var arrivals: ArrivalProcess<M>?
   /// Until then no attempt is left out: under load, each one takes a place from somebody.
   public var pollsFullyUntil = SimInstant.start
@@ -128,7 +130,7 @@ public struct Simulator<M: Machine>: Sendable {
     self.cluster = cluster
     background = BackgroundClocks(groups, machineCount: cluster.slots.count)
     self.timing = timing
-    planned = actions.action
+    foreseen = actions.action
     for fault in faults { _ = injector.add(fault, matches: 0) }
     let generator = SeededGenerator(seed: seed)
     network = generator.fork(label: "network")
@@ -149,6 +151,14 @@ public struct Simulator<M: Machine>: Sendable {
         Due(instant: actions.instants[position], sequence: sequence + UInt64(position), content: .act(position))
       })
     sequence += UInt64(actions.instants.count)
+  }
+
+  func planned(_ position: Int) -> Action<M> { position < 0 ? added[~position] : foreseen(position) }
+
+  /// Schedules one more input from outside. Unlike a person's `decide`, it does not count as a disturbance.
+  public mutating func plan(_ action: Action<M>, at instant: SimInstant) {
+    schedule(.act(~added.count), at: instant)
+    added.append(action)
   }
 
   /// How much longer each piece of work takes at a machine now.

@@ -105,7 +105,7 @@ private struct StepReader {
     step.depth = parents.count
     if parents.first?.undo == id { step.condition = "undo" }
     step.key = graph[id].verb.identity.map { graph[$0] }
-    guard let effect = graph[id].verb.ownEffect else { return step }
+    guard let effect = graph[id].effect else { return step }
     step.effect = graph[effect]
     let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }
     step.lacksKey =
@@ -118,13 +118,14 @@ private struct StepReader {
     func other(_ verb: String, _ object: String = "") -> Diagram.Step {
       Diagram.Step(kind: .other, verb: verb, object: object)
     }
+    let transition = graph.transition(of: id).map { " \($0)" } ?? ""
     return switch graph[id].verb {
     case .call(let call): wording(of: call, retry: graph.retry(of: id))
     case .send(let send): message("send", to: send.channel)
     case .publish(let publish): message("publish", to: publish.channel)
     case .effect(let name, _): Diagram.Step(kind: .effect, verb: "effect", object: graph[name])
-    case .write(let name, _, _): other("write", graph[name])
-    case .read(let name, _, _): other("read", graph[name])
+    case .write(let name, _, _): other("write", graph[name] + transition)
+    case .read(let name, _, _): other(graph[id].isScan ? "scan" : "read", graph[name] + transition)
     case .compute: other("compute")
     case .transaction(_, let dedup): other("tx", dedup ? "dedup" : "")
     case .checkpoint: other("checkpoint")

@@ -112,7 +112,7 @@ private struct DiagramBuilder {
           add(Diagram.Link(from: node, to: node, kind: .schedule, label: "every \(period.rounded)"))
         case .cron(let period):
           add(Diagram.Link(from: node, to: node, kind: .schedule, label: "cron \(period.rounded)"))
-        case .rpc, .channel, .start:
+        case .rpc, .channel, .start, .boot, .scan:
           break
         }
       }

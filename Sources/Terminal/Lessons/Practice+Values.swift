@@ -180,7 +180,8 @@ extension Practice {
     words += graph[node].handlers.flatMap { graph[$0].triggers }.compactMap { trigger in
       switch trigger {
       case .every, .cron: "timer"
-      case .rpc, .channel, .start: nil
+      case .boot: "boot"
+      case .rpc, .channel, .start, .scan: nil
       }
     }
     if graph.workflow.start == node { words.append("start") }

@@ -103,7 +103,8 @@ enum AgentSkill {
     | Temporal, Step Functions, Flink | a node with `engine` |
     | a child workflow, or the start of one | `call` with `reliable: true` and no `timeout`; its id is the `key` |
     | a deadline for all attempts | `retry: {timeout: 0, failed: N, refused: N}`, with the retries that fit |
-    | an idempotency key, an upsert or a unique index on a value of the request | `key: FIELD` on that step |
+    | an idempotency key, an upsert, or a unique index whose conflict the code ignores | `key: FIELD` on that step |
+    | a unique index whose conflict ends the handler | `from: [missing]` on a declared row, with the real `else` |
     | a key made anew in each attempt | `key: uuid` |
     | a transaction; an outbox with a relay that retries | `{tx: [steps], dedup: false}` |
     | a transaction that also records the message's id | `{tx: [steps]}` |
@@ -111,9 +112,16 @@ enum AgentSkill {
     | auto-ack; an ack or a "processed" mark before the work | `ack: before` |
     | an error that is only logged | `on_error: ignore` on the call |
     | a status that the caller never tests | `on_error: {failed: ignore}` |
-    | a table that a poller works off | a queue with `log: {protocol: ideal}`; inserting a row is a `send` |
+    | a status column | `rows: {job: {by: F, states: [a, b]}}`, and `ends` under `expect` |
+    | `UPDATE … WHERE status = 'a'` | `{write: job, from: [a], to: b, else: [{stop: taken}]}` |
+    | `if job.status == 'a'`, then a save | `{read: job, is: {a: [steps]}}`, and a `write` without `from` |
+    | stock, a quota, a balance | a row with `range: [0, 2]`; `{write: stock, add: -1}` |
+    | a poller or watchdog that selects by status | a timer with `{scan: job, in: [a], older: 10m, do: [steps]}` |
+    | a poller that remembers the last id | nothing fits; report by hand that ids commit out of order |
+    | recovery at start-up | a handler `on boot` with a `scan` |
+    | an isolation level; `FOR UPDATE` | `isolation` on the `tx`; `lock: true` on its `read` |
     | a loop or a schedule | `trigger: every 1m` |
-    | a publisher without confirms | on the channel `dedup: forever`; report by hand that a publish can vanish |
+    | a publisher without confirms, a `produce()` without a flush | `await: false` on that step |
     | a person who can submit again after an error | `retry: 1` on the client's call |
     | a message that is acknowledged after an exception | on the channel `max_deliveries: 1`, `counts: failures` |
     | a thread or task that nobody awaits | `call` with `await: false` |
@@ -126,7 +134,8 @@ enum AgentSkill {
 
     Under `expect`, state what the business needs. `once` is for what must be neither lost nor doubled, `eventually`
     for what must happen even if the caller got an error, and `all_or_none` only for what the business wants undone if
-    the rest fails. Every `effect` counts as `once` unless you list others.
+    the rest fails. Every `effect` counts as `once` unless you list others. `ends` lists the final states of a row, and
+    `implies: [{if: {order: cancelled}, not: parcel}]` what must agree with them.
 
     To find races, `check` also sends two requests with the same value of a `row` field. So with `row: order_id`,
     write `once: [{charge: order_id}]`.

@@ -10,6 +10,9 @@ import Testing
 /// from its shape, so a new key is tested without an edit here.
 @Suite struct EveryKeyTests {
   private static let design = """
+    rows:
+      job: {by: id, states: [one, other]}
+      seats: {by: id, range: [0, 9]}
     channels:
       jobs: {kind: queue, backoff: 1s, schema: job.v1}
       news: {kind: topic, backoff: 1s}
@@ -36,6 +39,8 @@ import Testing
           - {each: 3, do: []}
           - {signal: approval}
       counter: {kind: stream, trigger: news, transaction_timeout: 1m, do: [{write: sum}]}
+      clerk: {trigger: every 1m, do: [{write: job, to: one}, {write: seats, add: 1}, {scan: job, do: []}]}
+      teller: {trigger: every 1m, work: transactional, do: [{read: job}, {write: job, to: other}]}
       bank: {kind: external, do: [{effect: charge}]}
     """
 
@@ -130,7 +135,7 @@ import Testing
   /// Only a durable node has `recorded`, and the design's has few kinds of step.
   private func needsOtherKeys(_ key: GraphFile.Table.Key, in table: GraphFile.Table) -> Bool {
     key.name == "recorded"
-      && ["`send`", "`publish`", "`compute`", "`read`", "`write`", "`effect`"].contains(table.noun)
+      && ["`send`", "`publish`", "`compute`", "`read`", "`scan`", "`write`", "`effect`"].contains(table.noun)
   }
 
   @Test func `a key that is set to its stated default changes nothing`() {

@@ -102,7 +102,8 @@ import Testing
     case .fails, .compensates: has(.failed, .gaveUp, .suspended, .timedOut)
     case .degraded: has(.gaveUp, .timedOut)
     case .waits, .behind: isLate || more(.failed, .retrying) > 0 || events.count < healthy.count
-    case .starved: more(.began) < 0 || events.isEmpty
+    // A sweep fires more often after an outage, so a missed firing need not lower the count.
+    case .starved: more(.began) < 0 || healthy.contains { own in !events.contains { $0.root == own.root } }
     case .unaffected: more(.began) >= 0 && (more(.failed) <= 0 || healthy.contains { $0.verb == .failed })
     }
   }

@@ -123,6 +123,7 @@ import Testing
       ("isWaitRecorded", Self.unit { $0.replay.isWaitRecorded = true }),
       ("reads", Self.unit { $0.reads = [RowVersion(row: 1, version: 0)] }),
       ("buffer", Self.unit { $0.buffer = Unit.Buffer(step: nil) }),
+      ("selected", Self.unit { $0.selected = [SelectedRow(root: 1, version: RowVersion(row: 1, version: 0))] }),
     ]
     Self.expectAllDiffer(changes, Self.unit())
     let fed = changes.map(\.0).filter { !$0.contains(",") }
@@ -131,17 +132,19 @@ import Testing
         Self.fields(
           of: Self.unit(origin: Self.place),
           parts: ["trigger", "details", "rare", "attempts", "replay", "compensation"]))
-        == Set(fed + ["attempt", "memory", "journal", "ticket"]), "these decide nothing more")
+        == Set(fed + ["attempt", "memory", "journal", "ticket", "isVisit"]), "these decide nothing more")
   }
 
   @Test func `what a buffer and a call from outside hold is fed`() {
     let effect = AppliedEffect(unit: Self.work, step: StepID(1), name: NameID(1), key: 1, isCompensation: false)
+    let row = StoredRow(key: 1, declared: 0, state: .found)
     var buffers: [(String, Unit)] = []
     for (name, change) in [
       ("effects", { $0.effects = [effect] }), ("keys", { $0.keys = [1] }),
       ("rows", { $0.rows = [RowVersion(row: 1, version: 1)] }),
       ("messages", { $0.messages = [Self.message()] }), ("answersAtCommit", { $0.answersAtCommit = true }),
-      ("isStopped", { $0.isStopped = true }),
+      ("isStopped", { $0.isStopped = true }), ("snapshot", { $0.snapshot = [row] }),
+      ("readRows", { ($0.snapshot, $0.readRows) = ([row], [1]) }),
     ] as [(String, (inout Unit.Buffer) -> Void)] {
       var buffer = Unit.Buffer(step: nil)
       change(&buffer)

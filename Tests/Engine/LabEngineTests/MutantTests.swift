@@ -138,8 +138,8 @@ import Testing
 
   @Test func `every observer that this version has is shown to see`() {
     let seen = Set(Self.mutants.map(\.code))
-    // An overload takes no broken machine: `OverloadTests` show it with sound ones.
-    #expect(seen == Set(AnomalyCode.allCases).subtracting([.overload]))
+    // An overload takes no broken machine: `OverloadTests` show it with sound ones, and `DeclaredRowTests` STATE.
+    #expect(seen == Set(AnomalyCode.allCases).subtracting([.overload, .state]))
     #expect(Set(Self.mutants.map(\.sabotage)) == Set(Saboteur.Sabotage.allCases).subtracting([.none]))
   }
 

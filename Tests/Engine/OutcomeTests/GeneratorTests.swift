@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Testing
 
@@ -12,6 +13,7 @@ import Testing
       let faults = unused.contains { $0.hasPrefix("a fault") } ? try RandomRun(seed: seed).plan.faults : []
       var keys = SchemaKeys()
       keys.add(RandomRun.text(seed: seed))
+      keys.add(RandomStates.text(seed: seed))
       for fault in faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
       unused.subtract(keys.found)
     }

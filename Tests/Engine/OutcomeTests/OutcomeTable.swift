@@ -54,6 +54,7 @@ struct OutcomeTable {
   private(set) var works: [Key: Work] = [:]
   /// In the order in which they happened.
   private(set) var effects: [AppliedEffect] = []
+  private(set) var writes: [RowEvent] = []
   private(set) var staleWrites: [RowEvent] = []
   private(set) var retries: [Retries] = []
   /// The ids of the records and durable runs that a log has lost.
@@ -135,6 +136,7 @@ struct OutcomeTable {
     case .answered(let unit, let step, _): self[unit].results[step] = .answered
     case .callFailed(let unit, let step, _, _): self[unit].results[step] = .callFailed
     case .row(let access):
+      if access.outcome == .wrote { writes.append(access) }
       if access.outcome == .stale { staleWrites.append(access) }
       let step = graph[access.step]
       guard access.outcome == .found || access.outcome == .refused, step.row?.branches.isEmpty == false else { break }

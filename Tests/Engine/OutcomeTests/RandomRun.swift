@@ -18,10 +18,12 @@ struct RandomRun {
   private let loaded: LoadedGraph
   private let logs: LogChoice
 
-  /// - Parameter tolerance: more entries of `tolerate`. They change neither the faults nor the trace.
-  init(seed: UInt64, tolerating tolerance: String? = nil) throws {
+  /// - Parameters:
+  ///   - given: replaces the random workflow.
+  ///   - tolerance: more entries of `tolerate`. They change neither the faults nor the trace.
+  init(seed: UInt64, design given: String? = nil, tolerating tolerance: String? = nil) throws {
     var generator = Self.generator(seed: seed)
-    let (design, log) = Self.design(seed: seed, using: &generator)
+    let (design, log) = given.map { ($0, nil) } ?? Self.design(seed: seed, using: &generator)
     let text = design.replacing("tolerate: [", with: "tolerate: [" + (tolerance.map { "\($0), " } ?? ""))
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "seed \(seed): \(loaded.diagnostics.map(\.message))\n\(text)")

@@ -32,6 +32,10 @@ struct Verdicts {
     reference = ReferenceJudge(table: table, faults: injected, sharedFields: run.plan.load.same)
     expectations = report.expectations
     anomalies = report.scenarios[0].anomalies
+    guard run.graph.rows.isEmpty else {
+      violations = reference.violationsOfRows()
+      return
+    }
     violations = reference.violationsOfEffects()
     let roots = reference.roots
     let findings = anomalies.map { anomaly in

@@ -36,6 +36,15 @@ import Testing
     ),
     (.conditionalWrite, shop("", guarded + ", {read: stock, row: sku}, {write: stock, row: sku«|, if: unchanged»}")),
     (.conditionalWrite, shop("", "{read: cart, row: id, missing: [{write: cart, row: id«|, if: unchanged»}]}")),
+    (
+      .transition,
+      "rows: {job: {by: id, states: [open, paid, void], initial: open}}\n"
+        + shop("", "{write: job, to: paid«|, from: [open], else: [{stop: too late}]»}")
+    ),
+    (
+      .isolation,
+      shop("", "{tx: [\(update)]«|, isolation: serializable»}")
+    ),
     (.lock, shop("«|serial: cart_id, »", update)),
     (.lock, shop("serial: «user|cart_id», ", update)),
     (.lock, shop("serial: {by: «user|cart_id», lease: 5m}, ", update)),
@@ -62,6 +71,27 @@ import Testing
     }
     #expect(edited.contains(after), "\(edited)")
     #expect(after.contains("else: [{stop") || !edited.contains { $0.contains("else: [{stop") })
+  }
+
+  @Test func `a stuck claim gets a sweep, and a transaction names its inbox`() {
+    let text = """
+      max_outage: 1h
+      rows: {job: {by: id, states: [open, running, done], initial: open}}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops, log: {protocol: ideal}}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker:
+          trigger: jobs
+          do: [{write: job, from: [open], to: running, else: [{stop: taken}]}, {write: job, to: done}]
+      expect: {ends: {job: [done]}}
+
+      """
+    let draft = Draft(load(text))
+    let swept = draft.flatMap { draft in Proposer(draft, about: ["job=running"]).sweeps.first.map(draft.making) }
+    let loaded = load(String(decoding: swept?.bytes ?? [], as: UTF8.self))
+    #expect(Lab.check(load(text), CheckOptions()).search?.violations.isEmpty == false)
+    #expect(Lab.check(loaded, CheckOptions()).search?.violations.isEmpty == true)
+    #expect(RemedyKind.transaction.needs?.contains("inbox row") == true)
   }
 
   private static func job(_ settings: String, _ steps: String) -> String {

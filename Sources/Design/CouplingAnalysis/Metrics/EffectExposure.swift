@@ -41,7 +41,7 @@ public struct EffectExposure: CouplingMetric {
     let graph = wiring.graph
     let forecast = Forecast(wiring, triggers, cycles, redrive)
     effects = graph.stepIDs.compactMap { id in
-      guard wiring.index[id].role == .forward, let name = graph[id].verb.ownEffect else { return nil }
+      guard wiring.index[id].role == .forward, let name = graph[id].effect else { return nil }
       let handler = graph[id].handler
       guard triggers.isReached[handler.index], graph[graph[handler].node].kind != .client else { return nil }
       let exposure: Exposure

@@ -57,7 +57,7 @@ public struct ProgressabilityGap: CouplingMetric {
     func isUnkeyed(_ step: StepID) -> Bool {
       graph[step].verb.identity == nil && !wiring.guards.preventsRepeat(of: step)
     }
-    let effects = graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && isUnkeyed($0) }
+    let effects = graph.stepIDs.filter { graph[$0].effect != nil && isUnkeyed($0) }
     let externals = graph.handlerIDs.filter { graph[$0].steps.isEmpty && graph[graph[$0].node].kind == .external }
     // `work` deduplicates by request id, and each attempt of an unprotected caller has a new one.
     let unkeyed = callers(

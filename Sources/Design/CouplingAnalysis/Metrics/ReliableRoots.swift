@@ -106,7 +106,7 @@ extension Graph {
   /// request to somebody who only answers.
   func effectName(of id: StepID) -> String? {
     switch self[id].verb {
-    case .write(let name, _, _), .effect(let name, _): self[name]
+    case .write, .effect: self[id].effect.map { self[$0] }
     case .send(let send): self[send.channel].name
     case .publish(let publish): publish.event.map { self[$0] } ?? self[publish.channel].name
     case .call(let call): self[call.handler].steps.isEmpty ? self[call.target].name : nil

@@ -57,7 +57,7 @@ enum CoarseKey: Rule {
       let node = design.node(of: step)
       // The key of a stream job's state names a row that every record of it updates.
       guard node.kind != .stream, let name = design.effectName(of: step), let key = coarseKey(of: step, graph),
-        let reason = sharedBy[key]
+        let reason = sharedBy[key], !graph.rows.contains(where: { $0.field == key && $0.range == nil })
       else { return nil }
       return Finding(
         node.name, "`\(name)` happens once per `\(graph[key])`, not once per trigger: \(reason)",

@@ -116,7 +116,7 @@ enum DualWrite: Rule {
     -> Finding?
   {
     let steps = design.index.forwardSteps(of: handler)
-    let writes = steps.filter { design.isWrite($0) && counts($0) }
+    let writes = steps.filter { design.isWrite($0) && !design.graph[$0].isTransition && counts($0) }
     let messages = steps.filter { design.graph[$0].isMessage }
     // What is committed with a partner of the other kind has what it needs.
     let tiedWrites = Set(steps.filter(design.isWrite).compactMap { design.index[$0].transaction })

@@ -113,7 +113,7 @@ enum ImpatientCaller: Rule {
   private static func isUnsafe(_ step: StepID, _ design: Design) -> Bool {
     let own = design.graph[step]
     return own.isCall || own.isMessage && design.index[step].transaction == nil
-      || own.verb.ownEffect != nil && own.verb.key == nil && !own.isMessage && !design.isWrite(step)
+      || own.effect != nil && own.verb.key == nil && !own.isMessage && !design.isWrite(step)
   }
 
   private static func ownSteps(in design: Design) -> [Finding] {

@@ -15,16 +15,19 @@ enum RacingWrite: Rule {
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
-      no fault, only a double click or two jobs that overlap. A `tx` around the two steps does not prevent it.
+      no fault, only a double click or two jobs that overlap. A `tx` around the two steps does not prevent it, \
+      unless its `isolation` is `repeatable_read` or `serializable`, or the read locks a row that exists. In SQL, \
+      `if: unchanged` is a version column in the WHERE clause, or a unique index if the row is missing. That guards \
+      the written row alone, so a decision that rests on another row needs `isolation: serializable`.
       """,
     failing: example(write: "{write: paid, row: order_id}"),
     passing: example(write: "{write: paid, row: order_id, if: unchanged, else: [{stop: too late}]}"),
-    fix: "write with `if: unchanged` before any effect, or lock with `serial` by the field of the row",
+    fix: "write with `from` or `if: unchanged` before any effect, or lock with `serial` by the field of the row",
     references: [
       "David Rice, Optimistic Offline Lock: https://martinfowler.com/eaaCatalog/optimisticOfflineLock.html"
     ],
     cause: .race, isRefutable: true,
-    anomalies: [.stale, .dup], remedies: [.conditionalWrite, .lock])
+    anomalies: [.stale, .dup], remedies: [.transition, .conditionalWrite, .lock, .isolation])
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.handlerIDs.flatMap { handler in
@@ -72,7 +75,7 @@ enum RacingWrite: Rule {
 
   private static func finding(for race: RowRace, _ design: Design) -> Finding {
     let graph = design.graph
-    let (node, row) = (design.node(of: race.write), design.names(of: race.write))
+    let (node, row) = (design.node(of: race.write), [graph[race.write].rowName.map { graph[$0] }].compactMap(\.self))
     let effects = race.effects.compactMap(design.effectName)
     var related = [Finding.Related(.step(race.read), "both attempts read the same state here")]
     if let lock = node.serial {

@@ -32,7 +32,7 @@ enum ShortLock: Rule {
         node.statedRuntime ?? design.coupling.slowest.work[$0.index] ?? .forever > lease
       }
       let race = slow.flatMap(design.races).first
-      let unfenced = slow.first { !design.index.steps(of: $0).contains { graph[$0].row?.isConditional == true } }
+      let unfenced = slow.first { !design.index.steps(of: $0).contains { graph[$0].row?.isGuarded == true } }
       guard let handler = race.map({ graph[$0.write].handler }) ?? unfenced else { return nil }
       return Finding(
         node.name,

@@ -133,7 +133,7 @@ private struct SagaPaths {
 
   private func canFail(_ step: StepID) -> Bool {
     let isDurable = design.node(of: step).work == .durable
-    if let access = graph[step].row, access.isConditional, access.otherwise == nil { return true }
+    if let access = graph[step].row, access.isGuarded, access.otherwise == nil { return true }
     switch graph[step].verb {
     case .call(let call):
       guard call.isAwaited, call.failsHandler() else { return false }

@@ -63,6 +63,8 @@ enum UnorderedWork: Rule {
     var hasVersions = false
     for step in design.index.steps(of: handler) {
       switch design.graph[step].verb {
+      // Its `from` rejects what comes too late, and additions commute.
+      case .write where design.graph[step].isTransition && design.graph[step].row?.isAtomic == true: break
       case .write(_, _, let version):
         if version == nil { return true }
         hasVersions = true
@@ -122,7 +124,7 @@ enum UnorderedWork: Rule {
   private static func comesInTurn(_ trigger: Trigger, _ graph: Graph) -> Bool {
     switch trigger {
     case .channel(let channel): graph[channel].isOrdered
-    case .rpc, .every, .cron, .start: false
+    case .rpc, .every, .cron, .start, .boot, .scan: false
     }
   }
 }

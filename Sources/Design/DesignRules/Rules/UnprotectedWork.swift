@@ -70,12 +70,15 @@ enum UnprotectedWork: Rule {
       if isCompensation(handler, design) { return nil }
       let effects = design.index.steps(of: handler).filter { !design.isRecognised($0) }
       guard let first = effects.first else { return nil }
-      let names = effects.compactMap { design.effectName(of: $0) }
+      let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
       return Finding(
         node.name, "\(listed(names)) can happen twice: `\(node.name)` can run again, and does not deduplicate",
         at: .step(first), names: names,
         related: effects.dropFirst().prefix(3).map { .init(.step($0), "also this step") }
-          + [design.explanation(of: repetition, of: handler)])
+          + [design.explanation(of: repetition, of: handler)],
+        // A bounded counter may be there to count the attempts.
+        grade: effects.allSatisfy { design.graph[$0].isTransition && design.graph[$0].row?.isGuarded == true }
+          ? .warning : nil)
     }
   }
 

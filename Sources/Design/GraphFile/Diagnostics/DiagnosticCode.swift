@@ -54,7 +54,7 @@ public enum DiagnosticCode: String, CaseIterable, Sendable {
   case unknownStep = "HW026"
   /// A step name that stands for several steps.
   case ambiguousStep = "HW027"
-  /// An effect, event or channel that no step produces, named by an expectation or a waiver.
+  /// An effect, event, channel, row or state that the design does not have.
   case unknownName = "HW028"
   /// A step without a verb, or a fault without a kind.
   case missingVerb = "HW029"

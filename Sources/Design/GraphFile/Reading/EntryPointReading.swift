@@ -44,21 +44,21 @@ extension GraphAssembly {
 
   /// The handler that a load would start at this node; nil if its timers start it.
   func handlerForLoad(at node: NodeID, _ design: GraphIndex) -> HandlerID? {
-    guard let first = graph[node].handlers.first else { return nil }
+    guard let first = graph[node].handlers.first(where: { !graph[$0].isRepair }) else { return nil }
     let hasTimer = graph[node].handlers.contains { graph[$0].isFiredByTimer }
     return hasTimer ? graph[node].handlers.first { !design.isTriggered($0) } : first
   }
 
   /// True if no other part of the design triggers the node, and its own timers do not start all its handlers.
   func needsLoad(_ node: NodeID, _ design: GraphIndex) -> Bool {
-    let handlers = graph[node].handlers.filter { !graph[$0].isFiredByTimer }
+    let handlers = graph[node].handlers.filter { !graph[$0].isFiredByTimer && !graph[$0].isRepair }
     return !isPassive(node) && !handlers.isEmpty && !handlers.contains(where: design.isTriggered)
   }
 
   /// True for an external that only answers.
   func isPassive(_ node: NodeID) -> Bool {
     graph[node].kind == .external
-      && graph[node].handlers.allSatisfy { graph[$0].steps.isEmpty || graph[$0].isFiredByTimer }
+      && graph[node].handlers.allSatisfy { graph[$0].steps.isEmpty || graph[$0].isFiredByTimer || graph[$0].isRepair }
   }
 
   /// Clients and webhooks. Beside a client, any other handler that nobody calls is taken for a mistake.
@@ -76,7 +76,8 @@ extension GraphAssembly {
 
   /// The channels that only their own work sends to, such as a retry or a redrive. No other entry point reaches them.
   private func selfFedChannels(beside entries: [EntryPoint], _ design: GraphIndex) -> [ChannelID] {
-    let starts = entries.flatMap(design.handlers) + graph.handlerIDs.filter { graph[$0].isFiredByTimer }
+    let starts =
+      entries.flatMap(design.handlers) + graph.handlerIDs.filter { graph[$0].isFiredByTimer || graph[$0].isRepair }
     // Without any, the design starts at its first node.
     guard !starts.isEmpty else { return [] }
     let flow = design.flow()

@@ -16,7 +16,7 @@ extension GraphAssembly {
 
   /// Effect, write and event names, and channels: what an expectation can be about.
   private func producedNames() -> Set<NameID> {
-    let produced = graph.steps.compactMap { $0.verb.ownEffect ?? $0.verb.event }
+    let produced = graph.steps.compactMap { $0.effect ?? $0.verb.event }
     return Set(produced + graph.channels.compactMap { nameIDs[$0.name] })
   }
 
@@ -40,6 +40,7 @@ extension GraphAssembly {
     for group in item["exclusive"]?.elements ?? [] {
       graph.expectations.exclusive.append(names(group.elements, known, also: branches))
     }
+    readRowExpectations(item, known)
     readLoadExpectations(item)
     graph.expectations.never = (item["never"]?.elements ?? []).compactMap { $0.word(AnomalyCode.self) }
     for element in item["tolerate"]?.elements ?? [] { readTolerance(element, known) }
@@ -77,7 +78,7 @@ extension GraphAssembly {
     guard let code = item["anomaly"]?.word(AnomalyCode.self), let because = item["because"]?.text else { return }
     var subject: NameID?
     if let of = item["of"], let text = of.text {
-      if nodeIDs[text] == nil, name(of, known, alsoNodes: true) == nil { return }
+      if nodeIDs[text] == nil, rowPositions[text] == nil, name(of, known, alsoNodes: true) == nil { return }
       subject = intern(of)
     }
     graph.expectations.tolerate.append(.init(anomaly: code, subject: subject, because: because))
@@ -96,11 +97,17 @@ extension GraphAssembly {
   }
 
   /// A name that some step produces, or a channel's; nil with an error where there is none.
-  private mutating func name(_ item: Item, _ known: Set<NameID>, alsoNodes: Bool = false) -> NameID? {
+  mutating func name(_ item: Item, _ known: Set<NameID>, alsoNodes: Bool = false) -> NameID? {
     guard let text = item.validName else { return nil }
     if let id = nameIDs[text], known.contains(id) { return id }
     if channelIDs[text] != nil { return intern(text, at: item) }
     if unread.mayInclude(text) { return nil }
+    if rowPositions[text] != nil {
+      findings.error(
+        .unknownName, at: item, "`\(shortened(text))` is a row, and a write with `to` or `add` is no effect",
+        hint: "name its state under `ends` or `implies`: `{\(shortened(text)): STATE}`")
+      return nil
+    }
     var candidates = graph.names.indices.filter { known.contains(NameID($0)) }.map { graph.names[$0] }
     candidates += graph.channels.map(\.name)
     if alsoNodes { candidates += graph.nodes.map(\.name) }
@@ -123,6 +130,8 @@ extension GraphAssembly {
     names.formUnion(expectations.eventually)
     for group in expectations.allOrNone + expectations.exclusive { names.formUnion(group) }
     for pair in expectations.compensatedBy { names.formUnion([pair.effect, pair.undoneBy]) }
+    names.formUnion(
+      expectations.ends.map { graph.rows[$0.row].name } + expectations.implies.flatMap(\.terms).map(graph.name))
     return names
   }
 
@@ -145,8 +154,9 @@ extension GraphAssembly {
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
+    countEffectsByRow(design)
     if item?["eventually"] == nil, graph.workflow.mustComplete {
-      let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }
+      let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }
       completeEventually(MainPath(design, roots: starts), design, compensations)
     }
     if item?["exclusive"] == nil { completeExclusive() }
@@ -170,7 +180,7 @@ extension GraphAssembly {
     graph.expectations.impliesEventually = true
     for (index, step) in graph.steps.enumerated() where path.steps[index] && core.contains(graph[step.handler].node) {
       let isOptional = design[StepID(index)].isSkippable || step.row?.otherwise != nil
-      guard !isOptional, let name = step.verb.ownEffect else { continue }
+      guard !isOptional, let name = step.effect else { continue }
       if seen.insert(name).inserted { graph.expectations.eventually.append(name) }
     }
   }
@@ -196,7 +206,9 @@ extension GraphAssembly {
     for item in root["allow"]?.elements ?? [] {
       guard let rule = item["rule"]?.text, let because = item["because"]?.text else { continue }
       // The findings of `observe` also name what the design lacks.
-      if let on = item["on"], let text = on.text, nodeIDs[text] == nil, !rule.hasPrefix("HW6") {
+      if let on = item["on"], let text = on.text, nodeIDs[text] == nil, rowPositions[text] == nil,
+        !rule.hasPrefix("HW6")
+      {
         _ = name(on, known, alsoNodes: true)
       }
       graph.waivers.append(

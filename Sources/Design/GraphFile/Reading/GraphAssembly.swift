@@ -5,8 +5,8 @@ import ProgressGraph
 /// A graph while it is put together from checked items.
 ///
 /// Owner: one decode. Phases, in this order, because each needs what the earlier ones named: node and handler
-/// names, logs, declared channels, nodes, steps (which imply channels), triggers (which may name implied channels),
-/// dead-letter queues, readers, workflow, expectations, scenarios, warnings.
+/// names, logs, declared channels, nodes, rows, steps (which imply channels), triggers (which may name implied
+/// channels), dead-letter queues, readers, workflow, expectations, scenarios, warnings.
 struct GraphAssembly {
   /// What an identifier can count.
   static let most = 65_535
@@ -22,6 +22,13 @@ struct GraphAssembly {
   /// Handlers by name, for each node; the single handler of `do` is under "".
   var handlerIDs: [[String: HandlerID]] = []
   var logs: [String: LogSpecification] = [:]
+  /// Positions in `Graph.rows`, by name.
+  var rowPositions: [String: Int] = [:]
+  /// The declared rows whose values could not be read.
+  var faultyRows = RowSet()
+  /// The handlers of scans that have not been read yet, and for each the handler that has its scan.
+  var unclaimedVisits: [HandlerID] = []
+  var visitOwners: [HandlerID: HandlerID] = [:]
   /// Of the declared channels and nodes.
   var channelSettings: [ChannelID: Settings] = [:]
   var nodeSettings: [NodeID: Settings] = [:]
@@ -51,6 +58,7 @@ struct GraphAssembly {
     readLogs()
     readChannels()
     readNodes()
+    readDeclaredRows()
     readAllSteps()
     readTriggers()
     readConsumers()

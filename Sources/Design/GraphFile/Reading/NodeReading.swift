@@ -44,10 +44,11 @@ extension GraphAssembly {
           findings.error(.missingKey, at: pair.key, "\(noun) needs `do` or `handlers`")
         }
       }
+      addVisitHandlers(of: index)
     }
   }
 
-  private mutating func addHandler(_ name: String?, of node: Int, at pair: Pair) {
+  mutating func addHandler(_ name: String?, of node: Int, at pair: Pair) {
     guard hasRoom(graph.handlers.count, for: "handlers", at: pair.key) else { return }
     let id = HandlerID(graph.handlers.count)
     guard handlerIDs[node].updateValue(id, forKey: name ?? "") == nil else { return }

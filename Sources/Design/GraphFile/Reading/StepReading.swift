@@ -12,7 +12,7 @@ extension GraphAssembly {
       guard pair.value.elements != nil else { continue }
       let first = graph.steps.count
       graph.handlers[index].steps = readSteps(pair.value, HandlerID(index), parent: nil)
-      numberLabels(from: first)
+      numberLabels(from: first, besides: labels(around: HandlerID(index)))
     }
     readCancellations()
     for node in graph.nodeIDs { applyEngine(toStepsOf: node) }
@@ -20,8 +20,8 @@ extension GraphAssembly {
 
   /// Makes every label the name of one step of its handler: the first keeps its object's name, later ones get the next
   /// number that no other step of the handler has. `work` is the whole handler's name.
-  private mutating func numberLabels(from first: Int) {
-    var taken: Set = ["work"]
+  private mutating func numberLabels(from first: Int, besides others: [String]) {
+    var taken = Set(["work"] + others)
     let repeated = graph.steps.indices.dropFirst(first).filter { !taken.insert(graph.steps[$0].label).inserted }
     var ordinals: [String: Int] = [:]
     for index in repeated {
@@ -56,6 +56,11 @@ extension GraphAssembly {
     }
     graph.steps[id.index].verb = meaning
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
+    if verb.name == "scan" { readScan(of: id, item) }
+    if verb.name == "tx" { readIsolation(of: id, item) }
+    if meaning.isUnconfirmed, isInTransaction(id), let key = item.pair("await")?.key {
+      findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")
+    }
     if let undo = item["undo"] { graph.steps[id.index].undo = readStep(undo, handler, parent: id) }
     return id
   }
@@ -88,6 +93,7 @@ extension GraphAssembly {
     case "read":
       let table = value.text.flatMap { channelIDs[$0] }.flatMap { graph[$0].kind == .table ? $0 : nil }
       return intern(value).map { .read(name: $0, table: table, maxAge: item["max_age"]?.duration) }
+    case "scan": return intern(value).map { .read(name: $0, table: nil, maxAge: nil) }
     case "effect": return intern(value).map { .effect(effect: $0, key: intern(item["key"])) }
     case "tx":
       return .transaction(steps: readSteps(value, handler, parent: id), dedup: item["dedup"]?.flag ?? true)
@@ -153,7 +159,7 @@ extension GraphAssembly {
 
   private mutating func reportHandler(_ value: Item, _ target: NodeID, _ method: String?) {
     let node = graph[target]
-    let names = node.handlers.compactMap { graph[$0].name }
+    let names = node.handlers.filter { !graph[$0].isVisit }.compactMap { graph[$0].name }
     // A node whose own mistake is reported has no handlers, through no fault of its callers.
     if node.handlers.isEmpty { return }
     guard let method else {
@@ -175,17 +181,20 @@ extension GraphAssembly {
 
   private mutating func send(_ value: Item, _ item: Item) -> Verb? {
     channel(value, as: .queue).map { channel in
-      .send(
-        Send(
-          channel: channel, key: intern(item["key"]) ?? graph[channel].key, delay: item["delay"]?.duration ?? .zero,
-          replyTo: intern(item["reply_to"])))
+      var send = Send(
+        channel: channel, key: intern(item["key"]) ?? graph[channel].key, delay: item["delay"]?.duration ?? .zero,
+        replyTo: intern(item["reply_to"]))
+      send.isAwaited = item["await"]?.flag ?? true
+      return .send(send)
     }
   }
 
   private mutating func publish(_ value: Item, _ item: Item) -> Verb? {
     channel(value, as: .topic).map { channel in
-      .publish(
-        Publish(channel: channel, key: intern(item["key"]) ?? graph[channel].key, event: intern(item["event"])))
+      var publish = Publish(
+        channel: channel, key: intern(item["key"]) ?? graph[channel].key, event: intern(item["event"]))
+      publish.isAwaited = item["await"]?.flag ?? true
+      return .publish(publish)
     }
   }
 

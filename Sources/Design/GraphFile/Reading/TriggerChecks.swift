@@ -23,7 +23,8 @@ extension GraphAssembly {
       }
     case .rpc where isStream: reportStreamCall(handler, at: item)
     case .every where isStream, .cron where isStream: reportStreamTrigger("and a timer is not one", at: item)
-    case .rpc, .start, .every, .cron: break
+    case .boot where isStream: reportStreamTrigger("and a restart is not one", at: item)
+    case .rpc, .start, .every, .cron, .boot, .scan: break
     }
   }
 

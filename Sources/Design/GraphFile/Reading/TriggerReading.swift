@@ -10,7 +10,9 @@ extension GraphAssembly {
     // A dead-letter queue that only a consumer's policy implies is known once the other triggers are.
     var waiting: [(handler: HandlerID, item: Item, name: String)] = []
     for index in graph.nodes.indices {
-      for handler in graph.nodes[index].handlers { readTriggers(of: handler, of: index, &waiting) }
+      for handler in graph.nodes[index].handlers where !graph[handler].isVisit {
+        readTriggers(of: handler, of: index, &waiting)
+      }
     }
     addConsumersDeadLetterQueues()
     for (handler, item, name) in waiting {
@@ -41,7 +43,7 @@ extension GraphAssembly {
       let key = sources.handlers[handler.index].key
       if let channel = channelIDs[name] {
         add(.channel(channel), to: handler, at: key)
-      } else if let timer = timer(named: name) {
+      } else if let timer = timer(named: name) ?? (Self.isBoot(name) ? .boot : nil) {
         add(timer, to: handler, at: key)
         if graph.steps.contains(where: { $0.verb.callee == handler }) { add(.rpc, to: handler, at: key) }
       } else if name.hasSuffix(".dlq") {
@@ -83,15 +85,18 @@ extension GraphAssembly {
     if case .success(let timer) = ScalarReading.timer(text) {
       return timer.isDurable ? .every(timer.interval) : .cron(timer.interval)
     }
+    if Self.isBoot(text) { return .boot }
     return text == "rpc" ? .rpc : text == "start" && kind == .client ? .start : nil
   }
+
+  private static func isBoot(_ text: String) -> Bool { text.lowercased().split(separator: " ") == ["on", "boot"] }
 
   private mutating func reportTrigger(_ item: Item, _ name: String) {
     // The step that writes to it may be the one that could not be read.
     if unread.mayInclude(name) { return }
     findings.unknown(
       .unknownChannel, at: item, "nothing publishes or sends to `\(shortened(name))`, and it is not declared",
-      word: name, candidates: graph.channels.map(\.name) + ["rpc"])
+      word: name, candidates: graph.channels.map(\.name) + ["rpc", "on boot"])
   }
 
   // MARK: References that need every channel

@@ -113,6 +113,7 @@ extension RealSystem {
         Here the five seconds begin with the first uncommitted record. The real timer runs all the time, so a crash \
         can also lose a single short piece of work.
         """,
+        "`produce()` only buffers. Unless the sender waits for `flush()` or its callback, write `await: false`.",
       ],
       sources: ["confluentinc/librdkafka 01bdc16: CONFIGURATION.md", "apache/kafka: ServerLogConfigs.java"],
       example: .crash("before", .lost, worker: "latency: 20s")),

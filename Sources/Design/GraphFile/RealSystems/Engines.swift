@@ -232,6 +232,8 @@ extension RealSystem {
       caveats: [
         "Nothing resumes a thread after a crash by itself. The model assumes that your program does when it restarts.",
         "Every step that no wait follows counts as a graph node of its own, saved with `durability: sync`.",
+        "LangGraph's default is `durability: async`, with which a crash can also repeat the step before.",
+        "The default `RetryPolicy` retries `ConnectionError`, but not `TimeoutError`, `RuntimeError` or `ValueError`.",
       ],
       sources: [
         "langchain-ai/langgraph 0018810: libs/langgraph/langgraph/types.py",

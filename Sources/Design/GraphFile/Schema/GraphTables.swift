@@ -18,6 +18,9 @@ enum Tables {
       .init(
         "logs", .names(.other, log, minimum: 0), "Replicated logs by name.",
         details: "Channels and journals [refer to them](graph-file.md#logs)."),
+      .init(
+        "rows", .names(.other, .table(RowTables.declaration), minimum: 0), "Rows with states, which the nodes share.",
+        details: "At most \(DeclaredRow.most). See [rows with states](graph-file.md#rows-with-states)."),
       .init("workflow", .table(workflow), "The business goal."),
       .init("expect", .table(expect), "What must hold."),
       .init("scenarios", .names(.other, .table(scenario), minimum: 0), "Named runs: load, faults, expected outcome."),
@@ -95,7 +98,7 @@ enum Tables {
         "exclusive", .list(.list(.anyName, minimum: 2, maximum: .max)),
         "Groups of names or branches, of which at most one may happen.", default: "the branches of each `choose`",
         details: "Reported as `DIVERGE`."),
-      LoadTables.answers, LoadTables.drains,
+      RowTables.ends, RowTables.implies, LoadTables.answers, LoadTables.drains,
       .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
       .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
     ])
@@ -104,7 +107,7 @@ enum Tables {
     "a tolerance",
     [
       .init("anomaly", .scalar([.anomaly]), required: true, "The code."),
-      .init("of", .anyName, "The effect, node or channel.", default: "all"),
+      .init("of", .anyName, "The effect, row, node or channel.", default: "all"),
       .init("because", .reason, required: true, "Why it is acceptable."),
     ])
 

@@ -1,4 +1,5 @@
 import Primitives
+import Text
 
 /// Every key of a graph file by the map that it belongs to, for docs/keys.md and `headway explain`.
 package enum KeyIndex {
@@ -103,7 +104,7 @@ package enum KeyIndex {
         key.shape.notation.replacing(" | ", with: ", "), key.isRequired ? "required" : key.defaultValue ?? "–",
         [key.summary, key.details].compactMap(\.self).joined(separator: " "))
     }
-    let title = section.noun.prefix(1).uppercased() + section.noun.dropFirst()
+    let title = section.noun.capitalizedFirst
     let rule = "|" + String(repeating: "---|", count: hasVariants ? 5 : 4)
     return (["## \(title)", "", row("key", of: "only with", "value", "default", "meaning"), rule] + rows)
       .joined(separator: "\n")

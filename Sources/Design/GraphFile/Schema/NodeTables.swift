@@ -15,11 +15,11 @@ extension Tables {
     .init(
       "trigger",
       .oneOrMore([.timer, .name(.other)], map: .names(.other, .table(DeliveryTables.reader), minimum: 1)),
-      "What starts `do`: a channel or several, `rpc`, `every 1h` or `cron 1h`; as a map, how each channel is read.",
+      "What starts `do`: channels, `rpc`, `every 1h`, `cron 1h` or `on boot`; as a map, how each channel is read.",
       default: "`rpc`; a client: `start`", details: "See [triggers](graph-file.md#triggers)."),
     .init("do", .steps, "The steps of the single handler."),
     .init(
-      "handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method, signal or timer.",
+      "handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method, signal, timer or `on boot`.",
       details: "A node has `do` or `handlers`; an external may have neither."),
     .init(
       "work", .word(of: WorkControl.self), "How the work is made safe to repeat.", default: "`none`",

@@ -35,15 +35,20 @@ enum StepTables {
       [
         key, .init("delay", .duration, "Until it is visible.", in: .derived(\Send.delay)),
         .init("reply_to", .anyName, "The `wait` that the consumer's reply completes.", in: .derived(\Send.replyTo)),
+        confirmation,
       ]),
     verb(
       .init("publish", .anyName, "An event on a topic."),
-      [key, .init("event", .anyName, "The event's name.", in: .derived(\Step.verb.event))]),
+      [key, .init("event", .anyName, "The event's name.", in: .derived(\Step.verb.event)), confirmation]),
   ]
 
   private static let storage: [Variant] = [
-    verb(.init("write", .anyName, "A write to the node's own database."), [key] + write),
-    verb(.init("read", .anyName, "A read of the node's own state, or of a table."), read),
+    verb(.init("write", .anyName, "A write to the node's own database, or to a declared row."), [key] + write),
+    verb(.init("read", .anyName, "A read of the node's own state, of a declared row, or of a table."), read),
+    verb(
+      .init(
+        "scan", .anyName, "Runs steps for each declared row that matches.",
+        details: "See [sweeps](graph-file.md#sweeps)."), RowTables.scan),
     verb(
       .init("effect", .anyName, "An irreversible effect outside, such as an email or a charge."), [key, undo, cancels]),
     verb(
@@ -57,7 +62,7 @@ enum StepTables {
         .init(
           "dedup", .flag, "The commit includes an inbox row that deduplicates the trigger.", default: "`true`",
           in: .computed { (step: Step) -> Bool? in if case .transaction(_, let dedup) = step.verb { dedup } else { nil }
-          })
+          }), RowTables.isolation,
       ]),
     verb(
       .init(
@@ -150,30 +155,23 @@ enum StepTables {
     "cancels", .anyName, "The effect or write of this node that it undoes, and refuses for this key afterwards.",
     details: "See [late requests](graph-file.md#late-requests).", in: .derived(\Step.cancels))
 
-  private static let row = Table.Key(
-    "row", .anyName, "The field whose value says which row.",
-    details: "Unlike `key`, it skips nothing and gives no order. Not in stream jobs. See [rows](graph-file.md#rows).",
-    in: .derived(\Step.row?.field))
+  private static let write: [Table.Key] =
+    [
+      .init("version", .anyName, "The field by which older writes are rejected.", in: .derived(\Step.verb.version)),
+      undo, cancels,
+    ] + RowTables.write
 
-  private static let write: [Table.Key] = [
-    .init("version", .anyName, "The field by which older writes are rejected.", in: .derived(\Step.verb.version)), undo,
-    cancels, row,
-    .init(
-      "if", .word("unchanged"), "Only if no other attempt has written a row that this attempt has read.",
-      details: "The test and the write are atomic.",
-      in: .computed { (step: Step) in step.row?.isConditional == true ? "unchanged" : nil }),
-    .init(
-      "else", .steps, "What runs in place of a write that is refused.",
-      details: "It needs `if`. Without `else` the attempt fails, and its caller or queue can retry it."),
-  ]
+  private static let read: [Table.Key] =
+    [
+      .init(
+        "max_age", .duration, "How stale the table may be.",
+        in: .computed { (step: Step) -> SimDuration? in if case .read(_, _, let age) = step.verb { age } else { nil } })
+    ] + RowTables.read
 
-  private static let read: [Table.Key] = [
-    .init(
-      "max_age", .duration, "How stale the table may be.",
-      in: .computed { (step: Step) -> SimDuration? in if case .read(_, _, let age) = step.verb { age } else { nil } }),
-    row, .init("found", .steps, "What runs if the row has been written.", details: "Then the handler continues."),
-    .init("missing", .steps, "What runs if the row has not been written.", details: "Then the handler continues."),
-  ]
+  private static let confirmation = Table.Key(
+    "await", .flag, "With `false`, nobody waits for the broker, and a lost message is not sent again.",
+    default: "`true`", details: "That is a producer that buffers, and is not flushed. Not in a `tx`.",
+    in: .computed { (step: Step) in !step.verb.isUnconfirmed })
 
   private static let join = Table.Key(
     "join", .scalar([.word(["all", "any"]), .count(1...10_000)]), "How many branches to wait for.", default: "`all`",

@@ -1,6 +1,7 @@
 public import DesignRules
 import GraphFile
 public import LabEngine
+import Primitives
 import ProgressGraph
 public import Results
 
@@ -24,6 +25,40 @@ extension Lab {
     let found = report.setAsideExempt(RuleBook.judge(graph, options, keepingExempt: true))
     let findings = found.map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
+  }
+
+  /// A note, so that no exit code changes: the design is right if its nodes really do one thing at a time.
+  static func noteHiddenRaces(in loaded: LoadedGraph, _ options: RuleOptions, _ report: inout GraphReport) {
+    guard let graph = loaded.graph, !graph.isOnPlatform else { return }
+    for race in RuleBook.racesHiddenByDefault(in: graph, options) {
+      report.diagnostics.append(
+        Diagnostic(
+          code: race.code, severity: .note, subject: race.subject, names: race.names,
+          message: "this holds only because `concurrency` is left at 1: with more, \(race.message)",
+          hint: "state the real `concurrency` of `\(race.subject)`, even if it is 1",
+          span: SourceSpan(loaded.decoded.sources.span(of: race.place), in: loaded.decoded.source)))
+    }
+  }
+
+  /// Steps under `scan` and `is` are off the main path, so by default a check does not notice that one is skipped.
+  static func noteOptionalEffects(in loaded: LoadedGraph, _ report: inout GraphReport) {
+    guard let graph = loaded.graph, !graph.rows.isEmpty else { return }
+    let (index, expected) = (GraphIndex(graph), graph.expectations)
+    let consequences = expected.implies.filter { !$0.isNegated }.map { graph.name(in: $0.consequence) }
+    var known = Set(expected.once + expected.eventually + expected.allOrNone.joined() + consequences)
+    let swept = index.flow().reached(from: graph.handlerIDs.filter { graph[$0].isVisit }.map(\.index))
+    for step in graph.stepIDs where index[step].role != .compensating {
+      let isInBranch = graph.nesting(of: step).contains { graph[$0].readsRow && graph[$0].row?.declared != nil }
+      guard case .effect(let name, _) = graph[step].verb, isInBranch || swept.contains(graph[step].handler.index),
+        known.insert(name).inserted
+      else { continue }
+      report.diagnostics.append(
+        Diagnostic(
+          code: neverReachedCode, severity: .note,
+          message: "no expectation requires `\(graph[name])`, so the check would not notice that it is lost",
+          hint: "list it under `eventually`, or as the `then` of an `implies`",
+          span: SourceSpan(loaded.decoded.sources.span(of: step), in: loaded.decoded.source)))
+    }
   }
 
   /// Gives each finding the mildest run of the search that does what the finding says could happen.

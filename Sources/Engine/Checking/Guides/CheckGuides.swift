@@ -23,7 +23,7 @@ extension Lab {
         The expectation is not tested: no run could have violated it. No run reached an effect that is expected to \
         happen once, or the end of the workflow. Or `answers` and `drains` measured nothing: there is no load, it \
         ends too early, or a fault never ends. Or nothing in the design can be stale or overloaded, as `max_age` or \
-        `never` assumes.
+        `never` assumes. As a note: no expectation requires an effect under `scan` or `is`.
         """,
       fix: "add a scenario that reaches it, or remove it from `expect`",
       example: .design(

@@ -164,7 +164,7 @@ struct DeviationWords {
       case .partial: "\(who) did a part of its work, but not \(missing ?? "the rest"),"
       case .saga: handler == nil ? "only a part of `\(name)` happened" : "\(who) failed and left effects behind"
       case .diverge: handler == nil ? "several of `\(name)` happened" : "\(who) took two branches of one decision"
-      case .stale, .overload: preconditionFailure("spans do not show \(code)")
+      case .stale, .state, .overload: preconditionFailure("spans do not show \(code)")
       }
     let place: DesignRules.Place =
       switch subject {
@@ -172,7 +172,7 @@ struct DeviationWords {
       case .channel(let channel): .channel(channel)
       case .group(let position): .path(["expect", "all_or_none", String(position)])
       case .exclusion(let position): .path(["expect", "exclusive", String(position)])
-      case .effect: .path(["expect"])
+      case .effect, .row, .implication: .path(["expect"])
       }
     return Finding(
       name, message, at: step.map { .step($0) } ?? place, names: [worker, step.map(label)].compactMap(\.self),

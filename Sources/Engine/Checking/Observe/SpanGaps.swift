@@ -2,6 +2,7 @@ import GraphFile
 import Observing
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Spans
 import Text
@@ -35,7 +36,8 @@ struct SpanGaps {
         ? [Gap("everything", reason, isBlocking: true)] + promise.filter(\.isBlocking) : oversized
     }
     let general = Gap("STALE, OVERLOAD", "spans do not show them")
-    return promise + unfinishedWork + oversized + invisibleEffects + uncountedEffects + orders + joins + [general]
+    return promise + unfinishedWork + oversized + invisibleEffects + uncountedEffects + orders + rows + joins
+      + [general]
   }
 
   private var tally: Tally { analysis.tally }
@@ -150,6 +152,15 @@ struct SpanGaps {
       }
       return nodes.contains { tally.nodes[$0.index].hasOrder } ? nil : Gap(name, "no delivery has an offset")
     }
+  }
+
+  private var rows: [Gap] {
+    let expectations = WorkJudge(graph: graph).expectations.filter { expectation in
+      if case .ends = expectation { return true }
+      if case .implies = expectation { return true }
+      return if case .inRange = expectation { true } else { false }
+    }
+    return expectations.map { Gap("`\($0.name(in: graph))`", "spans do not show the state of a row", isBlocking: true) }
   }
 
   private var joins: [Gap] {

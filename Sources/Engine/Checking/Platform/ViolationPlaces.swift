@@ -38,7 +38,7 @@ struct ViolationPlaces {
       let queue = channel.flatMap { graph[$0].kind == .queue ? sources.span(of: $0) : nil }
       places = channel == nil ? states : [queue].compactMap(\.self) + mappings
     case .ooo: places = mappings + states
-    case .saga, .partial, .orphan, .diverge, .stale, .overload: places = states
+    case .saga, .partial, .orphan, .diverge, .stale, .state, .overload: places = states
     }
     places += [worker.map { sources.span(of: $0) }, channel.map { sources.span(of: $0) }].compactMap(\.self)
     return places.first(where: isInTemplate).map { lines.span($0) }

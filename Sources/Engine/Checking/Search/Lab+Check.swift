@@ -164,6 +164,10 @@ extension Lab {
     }
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
     if isAll { FindingRefutation.apply(to: &report, about: deployment.graph, options.rules) }
+    if isAll, let rules = options.rules, report.search?.violations.isEmpty == true {
+      noteHiddenRaces(in: loaded, rules, &report)
+      noteOptionalEffects(in: loaded, &report)
+    }
     let replay = SectionSearch(loaded, deployment, options).map { SectionReplay($0, slices) }
     if options.isTraced, var tracer = FailureTracer(loaded, options.run) {
       // The violations of sections are traced when they are confirmed on the whole design.

@@ -74,10 +74,11 @@ struct SearchSummary {
       }
     }
     func distance(_ finding: SearchTally.Finding) -> Int {
-      finding.anomaly.map { symmetry.distanceFromFirst($0.subject.part) } ?? 0
+      finding.anomaly?.subject.part.map(symmetry.distanceFromFirst) ?? 0
     }
     let groups = Dictionary(grouping: findings) { finding in
-      finding.anomaly.map { "\($0.code.rawValue) like \(symmetry.colour(of: $0.subject.part))" } ?? finding.thing.text
+      guard let anomaly = finding.anomaly, let part = anomaly.subject.part else { return finding.thing.text }
+      return "\(anomaly.code.rawValue) like \(symmetry.colour(of: part))"
     }
     return groups.sorted { $0.key < $1.key }.map { thing, members in
       var told = members.min { distance($0) < distance($1) } ?? members[0]
@@ -217,6 +218,15 @@ struct SearchSummary {
       return span(of: node)
     case .channel(let channel) where channel != deployment.engine:
       return SourceSpan(sources.span(of: channel), in: loaded.decoded.source)
+    case .row(let row, let state):
+      // The write that leaves the row in that state.
+      let writes = graph.stepIDs.filter { graph[$0].writesRow && graph[$0].row?.declared == row }
+      let own = writes.filter { graph[$0].handler == anomaly.handler && anomaly.unit != nil }
+      let step = own.first { graph[$0].row?.change == .set(state) } ?? own.first
+      let place = step.map { sources.span(of: $0) } ?? sources.span(at: ["rows", graph[graph.rows[row].name]])
+      return place.map { SourceSpan($0, in: loaded.decoded.source) }
+    case .implication(let position):
+      return sources.span(at: ["expect", "implies", "\(position)"]).map { SourceSpan($0, in: loaded.decoded.source) }
     case .channel, .group, .exclusion:
       return nil
     }
@@ -263,6 +273,8 @@ extension SearchTally.Thing {
     case .anomaly(let code, .effect(let name)): "\(code.rawValue) effect \(name.index)"
     case .anomaly(let code, .group(let position)): "\(code.rawValue) group \(position)"
     case .anomaly(let code, .exclusion(let position)): "\(code.rawValue) exclusion \(position)"
+    case .anomaly(let code, .row(let row, let state)): "\(code.rawValue) row \(row) \(state.raw)"
+    case .anomaly(let code, .implication(let position)): "\(code.rawValue) implication \(position)"
     case .anomaly(let code, .node(let node)): "\(code.rawValue) node \(node.index)"
     case .anomaly(let code, .channel(let channel)): "\(code.rawValue) channel \(channel.index)"
     }

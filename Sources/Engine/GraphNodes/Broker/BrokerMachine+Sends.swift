@@ -29,6 +29,7 @@ extension BrokerMachine {
       return
     }
     guard !refusesRecords else { return out.observe(.overflowed(channel, root: root)) }
+    out.announce(root: root, starting: deployment.sharedRows.createdByChannel[channel.index], in: deployment)
     let key = settings.key.map { deployment.value(of: $0, root: root).packed }
     let record = ChannelMessage(
       id: root.fingerprint, channel: channel, root: root, path: channel.fingerprint, key: key, event: event,

@@ -219,7 +219,8 @@ extension BrokerMachine: Fingerprintable {
     case .instant(.agedOut(let message)): expire(parked: message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
-      .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched), .instant(.disconnect):
+      .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched), .instant(.disconnect),
+      .instant(.database):
       preconditionFailure("a broker is no consumer")
     case .log:
       break

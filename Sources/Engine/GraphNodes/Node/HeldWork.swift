@@ -70,11 +70,11 @@ extension NodeMachine {
 
   /// The requests whose work here holds a lock that ends with the process: that of `serial`, or of a row.
   package var lockHolders: [UInt64] {
-    guard node.serial != nil || !database.locks.isEmpty else { return [] }
+    guard node.serial != nil || !database.locks.isEmpty || hasSharedLocks else { return [] }
     let isSerial = node.serial != nil && node.lockLease == nil
     return units.handles().filter {
       hasRowLocks($0)
-        || isSerial && units[$0].strand == nil && !deployment.waits.completesOwnWait(units[$0].work.handler)
+        || isSerial && units[$0].strand == nil && takesLock(units[$0].work.handler)
     }.map { units[$0].work.root }
   }
 
@@ -92,7 +92,7 @@ extension NodeMachine {
     case .calling: .init(step: step, wait: target, hasActed: true, request: attempts.awaited, retries: attempts.retries)
     case .storing, .replying: .init(step: step, wait: target, hasActed: true)
     case .waiting, .reading: .init(step: step, wait: target)
-    case .joining: .init(step: step, wait: .branches)
+    case .joining, .scanning: .init(step: step, wait: .branches)
     case .backingOff: .init(step: step, wait: .backoff)
     case .lost, .suspended: .init(step: step, wait: .person)
     case .attempt(.scheduled): .init(step: step, wait: .slot)

@@ -75,7 +75,7 @@ extension NodeMachine {
     case .calling, .storing, .attempt(.started), .attempt(.working), .attempt(.interrupted):
       timeOut(step, unit, into: &out)
     case .acknowledging, .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .joining, .waiting,
-      .replying, .reading, .finished, .lost, .suspended, .unclaimed, .attempt(.scheduled), .blocked:
+      .replying, .reading, .finished, .lost, .suspended, .unclaimed, .attempt(.scheduled), .blocked, .scanning:
       break
     }
   }
@@ -192,7 +192,7 @@ extension NodeMachine {
     }
     guard let effect = verb.ownEffect else { return true }
     if deployment.hasRows, test(step, unit) != .passed {
-      observe(.refused, step, unit, into: &out)
+      observe(.refused, committedRow(at: step, root: units[unit].work.root).state, step, unit, into: &out)
       return false
     }
     let isOutside = if case .effect = verb { true } else { false }

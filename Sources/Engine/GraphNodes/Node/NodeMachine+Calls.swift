@@ -166,7 +166,7 @@ extension NodeMachine {
       return completeStep(unit, into: &out)
     }
     send(message, into: &out)
-    if isStream, node.guarantee == .none { return completeStep(unit, into: &out) }
+    if isStream && node.guarantee == .none || deployment[step].isUnconfirmed { return completeStep(unit, into: &out) }
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
   }
@@ -221,7 +221,7 @@ extension NodeMachine {
     case .replying:
       sendReply(unit, into: &out)
     case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
-      .performed, .waiting, .finished, .lost, .suspended, .unclaimed, .attempt, .blocked:
+      .performed, .waiting, .finished, .lost, .suspended, .unclaimed, .attempt, .blocked, .scanning:
       break
     }
   }

@@ -26,7 +26,8 @@ extension NodeMachine {
     case .choosing:
       decide(option, unit, into: &out)
     case .acknowledging, .arrived, .journaling, .latency, .ready, .computing, .calling, .joining, .backingOff, .storing,
-      .reading, .waiting, .replying, .performed, .finished, .lost, .suspended, .unclaimed, .attempt, .blocked:
+      .reading, .waiting, .replying, .performed, .finished, .lost, .suspended, .unclaimed, .attempt, .blocked,
+      .scanning:
       preconditionFailure("a unit in this phase has left nothing open")
     }
   }
@@ -58,7 +59,7 @@ extension NodeMachine {
   @inline(__always)
   func isRecorded(_ step: StepID?, _ unit: UnitHandle) -> Bool { node.work == .durable && isJournaled(step, unit) }
 
-  private func isJournaled(_ step: StepID?, _ unit: UnitHandle) -> Bool {
+  func isJournaled(_ step: StepID?, _ unit: UnitHandle) -> Bool {
     guard transaction(of: unit) == nil else { return false }
     if let step, case .choose(let choose) = graph[step].verb { return choose.isRecorded ?? true }
     return step.map { graph[$0].isRecorded } ?? true

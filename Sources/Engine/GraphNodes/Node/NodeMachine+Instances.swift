@@ -25,8 +25,7 @@ extension NodeMachine {
   }
 
   public func claim(on message: NodeMessage?) -> Claim {
-    let load = Claim.load(
-      units.count - strandCount + inbox.count, capacity: capacity)
+    let load = Claim.load(units.slotCount + inbox.count, capacity: capacity)
     switch message {
     case .deliver(let delivery) where closedChannels.contains(delivery.message.channel): return Self.lastResort
     case .instant(.disconnect(let channel, let lease)):
@@ -103,7 +102,8 @@ extension NodeMachine {
       return wait.limitIsTimeout ? .deadline : .delay
     case .deadline: return owner(of: timer).map { units[$0].phase } == .backingOff ? .delay : .deadline
     case .attempt, .reviewLocks: return .delay
-    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease: return .deadline
+    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge:
+      return .deadline
     case .tick, .checkpoint, .restartJob, .subscription, .commit, .commitOutput, .outputCommitted, .catchUp, .refill,
       .breaker, .log:
       return .housekeeping

@@ -124,11 +124,13 @@ extension NodeMachine {
   private func recover(from records: [Record], into out: inout LabOutbox) {
     for record in records { replay(record, into: &out) }
     phase = .serving
+    beginBoot()
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
     for serial in units.all.map(\.serial) {
       guard let unit = units.handle(of: serial) else { continue }
       if isOwnerAway { units[unit].phase = .unclaimed } else { resume(unit, into: &out) }
     }
+    runBootHandler(into: &out)
     admitWaiting(into: &out)
   }
 

@@ -6,7 +6,7 @@ import ProgressGraph
 extension NodeMachine {
   @inline(__always)
   var occupancy: (busy: Int, waiting: Int) {
-    (workers.isLimited ? workers.busy : units.count - strandCount, inbox.count + workers.waiting)
+    (workers.isLimited ? workers.busy : units.slotCount, inbox.count + workers.waiting)
   }
 
   /// Admits a request or a trigger, unless the node's `max_waiting` or `rate` limit refuses it.

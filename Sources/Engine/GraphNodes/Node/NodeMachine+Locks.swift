@@ -7,6 +7,7 @@ public struct StoredLock: Equatable, Sendable, Fingerprintable {
   /// What is locked: a value of the node's `serial` field, or the key of a database row.
   let key: UInt64
   let holder: UInt64
+  /// The holder's instance; for a declared row, its machine.
   let instance: Int
   /// The work that holds this lock under a lease; nil for a lock that is released when its instance crashes.
   let leasedTo: WorkUnit?
@@ -17,7 +18,7 @@ public struct StoredLock: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// Stored locks: the `serial` lock, and the row locks of transactions.
+/// Stored locks: the lock of `serial`, and the release of all locks in the node's own database.
 ///
 /// A lease expires even if its holder is dead or paused, so every instance keeps a durable timer for it.
 extension NodeMachine {
@@ -25,6 +26,11 @@ extension NodeMachine {
 
   /// True if `serial` needs a database lock, because routing by key lets a second instance run while one is paused.
   var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && machineCount > 1) }
+
+  /// False for a handler that `serial` does not apply to.
+  func takesLock(_ handler: HandlerID) -> Bool {
+    !deployment.waits.completesOwnWait(handler) && !deployment.rows.handlers[handler.index].leavesLockToVisits
+  }
 
   func isLockedOut(_ arrival: Arrival) -> Bool {
     let key = serialKey(of: arrival.work)
@@ -34,7 +40,7 @@ extension NodeMachine {
   func lock(_ unit: UnitHandle, into out: inout LabOutbox) {
     let (work, holder) = (units[unit].work, lockHolder(unit))
     // A durable workflow may already hold the lock, if it crashed after locking but before its start was journaled.
-    guard !deployment.waits.completesOwnWait(work.handler), !database.locks.contains(where: { $0.holder == holder })
+    guard takesLock(work.handler), !database.locks.contains(where: { $0.holder == holder })
     else { return }
     let lock = StoredLock(
       key: serialKey(of: work), holder: holder, instance: instance, leasedTo: node.lockLease == nil ? nil : work)
@@ -50,6 +56,7 @@ extension NodeMachine {
   func expireLock(of holder: UInt64, into out: inout LabOutbox) {
     out.disarm(.lockLease(holder: holder))
     unlock(holder: holder, .expired, into: &out)
+    resumeLockedScans(into: &out)
     admitWaiting(into: &out)
   }
 
@@ -58,36 +65,6 @@ extension NodeMachine {
   private func timeLease(of lock: StoredLock, into out: inout LabOutbox) {
     guard lock.leasedTo != nil, let lease = node.lockLease?.finite else { return }
     out.armDurably(.lockLease(holder: lock.holder), after: .exactly(lease))
-  }
-
-  // MARK: Row locks
-
-  func lockRow(_ row: UInt64, for transaction: UnitHandle, into out: inout LabOutbox) {
-    let lock = StoredLock(key: row, holder: rowLockHolder(transaction), instance: instance, leasedTo: nil)
-    if !database.locks.contains(lock) { commit(.locks(database.locks + [lock]), into: &out) }
-  }
-
-  func isLocked(_ row: UInt64, against transaction: UnitHandle?) -> Bool {
-    database.locks.contains { $0.key == row && $0.holder != transaction.map(rowLockHolder) }
-  }
-
-  func hasRowLocks(_ transaction: UnitHandle) -> Bool {
-    database.locks.contains { $0.holder == rowLockHolder(transaction) }
-  }
-
-  func unlockRows(of transaction: UnitHandle, into out: inout LabOutbox) {
-    guard hasRowLocks(transaction) else { return }
-    unlock(holder: rowLockHolder(transaction), .released, into: &out)
-    wakeBlocked(into: &out)
-  }
-
-  private func rowLockHolder(_ transaction: UnitHandle) -> UInt64 { ~attemptID(of: transaction) }
-
-  private func wakeBlocked(into out: inout LabOutbox) {
-    for unit in units.handles(where: { $0.phase == .blocked }) {
-      units[unit].phase = .ready
-      endPhaseNext(unit, into: &out)
-    }
   }
 
   // MARK: Releasing
@@ -111,19 +88,23 @@ extension NodeMachine {
   }
 
   var noticesForLocks: [(message: NodeMessage, receiver: MachineID)] {
-    guard database.locks.contains(where: { $0.instance == instance && $0.leasedTo == nil }) else { return [] }
-    return deployment.machines(of: id).map { (PeerNotice.Content.crashed(instance: instance).message, $0) }
+    var notices: [(message: NodeMessage, receiver: MachineID)] = []
+    if hasSharedLocks, let database = deployment.database { notices = [(.instant(.database(.disconnected)), database)] }
+    guard database.locks.contains(where: { $0.instance == instance && $0.leasedTo == nil }) else { return notices }
+    return notices + deployment.machines(of: id).map { (PeerNotice.Content.crashed(instance: instance).message, $0) }
   }
 
   /// Times the leases of all stored locks and wakes blocked work, after another instance took or released a lock.
   func reviewLocks(into out: inout LabOutbox) {
     for lock in database.locks { timeLease(of: lock, into: &out) }
     wakeBlocked(into: &out)
+    resumeLockedScans(into: &out)
     admitWaiting(into: &out)
   }
 
   public func catchUpAfterPause() -> NodeTimer? {
-    machineCount > 1 && (storesLock || deployment.hasRows) ? .reviewLocks : nil
+    let waitsForOthers = deployment.database != nil && units.contains { $0.phase == .blocked }
+    return waitsForOthers || machineCount > 1 && (storesLock || deployment.hasRows) ? .reviewLocks : nil
   }
 
   /// An id that is unique to each attempt of this node, across restarts.

@@ -51,7 +51,9 @@ extension NodeMachine {
 }
 
 extension NodeStore {
-  func remembers(_ key: DedupKey) -> Bool { (key.isOutside ? appliedOutside : applied).contains(key.value) }
+  func remembers(_ key: DedupKey) -> Bool {
+    (key.isOutside ? appliedOutside : applied).contains(key.value) || rows.keys.contains(key.value)
+  }
   func hasForgotten(_ key: DedupKey) -> Bool { (key.isOutside ? appliedOutside : applied).hasForgotten(key.value) }
 }
 
@@ -62,7 +64,7 @@ extension NodeWrite {
     case .applied(let key): [key]
     case .transaction(let keys, _, _), .checkpoint(let keys, _, _, _): keys.map { DedupKey($0) }
     case .expired, .versioned, .prepared, .resolved, .relayed, .poisons, .reached, .decided, .forgotten, .tickDue,
-      .tickDone, .locks, .changedSteps:
+      .tickDone, .locks, .changedSteps, .rows:
       []
     }
   }

@@ -80,8 +80,11 @@ extension NodeMachine {
   }
 
   /// True if a delivered record must wait because its channel's trigger has reached its own `concurrency` limit.
-  func isPrefetched(_ arrival: Arrival) -> Bool {
-    guard let channel = arrival.lease?.channel,
+  @inline(__always)
+  func isPrefetched(_ arrival: Arrival) -> Bool { arrival.lease.map { isAtLimit($0.channel, for: arrival) } ?? false }
+
+  private func isAtLimit(_ channel: ChannelID, for arrival: Arrival) -> Bool {
+    guard
       let limit = graph[arrival.work.handler].readers.first(where: { $0.channel == channel && $0.prefetch > 0 })?
         .concurrency
     else { return false }

@@ -139,8 +139,7 @@ extension NodeMachine {
     case .read(_, let table?, _):
       read(table, step, unit, into: &out)
     case .read:
-      if deployment.hasRows { readRow(step, unit, into: &out) }
-      completeStep(unit, into: &out)
+      if deployment.hasRows { performRead(step, unit, into: &out) } else { completeStep(unit, into: &out) }
     case .stop:
       units[unit].buffer?.isStopped = true
       completeStep(unit, into: &out)
@@ -184,7 +183,7 @@ extension NodeMachine {
       if deployment[step].isWait { closeWait(unit, step, into: &out) }
     }
     // A decision made anew says nothing about the step behind it.
-    if units[unit].replay.isResumed, node.work != .durable || isRecorded(step, unit) {
+    if units[unit].replay.isResumed, node.work != .durable || isJournaled(step, unit) {
       units[unit].replay.isResumed = false
     }
     units[unit].position = units[unit].next
@@ -212,7 +211,7 @@ extension NodeMachine {
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, outside: Bool, into out: inout LabOutbox
   ) {
     if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
-    if deployment.hasRows, !passesCondition(of: step, unit, into: &out) { return }
+    if deployment.hasRows, !passesGuards(of: step, unit, into: &out) { return }
     apply(effect, key: key, step, unit, outside: outside, into: &out)
     completeStep(unit, into: &out)
   }

@@ -10,6 +10,7 @@ extension NodeMachine {
   func take(_ tick: TimerFiring, into out: inout LabOutbox) {
     if tick.isDurable, dueTick(tick.root) == nil { commit(.tickDue(tick), into: &out) }
     out.observe(.due(tick))
+    if deployment.hasRows { announce(root: tick.root, at: tick.handler, into: &out) }
     guard !tick.isDurable, deployment.rules == .current else { return admit(tick, attempt: 1, into: &out) }
     fireInMemory(tick, into: &out)
     tellPeers(.timerFired(tick), into: &out)
@@ -67,7 +68,7 @@ extension NodeMachine {
         switch trigger {
         case .every: tick.isDurable
         case .cron: !tick.isDurable
-        case .rpc, .channel, .start: false
+        case .rpc, .channel, .start, .boot, .scan: false
         }
       }
   }

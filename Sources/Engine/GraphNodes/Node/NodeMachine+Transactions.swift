@@ -61,10 +61,12 @@ extension NodeMachine {
     if let refused = buffer.effects.first(where: { isCancelled($0.step, root: $0.unit.root) }) {
       return failStep(refused.step, unit, .cancelled, into: &out)
     }
-    closeTransaction(of: unit, into: &out)
-    var keys = buffer.keys
     let inboxRow = inboxRow(step, unit).map { DedupKey($0) }
-    if let inboxRow, database.remembers(inboxRow) { return abort(buffer, unit, into: &out) }
+    let isRepeat = inboxRow.map(database.remembers) ?? false
+    if !isRepeat, !buffer.snapshot.isEmpty, !serializes(buffer, unit, into: &out) { return }
+    closeTransaction(of: unit, into: &out)
+    if isRepeat { return abort(buffer, unit, into: &out) }
+    var keys = buffer.keys
     if let inboxRow { keys += buffer.isStopped ? [inboxRow.value, ~inboxRow.value] : [inboxRow.value] }
     let isForgotten = inboxRow.map { database.hasForgotten($0) } ?? false
     // What each effect is, seen before the commit: afterwards its own row would be there.

@@ -9,7 +9,13 @@ extension NodeMachine {
   func begin(root: UInt64, into out: inout LabOutbox) {
     out.observe(.started(id, root: root))
     guard let handler = startHandler(for: root) else { return }
+    if deployment.hasRows { announce(root: root, at: handler, into: &out) }
     offer(arrival(root: root, handler: handler, attempt: 1), into: &out)
+  }
+
+  @inline(never)
+  func announce(root: UInt64, at handler: HandlerID, into out: inout LabOutbox) {
+    out.announce(root: root, starting: deployment.sharedRows.createdByHandler[handler.index], in: deployment)
   }
 
   /// A root trigger as work.
@@ -83,21 +89,21 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
-  /// Strands take no room of their own.
-  var hasRoom: Bool {
-    units.count - strandCount < capacity
-  }
+  var hasRoom: Bool { units.slotCount < capacity }
 
   func admit(_ arrival: consuming Arrival, into out: inout LabOutbox) {
-    guard phase != .recovering, hasRoom else { return joinLine(consume arrival, into: &out) }
+    guard phase.admitsWork, hasRoom else { return joinLine(consume arrival, into: &out) }
     if node.work == .durable, joinsRun(&arrival, into: &out) { return }
-    let lease = arrival.lease
     if isBlocked(arrival) { return joinLine(consume arrival, into: &out) }
     let serial = takeSerial()
-    let unit = units.insert(Unit(serial: serial, trigger: consume arrival))
+    start(units.insert(Unit(serial: serial, trigger: consume arrival)), into: &out)
+  }
+
+  @inline(__always)
+  func start(_ unit: UnitHandle, into out: inout LabOutbox) {
     if storesLock { lock(unit, into: &out) }
     if node.acknowledgement == .poll { storePositions(of: units[unit].trigger, into: &out) }
-    if let lease, node.acknowledgement == .before {
+    if node.acknowledgement == .before, let lease = units[unit].trigger.lease {
       units[unit].phase = .acknowledging
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(unit, into: &out)
@@ -119,18 +125,18 @@ extension NodeMachine {
   /// no such work, or a run could wait for what it keeps out itself.
   @inline(__always)
   func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
-    if ending == nil, arrival.lease != nil, isPrefetched(arrival) { return true }
+    if ending == nil, isPrefetched(arrival) { return true }
     return if let field = node.serial { isInHand(field, of: arrival, besides: ending) } else { false }
   }
 
   private func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
-    guard !deployment.waits.completesOwnWait(arrival.work.handler) else { return false }
+    guard takesLock(arrival.work.handler) else { return false }
     if storesLock { return isLockedOut(arrival) }
     let value = deployment.value(of: field, root: arrival.work.root)
     return units.contains { unit in
       // A trigger of a durable run in hand starts nothing: it is attached.
       unit.serial != ending && deployment.value(of: field, root: unit.work.root) == value
-        && !deployment.waits.completesOwnWait(unit.work.handler) && unit.strand == nil
+        && takesLock(unit.work.handler) && unit.strand == nil
         && (node.work != .durable || unit.identity != arrival.identity)
     }
   }
@@ -247,7 +253,9 @@ extension NodeMachine {
 
   private func remove(_ unit: UnitHandle, into out: inout LabOutbox) {
     let serial = units[unit].serial
+    let ended = deployment.hasRepairs ? units[unit].trigger.work : nil
     units.remove(unit)
+    if let ended { resumeRepairs(after: ended, into: &out) }
     // What a join left behind goes on, under the limit of the unit that began it.
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
     if !inbox.isEmpty { admitWaiting(into: &out) }
@@ -256,7 +264,7 @@ extension NodeMachine {
 
   func admitWaiting(into out: inout LabOutbox) {
     var position = 0
-    while position < inbox.count, phase != .recovering, hasRoom {
+    while position < inbox.count, phase.admitsWork, hasRoom {
       if isBlocked(inbox.arrivals[position]) {
         // Where all triggers have one value, the others are blocked as well.
         if isOneAtATime { return }
@@ -269,11 +277,12 @@ extension NodeMachine {
 
   private var isOneAtATime: Bool {
     guard let field = node.serial, node.work != .durable else { return false }
-    return deployment.isShared[field.index] && !node.handlers.contains(where: deployment.waits.completesOwnWait)
+    return deployment.isShared[field.index] && node.handlers.allSatisfy(takesLock)
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.
   func kill(_ unit: UnitHandle, into out: inout LabOutbox) {
+    killVisit(of: unit, into: &out)
     let serial = units[unit].serial
     out.disarm(.unit(serial))
     out.disarm(.timeout(serial))

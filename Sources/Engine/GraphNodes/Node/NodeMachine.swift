@@ -18,6 +18,10 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     case recovering
     /// A stream job is down after a failure.
     case restarting
+    /// The `on boot` handler runs; triggers wait.
+    case booting
+
+    var admitsWork: Bool { @inline(__always) get { self != .recovering && self != .booting } }
   }
 
   let deployment: Deployment
@@ -147,6 +151,7 @@ extension NodeMachine: Fingerprintable {
     // Poison is a property of the trigger, not of the disk.
     wiped.poisons = store.poisons
     wiped.dueTicks = store.dueTicks
+    wiped.rows = store.rows.withoutOwnRows
     return wiped
   }
 
@@ -186,7 +191,7 @@ extension NodeMachine: Fingerprintable {
     fingerprinter.feed(signals)
     fingerprinter.feed(job.epoch)
     fingerprinter.feed(job.committing)
-    fingerprinter.feed(phase == .restarting)
+    fingerprinter.feed(phase == .restarting || phase == .booting)
     fingerprinter.feed(job.restarts)
     fingerprinter.feed(relayRepeats)
     fingerprinter.feed(job.session)
@@ -215,6 +220,8 @@ extension NodeMachine {
     }
     guard incarnation > 0 else { return }
     emptyCaches(into: &out)
+    if phase == .serving { beginBoot() }
+    if hasSharedLocks { tellDatabase(.disconnected, into: &out) }
     if !database.locks.isEmpty {
       unlock(heldBy: instance, into: &out)
       reviewLocks(into: &out)
@@ -224,6 +231,7 @@ extension NodeMachine {
     if database.uncommittedOutput > 0 { out.arm(.commitOutput, after: .immediately) }
     relayOutbox(into: &out)
     refireTicks(into: &out)
+    runBootHandler(into: &out)
   }
 
   /// Tells every channel, and the engine, that this node holds nothing of theirs.
@@ -267,6 +275,7 @@ extension NodeMachine {
       let isHeld = holds(Unit.Lease(channel: channel, number: lease))
       out.send(.instant(.liveness(isHeld ? .holding : .gone, lease: lease, isDue: isDue)), to: sender)
     case .instant(.offer): break
+    case .instant(.database): wakeBlocked(into: &out)
     case .instant(.disconnect(let channel, _)): stopReading(channel, into: &out)
     case .instant(.overdue(let root)): refireTick(root: root, into: &out)
     case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
@@ -299,6 +308,7 @@ extension NodeMachine {
     case .transactionTimeout: endTransaction(isCommitted: false, into: &out)
     case .lockLease(let holder): expireLock(of: holder, into: &out)
     case .reviewLocks: reviewLocks(into: &out)
+    case .rowAge: misrouted()
     case .catchUp(let afterCrash):
       if afterCrash { relayOutbox(into: &out) } else { announceAvailability(into: &out) }
       refireTicks(into: &out)
@@ -347,6 +357,7 @@ extension NodeMachine {
     case .attempt(let stage): end(stage, unit, into: &out)
     case .finished: conclude(unit, into: &out)
     case .waiting: wake(unit, into: &out)
+    case .scanning: visitNext(unit, into: &out)
     case .acknowledging, .trying, .journaling, .choosing, .calling, .joining, .storing, .reading, .replying, .lost,
       .suspended, .unclaimed, .blocked:
       preconditionFailure("a unit in this phase has no timer of its own")

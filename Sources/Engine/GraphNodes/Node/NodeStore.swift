@@ -8,6 +8,7 @@ public struct NodeStore: Equatable, Sendable {
   /// Keys that receivers outside have seen. A lost disk does not make them forget.
   public var appliedOutside = KeySet()
   public var versions = RowVersions()
+  @Boxed(sharing: RowTable.empty) public var rows: RowTable
   /// Of work that is not done yet.
   public var progress = Progress()
   /// Committed and not yet relayed, oldest first.
@@ -53,6 +54,7 @@ public enum NodeWrite: Equatable, Sendable {
   /// messages of the outbox.
   case transaction(keys: [UInt64], rows: [RowVersion], messages: [ChannelMessage])
   case versioned(RowVersion)
+  indirect case rows(RowWrite)
   /// One atomic commit of a stream job: keyed state, the transactional sink's messages, and the input offsets.
   case checkpoint(keys: [UInt64], rows: [RowVersion], messages: [ChannelMessage], offsets: CommittedOffsets)
   case prepared(messages: Int)
@@ -98,6 +100,7 @@ extension NodeStore {
     case .poisons(let poisons):
       self.poisons = poisons
     case .locks(let locks): self.locks = locks
+    case .rows(let write): rows.absorb(write)
     case .changedSteps(let steps): changedSteps = steps
     case .reached(let work, let checkpoint):
       progress.set(checkpoint, of: work)
@@ -126,6 +129,7 @@ extension NodeStore: Fingerprintable {
     fingerprinter.feed(offsets)
     fingerprinter.feed(checkpoints)
     if !locks.isEmpty { fingerprinter.feed(locks) }
+    if !rows.isEmpty { fingerprinter.feed(rows) }
     if !changedSteps.isEmpty { fingerprinter.feed(changedSteps) }
   }
 }
@@ -156,6 +160,7 @@ extension NodeWrite: Fingerprintable {
     case .prepared(let messages): fingerprinter.feed(13 | UInt64(messages) << 8)
     case .resolved(let isCommitted): fingerprinter.feed(isCommitted ? 14 : 15 as UInt64)
     case .locks(let locks): fingerprinter.feed(locks.reduce(16) { $0 &+ $1.fingerprint })
+    case .rows(let write): fingerprinter.feed(numbers: 18, then: write)
     case .changedSteps(let steps): fingerprinter.feed(steps.reduce(17) { $0 &+ $1.fingerprint })
     case .relayed(let message):
       fingerprinter.feed(4 as UInt64)

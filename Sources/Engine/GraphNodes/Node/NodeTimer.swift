@@ -48,6 +48,8 @@ public enum NodeTimer: Hashable, Sendable {
   case lockLease(holder: UInt64)
   /// Fires after a pause, so that the instance notices database locks that were taken or released meanwhile.
   case reviewLocks
+  /// The database's own: fires when a declared row reaches the next age that the design tests.
+  case rowAge(key: UInt64)
   case log
 }
 
@@ -77,6 +79,7 @@ extension NodeTimer: Fingerprintable {
     case .breaker(let step): fingerprinter.feed(21 << 32 | UInt64(step.raw))
     case .lockLease(let holder): fingerprinter.feed(42 << 32 ^ holder)
     case .reviewLocks: fingerprinter.feed(43 << 32 as UInt64)
+    case .rowAge(let key): fingerprinter.feed(44 << 32 ^ key)
     case .relay: fingerprinter.feed(5 << 32 as UInt64)
     case .log: fingerprinter.feed(6 << 32 as UInt64)
     case .checkpoint: fingerprinter.feed(7 << 32 as UInt64)

@@ -59,7 +59,7 @@ public struct Program: Equatable, Sendable {
   private(set) var waitsForSignals = false
   /// The signals that count only while a run waits for them.
   private(set) var unbufferedSignals: [NameID] = []
-  private(set) var rowReads: [StepID] = []
+  private(set) var rowSteps: [StepID] = []
   private var decisions: [StepID: Decision] = [:]
   private var fans: [StepID: Fan] = [:]
   /// Where each compensation begins: behind the end, by its step.
@@ -160,7 +160,7 @@ public struct Program: Equatable, Sendable {
     let step = graph[id]
     if let undo = step.undo, undoStarts[undo] == nil { undos.append(undo) }
     if !step.isRecorded { hasUnrecordedSteps = true }
-    if step.readsRow { rowReads.append(id) }
+    if step.row != nil { rowSteps.append(id) }
     let guardPosition = instructions.count
     if step.when != nil { instructions.append(.jump(0)) }
     switch step.verb {

@@ -51,6 +51,8 @@ struct Unit: Equatable, Sendable {
     case attempt(AttemptStage)
     /// The end of another transaction, which has locked a row.
     case blocked
+    /// The visit to a row that its scan has selected, or the lock for that visit.
+    case scanning
   }
 
   enum AttemptStage: UInt64, Sendable {
@@ -164,6 +166,10 @@ struct Unit: Equatable, Sendable {
     var answersAtCommit = false
     /// A `stop` has ended it.
     var isStopped = false
+    /// Above read committed: the rows as they were at the first statement.
+    var snapshot: [StoredRow] = []
+    /// Of a serializable transaction.
+    var readRows: [UInt64] = []
 
     mutating func take(_ other: Buffer) {
       effects += other.effects
@@ -189,8 +195,11 @@ struct Unit: Equatable, Sendable {
     var compensation = Compensation()
     /// Only within a transaction.
     @Rare var buffer: Buffer?
-    /// The rows that this attempt has read, each with the count of writes that it knows of.
+    /// The rows that this attempt has seen, each with the count of writes that it knows of.
     var reads: [RowVersion] = []
+    /// The rows that its scan has still to visit, the next one last.
+    var selected: [SelectedRow] = []
+    var isVisit = false
 
     fileprivate var hasBuffer: Bool { _buffer.exists }
   }
@@ -244,6 +253,16 @@ struct Unit: Equatable, Sendable {
     @inline(__always) _modify { yield &rare.reads }
   }
 
+  var selected: [SelectedRow] {
+    @inline(__always) _read { yield rare.selected }
+    @inline(__always) _modify { yield &rare.selected }
+  }
+
+  var isVisit: Bool {
+    @inline(__always) get { rare.isVisit }
+    set { rare.isVisit = newValue }
+  }
+
   var fork: Fork? { rare.fork }
 
   mutating func join(_ fork: Fork) { (phase, rare.fork) = (.joining, fork) }
@@ -280,7 +299,7 @@ struct Unit: Equatable, Sendable {
 
 extension Unit: Fingerprintable {
   /// Left out: `attempt`, which is only told to observers; `memory`, which has admitted it; `journal`, which the log
-  /// has.
+  /// has; `isVisit`, which its handler tells.
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(serial))
     fingerprinter.feed(trigger.work)
@@ -325,6 +344,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(compensation.undos)
     fingerprinter.feed(UInt64(compensation.cause.rawValue))
     if !reads.isEmpty { fingerprinter.feed(reads) }
+    if !selected.isEmpty { fingerprinter.feed(selected) }
     fingerprinter.feed(buffer != nil)
     guard let buffer else { return }
     fingerprinter.feed(buffer.step)
@@ -334,6 +354,9 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(buffer.messages)
     fingerprinter.feed(buffer.answersAtCommit)
     if buffer.isStopped { fingerprinter.feed(true) }
+    guard !buffer.snapshot.isEmpty else { return }
+    fingerprinter.feed(buffer.snapshot)
+    fingerprinter.feed(buffer.readRows)
   }
 }
 
@@ -366,6 +389,7 @@ extension Unit.Phase {
     case .suspended: 22
     case .unclaimed: 23
     case .blocked: 24
+    case .scanning: 25
     case .attempt(let stage): 32 + stage.rawValue
     }
   }

@@ -35,6 +35,8 @@ struct UnitTable: ~Copyable {
   private var mask = 0
   private(set) var count = 0
   private(set) var strandCount = 0
+  /// The units that take a slot of the node. Strands and visits run in that of another unit.
+  private(set) var slotCount = 0
 
   var isEmpty: Bool { count == 0 }
 
@@ -44,6 +46,7 @@ struct UnitTable: ~Copyable {
     if other.isEmpty { return }
     rows = Table(copying: other.rows, spare: 2)
     (firstFree, mask, count, strandCount) = (other.firstFree, other.mask, other.count, other.strandCount)
+    slotCount = other.slotCount
   }
 
   /// Precondition: a change leaves the unit's serial, identity and awaited id alone.
@@ -79,7 +82,7 @@ struct UnitTable: ~Copyable {
   }
 
   mutating func remove(_ unit: UnitHandle) {
-    if self[unit].isStrand { strandCount -= 1 }
+    if self[unit].isStrand { strandCount -= 1 } else if !self[unit].isVisit { slotCount -= 1 }
     count -= 1
     // After a burst, copies should not pay for its rows. Only an empty table can shrink: handles name slots.
     if isEmpty, mask >= 63 {
@@ -149,6 +152,7 @@ struct UnitTable: ~Copyable {
   var isConsistent: Bool {
     let units = handles()
     guard units.count == count, handles(where: \.isStrand).count == strandCount,
+      handles(where: { !$0.isStrand && !$0.isVisit }).count == slotCount,
       zip(units, units.dropFirst()).allSatisfy({ self[$0].serial < self[$1].serial })
     else { return false }
     return Index.allCases.allSatisfy { index in
@@ -210,7 +214,7 @@ extension UnitTable {
   private mutating func enter(_ slot: Int) -> UnitHandle {
     if slot > 2 * mask { doubleBuckets() }
     count += 1
-    if rows[slot].unit.isStrand { strandCount += 1 }
+    if rows[slot].unit.isStrand { strandCount += 1 } else if !rows[slot].unit.isVisit { slotCount += 1 }
     link(slot, .all)
     linkByKeys(slot)
     return handle(at: slot)

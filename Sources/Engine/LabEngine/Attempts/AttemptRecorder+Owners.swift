@@ -26,7 +26,7 @@ extension AttemptRecorder {
       return owner(messages.sender(of: record, in: channel).flatMap { entries[$0].parent }, effect.unit)
     case .acknowledged(let trigger): return messages.lastAttempt(at: trigger).map { TraceEvent.Owner(attempt: $0) }
     case .attached, .checkpointStored, .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain,
-      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed:
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated:
       return nil
     }
   }
@@ -38,7 +38,8 @@ extension AttemptRecorder {
     case .ended(_, let step): note(.ended(step), in: attempt)
     case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step):
       note(.failed(step), in: attempt)
-    case .row(let access): if access.outcome == .refused { note(.failed(access.step), in: attempt) }
+    case .row(let access):
+      if [.refused, .unserializable, .deadlocked].contains(access.outcome) { note(.failed(access.step), in: attempt) }
     case .failed(_, let step, _): note(.gaveUp(step), in: attempt)
     case .replayed(let work, let step):
       if graph[work.node].work != .durable {
@@ -50,7 +51,7 @@ extension AttemptRecorder {
     case .arrived, .accepted, .finished, .aborted, .suspended, .chose, .checkpointed, .compensating, .waiting,
       .signalTaken, .read, .outdated, .replied, .answered, .lock, .effect, .acknowledged, .attached, .checkpointStored,
       .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain, .delivered, .leaseExpired, .parked,
-      .passedOver, .dropped, .expired, .started, .due, .missed:
+      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated:
       break
     }
   }

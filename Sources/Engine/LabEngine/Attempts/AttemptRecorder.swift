@@ -203,7 +203,8 @@ package struct AttemptRecorder {
     case .acknowledged(let trigger):
       if let attempt = messages.lastAttempt(at: trigger) { entries[attempt].isAcknowledged = true }
     case .accepted, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .attached,
-      .compensating, .waiting, .signalled, .signalTaken, .read, .row, .lock, .replied, .replyIgnored, .storedAgain,
+      .compensating, .waiting, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock, .replied, .replyIgnored,
+      .storedAgain,
       .leaseExpired, .passedOver, .dropped, .expired, .started, .due, .missed:
       break
     }

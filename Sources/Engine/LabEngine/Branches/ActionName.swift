@@ -73,6 +73,7 @@ struct ActionName {
     case .node(.transactionTimeout): "transaction_timeout"
     case .node(.catchUp), .node(.reviewLocks): "catch_up"
     case .node(.lockLease): "lock"
+    case .node(.rowAge): "older"
     case .node(.maxWait): "max_wait"
     case .node(.refill), .broker(.refill): "rate"
     case .node(.breaker): "breaker"

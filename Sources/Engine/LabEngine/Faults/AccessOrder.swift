@@ -17,14 +17,15 @@ package struct AccessOrder: Sendable {
   }
 
   package enum Resource: Fingerprintable, Equatable, Sendable {
-    case row(NodeID, name: NameID, value: UInt64)
+    /// A declared row has no node.
+    case row(NodeID?, name: NameID, value: UInt64)
     /// The admission of work to a broker or node, treated as a contested resource. Holds its first machine's id.
     case door(MachineID)
 
     package func feed(into fingerprinter: inout Fingerprinter) {
       switch self {
       case .row(let node, let name, let value):
-        fingerprinter.feed(node.index << 32 | name.index)
+        fingerprinter.feed((node?.index ?? -1) << 32 | name.index)
         fingerprinter.feed(value)
       case .door(let machine): fingerprinter.feed(machine.index)
       }
@@ -34,9 +35,13 @@ package struct AccessOrder: Sendable {
   package struct Access: Sendable {
     package let step: StepID
     let outcome: RowEvent.Outcome
+    /// The `RowState` that a declared row had, or whether a scan selected any; else 0.
+    let state: Int32
 
-    /// Equal for accesses with the same step and outcome.
-    package var kind: UInt64 { UInt64(step.index << 8 | Int(outcome.rawValue)) }
+    /// Equal for accesses with the same step, outcome and state.
+    package var kind: UInt64 {
+      UInt64(UInt32(bitPattern: state)) << 32 | UInt64(step.index << 8 | Int(outcome.rawValue))
+    }
   }
 
   package struct Event: Sendable {
@@ -147,6 +152,20 @@ package struct AccessOrder: Sendable {
     return sum
   }
 
+  /// A hash of what the attempts saw and did, and of the order of the writes, whichever trigger or firing it was.
+  package var behaviour: UInt64 {
+    var (attempts, positions) = ([UInt64](), LookupTable<UInt64, Int>())
+    var writes = Fingerprinter()
+    for event in events where event.isNews {
+      guard let access = event.access else { continue }
+      let position = positions.value(for: event.actor, default: attempts.count)
+      if position == attempts.count { attempts.append(0) }
+      attempts[position] = (attempts[position] ^ access.kind).fingerprint
+      if access.outcome == .wrote { writes.feed(access.kind) }
+    }
+    return attempts.withoutRepeats.reduce(writes.value, &+)
+  }
+
   /// Whether the order of an event matters. That of arrivals at a node that can process all of them at once does not.
   private func matters(_ position: Int, at doors: [Bool]) -> Bool {
     guard events[position].isNews, case .door(let door) = events[position].resource else {
@@ -226,13 +245,18 @@ package struct AccessOrder: Sendable {
   private mutating func note(_ observed: RowEvent, behind gate: Gate?) {
     guard let row = deployment[observed.step].row else { return }
     let (unit, attempt) = (observed.unit, UInt64(observed.attempt))
-    let access = Access(step: observed.step, outcome: observed.outcome)
-    let value = deployment.value(of: row.field, root: unit.root).packed
+    let seen = row.declared.map { deployment.graph.rows[$0].bounded(RowState(raw: observed.state)).raw } ?? 0
+    let state = observed.outcome == .scanned ? min(1, observed.state) : seen
+    let access = Access(step: observed.step, outcome: observed.outcome, state: state)
+    // A scan reads the rows of all values.
+    let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
+    let value = isScanned ? 0 : deployment.value(of: row.field, root: unit.root).packed
     let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind)
     let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
     events.append(
       Event(
-        resource: .row(unit.node, name: row.name, value: value), access: access, root: unit.root, path: unit.path,
+        resource: .row(row.declared == nil ? unit.node : nil, name: row.name, value: value), access: access,
+        root: unit.root, path: unit.path,
         actor: attempt, gate: gate, holds: holds, isNews: isNews, isConditional: row.isConditional,
         previousRead: previousRead))
   }

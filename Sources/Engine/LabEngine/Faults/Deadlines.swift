@@ -14,6 +14,12 @@ package struct Deadlines: Sendable {
     var consumer: NodeID?
     let root: UInt64
 
+    init(_ update: RowUpdate) {
+      root =
+        update.root ^ (UInt64(update.row) << 32 ^ UInt64(UInt32(bitPattern: update.state))).fingerprint
+        &+ UInt64(update.age.microseconds)
+    }
+
     init(_ unit: WorkUnit, _ step: StepID) { (self.step, root) = (step, unit.root) }
     init(_ record: StoredTrigger) { (channel, consumer, root) = (record.channel, record.consumer, record.root) }
 
@@ -77,13 +83,15 @@ package struct Deadlines: Sendable {
     case .acknowledged(let record): succeed(Key(record))
     case .timedOut(let unit, let step): pass(Key(unit, step), at: now)
     case .effect(let effect): pass(Key(effect.unit, effect.step), at: now)
+    case .row(let event): if event.outcome == .wrote { pass(Key(event.unit, event.step), at: now) }
+    case .rowUpdated(let update): if update.age > .zero { pass(Key(update), at: now) }
     case .expired(let record): pass(Key(record), at: now)
     case .failed(let unit, _, .killed): kill(unit, at: now)
     case .outputAborted, .missed, .lock(_, .expired): pass(nil, at: now)
     case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
       .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .waiting, .signalled, .signalTaken,
       .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .started, .due, .suspended, .checkpointStored,
-      .storedAgain, .passedOver, .row, .lock:
+      .storedAgain, .passedOver, .lock:
       break
     }
   }

@@ -34,8 +34,8 @@ extension RunFacts {
   /// - Parameter missing: the ids of the messages and invocations that no log holds any more.
   package init(of faults: [Fault], in graph: Graph, missing: Set<UInt64>) {
     let outage = faults.map { $0.outage(in: graph) }.max() ?? .zero
-    let isPoisoned = faults.contains { if case .poison = $0.kind { true } else { false } }
-    self.init(neverHeals: isPoisoned || outage == .forever, outage: outage, missing: missing)
+    self.init(
+      neverHeals: faults.contains(where: \.kind.isPoison) || outage == .forever, outage: outage, missing: missing)
   }
 }
 

@@ -157,7 +157,7 @@ package enum ActionCode {
       case .broker where verb == "late" && words.count == 3:
         guard let node = UInt16(words[1]), let delay = Int64(words[2]), delay >= 0 else { return nil }
         return .invoke(machine, .startLate(NodeID(raw: node), after: SimDuration(microseconds: delay)))
-      case .node, .broker, .replica, .ideal:
+      case .node, .broker, .replica, .ideal, .database:
         return nil
       }
     }

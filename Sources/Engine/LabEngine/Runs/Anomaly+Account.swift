@@ -12,7 +12,34 @@ extension Anomaly {
     account.effects = standing.map { graph[$0] }
     account.waits = waits.links.map(graph.wait)
     account.cycleStart = waits.cycleStart
+    addRow(to: &account, in: graph)
     return account
+  }
+
+  private func addRow(to account: inout AnomalyAccount, in graph: Graph) {
+    var position: Int?
+    if case .row(let row, let state) = subject {
+      account.state = graph.rows[row].name(of: state)
+      let ending = graph.expectations.ends.first { $0.row == row }.map { graph.rows[row].name(of: $0.states) }
+      let range = graph.rows[row].range.map { "\($0.lowerBound) to \($0.upperBound)" }
+      (position, account.expected) = (row, code == .stuck ? ending : range)
+    } else if case .implication(let entry) = subject {
+      let implication = graph.expectations.implies[entry]
+      position = implication.terms.compactMap(\.row).first
+      (account.other, account.expected) = (
+        graph.text(of: implication.condition), graph.text(of: implication.consequence)
+      )
+    }
+    guard let row = position.map({ graph.rows[$0] }), !history.isEmpty else { return }
+    account.row = graph[row.name]
+    account.history = history.map { moment in
+      switch moment {
+      case .state(let state): row.name(of: state)
+      case .crash(let node): "(\(graph[node].name) crashes)"
+      case .failure(let node): "(\(graph[node].name) fails)"
+      case .omission: "…"
+      }
+    }
   }
 }
 

@@ -1,7 +1,9 @@
+import ClusterModel
 import GraphNodes
-import MachineContract
-import Primitives
+package import MachineContract
+package import Primitives
 import ProgressGraph
+import Simulation
 
 /// Extra firings of periodic timers, beyond the regular ones that `TimerSchedule` plans.
 extension Execution {
@@ -12,33 +14,61 @@ extension Execution {
   }
 
   /// An extra, unscheduled firing of the handler's periodic timer; nil if the handler has no such timer.
-  func nextFiring(of id: HandlerID) -> TimerFiring? {
-    let handler = deployment.graph[id]
-    guard let timer = handler.triggers.first(where: \.isTimer), nextInputNumber <= RootNumber.mostTicks else {
-      return nil
+  func nextFiring(of handler: HandlerID) -> TimerFiring? { deployment.graph.firing(nextInputNumber, of: handler) }
+
+  /// Schedules the next regular firing of each sweep that may find work.
+  ///
+  /// - Returns: whether it has scheduled any.
+  @inline(never) @discardableResult
+  mutating func continueSweeps(isAtRest: Bool) -> Bool {
+    guard var schedule = sweeps.take() else { return false }
+    defer { sweeps = schedule }
+    let (now, endOfFaults) = (simulator.now, simulator.endOfFaults)
+    // A fault that a person has ended may have been planned to last longer.
+    if now >= endOfFaults || isAtRest, schedule.wrappedValue.renewedAt != endOfFaults {
+      schedule.wrappedValue.renewedAt = endOfFaults
+      schedule.wrappedValue.policy.renew()
     }
-    let isDurable = if case .every = timer { true } else { false }
-    return TimerFiring(
-      node: handler.node, handler: id, root: RootNumber.tick(id, nextInputNumber).root, isDurable: isDurable)
+    let before = inputs
+    for handler in isAtRest ? schedule.wrappedValue.policy.dueAtRest : schedule.wrappedValue.policy.due {
+      guard let period = deployment.graph[handler].triggers.compactMap(\.period).first,
+        case let fired = schedule.wrappedValue.policy.firings(of: handler),
+        fired >= schedule.wrappedValue.scheduled[handler.index], let firing = nextFiring(of: handler)
+      else { continue }
+      let instant = SimInstant.start + period * ((now - .start).microseconds / period.microseconds + 1)
+      schedule.wrappedValue.scheduled[handler.index] = fired + 1
+      countInput()
+      horizon.postpone(until: instant)
+      simulator.plan(.invoke(deployment.machine(of: firing.node), .tick(firing)), at: instant)
+    }
+    return inputs > before
+  }
+}
+
+/// `Sweeps` on the clock of one run.
+struct SweepSchedule: Sendable {
+  var policy: Sweeps
+  /// Indexed by handler: how many firings have been scheduled. The next waits for them, also at a paused node.
+  var scheduled: [Int]
+  /// The end of faults for which the budgets were last renewed.
+  var renewedAt = SimInstant.start
+
+  init?(_ deployment: Deployment, load: Load) {
+    guard let policy = Sweeps(deployment) else { return nil }
+    self.policy = policy
+    scheduled = Array(repeating: 0, count: deployment.graph.handlers.count)
+    for (_, firing) in TimerSchedule(deployment.graph, load: load).firings { scheduled[firing.handler.index] += 1 }
   }
 }
 
 extension Graph {
-  /// The timer-triggered handlers that check rows written by other work, like a job that completes abandoned orders. A
-  /// handler that checks only the rows it writes itself is excluded: its next firing may concern another day's row.
-  var sweeps: [HandlerID] {
-    let timed = handlerIDs.filter { self[$0].triggers.contains(where: \.isTimer) }
-    guard !timed.isEmpty else { return [] }
-    let flow = GraphIndex(self).flow()
-    return timed.filter { timer in
-      let reached = Set(flow.reached(from: [timer.index]))
-      return steps.contains { read in
-        read.readsRow && read.row?.branches.isEmpty == false && reached.contains(read.handler.index)
-          && steps.contains { write in
-            write.writesRow && write.rowName == read.rowName && !reached.contains(write.handler.index)
-              && self[write.handler].node == self[read.handler].node
-          }
-      }
+  /// A firing of the handler's first timer; nil if it has none, or the number is too high.
+  package func firing(_ number: Int, of handler: HandlerID) -> TimerFiring? {
+    guard let timer = self[handler].triggers.first(where: \.isTimer), number <= RootNumber.mostFirings else {
+      return nil
     }
+    let isDurable = if case .every = timer { true } else { false }
+    return TimerFiring(
+      node: self[handler].node, handler: handler, root: RootNumber.tick(handler, number).root, isDurable: isDurable)
   }
 }

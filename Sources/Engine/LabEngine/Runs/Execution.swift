@@ -45,10 +45,8 @@ package struct Execution: Sendable {
   private var withdrawn: Set<Int> = []
   /// Triggers, firings of timers and signals that a person sent.
   package private(set) var inputs = 0
-  /// How often `sweepAgain` has fired the sweeps, and when last.
-  private var sweeps = (count: 0, last: SimInstant.start)
-  /// `Graph.sweeps`, found once for all the runs that continue from this one.
-  private let sweepHandlers: [HandlerID]
+  /// Nil unless a timer reads or scans rows.
+  var sweeps: Boxed<SweepSchedule>?
   package let load: Load
   /// Nil unless `skipLoops` was called.
   var loops: Boxed<LoopSkipper>?
@@ -64,7 +62,7 @@ package struct Execution: Sendable {
     self.deployment = deployment
     self.faults = faults
     self.load = load
-    sweepHandlers = deployment.hasRows && !load.isMeasured ? deployment.graph.sweeps : []
+    sweeps = SweepSchedule(deployment, load: load).map { Boxed(wrappedValue: $0) }
     stepLimit = Self.stepLimit(with: load)
     depthLimit = deployment.graph.handlers.count + 100
     judging = .one(blankJudge ?? WorkJudge(graph: deployment.graph, same: load.same))
@@ -165,7 +163,7 @@ package struct Execution: Sendable {
 
   @inline(never)
   private mutating func endUnlessExtended(_ rest: Simulator<LabMachine>.Rest, beyond former: SimInstant) {
-    let goesOn = rest == .limit ? limit > former : sweepAgain()
+    let goesOn = rest == .limit ? limit > former : continueSweeps(isAtRest: true)
     if !goesOn { ending = .rested(rest) }
   }
 
@@ -180,23 +178,6 @@ package struct Execution: Sendable {
 
   /// A run that had come to rest goes on.
   private mutating func resume() { if rest != nil { ending = passedLimit() } }
-
-  /// A real timer never runs out, so the sweeps fire once more when the run has come to rest after a fault or a hold.
-  ///
-  /// - Returns: whether any fires.
-  private mutating func sweepAgain() -> Bool {
-    guard deployment.hasRows, !load.isMeasured, sweeps.count < faults.count,
-      sweeps.count == 0 || simulator.lastFault > sweeps.last
-    else { return false }
-    sweeps = (sweeps.count + 1, simulator.now)
-    let before = inputs
-    for handler in sweepHandlers {
-      guard let firing = nextFiring(of: handler) else { continue }
-      countInput()
-      simulator.decide(.act(.invoke(deployment.machine(of: firing.node), .tick(firing))))
-    }
-    return inputs > before
-  }
 
   // MARK: Observing
 
@@ -220,6 +201,7 @@ package struct Execution: Sendable {
       }
     }
     if hasIdleUsers { releaseUsers() }
+    if sweeps != nil { continueSweeps(isAtRest: false) }
     patience.note(step, endOfFaults: simulator.endOfFaults) { judging.whole.hasNewWork(since: $0) }
     if mayPassLimit || hasIdleUsers || patience.isOver(at: step.number), !isStopped { ending = passedLimit() }
     if loops?.wrappedValue.loop.isRoundOver == true { endRound() }
@@ -256,6 +238,9 @@ package struct Execution: Sendable {
     deadlines?.observe(observation, at: step.time)
     if case .delivered(let record, let delivery) = observation, delivery > 1 {
       loops?.wrappedValue.loop.noteRedelivery(delivery, of: record)
+    }
+    if sweeps?.wrappedValue.policy.observe(observation) == true, let age = sweeps?.wrappedValue.policy.longestAge {
+      horizon.postpone(until: step.time + age)
     }
     promises.observe(observation)
     witness.observe(observation)
@@ -331,7 +316,10 @@ package struct Execution: Sendable {
     fingerprinter.feed(promises)
     fingerprinter.feed(Int(clamping: (horizon.start - simulator.now).microseconds))
     fingerprinter.feed(horizon.turns)
-    if sweeps.count > 0 { fingerprinter.feed(sweeps.count) }
+    if let sweeps = sweeps?.wrappedValue {
+      fingerprinter.feed(sweeps.policy)
+      fingerprinter.feed(sweeps.renewedAt == simulator.endOfFaults)
+    }
     let facts = plannedFacts
     fingerprinter.feed(facts.neverHeals)
     fingerprinter.feed(Int(clamping: facts.outage.microseconds))

@@ -5,10 +5,10 @@ import ProgressGraph
 
 /// From when a run's horizon counts, beside its faults: from the end of the last thing that the file itself puts off.
 ///
-/// That is the last trigger of the load and of every timer, a delayed message, a wait that can end by itself, and a
-/// pause before another attempt that began before the last fault was over: it may outlast that by as much again. A
-/// wait counts as often as its loops can come to it: a piece of work that is tried again for ever, waits and all, is
-/// stuck at the horizon like any other. So is a circle of events or calls, which counts for its first time round.
+/// That is the last trigger of the load and of every timer, the age of a row, a delayed message, a wait that can end by
+/// itself, and a pause before another attempt that began before the last fault was over: it may outlast that by as much
+/// again. A wait counts as often as its loops can come to it: a piece of work that is tried again for ever, waits and
+/// all, is stuck at the horizon like any other. So is a circle of events or calls, which counts for its first round.
 /// Long work counts once for each trigger, and so does each of a limited number of attempts or deliveries.
 struct Horizon: Sendable {
   private let deployment: Deployment
@@ -71,6 +71,8 @@ struct Horizon: Sendable {
     max(endOfFaults + renewedLease, start) + length
   }
 
+  mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
+
   /// Until when the delays since the last call can recur without moving the horizon.
   mutating func takeSteadyEnd() -> SimInstant {
     let half = SimDuration(microseconds: length.microseconds / 2)
@@ -117,7 +119,7 @@ struct Horizon: Sendable {
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
       .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
       .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
-      .passedOver, .row:
+      .passedOver, .row, .rowUpdated:
       break
     }
   }

@@ -30,7 +30,7 @@ package struct LogPromises: Sendable, Fingerprintable {
       .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped,
       .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver,
-      .waiting, .timedOut, .signalled, .signalTaken, .row, .lock:
+      .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock:
       break
     }
   }

@@ -147,7 +147,8 @@ extension RedeliveryLoop.Round {
       backlog.records -= 1
     // These come with a journal, a wait, a decision, a checkpoint or a new finding.
     case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
-      .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .lock, .storedAgain,
+      .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock,
+      .storedAgain,
       .parked, .passedOver, .dropped, .expired, .started, .due, .missed:
       return false
     }

@@ -23,14 +23,14 @@ package struct TimerSchedule: Sendable {
       switch trigger {
       case .every(let interval): (true, interval)
       case .cron(let interval): (false, interval)
-      case .rpc, .channel, .start: nil
+      case .rpc, .channel, .start, .boot, .scan: nil
       }
     }
     for (position, timer) in timers.enumerated() {
       let within = max(1, Int(load.end.microseconds / timer.interval.microseconds))
       for round in 0..<(load.isEven ? load.count : min(within, Load.mostTriggers)) {
         let number = round * timers.count + position + 1
-        guard number <= RootNumber.mostTicks else { break }
+        guard number <= RootNumber.mostFirings else { break }
         let firing = TimerFiring(
           node: graph[handler].node, handler: handler, root: RootNumber.tick(handler, number).root,
           isDurable: timer.isDurable)

@@ -136,6 +136,7 @@ struct EventTranslator: Sendable {
     case .performed(let unit, let step): stop(at: step, of: unit, at: lane)
     case .began, .ended, .finished, .checkpointStored: nil
     case .row(let access): event(for: access, at: lane)
+    case .rowUpdated(let update): event(for: update, at: lane)
     case .lock(let unit, let change): event(for: change, of: unit, at: lane)
     case .suspended(_, let step): TraceEvent(lane, .suspended, name(step))
     case .outputAborted: TraceEvent(lane, .outputAborted)
@@ -174,6 +175,9 @@ struct EventTranslator: Sendable {
       wait(step, .timedOut, at: lane) ?? TraceEvent(lane, .gaveUp, name(step), detail: .failure(.timedOut))
     case .signalTaken(_, let step, _): wait(step, .tookSignal, at: lane)
     case .signalled(let signal): TraceEvent(lane, .receivedSignal, .name(graph[signal.name]), for: label(signal.root))
+    case .due(let timer)
+    where !graph[timer.handler].isFiredByTimer || RootNumber(timer.root).ordinal > RootNumber.mostFirings:
+      TraceEvent(lane, .booted, for: label(timer.root))
     case .due(let timer): TraceEvent(lane, timer.isDurable ? .durableTimerFired : .timerFired, for: label(timer.root))
     case .missed(let timer): TraceEvent(lane, .timerMissed, for: label(timer.root))
     case .stored(let record):
@@ -208,12 +212,31 @@ struct EventTranslator: Sendable {
       case .blocked: .blockedOnRow
       case .stale: .overwrote
       case .refused: .writeRefused
-      case .locked, .wrote: nil
+      case .scanned: .scanned
+      case .unserializable: .unserializable
+      case .deadlocked: .deadlocked
+      case .wrote: graph[access.step].isTransition ? .movedRow : nil
+      case .locked: nil
       }
     guard let verb, let name = graph[access.step].rowName else { return nil }
     var event = TraceEvent(lane, verb, .name(graph[name]), for: label(graph[access.step].row?.field, access.unit.root))
-    event.attempt = access.attempt
+    (event.attempt, event.isRowShared) = (access.attempt, graph[access.step].row?.declared != nil)
+    if verb == .scanned {
+      (event.key, event.attempt, event.detail) = (nil, nil, number(Int(access.state)))
+    } else if [.movedRow, .foundRow, .writeRefused].contains(verb), let row = graph[access.step].row?.declared,
+      graph.rows[row].hasValue || verb != .foundRow
+    {
+      event.detail = .state(graph.rows[row].name(of: RowState(raw: access.state)))
+    }
     return event
+  }
+
+  private func event(for update: RowUpdate, at lane: TraceEvent.Lane) -> TraceEvent {
+    let row = graph.rows[update.row]
+    let isNew = update.age == .zero
+    return TraceEvent(
+      lane, isNew ? .rowCreated : .rowAged, .name(graph[row.name]), for: label(row.field, update.root),
+      detail: isNew ? .state(row.name(of: RowState(raw: update.state))) : .duration(update.age))
   }
 
   private func stop(at step: StepID, of unit: WorkUnit, at lane: TraceEvent.Lane) -> TraceEvent? {
@@ -260,6 +283,7 @@ struct EventTranslator: Sendable {
     if case .write = graph[effect.step].verb { event.verb = .wrote }
     if let field = graph[effect.step].row?.field {
       (event.key, event.attempt) = (label(field, effect.unit.root), attempts[effect.unit])
+      event.isRowShared = graph[effect.step].row?.declared != nil
     }
     // Show a sent record under the sending node, although it is the channel's broker that reports the effect.
     if case .send = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .sent) }

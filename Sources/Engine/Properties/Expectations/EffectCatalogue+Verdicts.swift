@@ -27,7 +27,7 @@ extension EffectCatalogue {
     case .maxAge(let table): return code == .stale && anomaly.subject == .channel(table)
     case .freshWrite(let row): return code == .stale && anomaly.subject == .effect(row)
     case .unlocks(let node): return anomaly.reason == .lockHeld && anomaly.subject == .node(node)
-    case .answers, .drains: return anomaly.expectation == expectation
+    case .answers, .drains, .ends, .implies, .inRange: return anomaly.expectation == expectation
     case .never(let forbidden): return code == forbidden
     case .settles: return code == .stuck
     }
@@ -75,6 +75,9 @@ extension EffectCatalogue {
       // Spans do not tell which members remain.
       guard let absent else { return entry(forAll: graph.expectations.allOrNone[position], but: 1) }
       return entry(forAll: anomaly.standing) ?? entry(forAll: absent)
+    case .row(let row, _): return entry(graph.rows[row].name)
+    case .implication(let position):
+      return graph.expectations.implies[position].terms.compactMap { entry(graph.name(in: $0)) }.first
     case .node, .channel:
       var own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }
       if anomaly.code == .lost || anomaly.code == .stuck {
@@ -94,6 +97,7 @@ extension EffectCatalogue {
   private func blocks(_ name: NameID, _ anomaly: Anomaly) -> Bool {
     guard [.lost, .stuck, .partial].contains(anomaly.code), let handler = anomaly.handler else { return false }
     if case .effect(let effect) = anomaly.subject { return effect == name }
+    if anomaly.reason == .rowCycles { return false }
     guard let first = anomaly.site else { return reaches(handler, name) }
     return index.forwardSteps(of: handler).contains { $0 >= first && reach(of: $0).contains(name) }
   }

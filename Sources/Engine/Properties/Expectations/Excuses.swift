@@ -28,7 +28,8 @@ final class Excuses {
     let all = gaps[root].filter { $0.effects.contains(name) }
     let isLeftToOthers =
       all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
-      && (!evidence.effects(named: name).isEmpty || pendingEffects.contains(name))
+      && (!evidence.effects(named: name).isEmpty || pendingEffects.contains(name)
+        || all.allSatisfy { awaitsPendingRow($0, under: root) })
     if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
       return [gap]
@@ -93,7 +94,9 @@ final class Excuses {
 
   /// The excuse for an anomaly that no design could have avoided, because a fault outlasted the retries.
   func longFault(excusing anomaly: Anomaly) -> Excuse? {
+    if let goal = goal(of: anomaly) { return longFault(before: goal, excusing: anomaly) }
     guard isOutlasted(anomaly.root) else { return nil }
+    if isLeftToSweep(anomaly) { return Excuse(kind: .waiting, handler: anomaly.handler, step: anomaly.step) }
     let kind: Excuse.Kind?
     switch anomaly.code {
     case .parked: kind = .parked
@@ -104,7 +107,7 @@ final class Excuses {
       kind = mayWait(hasEnded ? nil : anomaly.handler, under: anomaly.root) ? .waiting : nil
     case .lost: kind = anomaly.reason == .recordGone && expiredRoots.contains(anomaly.root) ? .expired : nil
     case .partial, .saga: return pendingWork(finishing: anomaly)
-    case .dup, .ooo, .orphan, .overload, .diverge, .stale: kind = nil
+    case .dup, .ooo, .orphan, .overload, .diverge, .stale, .state: kind = nil
     }
     return kind.map { Excuse(kind: $0, handler: anomaly.handler, step: anomaly.step) }
   }
@@ -126,6 +129,92 @@ final class Excuses {
     }
     let kind: Excuse.Kind = first.state == .stuck ? .waiting : first.state == .expired ? .expired : .parked
     return Excuse(kind: kind, handler: first.handler, step: first.step)
+  }
+
+  // MARK: Declared rows
+
+  /// Under a fault that never heals, a row that a scan selects waits like a durable run.
+  func sweep(leadingTo name: NameID, under root: UInt64) -> Excuse? {
+    guard evidence.facts.neverHeals else { return nil }
+    return (evidence.sweepers(under: root).first { establishes(.effect(name), $0) } ?? poller(failingBefore: name))
+      .map { Excuse(kind: .waiting, handler: $0, step: evidence.ledger.lastSeenAt) }
+  }
+
+  /// A timer whose last firing still passed its test of a row, and then failed on the way to a shared effect.
+  private func poller(failingBefore name: NameID) -> HandlerID? {
+    guard graph.expectations.countingField(of: name).map(catalogue.shared.contains) == true else { return nil }
+    let firings = evidence.ledger.roots.filter { $0.timer != nil }
+    return firings.grouped(by: \.timer?.handler).compactMap(\.last).lazy.compactMap { [self] firing in
+      gaps[firing.root].first { $0.state == .ignored && $0.isGuarded && $0.effects.contains(name) }?.handler
+    }.first
+  }
+
+  /// True if a firing found a row missing whose write is parked, so that a firing after the redrive will find it.
+  private func awaitsPendingRow(_ gap: Gap, under root: UInt64) -> Bool {
+    guard evidence.ledger.root(root)?.timer != nil else { return false }
+    return catalogue.index.steps(of: gap.handler).contains { read in
+      guard graph[read].readsRow, let access = graph[read].row, let row = graph[read].rowName else { return false }
+      func stops(_ steps: [StepID]) -> Bool { steps.contains { graph[$0].verb.isStop } }
+      let waitsForRow = stops(access.missing) || !access.found.isEmpty && !stops(access.found)
+      return waitsForRow && pendingEffects.contains(row) && evidence.effects(named: row).isEmpty
+    }
+  }
+
+  private func isLeftToSweep(_ anomaly: Anomaly) -> Bool {
+    guard evidence.facts.neverHeals, !graph.rows.isEmpty, let handler = anomaly.handler else { return false }
+    guard anomaly.code == .stuck else {
+      return [.lost, .partial, .saga].contains(anomaly.code)
+        && evidence.canFinish(anomaly, by: evidence.sweepers(under: anomaly.root))
+    }
+    return graph[handler].isFiredByTimer
+      && catalogue.rows.flow.handlers(from: [handler]).contains { other in
+        catalogue.rows.flow.scans.contains { graph[$0].handler == other }
+      }
+  }
+
+  /// What has not come true, for a violation of `ends` or `then`.
+  private func goal(of anomaly: Anomaly) -> (term: Expectations.Term, field: NameID?)? {
+    if anomaly.code == .stuck, case .row(let row, _) = anomaly.subject {
+      return (.row(row, graph.rows[row].values), graph.rows[row].field)
+    }
+    guard anomaly.reason == .consequenceMissing, case .implication(let position) = anomaly.subject else { return nil }
+    let implication = graph.expectations.implies[position]
+    return (implication.consequence, graph.field(of: implication))
+  }
+
+  /// The failure of any trigger with the row's value counts, if it is visible and its work leads to the goal.
+  private func longFault(before goal: (term: Expectations.Term, field: NameID?), excusing anomaly: Anomaly) -> Excuse? {
+    for root in evidence.roots(sharing: goal.field, with: anomaly.root) where isOutlasted(root) {
+      for gap in gaps[root] {
+        guard let kind = visibleFailure(gap, under: root),
+          catalogue.rows.flow.handlers(from: [gap.handler]).contains(where: {
+            establishes(goal.term, $0)
+          })
+        else { continue }
+        return Excuse(kind: kind, handler: gap.handler, step: gap.step)
+      }
+    }
+    guard evidence.facts.neverHeals else { return nil }
+    return evidence.sweepers(under: anomaly.root).first { establishes(goal.term, $0) }
+      .map { Excuse(kind: .waiting, handler: $0, step: anomaly.step) }
+  }
+
+  private func visibleFailure(_ gap: Gap, under root: UInt64) -> Excuse.Kind? {
+    switch gap.state {
+    case .parked, .forwarded: .parked
+    case .expired: .expired
+    case .stuck: mayWait(gap.handler, under: root) ? .waiting : nil
+    case .told: .callerTold
+    case .unanswered: evidence.isOutside(gap.handler) ? .callerTold : nil
+    case .gaveUp: .gaveUp
+    case .skipped, .lost, .handled, .ignored, .cancelled, .superseded: nil
+    }
+  }
+
+  private func establishes(_ term: Expectations.Term, _ handler: HandlerID) -> Bool {
+    catalogue.index.steps(of: handler).contains {
+      catalogue.index.establishes(term, $0, names: catalogue.names[$0.index])
+    }
   }
 
   // MARK: Tolerances

@@ -54,18 +54,31 @@ extension EffectCatalogue {
     case .maxAge(let table): return begun.contains { boundedTable(of: $0) == table }
     case .freshWrite(let row): return begun.contains { graph[$0].rowName == row && rewritesRow($0) }
     case .unlocks(let node): return runs.nodes[node.index]
+    case .ends(let row):
+      return graph.rows[row].initial != .missing && runs.nodes.contains(true) || isWritten(row, in: begun)
+    case .inRange(let row): return isWritten(row, in: begun)
+    case .implies(let position):
+      let condition = graph.expectations.implies[position].condition
+      if case .row(let row, let states) = condition, states.contains(graph.rows[row].initial) { return true }
+      return begun.contains { index.establishes(condition, $0, names: self.names[$0.index]) }
     case .answers, .drains: return runs.measured.contains(expectation)
     case .mustComplete, .settles: return runs.nodes.contains(true)
     case .never(let code):
       switch code {
       case .stale: return begun.contains { boundedTable(of: $0) != nil || rewritesRow($0) }
       case .overload: return !runs.measured.isEmpty
+      case .state:
+        return expectations.contains { $0.isAboutState && isTested($0, by: runs, begun: begun, names: names) }
       case .ooo:
         return runs.load.count > 1 && !runs.load.same.isEmpty
           || startsWorkTwice && orderFields.contains { !$0.isEmpty }
       case .lost, .dup, .partial, .saga, .stuck, .parked, .orphan, .diverge: return runs.nodes.contains(true)
       }
     }
+  }
+
+  private func isWritten(_ row: Int, in steps: [StepID]) -> Bool {
+    steps.contains { graph[$0].writesRow && graph[$0].row?.declared == row }
   }
 
   private func decides(_ step: StepID, among group: [NameID]) -> Bool {
@@ -91,11 +104,19 @@ extension EffectCatalogue {
 }
 
 extension Expectation {
+  fileprivate var isAboutState: Bool {
+    if case .implies = self { true } else if case .inRange = self { true } else { false }
+  }
+
   /// The text that a report gives as the reason when no run tested this expectation.
   package var untestedReason: String {
     switch self {
-    case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .mustComplete, .settles, .freshWrite, .unlocks:
+    case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .mustComplete, .settles, .freshWrite, .unlocks,
+      .ends,
+      .inRange:
       "never reached"
+    case .implies: "its condition was never reached"
+    case .never(.state): "no `range` or `implies` was reached"
     case .exclusive: "never reached by one trigger"
     case .ordered, .never(.ooo): "no two messages had the same key"
     case .maxAge: "no table was read with `max_age`"

@@ -22,6 +22,12 @@ public enum Expectation: Hashable, Sendable {
   case freshWrite(NameID)
   /// The lock of this node, whose lease never ends, is released.
   case unlocks(NodeID)
+  /// The declared row, by position in `Graph.rows`, remains in a state that the file lists.
+  case ends(Int)
+  /// By position in `Expectations.implies`.
+  case implies(Int)
+  /// The counter, by position in `Graph.rows`, stays in its range.
+  case inRange(Int)
   /// By position in `Expectations.answers`.
   case answers(Int)
   case drains(ChannelID)
@@ -37,7 +43,12 @@ public enum Expectation: Hashable, Sendable {
       return "once \(graph[name])" + (graph.expectations.countingField(of: name).map { " by \(graph[$0])" } ?? "")
     case .freshWrite(let row): return "fresh_write \(graph[row])"
     case .unlocks(let node): return "unlocks \(graph[node].name)"
-    case .atMostOnce(let name): return "at_most_once \(graph[name])"
+    case .atMostOnce(let name):
+      return "at_most_once \(graph[name])"
+        + (graph.expectations.countingField(of: name).map { " by \(graph[$0])" } ?? "")
+    case .ends(let row): return "ends \(graph[graph.rows[row].name])"
+    case .implies(let position): return "implies " + graph.text(of: graph.expectations.implies[position])
+    case .inRange(let row): return "range \(graph[graph.rows[row].name])"
     case .allOrNone(let group): return "all_or_none \(group.map { graph[$0] }.joined(separator: ", "))"
     case .wholeHandler(let handler):
       let node = graph[graph[handler].node].name
@@ -73,6 +84,8 @@ public enum Expectation: Hashable, Sendable {
     all += expected.ordered.map { .ordered($0) }
     all += expected.exclusive.map { .exclusive($0) }
     all += expected.eventually.map { .eventually($0) }
+    all += expected.ends.map { .ends($0.row) } + expected.implies.indices.map { .implies($0) }
+    all += graph.rows.indices.filter { graph.rows[$0].range != nil }.map { .inRange($0) }
     if graph.workflow.mustComplete { all.append(.mustComplete) }
     all += catalogue.boundedTables.map { .maxAge($0.table) }
     all += eachOnce(graph.stepIDs.filter(catalogue.rewritesRow).compactMap { graph[$0].rowName }).map {
@@ -86,12 +99,15 @@ public enum Expectation: Hashable, Sendable {
 }
 
 extension EffectCatalogue {
-  /// True for a write of a row that its handler also reads.
+  /// True for a write of a row that its handler also reads, or was started for by a scan.
   func rewritesRow(_ step: StepID) -> Bool {
-    graph[step].writesRow
-      && index.steps(of: graph[step].handler).contains {
-        graph[$0].readsRow && graph[$0].rowName == graph[step].rowName
-      }
+    guard graph[step].writesRow, let access = graph[step].row, access.declared == nil || !access.isAtomic else {
+      return false
+    }
+    let handler = graph[step].handler
+    return (index.steps(of: handler) + [graph.scan(of: handler)].compactMap(\.self)).contains {
+      graph[$0].readsRow && graph[$0].rowName == graph[step].rowName
+    }
   }
 
   /// True for a handler whose effects can disagree: two of its own, one in an `each`, or anything at all that a durable

@@ -21,7 +21,7 @@ struct ExpectationJudge {
     self.anomalies = anomalies.inReportOrder
     excuses = Excuses(outcome)
     for (position, anomaly) in self.anomalies.enumerated()
-    where [.lost, .stuck, .partial, .saga, .parked].contains(anomaly.code) {
+    where [.lost, .stuck, .partial, .saga, .parked].contains(anomaly.code) || anomaly.reason == .consequenceMissing {
       if let excuse = excuses.excuse(for: anomaly) {
         self.anomalies[position].isExcused = excuse.kind != .tolerated
       } else {
@@ -49,7 +49,8 @@ struct ExpectationJudge {
     case .allOrNone: forbid(outcome.splits, in: &result)
     case .wholeHandler: forbid(outcome.halfDone, in: &result)
     case .exclusive: forbid(outcome.conflicts, in: &result)
-    case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles:
+    case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles, .ends, .implies,
+      .inRange:
       forbid(anomalies, in: &result)
     }
     if result.violatedBy.count > 1 { result.violatedBy.sort(by: ViolationCause.precedes) }
@@ -84,6 +85,8 @@ struct ExpectationJudge {
       let unexcused = found.firstIndex(of: nil).map { gaps[$0] }
       if !gaps.isEmpty, unexcused == nil {
         for case let excuse? in found { result.add(excuse) }
+      } else if let excuse = excuses.sweep(leadingTo: name, under: row.root) {
+        result.add(excuse)
       } else {
         let causes = causes(of: result.expectation, row.root)
         result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes

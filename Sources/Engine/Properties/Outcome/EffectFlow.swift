@@ -9,6 +9,8 @@ struct EffectFlow: Sendable {
   /// Indexed by step: what it leads to if it runs, without the steps inside it.
   private var ofRunning: [IdentifierSet<NameID>]
   private var listed = IdentifierSet<NameID>()
+  /// Indexed by declared row: what its scans lead to, of the effects under `eventually`.
+  private(set) var ofScans: [IdentifierSet<NameID>] = []
   /// By `undo` step, the effects, writes and calls to externals that it can lead to. For lookup only.
   private(set) var ofUndo: [StepID: [NameID]] = [:]
 
@@ -27,9 +29,30 @@ struct EffectFlow: Sendable {
     let expected = index.graph.expectations
     guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
     listed = IdentifierSet(expected.eventually)
-    let owed = index.graph.stepIDs.map { (names[$0.index] + effects(missedBy: $0)).filter(listed.contains) }
-    let onAnyPath = Self.closure(of: owed, in: index) { _ in true }
+    var owed = index.graph.stepIDs.map { (names[$0.index] + effects(missedBy: $0)).filter(listed.contains) }
+    var onAnyPath = Self.closure(of: owed, in: index) { _ in true }
+    while addScans(to: &owed, onAnyPath) { onAnyPath = Self.closure(of: owed, in: index) { _ in true } }
     for step in ofRunning.indices { ofRunning[step].formUnion(onAnyPath[step]) }
+  }
+
+  /// Lets each write owe what the scans of its state lead to. Returns false if that adds nothing.
+  private mutating func addScans(to owed: inout [[NameID]], _ reached: [IdentifierSet<NameID>]) -> Bool {
+    let graph = index.graph
+    var hasGrown = false
+    ofScans = graph.rows.map { _ in IdentifierSet() }
+    for scan in graph.steps.compactMap(\.row) {
+      guard let visit = scan.visit, let row = scan.declared else { continue }
+      let names = graph.expectations.eventually.filter { name in
+        index.steps(of: visit).contains { reached[$0.index].contains(name) }
+      }
+      ofScans[row].formUnion(IdentifierSet(names))
+      for write in graph.stepIDs where graph[write].writesRow && scan.maySelect(after: graph[write]) {
+        let new = names.filter { !owed[write.index].contains($0) }
+        owed[write.index] += new
+        if !new.isEmpty { hasGrown = true }
+      }
+    }
+    return hasGrown
   }
 
   func effects(of step: StepID, hasBegun: Bool) -> IdentifierSet<NameID> {

@@ -191,6 +191,7 @@ struct Gaps {
       add(gap(atCall: call, callee: nil), catalogue.flow.effects(of: step, hasBegun: true), to: work.unit.root)
     }
     for step in catalogue.index.steps(of: work.unit.handler) where !done.contains(step) {
+      if graph[step].isTransition, ledger.rows.has(position, step, .wrote) { continue }
       let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position)
       let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
       guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { continue }
@@ -250,6 +251,7 @@ struct Gaps {
       return gap(state, in: position)
     }
     if let call = work.parentCall { return gap(atCall: call, callee: position) }
+    if graph[work.unit.handler].isVisit { return gap(.lost, in: position) }
     let root = ledger.root(work.unit.root).flatMap { $0.node == work.unit.node ? $0 : nil }
     return gap(root.map(state(ofEntry:)) ?? .lost, in: position)
   }

@@ -53,6 +53,10 @@ extension Evidence {
         row.owed.formUnion(catalogue.flow.effects(of: handler, event: event))
       }
     }
+    for (declared, owed) in catalogue.flow.ofScans.enumerated()
+    where history(of: declared, under: root.root)?.root == root.root {
+      row.owed.formUnion(owed)
+    }
     func count(_ name: NameID, _ effect: Int) {
       row.applied.insert(name)
       if !isUndone[effect] { row.remaining.insert(name) }

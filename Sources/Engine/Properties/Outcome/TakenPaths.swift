@@ -85,8 +85,10 @@ extension Evidence {
       guard graph[parent].readsRow else {
         return work.rare.decisions.contains { $0.choose == parent && $0.option != branch }
       }
-      let needsRow = branch == 0
-      return ledger.rows.has(position, read: parent, isFound: !needsRow) && (needsRow || !misleads(parent))
+      let branches = graph[parent].row?.branches.indices ?? 0..<0
+      return branches.contains { other in
+        other != branch && ledger.rows.has(position, parent, .branch(other)) && (other == 1 || !misleads(parent))
+      }
     }
     return isDeclined
       || catalogue.index.steps(of: work.unit.handler).contains { stop in
@@ -120,8 +122,9 @@ extension Evidence {
           }
       }
     }
+    if let declared = graph[step].row?.declared { return isMisledByOwnClaim(at: step, in: position, on: declared) }
     let isRead = graph[step].readsRow
-    guard isRead ? ledger.rows.has(position, read: step, isFound: true) : work.rare.outdated.contains(step) else {
+    guard isRead ? ledger.rows.has(position, step, .found) : work.rare.outdated.contains(step) else {
       return false
     }
     let handler = ledger.works[owner].unit.handler
@@ -132,7 +135,7 @@ extension Evidence {
       return other != owner && earlier.unit.handler == handler && !isUnfinishedRun(earlier)
         && (!earlier.isFinished || earlier.calls.contains { ledger.calls[$0].hasFailed })
     }
-    guard !isRead || ledger.rows.has(position, read: step, isFound: false) else { return isRetry }
+    guard !isRead || ledger.rows.has(position, step, .missing) else { return isRetry }
     // A message may have carried the claim.
     return isRetry || isRead && !claims.isEmpty && catalogue.reaches(handler, row)
       || effects(below: owner).contains(where: claims.contains)

@@ -12,6 +12,10 @@ public enum AnomalySubject: Hashable, Sendable {
   case exclusion(Int)
   case node(NodeID)
   case channel(ChannelID)
+  /// A declared row, by position in `Graph.rows`, in a state that it must not have.
+  case row(Int, RowState)
+  /// By position in `Expectations.implies`.
+  case implication(Int)
 
   /// The subject as reports print it.
   public func name(in graph: Graph) -> String {
@@ -23,6 +27,8 @@ public enum AnomalySubject: Hashable, Sendable {
       graph.expectations.exclusive[position].map { graph[$0] }.joined(separator: ", ")
     case .node(let node): graph[node].name
     case .channel(let channel): graph[channel].name
+    case .row(let row, let state): graph.text(of: .row(row, [state]))
+    case .implication(let position): graph.expectations.implies[position].terms.map(graph.text).joined(separator: ", ")
     }
   }
 
@@ -34,6 +40,8 @@ public enum AnomalySubject: Hashable, Sendable {
     case .exclusion(let position): (2, position)
     case .node(let node): (3, node.index)
     case .channel(let channel): (4, channel.index)
+    case .row(let row, let state): (5, row << 32 + Int(state.raw))
+    case .implication(let position): (6, position)
     }
   }
 }
@@ -60,7 +68,7 @@ public struct Anomaly: Equatable, Sendable {
   public var isForgotten = false
   /// It breaks no expectation, because no design could have avoided it under these faults.
   public var isExcused = false
-  /// OVERLOAD: the expectation that it breaks.
+  /// OVERLOAD, and an anomaly of a declared row: the expectation that it breaks.
   public var expectation: Expectation?
   public var reason: AnomalyReason
   /// ORPHAN: the callee, or the signal.
@@ -73,6 +81,8 @@ public struct Anomaly: Equatable, Sendable {
   var branches: [Int]?
   /// STUCK: who waits for whom.
   public var waits = WaitChain()
+  /// Of a declared row: how it came to its state. For an implication, of its first row.
+  public var history: [RowMoment] = []
 
   public init(
     code: AnomalyCode, subject: AnomalySubject, key: UInt64, count: Int, step: Int, unit: WorkUnit?,

@@ -18,6 +18,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// The record was acknowledged, dropped, deleted or lost from its log before the work was done.
   case recordGone
   case outputLost
+  /// A message with `await: false` never reached its channel.
+  case unconfirmed
   case journalLost
   case timerLost
   case repliedEarly
@@ -39,7 +41,7 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// A call or a branch failed before an effect that `eventually` requires, and the work finished without an error.
   case swallowed
 
-  // A channel still holds an unprocessed record. This case and the next five are reasons for a STUCK anomaly.
+  // A channel still holds an unprocessed record. This case and the next seven are reasons for a STUCK anomaly.
   case recordKept
   /// The work is done, but its record keeps being redelivered.
   case notAcknowledged
@@ -49,6 +51,17 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case endless
   /// A `serial` lock whose lease never expires was not released.
   case lockHeld
+  /// A declared row remains in a state that `ends` does not list.
+  case rowStuck
+  /// Its sweeps take it through such a state forever.
+  case rowCycles
+
+  // A counter left its range. This case and the next two are reasons for STATE.
+  case outOfRange
+  /// The `then` of an implication does not hold.
+  case consequenceMissing
+  /// The `not` of an implication holds.
+  case contradiction
 
   // A record was moved to a dead-letter queue. This case and the next are reasons for a PARKED anomaly.
   case deadLetter
@@ -100,6 +113,7 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
       case .orphan: .callFailed
       case .diverge: isNode ? .decidedTwice : .bothExclusive
       case .stale: .staleRead
+      case .state: .contradiction
       case .overload: .overloaded
       }
   }

@@ -56,7 +56,7 @@ public struct CohortJudge: Sendable {
     graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 127,
     progressLimit: Int = WorkflowProgress.usualLimit
   ) {
-    guard same.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }
+    guard same.isEmpty, graph.rows.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }
     blank = WorkJudge(graph: graph)
     self.size = size
     self.facts = facts
@@ -248,6 +248,7 @@ extension WorkObservation {
       .replied(let unit, _), .called(let unit, _, _, _), .answered(let unit, _, _), .callFailed(let unit, _, _, _):
       unit.root
     case .effect(let effect): effect.unit.root
+    case .rowUpdated(let update): update.root
     case .row(let event): event.unit.root
     case .lock(let unit, _): unit.root
     case .stored(let record), .storedAgain(let record), .delivered(let record, _), .leaseExpired(let record),

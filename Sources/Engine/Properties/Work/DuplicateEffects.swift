@@ -13,6 +13,7 @@ func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
   var (anomalies, merged) = repeatsUnderDifferentKeys(evidence)
   for index in effects.indices where effects[index].count > 1 && !merged.contains(index) {
     let effect = effects[index]
+    guard !evidence.catalogue.isResend(effect.step) else { continue }
     var anomaly = Anomaly(
       code: .dup, subject: .effect(effect.identity.name), key: effect.identity.key, count: effect.count,
       step: effect.repeatedAt, unit: effect.repeatedBy, handler: effect.repeatedBy?.handler, root: effect.identity.root)

@@ -49,6 +49,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   let isDurable: [Bool]
   /// Indexed by node: work of a stream job is done at its checkpoint, not at its last step.
   let isStream: [Bool]
+  /// Indexed by handler: true if it can finish although a message of its own never reaches the channel.
+  let mayLoseMessages: [Bool]
   /// Tables that somebody reads with a bound on their age, with the job that makes each.
   private(set) var boundedTables: [(table: ChannelID, job: NodeID)] = []
   /// Indexed by handler: the fields by whose value its triggers have an order.
@@ -88,6 +90,11 @@ package final class EffectCatalogue: @unchecked Sendable {
     sometimes = Sometimes.all(in: graph)
     isDurable = graph.nodes.map { $0.work == .durable }
     isStream = graph.nodes.map { $0.kind == .stream }
+    mayLoseMessages = graph.handlerIDs.map { handler in
+      let node = graph[graph[handler].node]
+      return node.kind == .stream && (node.guarantee == .none || node.transactionTimeout != nil)
+        || index.steps(of: handler).contains { graph[$0].verb.isUnconfirmed }
+    }
     hasRows = graph.hasRows
     nestings = graph.stepIDs.map { graph.nesting(of: $0) }
     names = graph.steps.map(index.effectNames)
@@ -168,7 +175,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   private func effects(recognisedAt step: StepID) -> [StepID] {
     switch graph[step].verb {
     case .transaction(let steps, _): steps.flatMap(effects(recognisedAt:))
-    case .write, .effect, .send, .publish: index[step].role == .forward ? [step] : []
+    case .write, .effect, .send, .publish: index[step].role == .forward && !graph[step].isTransition ? [step] : []
     case .compute, .call, .read, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
     }
   }
@@ -187,6 +194,12 @@ package final class EffectCatalogue: @unchecked Sendable {
     return start..<start + graph.steps.count
   }
 
+  /// True for a message that a scan sends. It is meant to come again, unless the file expects it once.
+  func isResend(_ step: StepID) -> Bool {
+    graph[graph[step].handler].isVisit && graph[step].verb.output != nil
+      && !names[step.index].contains(where: isExpectedOnce)
+  }
+
   private func isExpectedOnce(_ name: NameID) -> Bool {
     graph.expectations.once.contains(name) || graph.expectations.atMostOnce.contains(name)
   }
@@ -196,7 +209,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     // The effect of an external is a request, and two steps that call it make two requests: no ordinal in common.
     if case .call = graph[id].verb { return graph.steps.count + id.index }
     // Several steps may write one row, and only the same step again is a duplicate.
-    if graph[id].writesRow { return graph.steps.count + id.index }
+    if graph[id].writesRow || isResend(id) { return graph.steps.count + id.index }
     var ordinal = range.lowerBound
     for earlier in seen where names[earlier].contains(where: own.contains) {
       if let output = graph[id].verb.output {
@@ -238,20 +251,20 @@ package final class EffectCatalogue: @unchecked Sendable {
   private func indexHandlers() {
     let forward = graph.handlerIDs.map(index.forwardSteps)
     for (handler, steps) in zip(graph.handlerIDs, forward) {
-      let effects = steps.filter { graph[$0].verb.ownEffect != nil || graph[$0].verb.output != nil }
-      let calls = steps.contains { graph[$0].verb.callee != nil }
+      let effects = steps.filter { graph[$0].effect != nil || graph[$0].verb.output != nil }
+      let acts = steps.contains { graph[$0].verb.callee != nil || graph[$0].isTransition }
       effectSteps.append(effects)
-      bearsWork.append(isSingleEffect(handler) || !effects.isEmpty || calls)
+      bearsWork.append(isSingleEffect(handler) || !effects.isEmpty || acts)
     }
     let own = forward.map { $0.flatMap { names[$0.index] } }
-    reach = index.flow { index[$0].role == .forward }.reachable(own)
+    reach = index.flow { index[$0].role == .forward && !graph[$0].isScan }.reachable(own)
   }
 }
 
 extension GraphIndex {
   fileprivate func effectNames(of step: Step) -> [NameID] {
     switch step.verb {
-    case .write(let effect, _, _), .effect(let effect, _): [effect]
+    case .write(let effect, _, _), .effect(let effect, _): step.isTransition ? [] : [effect]
     case .send(let send): named(send.channel)
     case .publish(let publish): (publish.event.map { [$0] } ?? []) + named(publish.channel)
     case .call(let call): graph[call.handler].steps.isEmpty ? named(graph[call.target].name) : []

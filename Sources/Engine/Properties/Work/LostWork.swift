@@ -38,23 +38,14 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
 }
 
 private func lostInChannels(_ evidence: Evidence) -> [Anomaly] {
-  let jobs = evidence.ledger.works { evidence.catalogue.isStream[$0.unit.node.index] }
-  return evidence.deadLetterAnomalies.filter { $0.code == .lost } + jobs.flatMap { lostOutput(of: $0, evidence) }
-}
-
-/// What a stream job has published and checkpointed, and no channel has: nobody waited for the confirmation, or the
-/// transaction timed out.
-private func lostOutput(of work: WorkRecord, _ evidence: Evidence) -> [Anomaly] {
-  let (graph, node) = (evidence.graph, work.unit.node)
-  guard work.isFinished, graph[node].kind == .stream,
-    graph[node].guarantee == .none || graph[node].transactionTimeout != nil
-  else { return [] }
-  return evidence.catalogue.index.steps(of: work.unit.handler).compactMap { step in
-    guard let channel = graph[step].verb.output, work.begun.contains(step), !work.rare.recognised.contains(step),
-      !work.effects.contains(where: { evidence.ledger.effects[$0].step == step })
-    else { return nil }
-    return Anomaly(.lost, about: .channel(channel), in: work.unit, step: work.finishedAt).because(.outputLost)
-  }
+  let senders = evidence.ledger.works { evidence.catalogue.mayLoseMessages[$0.unit.handler.index] }
+  return evidence.deadLetterAnomalies.filter { $0.code == .lost }
+    + senders.flatMap { work in
+      evidence.lostMessages(of: work).map {
+        Anomaly(.lost, about: .channel($0), in: work.unit, step: work.finishedAt)
+          .because(evidence.catalogue.isStream[work.unit.node.index] ? .outputLost : .unconfirmed)
+      }
+    }
 }
 
 /// Durable runs whose journal forgot them before they did anything.
@@ -117,6 +108,18 @@ private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) ->
 }
 
 extension Evidence {
+  /// The channels that lack a message of finished work: nobody waited for the confirmation, or the transaction of a
+  /// stream job timed out.
+  func lostMessages(of work: WorkRecord) -> [ChannelID] {
+    guard work.isFinished, catalogue.mayLoseMessages[work.unit.handler.index] else { return [] }
+    return catalogue.index.steps(of: work.unit.handler).compactMap { step in
+      guard graph[step].verb.isUnconfirmed || catalogue.isStream[work.unit.node.index], work.begun.contains(step),
+        !work.rare.recognised.contains(step), !work.effects.contains(where: { ledger.effects[$0].step == step })
+      else { return nil }
+      return graph[step].verb.output
+    }
+  }
+
   /// True when an effect of this work's own exists and was not taken back.
   func hasStandingEffect(_ work: WorkRecord) -> Bool {
     work.effects.contains { !isUndone[$0] }

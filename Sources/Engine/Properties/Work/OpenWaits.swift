@@ -99,7 +99,7 @@ extension EffectCatalogue {
     case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .checkpointed, .rewound, .compensating,
       .timedOut, .signalled, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .delivered,
       .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .row, .lock:
+      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock:
       return nil
     }
   }

@@ -74,7 +74,8 @@ extension EffectCatalogue {
   /// How many effects of its own the work would have had, had it gone on along its path.
   func expectedEffects(of work: WorkRecord) -> Int {
     let path = WorkPath(work: work, isEnded: hasRefused(work))
-    return count(graph[work.unit.handler].steps, on: path) - work.rare.outdated.count { index[$0].role == .forward }
+    return count(graph[work.unit.handler].steps, on: path)
+      - work.rare.outdated.count { index[$0].role == .forward && !graph[$0].isTransition }
   }
 
   /// True when the work came to a `fail` or `stop` step of its own: its path ends there.
@@ -98,7 +99,7 @@ extension EffectCatalogue {
     let step = graph[id]
     let hasBegun = path.work.begun.contains(id)
     // Whether a `when` matches is known only once the step began.
-    if !hasBegun, step.when != nil || path.isEnded && isLeaf(id) { return 0 }
+    if step.isTransition || !hasBegun && (step.when != nil || path.isEnded && isLeaf(id)) { return 0 }
     switch step.verb {
     // With a key it is one effect, whichever strands do it.
     case .write(_, let key?, _), .effect(_, let key?):

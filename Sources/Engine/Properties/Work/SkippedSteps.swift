@@ -9,7 +9,8 @@ import ProgressGraph
 extension Evidence {
   /// Precondition: the design has a step that can skip others. Otherwise `EffectCatalogue.copies` is empty.
   func owesSteps(_ work: WorkRecord) -> Bool {
-    work.effects.contains { effect in
+    if !catalogue.isStream[work.unit.node.index], !lostMessages(of: work).isEmpty { return true }
+    return work.effects.contains { effect in
       let step = ledger.effects[effect].step
       guard stands(effect), graph[step].handler == work.unit.handler, catalogue.index[step].role == .forward else {
         return false
@@ -51,7 +52,9 @@ extension Evidence {
       }
       return made >= copies
     }
-    if work.rare.recognised.contains(step) || work.rare.outdated.contains(step) { return true }
+    if graph[step].isTransition || work.rare.recognised.contains(step) || work.rare.outdated.contains(step) {
+      return true
+    }
     if let channel = graph[step].verb.output {
       let sent = ledger.effects.count { effect in
         graph[effect.step].verb.output == channel && graph[effect.step].verb.event == graph[step].verb.event
@@ -85,7 +88,7 @@ extension Evidence {
     guard graph[step].readsRow else {
       return ledger.works[work].rare.decisions.filter { $0.choose == step }.map(\.option)
     }
-    return [0, 1].filter { ledger.rows.has(work, read: step, isFound: $0 == 0) }
+    return (graph[step].row?.branches ?? []).indices.filter { ledger.rows.has(work, step, .branch($0)) }
   }
 }
 
@@ -123,7 +126,7 @@ func skippedValues(_ evidence: Evidence) -> [Anomaly] {
     guard !names.isEmpty else { return [] }
     return ledger.works.indices.compactMap { position in
       let work = ledger.works[position]
-      guard work.isFinished, ledger.rows.has(position, read: read, isFound: true),
+      guard work.isFinished, ledger.rows.has(position, read, .found),
         names.contains(where: { evidence.effects(named: $0, for: work.unit.root).isEmpty })
       else { return nil }
       return Anomaly(.lost, in: work.unit, step: work.finishedAt).because(.skipped)

@@ -87,7 +87,7 @@ public struct WorkJudge: Sendable {
     let outcome = Outcome(Evidence(ledger: ledger, catalogue: catalogue, facts: facts), isSettled: settled)
     let evidence = outcome.evidence
     var anomalies = outcome.repeats + outOfOrderEffects(evidence) + parkedWork(evidence)
-    anomalies += staleReads(evidence) + staleWrites(evidence) + facts.overloads
+    anomalies += staleReads(evidence) + staleWrites(evidence) + rangeBreaches(evidence) + facts.overloads
     if settled {
       anomalies += lostWork(evidence, failures: outcome.failures)
       anomalies += orphanedCallers(evidence) + skippedValues(evidence)
@@ -95,6 +95,10 @@ public struct WorkJudge: Sendable {
       anomalies += stuckWork(evidence) + abandonedLocks(evidence)
       let waits = waits ?? WaitGraph(evidence.waiters, catalogue: catalogue)
       if !waits.isEmpty { anomalies = WaitingWork(evidence, graph: waits, beside: anomalies).added(to: anomalies) }
+      if !catalogue.graph.rows.isEmpty {
+        anomalies = anomalies.filter { !evidence.isRepairedByScan($0) } + stuckRows(evidence)
+      }
+      anomalies += brokenImplications(evidence)
     }
     return ExpectationJudge(outcome, anomalies: anomalies).judgement
   }

@@ -152,6 +152,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       note(unit, step) { if !$0.rare.outdated.contains(at) { $0.rare.outdated.append(at) } }
     case .read(let unit, let at, _, _): note(unit, step) { $0.begun.insert(at) }
     case .row(let event): noteRow(event, step: step)
+    case .rowUpdated(let update): rows.note(update, at: step, catalogue)
     case .lock(let unit, let change): rows.note(change, by: workRecord(of: unit), at: step)
     case .suspended(let unit, _): note(unit, step) { $0.suspendedAt = step }
     case .rewound, .checkpointStored, .outputAborted, .storedAgain: break
@@ -344,8 +345,13 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private func noteRow(_ event: RowEvent, step: EventStep) {
     let (work, access) = (workRecord(of: event.unit), catalogue.stepFacts[event.step.index])
     rows.note(event, by: work, at: step)
-    if access.branchesOnRow {
-      rows.noteBranch(of: event.step, by: work, isFound: event.outcome == .found)
+    if access.branchesOnRow, event.outcome == .found || event.outcome == .missing,
+      let branch = catalogue.graph[event.step].row?.branch(for: RowState(raw: event.state))
+    {
+      rows.note(.branch(branch), at: event.step, by: work)
+    }
+    if let row = catalogue.graph[event.step].row?.declared {
+      rows.note(event, onDeclared: row, by: work, at: step, catalogue) { [works] in works[$0].unit.root }
     }
     // Without `else` the attempt fails, and the write is still owed.
     guard event.outcome == .refused, access.handlesRefusal else { return }
@@ -381,7 +387,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
       .outputAborted, .storedAgain, .passedOver, .compensating, .deduplicated,
       .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
-      .acknowledged, .parked, .dropped, .expired, .started, .row, .lock:
+      .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock:
       break
     }
   }

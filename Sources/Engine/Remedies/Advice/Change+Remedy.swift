@@ -14,7 +14,7 @@ extension Change {
       case .annotate, .replace, .group, .move, .nameHandler: "\(kind.title) for `\(clipped(subject))`"
       }
     }
-    return Advice.Remedy(purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "))
+    return Advice.Remedy(purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "), needs: kind.needs)
   }
 }
 

@@ -44,11 +44,18 @@ extension Diagnosis {
   }
 
   var races: [Proposal] {
-    guard shows(.stale, .dup, .diverge) || count(of: .held) > 0 else { return [] }
+    guard shows(.stale, .dup, .diverge, .state) || count(of: .held) > 0 else { return [] }
     return nodes(.foundRow, .missedRow).flatMap { node in
       let rows = proposer(for: [node])
-      return rows.actsBeforeWriting(node) ? rows.locks + rows.conditionalWrites : rows.conditionalWrites + rows.locks
+      let (locks, conditions) = (rows.locks, rows.conditionalWrites + rows.isolations)
+      return rows.actsBeforeWriting(node) ? locks + conditions : conditions + locks
     }
+  }
+
+  var states: [Proposal] {
+    guard shows(.stuck, .state, .stale) else { return [] }
+    let writers = proposer(for: nodes(.movedRow))
+    return writers.transitions + (shows(.stuck) ? [] : writers.transactions)
   }
 
   var lockLeases: [Proposal] {

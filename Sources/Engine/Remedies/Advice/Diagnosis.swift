@@ -29,9 +29,9 @@ struct Diagnosis: ChangeSource {
     // No lease is long enough for every pause, so if a node was paused, propose idempotency keys before longer leases.
     let isPaused = count(of: .paused) > 0
     let groups = [
-      [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], isPaused ? [] : lockLeases, races,
+      [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], isPaused ? [] : lockLeases, states, races,
       isPaused ? [] : longerLeases, nodeSettings, channelSettings, readerSettings, journaling, ordering, keys,
-      isPaused ? lockLeases + longerLeases : [], calls, parking, workControls,
+      isPaused ? lockLeases + longerLeases : [], calls, parking, unsweptRow == nil ? workControls : [],
     ]
     return Array(groups.joined()).feasible(in: graph)
   }
@@ -42,12 +42,23 @@ struct Diagnosis: ChangeSource {
   }
 
   var obstacle: Advice.Obstacle? {
+    if let unsweptRow { return unsweptRow }
     if shows(.saga), let step = stepWithoutUndo { return .noUndo(StepName(step, in: graph)) }
     if shows(.parked, .stuck, .partial, .orphan), let step = steps(failing: .poisoned).first {
       return .poison(StepName(step, in: graph))
     }
     let hasGivenUp = nodes(.gaveUp).contains { graph[$0].work != .durable }
     return isLongOutage && hasGivenUp && shows(.lost, .partial, .orphan) ? .longOutage(outage) : nil
+  }
+
+  /// A row that stays in a state which no scan selects.
+  private var unsweptRow: Advice.Obstacle? {
+    anomalies.lazy.compactMap { anomaly -> Advice.Obstacle? in
+      guard anomaly.reason == .rowStuck, case .row(let row, let state) = anomaly.subject,
+        RowFlow(index).visits(of: row, in: state).isEmpty
+      else { return nil }
+      return .noSweep(row: graph[graph.rows[row].name], state: graph.rows[row].name(of: state))
+    }.first
   }
 
   private var stepWithoutUndo: StepID? {

@@ -43,7 +43,7 @@ struct RunTrial: Trial {
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
-    let hasPoison = run.faults.contains { if case .poison = $0.kind { true } else { false } }
+    let hasPoison = run.faults.contains(where: \.kind.isPoison)
     parksOnlyPoison = parked.isEmpty || hasPoison && parked.count <= trace.index.count(of: [.poisoned])
     for anomaly in judgement.anomalies {
       let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))

@@ -70,6 +70,7 @@ extension Graph {
     func position(in steps: [StepID]) -> [String] { steps.firstIndex(of: id).map { [String($0)] } ?? [] }
     guard let parent = self[id].parent else {
       let handler = self[self[id].handler]
+      if let scan = scan(of: self[id].handler) { return path(of: scan) + ["do"] + position(in: handler.steps) }
       return ["nodes", self[handler.node].name] + (handler.name.map { ["handlers", $0] } ?? ["do"])
         + position(in: handler.steps)
     }
@@ -88,8 +89,9 @@ extension Graph {
     case .call(let call): return above + ["on_error"] + path(of: id, inFallbackOf: call)
     case .write: return above + ["else"] + position(in: self[parent].row?.otherwise ?? [])
     case .read:
-      let (found, missing) = (self[parent].row?.found ?? [], self[parent].row?.missing ?? [])
-      return above + (found.contains(id) ? ["found"] + position(in: found) : ["missing"] + position(in: missing))
+      let branches = self[parent].row?.branches ?? []
+      let branch = branches.firstIndex { $0.contains(id) } ?? 0
+      return above + (branch > 1 ? ["is"] : []) + [name(ofBranch: branch, of: parent)] + position(in: branches[branch])
     case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop:
       preconditionFailure("\(self[parent].label) has no steps in it")
     }

@@ -18,6 +18,19 @@ extension Proposer {
     }
   }
 
+  /// Proposals to make the transactions of racing nodes serializable, with retries for the callers that this fails.
+  var isolations: [Proposal] {
+    let writes = nodes.flatMap(dependentWrites)
+    let open = writes.compactMap { index[$0].transaction }.withoutRepeats.filter {
+      graph[$0].isolation != .serializable
+    }
+    let levels = open.map { set("isolation", .word(Isolation.serializable.rawValue), on: $0, .isolation) }
+    let retries = coupling.wiring.calls.filter { call in
+      call.attempts == 1 && open.contains { graph[$0].handler == call.callee }
+    }
+    return [levels, levels + retries.map { set("retry", "3", on: $0.step, .retry) }]
+  }
+
   /// Edits that serialize a node's work (`serial`): one alternative for each field that identifies a row.
   var locks: [Proposal] {
     nodes.flatMap { node in

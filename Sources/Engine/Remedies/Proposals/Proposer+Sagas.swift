@@ -37,7 +37,7 @@ extension Proposer {
   /// Proposals to give one step an `undo`. For a call, the callee's unused handlers are tried as the undo first.
   private func undos(of id: StepID) -> [Proposal] {
     guard case .call(let call) = graph[id].verb else {
-      return graph[id].verb.ownEffect == nil ? [] : [[set("undo", opposite(of: id), on: id, .undo)]]
+      return graph[id].effect == nil ? [] : [[set("undo", opposite(of: id), on: id, .undo)]]
     }
     guard let first = effects(of: call.handler).first else { return [] }
     let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
@@ -104,7 +104,7 @@ extension Proposer {
   }
 
   private func effects(of handler: HandlerID) -> [StepID] {
-    index.forwardSteps(of: handler).filter { graph[$0].verb.ownEffect != nil }
+    index.forwardSteps(of: handler).filter { graph[$0].effect != nil }
   }
 
   private func name(of effect: StepID) -> String { graph[effect].verb.ownEffect.map { graph[$0] } ?? "" }

@@ -61,7 +61,7 @@ extension Proposer {
 
   /// Proposals to set idempotency keys: on effects only, and also on calls and sends so that receivers can deduplicate.
   var keys: [Proposal] {
-    let effects = steps.filter { graph[$0].verb.ownEffect != nil }
+    let effects = steps.filter { graph[$0].effect != nil }
     let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
     return keyFields.flatMap { [keys($0, for: effects), keys($0, for: effects + calls.map(\.step) + sent)] }
   }
@@ -83,7 +83,8 @@ extension Proposer {
   private func fitsTransaction(_ id: StepID) -> Bool {
     switch graph[id].verb {
     case .write, .send, .publish, .read, .compute:
-      graph[id].undo == nil && (graph[id].row?.branches ?? []).joined().allSatisfy(fitsTransaction)
+      graph[id].undo == nil && !graph[id].isScan && !graph[id].verb.isUnconfirmed
+        && (graph[id].row?.branches ?? []).joined().allSatisfy(fitsTransaction)
     case .stop: true
     case .call, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: false
     }
@@ -136,13 +137,14 @@ extension Proposer {
   }
 
   func durableTimers(of node: NodeID) -> Proposal {
-    let triggers = graph[node].handlers.flatMap { graph[$0].triggers }
+    let triggers = graph[node].handlers.filter { !graph[$0].isVisit }.flatMap { graph[$0].triggers }
     let words = triggers.map { trigger -> YamlValue in
       switch trigger {
       case .every(let interval), .cron(let interval): .word("every \(interval.written)")
       case .channel(let channel): .word(graph[channel].name)
       case .rpc: "rpc"
       case .start: "start"
+      case .boot, .scan: "on boot"
       }
     }
     guard triggers.contains(where: { if case .cron = $0 { true } else { false } }) else { return [] }

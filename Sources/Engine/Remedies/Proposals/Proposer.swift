@@ -25,7 +25,9 @@ final class Proposer: ChangeSource {
   init(_ draft: Draft, _ index: GraphIndex? = nil, about names: [String], suspects: [NodeID] = []) {
     let (graph, index) = (draft.graph, index ?? GraphIndex(draft.graph))
     let named = names.compactMap(index.channel(named:))
-    let owners = names.flatMap { name in
+    // The subject of a row's anomaly is `map=drawing`, and that of an implication lists two terms.
+    let terms = graph.rows.isEmpty ? [] : names.flatMap { $0.split { ", =|".contains($0) } }.map(String.init)
+    let owners = (names + terms).flatMap { name in
       [index.node(named: name)].compactMap(\.self)
         + graph.stepIDs.filter { graph[$0].verb.ownEffect.map { graph[$0] } == name }.map(graph.node(of:))
     }
@@ -73,6 +75,9 @@ final class Proposer: ChangeSource {
       case .instances: nodes.map { [set("instances", "2", on: $0, kind)] }
       case .conditionalWrite: conditionalWrites
       case .lock: locks
+      case .isolation: isolations
+      case .transition: transitions
+      case .sweep: sweeps
       case .lockLease: lockLeases
       case .pinned: pins
       // `Diagnosis` proposes the other remedy kinds, because only a run shows how many deliveries or slots are needed.

@@ -56,8 +56,10 @@ struct RetryBudgets {
 
   /// A duration longer than all deadlines in sequence, so that every retry gives up and every key expires.
   var beyondAllDeadlines: SimDuration {
-    let all = (stepDeadlines + ownTimeouts + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite)
-      .sorted()
+    let all = (stepDeadlines + ownTimeouts + nodeDeadlines + channelDeadlines + keyWindows + rowAges).compactMap(
+      \.finite
+    )
+    .sorted()
     // Count each length once, because a hundred identical readers wait in parallel.
     let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
     let sum = min(distinct.reduce(.seconds(5), +), TypedDuration.longest)
@@ -97,6 +99,12 @@ struct RetryBudgets {
     }
   }
 
+  /// A sweep notices an old row at its next firing.
+  private var rowAges: [SimDuration] {
+    let period = graph.handlers.flatMap(\.triggers).compactMap(\.period).max() ?? .zero
+    return graph.steps.compactMap { $0.row?.older }.map { $0 + period }
+  }
+
   private var ownTimeouts: [SimDuration] {
     graph.stepIDs.compactMap { id in
       graph.serverTimeout(of: id)?.finite.map { budget(of: id, attempt: $0, extra: graph.limitedRetries(of: id) ?? 0) }
@@ -108,10 +116,7 @@ struct RetryBudgets {
       var deadlines = [node.latency.typical, node.maxRuntime, node.transactionTimeout, node.openTransactionLimit]
       deadlines.append(node.lockLease)
       if node.kind == .stream { deadlines.append(node.checkpointInterval) }
-      for trigger in node.handlers.flatMap({ graph[$0].triggers }) {
-        if case .every(let period) = trigger { deadlines.append(period) }
-        if case .cron(let period) = trigger { deadlines.append(period) }
-      }
+      deadlines += node.handlers.flatMap { graph[$0].triggers }.map(\.period)
       return deadlines.compactMap { $0 }
     }
   }

@@ -15,15 +15,17 @@ struct StartGroups {
 
   /// Something through which the work of two entry points can interact.
   private enum Resource: Hashable {
-    case row(NodeID, NameID)
+    /// A declared row has no node.
+    case row(NodeID?, NameID)
     case effect(NameID)
     case exclusion(Int)
+    case implication(Int)
     case lock(NodeID)
     case external(HandlerID)
 
     var allowsRace: Bool {
       switch self {
-      case .row, .exclusion, .lock: true
+      case .row, .exclusion, .implication, .lock: true
       case .effect, .external: false
       }
     }
@@ -94,7 +96,9 @@ struct StartGroups {
       return Set(vertices.filter { $0 < graph.handlers.count }.flatMap { resources(of: HandlerID($0), index) })
     }
     // A timer fires in every run, and connects the entry points whose rows it uses.
-    let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }.map { reached(from: [$0]) }
+    let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer || graph[$0].triggers.contains(.boot) }.map {
+      reached(from: [$0])
+    }
     return graph.workflow.entryPoints.map { entry in
       let own = reached(from: index.handlers(of: entry))
       return timers.filter { !$0.isDisjoint(with: own) }.reduce(own) { $0.union($1) }
@@ -108,11 +112,14 @@ struct StartGroups {
     if graph[handler].steps.isEmpty { resources.append(.external(handler)) }
     let exclusions = graph.expectations.exclusive
     for step in index.steps(of: handler).map({ graph[$0] }) {
-      if let row = step.rowName { resources.append(.row(node, row)) }
+      if let row = step.rowName { resources.append(.row(step.row?.declared == nil ? node : nil, row)) }
       let channel = step.verb.output.flatMap { index.name(spelled: graph[$0].name) }
       for name in [step.verb.ownEffect, step.verb.event, channel].compactMap(\.self) {
         resources.append(.effect(name))
         resources += exclusions.indices.filter { exclusions[$0].contains(name) }.map(Resource.exclusion)
+        resources += graph.expectations.implies.indices.filter { position in
+          graph.expectations.implies[position].terms.contains { graph.name(in: $0) == name }
+        }.map(Resource.implication)
       }
     }
     return resources

@@ -3,6 +3,7 @@ import Exploration
 import GraphNodes
 import LabEngine
 import LabWorld
+import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
@@ -24,11 +25,13 @@ struct GraphRules: Model {
   struct Environment: Fingerprintable, Equatable, Sendable {
     var clock: PatientClock<LabMachine>
     var budgets: Budgets
+    var sweeps: Sweeps?
 
     func feed(into fingerprinter: inout Fingerprinter) {
       fingerprinter.feed(clock)
       fingerprinter.feed(budgets.crashes)
       fingerprinter.feed(budgets.early ?? -1)
+      if let sweeps { fingerprinter.feed(sweeps) }
     }
   }
 
@@ -48,12 +51,14 @@ struct GraphRules: Model {
   private let menu: FaultMenu
   private let load: Load
   private let isUntimed: Bool
+  private let sweeps: Sweeps?
 
   /// - Parameter same: the fields that the triggers share; nil for those of the usual load.
   init(_ deployment: Deployment, same: [NameID]? = nil, starts: [Int] = [], isUntimed: Bool = false) {
     (load, self.isUntimed) = (deployment.graph.usualLoad(sharing: same, starts: starts), isUntimed)
     self.deployment = deployment.sharing(load.same)
     menu = FaultMenu(self.deployment)
+    sweeps = Sweeps(self.deployment)
   }
 
   /// The design before anything has come from outside.
@@ -64,7 +69,7 @@ struct GraphRules: Model {
     var clock = PatientClock<LabMachine>(arrivals: arrivals(load), isUntimed: isUntimed)
     clock.note(scratch.events)
     let history = WorkHistory(WorkJudge(graph: deployment.graph, same: load.same))
-    return Path(self, from: cluster, Environment(clock: clock, budgets: budgets), history)
+    return Path(self, from: cluster, Environment(clock: clock, budgets: budgets, sweeps: sweeps), history)
   }
 
   /// The load, and the firings of timers.
@@ -79,7 +84,7 @@ struct GraphRules: Model {
   func enabled(in cluster: Cluster<M>, _ environment: Environment) -> [Enabled<M, Cost>] {
     let agenda = environment.clock.agenda(cluster)
     // Nothing is left to be broken once the system is at rest.
-    guard !agenda.isAtRest else { return [] }
+    guard !agenda.isAtRest else { return nextSweep(environment).map { [.action($0, nil)] } ?? [] }
     var enabled: [Enabled<M, Cost>] = [.deliveries]
     for (action, turn) in agenda.patient {
       let cost = turn.map { Cost.time($0, isEarly: false) }
@@ -102,6 +107,14 @@ struct GraphRules: Model {
     return enabled
   }
 
+  /// Beyond those of the load, timers fire only at rest, one after the other.
+  private func nextSweep(_ environment: Environment) -> Action<M>? {
+    guard let sweeps = environment.sweeps, let handler = sweeps.dueAtRest.first,
+      let firing = deployment.graph.firing(sweeps.firings(of: handler) + 1, of: handler)
+    else { return nil }
+    return .invoke(deployment.machine(of: firing.node), .tick(firing))
+  }
+
   func advance(_ environment: inout Environment, paying cost: Cost?, _ events: [Event<M>]) {
     if cost == .crash { environment.budgets.crashes -= 1 }
     if case .time(let turn, let isEarly) = cost {
@@ -109,6 +122,11 @@ struct GraphRules: Model {
       if isEarly { environment.budgets.early? -= 1 }
     }
     environment.clock.note(events)
+    guard sweeps != nil else { return }
+    for event in events {
+      if case .observed(_, .work(let observation)) = event { environment.sweeps?.observe(observation) }
+      if case .restarted = event { environment.sweeps?.renew() }
+    }
   }
 
   func record(_ events: [Event<M>], paying cost: Cost?, _ cluster: Cluster<M>, in history: inout WorkHistory) {
@@ -126,7 +144,10 @@ struct GraphRules: Model {
   /// No machine is ever paused, so the clock asks only whether any message is in flight.
   func classes(of envelope: Envelope<M>) -> UInt64 { 1 }
 
-  func environmentReads(_ event: Event<M>) -> Bool { PatientClock.reads(event) }
+  func environmentReads(_ event: Event<M>) -> Bool {
+    if case .observed(_, .work(let observation)) = event { return sweeps != nil && Sweeps.reads(observation) }
+    return PatientClock.reads(event)
+  }
   func historyReads(_ event: Event<M>) -> Bool { WorkHistory.reads(event) }
   var recordsMachines: Bool { false }
   func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) {}

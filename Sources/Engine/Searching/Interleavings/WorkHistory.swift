@@ -15,8 +15,8 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   private var steps = 0
   /// A cached fingerprint of the checker and the acknowledged log records, which most actions do not change.
   private var digest: UInt64 = 0
-  /// True if the last action applied an effect or dead-lettered a record. No other action can cause a violation before
-  /// the run ends.
+  /// True if the last action applied an effect, wrote a row or dead-lettered a record. No other action can cause a
+  /// violation before the run ends.
   private(set) var hasNews = false
 
   init(_ judge: WorkJudge) {
@@ -38,6 +38,7 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
       promises.observe(observation)
       if case .effect = observation { hasNews = true }
       if case .parked = observation { hasNews = true }
+      if case .row(let event) = observation, event.outcome == .wrote { hasNews = true }
     }
     renewDigest()
   }

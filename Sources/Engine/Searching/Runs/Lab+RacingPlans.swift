@@ -28,7 +28,7 @@ extension Lab {
     let base = SearchTally.Run(first, faults: faults, ranks: [], seed: seed, choices: plan.choices, way: 0)
     let asked = Atomic(0)
     let most = budget / Execution.stepsPerQuestion
-    let bounds = RaceSearch.Bounds(holds: max(1, plan.faults.count - faults.count), runs: 200)
+    let bounds = RaceSearch.Bounds(holds: max(1, plan.faults.count - faults.count), runs: 200, runsOfSweep: 0)
     let tally = RaceSearch(setup).explore(base, within: bounds, crew: OneByOne()) {
       asked.add(1, ordering: .relaxed).newValue > most ? .stop : .goOn
     }.tally

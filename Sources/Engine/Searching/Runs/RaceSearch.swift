@@ -18,8 +18,12 @@ struct RaceSearch: Sendable {
     let holds: Int
     let runs: Int
 
-    static let withoutFault = Bounds(holds: 2, runs: 3_000)
-    static let withFault = Bounds(holds: 1, runs: 50)
+    /// After this many runs of a design with a sweep, only an order with a new `AccessOrder.behaviour` leads to
+    /// optional ones. The firings of a timer have countless orders that differ in nothing else.
+    var runsOfSweep = Int.max
+
+    static let withoutFault = Bounds(holds: 2, runs: 3_000, runsOfSweep: 100)
+    static let withFault = Bounds(holds: 1, runs: 50, runsOfSweep: 0)
     /// The hard limit on runs in a race search. A search that hits it with required orders untried is incomplete.
     static let mostRuns = 50_000
   }
@@ -37,12 +41,14 @@ struct RaceSearch: Sendable {
   /// Indexed by machine: true for the nodes with a step that reads or writes a database row.
   private let owners: [Bool]
 
+  private let hasSweeps: Bool
   /// How many snapshots of the base run are kept, at equal distances, for its other orders to continue from.
   private static let snapshots = 24
 
   init(_ setup: RunSetup) {
     self.setup = setup
     let graph = setup.deployment.graph
+    hasSweeps = Sweeps(setup.start([], .none).deployment) != nil
     let handlers = graph.steps.filter { $0.row != nil }.map(\.handler)
     func marking(_ machines: [MachineID]) -> [Bool] {
       let marked = Set(machines)
@@ -97,6 +103,7 @@ struct RaceSearch: Sendable {
     var run: SearchTally.Run?
     var isComplete = false
     var order: UInt64 = 0
+    var behaviour: UInt64 = 0
     var outcomes: [UInt64] = []
     /// Computes the schedules that each swap two conflicting events of this run. Lazy, as most runs are duplicates.
     var reversals: @Sendable () -> [Schedule] = { [] }
@@ -110,12 +117,12 @@ struct RaceSearch: Sendable {
   {
     var result = Result(tally: SearchTally(setup.deployment.graph))
     var (orders, outcomes) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
-    var planned = LookupTable<Plan, Bool>()
+    var (planned, behaviours) = (LookupTable<Plan, Bool>(), LookupTable<UInt64, Bool>())
     var (level, depth, runs) = ([Schedule()], 0, 0)
     let snapshots = snapshots(of: base, pace: pace)
     while !level.isEmpty {
       guard runs + level.count <= (depth <= bounds.holds ? Bounds.mostRuns : bounds.runs) else {
-        result.report.holds = depth - 1
+        result.report.holds = min(depth - 1, result.report.holds ?? .max)
         result.tally.isComplete = depth > bounds.holds
         result.tally.omissions.add(result.tally.isComplete ? .raceOrder : .bound, count: level.count)
         break
@@ -144,6 +151,11 @@ struct RaceSearch: Sendable {
             level.append(Schedule(holds: holds))
           }
           guard orders.insert(trial.order) else { continue }
+          if hasSweeps, !behaviours.insert(trial.behaviour), depth >= bounds.holds, runs > bounds.runsOfSweep {
+            result.report.holds = result.report.holds ?? depth
+            result.tally.omissions.add(.raceOrder)
+            continue
+          }
           next += trial.reversals().filter { planned.insert(Plan(holds: $0.holds)) }
         }
       }
@@ -182,6 +194,7 @@ struct RaceSearch: Sendable {
     // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
     // Swapping the two triggers counts as a new order: it needs other delays, and so leads to other event swaps.
     trial.order = order.signature(at: owners)
+    if hasSweeps { trial.behaviour = order.behaviour }
     trial.outcomes = order.events.compactMap { $0.access?.kind }
     trial.isOvertaken = run.simulator.isLastHoldOvertaken
     let inherited = base.faults.count(where: \.kind.isHold)
@@ -216,7 +229,7 @@ struct RaceSearch: Sendable {
     -> Hold
   {
     let goal = order.events[conflict.later]
-    let times = (gate.position...conflict.later).count { position in
+    let times = (min(gate.position, conflict.later)...conflict.later).count { position in
       let other = order.events[position]
       return position != conflict.earlier && other.access?.step == goal.access?.step
         && (goal.access != nil || other.resource == goal.resource)

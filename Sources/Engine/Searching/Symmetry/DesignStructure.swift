@@ -12,8 +12,9 @@ struct DesignStructure: Sendable {
     case node(Node, isStart: Bool, isCore: Bool)
     case channel(Channel)
     case handler([Trigger], [Reader])
-    case step(Verb, RowAccess?, isRecorded: Bool)
-    case name(isFresh: Bool, isExpected: [Bool], tolerated: [AnomalyCode])
+    case step(Verb, RowAccess?, isRecorded: Bool, Isolation?)
+    /// `unique` is the name itself, if `rows` or `implies` has it: those parts have no symmetry.
+    case name(isFresh: Bool, isExpected: [Bool], tolerated: [AnomalyCode], unique: NameID?)
     case allOrNone, exclusive
   }
 
@@ -83,7 +84,8 @@ struct DesignStructure: Sendable {
       _ = blank(graph[id].when)
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
       refer(to: graph[id].cancelledBy.map(Part.step))
-      return .step(blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded)
+      return .step(
+        blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded, graph[id].isolation)
     case .name(let id): return label(id, in: graph)
     case .allOrNone(let group):
       refer(to: graph.expectations.allOrNone[group].map(Part.name))
@@ -109,7 +111,10 @@ struct DesignStructure: Sendable {
     return .name(
       isFresh: graph.isFresh(name),
       isExpected: [expected.once, expected.atMostOnce, expected.eventually].map { $0.contains(name) },
-      tolerated: expected.tolerate.filter { $0.subject == name }.map(\.anomaly))
+      tolerated: expected.tolerate.filter { $0.subject == name }.map(\.anomaly),
+      unique: (graph.rows.flatMap { [$0.name, $0.field] } + expected.implies.flatMap(\.terms).map(graph.name)).first {
+        $0 == name
+      })
   }
 
   private mutating func blank(_ verb: Verb) -> Verb {
@@ -148,6 +153,8 @@ struct DesignStructure: Sendable {
     var access = access
     (access.field, access.found, access.missing) = (blank(access.field), blank([access.found]), blank([access.missing]))
     access.otherwise = access.otherwise.map { blank([$0]) }
+    for position in access.cases.indices { access.cases[position].steps = blank([access.cases[position].steps]) }
+    if let visit = access.visit.take() { refer(to: [.handler(visit)]) }
     return access
   }
 

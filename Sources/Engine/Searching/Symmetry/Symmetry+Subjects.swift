@@ -2,13 +2,15 @@ package import ProgressGraph
 package import Properties
 
 extension AnomalySubject {
-  package var part: Symmetry.Part {
+  /// Nil for a row or an implication, which is like no other.
+  package var part: Symmetry.Part? {
     switch self {
     case .effect(let name): .name(name)
     case .group(let position): .allOrNone(position)
     case .exclusion(let position): .exclusive(position)
     case .node(let node): .node(node)
     case .channel(let channel): .channel(channel)
+    case .row, .implication: nil
     }
   }
 }
@@ -16,7 +18,7 @@ extension AnomalySubject {
 extension Symmetry {
   /// The other effects, nodes, channels or groups that are interchangeable with this anomaly subject, in file order.
   package func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
-    parts(like: subject.part).filter { $0 != subject.part }.map { part in
+    (subject.part.map(parts) ?? []).filter { $0 != subject.part }.map { part in
       switch part {
       case .name(let name): .effect(name)
       case .allOrNone(let position): .group(position)
@@ -54,7 +56,7 @@ extension Symmetry {
         case .channel(let channel): .channel(first(like: channel))
         }
       return .ordered(Expectations.Ordering(place: place, field: first(like: ordering.field)))
-    case .mustComplete, .answers, .drains, .never, .settles: return expectation
+    case .ends, .implies, .inRange, .mustComplete, .answers, .drains, .never, .settles: return expectation
     }
   }
 }

@@ -100,7 +100,8 @@ extension MomentReader {
     func value(_ root: UInt64) -> String {
       graph.label(ofKey: execution.deployment.value(of: graph[node].serial, root: root).packed)
     }
-    let known = RowFacts(of: node, in: branch.trace.prefix { $0.step <= survey.track.step })
+    let past = branch.trace.prefix { $0.step <= survey.track.step }
+    let known = RowFacts(of: node, in: past)
     let running = survey.waits.roots(at: node, isRunning: true)
     let held =
       graph[node].lockLease == nil ? running.map { (value: value($0), holder: graph.label(ofRoot: $0)) } : known.leased
@@ -114,7 +115,8 @@ extension MomentReader {
     if !store.locks.isEmpty {
       blocked += known.waitingWrites.map { "\(graph.label(ofRoot: $0.root)) needs the row \($0.row)" }
     }
-    return RowFacts.fact(.locks, locks) + RowFacts.fact(.blocked, blocked) + RowFacts.fact(.rows, known.written)
+    return RowFacts.states(at: node, in: graph, after: past) + RowFacts.fact(.locks, locks)
+      + RowFacts.fact(.blocked, blocked) + RowFacts.fact(.rows, known.written)
   }
 
   private func batches(of node: NodeID) -> [Fact] {

@@ -1,3 +1,4 @@
+import GraphFile
 import Primitives
 public import ProgressGraph
 public import Results
@@ -33,13 +34,14 @@ extension Graph {
   fileprivate func rowWords(of id: StepID) -> String {
     let step = self[id]
     let branch = sequence(first: id) { self[$0].parent }.compactMap { inner -> String? in
-      guard let row = self[inner].parent.flatMap({ self[$0].row }) else { return nil }
-      if row.otherwise?.contains(inner) == true { return "else: " }
-      return row.found.contains(inner) ? "found: " : row.missing.contains(inner) ? "missing: " : nil
+      guard let parent = self[inner].parent else { return nil }
+      return self[parent].row?.branches.firstIndex { $0.contains(inner) }.map {
+        "\(self.name(ofBranch: $0, of: parent)): "
+      }
     }
     let name = (branch.first ?? "") + step.label
     guard let row = step.row else { return step.verb.isStop ? "\(name) (stop)" : name }
     let condition = row.isConditional ? ", if unchanged" : ""
-    return "\(name) (\(step.readsRow ? "read" : "write"), row \(self[row.field])\(condition))"
+    return "\(name) (\(step.keyword)\(transition(of: id).map { " \($0)" } ?? ""), row \(self[row.field])\(condition))"
   }
 }

@@ -175,7 +175,7 @@ extension LabTimer {
       .node(.commit), .node(.commitOutput), .node(.outputCommitted), .node(.transactionTimeout), .node(.catchUp),
       .node(.maxWait), .node(.refill), .node(.breaker), .node(.attempt), .broker(.refill), .broker(.age),
       .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .replica, .ideal,
-      .node(.reviewLocks):
+      .node(.reviewLocks), .node(.rowAge):
       false
     }
   }

@@ -35,6 +35,6 @@ extension SeenRun {
   }
 
   private static let tries: [TraceEvent.Verb] = [
-    .called, .sent, .published, .wrote, .did, .deduplicated, .outdated, .foundRow, .missedRow, .readTable,
+    .called, .sent, .published, .wrote, .movedRow, .did, .deduplicated, .outdated, .foundRow, .missedRow, .readTable,
   ]
 }

@@ -69,7 +69,7 @@ private struct RaceFinder {
   init(_ attempts: RowAttempts, subjects: [String]) {
     self.attempts = attempts
     // Split the subjects into names too, because that of an `exclusive` or `all_or_none` anomaly lists several effects.
-    names = Set(subjects + subjects.flatMap { $0.split { ", []".contains($0) }.map(String.init) })
+    names = Set(subjects + subjects.flatMap { $0.split { ", []=|".contains($0) }.map(String.init) })
     hasHolds = attempts.trace.contains { $0.verb == .held }
   }
 
@@ -185,7 +185,7 @@ private struct RaceFinder {
 }
 
 extension TraceEvent {
-  fileprivate var isEffect: Bool { [.wrote, .did, .sent, .published].contains(verb) }
+  fileprivate var isEffect: Bool { [.wrote, .movedRow, .did, .sent, .published].contains(verb) }
 
   fileprivate var isPartOfRace: Bool {
     attempt != nil || isEffect || [.stopped, .locked, .unlocked, .lockExpired].contains(verb)

@@ -73,7 +73,9 @@ extension TraceEvent {
   fileprivate var readsRow: Bool { verb == .foundRow || verb == .missedRow }
 
   /// True if both trace events concern the same database row, or the same effect with the same key.
-  func isAbout(sameAs other: TraceEvent) -> Bool { (place, subject, key) == (other.place, other.subject, other.key) }
+  func isAbout(sameAs other: TraceEvent) -> Bool {
+    (subject, key) == (other.subject, other.key) && (place == other.place || isRowShared && other.isRowShared)
+  }
 
   var subjectName: String? { if case .name(let name) = subject { name } else { nil } }
 }

@@ -31,9 +31,20 @@ public enum GraphJSON {
           writer.field("by", graph[entry.field])
         }
       }
+      if !graph.rows.isEmpty { writeRows(of: graph, to: &writer) }
       writer.words("scenarios", graph.scenarios.map(\.name))
     }
     return writer.finish()
+  }
+
+  private static func writeRows(of graph: Graph, to writer: inout JSONWriter) {
+    writer.list("rows", Array(graph.rows.enumerated())) { writer, entry in
+      writer.field("name", graph[entry.element.name])
+      write(graph.settings(of: entry.element), to: &writer)
+      let ending = graph.expectations.ends.first { $0.row == entry.offset }
+      if let ending { writer.words("ends", ending.states.map(entry.element.name)) } else { writer.null("ends") }
+    }
+    writer.words("implies", graph.expectations.implies.map(graph.text))
   }
 
   private static func write(_ node: Node, of graph: Graph, to writer: inout JSONWriter) {
@@ -50,7 +61,7 @@ public enum GraphJSON {
     writer.list("stepSettings", steps) { writer, step in
       writer.field("handler", graph[graph[step].handler].name)
       writer.field("step", graph[step].label)
-      writer.field("verb", graph[step].verb.keyword)
+      writer.field("verb", graph[step].keyword)
       writer.field("parent", graph[step].parent.map { graph[$0].label })
       writer.field("undo", graph[step].undo.map { graph[$0].label })
       write(graph.settings(of: step), to: &writer)
@@ -77,6 +88,8 @@ public enum GraphJSON {
     switch trigger {
     case .rpc: "rpc"
     case .start: "start"
+    case .boot: "on boot"
+    case .scan: "scan"
     case .channel(let channel): graph[channel].name
     case .every(let period): "every \(period.microseconds / 1_000)ms"
     case .cron(let period): "cron \(period.microseconds / 1_000)ms"

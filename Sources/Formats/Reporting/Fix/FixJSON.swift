@@ -60,6 +60,7 @@ public enum FixJSON {
       writer.field("kind", change.kind.name)
       writer.field("subject", change.subject)
     }
+    writer.words("needs", fix.needs)
     writer.words("stillBroken", fix.stillBroken)
     write(fix.coupling, to: &writer)
     writer.field("file", fix.patch.file)

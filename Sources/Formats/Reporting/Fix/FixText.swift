@@ -102,6 +102,7 @@ public struct FixText {
       let place = "\(suggestion.file):\(suggestion.line)"
       text.paragraph("to deploy: \(place), \(clipped(suggestion.resource)): \(suggestion.change)", indent: Self.indent)
     }
+    for need in fix.needs { text.paragraph("in SQL, this needs \(need)", indent: Self.indent) }
     if !fix.stillBroken.isEmpty, plan.partial == nil {
       let names = few(fix.stillBroken.map { "`\($0)`" })
       text.paragraph("still breaks \(names), as the file declares", indent: Self.indent, .warning)

@@ -15,6 +15,9 @@ extension Fix {
     }.joined(separator: "; ")
   }
 
+  /// What its remedies need in SQL.
+  public var needs: [String] { changes.compactMap(\.kind.needs).withoutRepeats }
+
   public var sizeWords: String { counted(words, "edit") }
 
   /// A one-line summary of how the fix changes the dependencies between nodes, such as `shop waits for bank`.

@@ -11,9 +11,11 @@ extension Advice {
     let reason = obstacle.map { ": \($0.words)" } ?? ""
     guard remedies.isEmpty else {
       let rest = enumerated(remaining.prefix(3).map(\.words) + (remaining.count > 3 ? ["more"] : []))
-      return changes + (remaining.isEmpty ? "" : ". That leaves \(rest)\(reason)")
+      let needs = remedies.compactMap(\.needs).withoutRepeats.map { ". In SQL, that needs \($0)" }.joined()
+      return changes + needs + (remaining.isEmpty ? "" : ". That leaves \(rest)\(reason)")
     }
     switch obstacle {
+    case .noSweep: return obstacle?.words ?? ""
     case .poison, .noUndo, .longOutage: return "no setting fixes this\(reason)"
     case .budget, .unrepeatable, nil:
       let guide = remaining.first.map { "; `headway explain \($0.code.rawValue)` has the usual ones" } ?? ""
@@ -43,6 +45,8 @@ extension Advice.Obstacle {
     switch self {
     case .poison(let step): "\(step.words) fails on every attempt, until its input or its code is fixed"
     case .noUndo(let step): "\(step.words) has no `undo` that takes it back when a later step fails"
+    case .noSweep(let row, let state):
+      "add a sweep: a timer that scans `\(clipped(row))` for old rows in `\(clipped(state))`, and repeats their work"
     case .longOutage(let length):
       "an outage of \(length.written) is too long for retries, so keep the work in a queue or a durable node"
     case .budget: "trying every edit would take too long"

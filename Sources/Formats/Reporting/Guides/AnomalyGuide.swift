@@ -102,10 +102,24 @@ struct AnomalyGuide {
         + "updates to one row, the first is lost.",
       example: Article.example(of: "HW508")),
     AnomalyGuide(
+      code: "STATE", title: "broken invariant",
+      what:
+        "The rows and effects of one entity contradict an `implies`, or a commit left a counter outside its `range`.",
+      why: "Each write was right when it was decided. Together they ship a cancelled order, or sell stock twice.",
+      example: .design(
+        text: """
+          rows:
+            stock: {by: item_id, range: [0, 1], initial: 1}
+          nodes:
+            web: {kind: client, do: [{call: shop, retry: 1}]}
+            shop: {do: [{write: stock, add: -1}]}
+          """, then: ["run", "--fault", "{drop: shop -> web}"])),
+    AnomalyGuide(
       code: "STUCK", title: "stuck work",
       what: "Work never finishes. Either its trigger is still stored, or it waits forever in a node's memory: for a "
         + "reply, a signal, or a slot that other waiting work holds. The report shows the chain of waits. A lock "
-        + "with `lease: forever` whose holder died is stuck too, and so is a durable run whose steps a deploy changed.",
+        + "with `lease: forever` whose holder died is stuck too, and so is a durable run whose steps a deploy changed, "
+        + "or a row that stays in a state which `ends` does not list.",
       why: "Someone has to step in. In a topic, it also blocks every later record of its partition.",
       example: Article.example(of: "HW103", "{poison: shipping/parcel}")),
     AnomalyGuide(

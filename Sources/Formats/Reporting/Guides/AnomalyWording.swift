@@ -27,8 +27,13 @@ struct AnomalyWording {
     case .lost where account?.reason == .swallowed: "pass the error on, so that the work is retried or its caller knows"
     case .lost where account?.reason == .skipped: "do the effect on every path, or take it out of `eventually`"
     case .lost where account?.reason == .omitted: "mark the work as done only after its effects, and give them a `key`"
+    case .lost where account?.reason == .unconfirmed: "wait for the confirmation, or send from an outbox"
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"
+    case .stuck where account?.row != nil:
+      "guard each transition with `from`, and add a sweep: a timer that scans for old rows and repeats their work"
+    case .state:
+      "guard each transition with `from` or `if: unchanged`, act only after it, and write related rows in one `tx`"
     case .stuck:
       "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest. "
         + "Give every call and wait a `timeout` and every stored lock a `lease`, and make durable nodes `pinned`"

@@ -73,7 +73,8 @@ extension Article {
 
   /// By code, by key or, for a law, by name; capitals do not matter.
   public static func find(_ word: String) -> Article? {
-    guard let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
+    // `STATE` is an anomaly, and `state` a key that has nothing to do with it.
+    guard word != AnomalyCode.state.rawValue, let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
     let title = key.summary.prefix(1).lowercased() + key.summary.dropFirst().dropLast()
     var article =
       listed(word) ?? Article(code: word.lowercased(), title: title, kind: .key, sections: [], example: .commands([]))
@@ -88,7 +89,8 @@ extension Article {
   private static func listed(_ word: String) -> Article? {
     let wanted = (formerTitles[word.lowercased()] ?? word).lowercased()
     let singular = wanted.hasSuffix("s") ? String(wanted.dropLast()) : wanted
-    return all.first { $0.code.lowercased() == wanted } ?? all.first { $0.title.lowercased() == wanted }
+    return all.first { $0.code == word } ?? all.first { $0.code.lowercased() == wanted }
+      ?? all.first { $0.title.lowercased() == wanted }
       ?? all.first { $0.kind == .term && $0.code.lowercased() == Glossary.synonyms[wanted, default: singular] }
   }
 

@@ -185,6 +185,7 @@ public enum ReportJSON {
       writer.field("key", anomaly.key)
       writer.field("count", anomaly.count)
       writer.field("step", anomaly.step)
+      if let history = anomaly.account?.history { writer.words("history", history) }
     }
     writer.field("failed", scenario.failed)
     writer.field("steps", scenario.steps)
@@ -219,6 +220,7 @@ public enum ReportJSON {
       writer.field("code", violation.code.rawValue)
       writer.field("subject", violation.subject)
       writer.words("expectations", violation.expectations)
+      if let history = violation.account?.history { writer.words("history", history) }
       if !violation.alike.isEmpty { writer.words("alike", violation.alike) }
       writer.words("faults", violation.faults.texts)
       if let same = violation.same { writer.words("same", same) }

@@ -20,6 +20,7 @@ extension PlacedAnomaly {
     case .parked: "parked"
     case .ooo: "reordered"
     case .stale: "stale"
+    case .state: "inconsistent"
     case .diverge: "diverged"
     case .overload: "overload"
     }

@@ -21,6 +21,7 @@ struct AccountWording {
     case .calledTwice: "the call to \(subject) took effect \(times)\(about)"
     case .recordGone: "\(message) is gone, and \(worker) has not done its work"
     case .outputLost: "the output of \(worker)\(about) never reached \(subject)"
+    case .unconfirmed: "the message of \(worker)\(about) never reached \(subject), and nobody waited for a confirmation"
     case .journalLost: "the journal of \(subject) lost its run\(about) before any effect"
     case .timerLost: "the timer of \(subject) was due\(about), and its work was never done"
     case .repliedEarly: "\(subject) replied ok\(about), and then never did its work"
@@ -40,6 +41,12 @@ struct AccountWording {
     case .triggerKept, .waiting:
       "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")"
     case .endless: "\(subject) still had work\(about) when the run hit its limit"
+    case .rowStuck: "\(row)\(about) stays in \(state), but must end in \(expected)"
+    case .rowCycles: "\(row)\(about) returns to \(state) forever, but must end in \(expected)"
+    case .outOfRange: "\(row)\(about) became \(state), but its range is \(account.expected ?? "another")"
+    case .consequenceMissing: "\(other) holds\(about), but \(expected) does not"
+    case .contradiction where account.other == nil: "\(subject) is inconsistent\(about)"
+    case .contradiction: "\(other) and \(expected) both hold\(about)"
     case .deadLetter: "\(message) went to a dead-letter queue, where it waits for a redrive"
     case .suspended: "\(subject) has no attempt left\(about), and its run waits for an operator"
     case .partlyDone: "\(subject) did only part of its work\(about)" + (effects.map { " (\($0))" } ?? "")
@@ -65,6 +72,9 @@ struct AccountWording {
   private var worker: String { account.worker.map(code) ?? "its consumer" }
   private var other: String { account.other.map(code) ?? "another node" }
 
+  private var row: String { account.row.map(code) ?? "the row" }
+  private var state: String { account.state.map(code) ?? "a wrong state" }
+  private var expected: String { account.expected.map(code) ?? "what is expected" }
   private var effects: String? { account.effects.isEmpty ? nil : enumerated(account.effects.map(code), limit: 5) }
 
   // MARK: Wait chains

@@ -79,6 +79,9 @@ struct Epilogue {
     let subject = "`\(clipped(loss.subject))`"
     let wording = AnomalyWording(code: loss.code, account: loss.account)
     var clause = wording.clause(subject: subject, key: key, count: counts[0])
+    if let history = loss.account?.history, history.count > 1 {
+      clause += ", after " + history.joined(separator: " -> ")
+    }
     if loss.code == .dup, let most = counts.dropFirst().last { clause += ", for some up to \(most) times" }
     if [.requestFailed, .requestTimedOut].contains(loss.account?.reason) {
       clause += ", although the workflow must complete"

@@ -14,7 +14,7 @@ extension Omissions.Entry {
       case .startCombination: ("group", "of entry points not started together")
       case .repeatedKill: ("outage length", "between the first and last kill at `max_runtime`")
       case .unpaired: ("long outage", "not combined with a second fault")
-      case .notReordered: ("run", "with two faults or without an end, not reordered")
+      case .notReordered: ("run", "with two faults, without an end or out of range, not reordered")
       case .laterAppend: ("injection point", "after the fourth append or checkpoint")
       case .laterRepetition: ("injection point", "for a second fault, after the third repetition")
       case .beforeRace: ("fault", "tried before the same race on another path")

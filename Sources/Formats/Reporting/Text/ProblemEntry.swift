@@ -38,7 +38,7 @@ final class ProblemEntry {
   func write(_ size: Size, in report: Report, to text: inout StyledText) {
     switch size {
     case .full:
-      excerpt(hasSource: true, fullNotes(in: report)).write(to: &text)
+      excerpt(hasSource: true, fullNotes(in: report, text.style.glyphs)).write(to: &text)
       writeRun(to: &text)
     case .withSource, .withoutSource:
       excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
@@ -67,7 +67,7 @@ final class ProblemEntry {
 
   // MARK: In full
 
-  private func fullNotes(in report: Report) -> [Excerpt.Note] {
+  private func fullNotes(in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
     if case .finding(_, let evidence?) = lead.source { notes = evidence.notes }
     if let run = lead.witness?.violation {
@@ -76,6 +76,7 @@ final class ProblemEntry {
       notes.add("seen", lead.diagnostic == nil ? reached : "\(run.complaint); \(reached)")
       if !run.alike.isEmpty { notes.add("also", "with the same structure: \(abridged(run.alike))") }
     }
+    notes.add("row", history(glyphs))
     for other in lead.merged where other.scenario != nil { notes.add("also", other.message) }
     notes.add("again", lead.run?.command("run", on: lead.design, in: report), isCommand: true)
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
@@ -101,9 +102,11 @@ final class ProblemEntry {
     var notes: [Excerpt.Note] = []
     if !lead.sharedWith.isEmpty { notes.add("from", enumerated([lead.design] + lead.sharedWith, limit: 6)) }
     // The message need not name the subject of the run, or the parts that are built the same way.
-    let isUnnamed = lead.witness.map { !$1.alike.isEmpty || !lead.message.contains($1.subject) } ?? false
+    let isUnnamed =
+      lead.witness.map { !$1.alike.isEmpty || !lead.message.contains($1.account?.row ?? $1.subject) } ?? false
     if isUnnamed || problems.count > 1 && !isImported { notes.add("at", places) }
     notes.add("seen", story?.joined(separator: glyphs == .ascii ? " -> " : " → "))
+    notes.add("row", history(glyphs))
     notes.add("fix", fix)
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
     notes.add("look", lead.run?.command("lab", on: lead.design, in: report) ?? explain, isCommand: true)
@@ -113,6 +116,13 @@ final class ProblemEntry {
       + NamedPlace.lists(of: others).enumerated().map {
         Excerpt.Note(label: $0 == 0 ? "also" : "", text: $1, isListItem: true)
       }
+  }
+
+  private func history(_ glyphs: TextStyle.Glyphs) -> String? {
+    guard let account = lead.witness?.violation.account ?? undeclared?.account, let row = account.row else {
+      return nil
+    }
+    return account.history.map { "\(row): " + $0.joined(separator: glyphs == .ascii ? " -> " : " → ") }
   }
 
   private var places: String {

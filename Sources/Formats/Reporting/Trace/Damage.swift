@@ -30,7 +30,7 @@ struct Damage {
     let shown = trace.indices.filter { isShown(at: $0, in: trace) }
     let named = key.isEmpty ? nil : trace.first { $0.key == key && $0.namesRequest }?.root
     // For these codes the key may be a value that several requests share, so the event decides.
-    if code == .dup || code == .ooo, let event = (shown.first { trace[$0].key == key } ?? shown.first) {
+    if [.dup, .ooo, .state].contains(code), let event = (shown.first { trace[$0].key == key } ?? shown.first) {
       return trace[event].root
     }
     if let root = named ?? shown.first.flatMap({ trace[$0].root }) { return root }
@@ -51,6 +51,9 @@ struct Damage {
     case .parked: return [.parked, .suspended].contains(event.verb) && concerns(event)
     case .stale: return [.overwrote, .readTable].contains(event.verb) && event.object == subject
     case .ooo: return event.isEffect && event.object == subject && newer(than: position, in: trace) != nil
+    case .state:
+      return event.verb == .movedRow && event.object == account?.row
+        && account?.state.map { .state($0) } == event.detail
     case .diverge, .lost, .orphan, .overload, .partial, .saga, .stuck: return false
     }
   }
@@ -107,7 +110,11 @@ struct Damage {
 
   func title(in request: RequestTrace) -> String {
     let reason = reason(in: request)
+    if let row = account?.row.map(shortName), let state = account?.state.map(shortName) {
+      return code == .stuck ? "Why is \(row) stuck in \(state)?" : "Why did \(row) become \(state)?"
+    }
     switch code {
+    case .state: return "Why do \(short) disagree?"
     case .dup:
       if reason == .sentTwice { return "Why did \(short) get the message twice?" }
       return "Why was \(short) \(reason == .calledTwice ? "called" : "done") twice?"
@@ -151,6 +158,8 @@ struct Damage {
     let (name, node) = (request.name, shortName(position.map { request[$0].node } ?? worker))
     let consumer = account?.worker.map(shortName) ?? "its consumer"
     let action = position.map(request.action)
+    let (row, state) = (shortName(account?.row ?? subject), shortName(account?.state ?? "a wrong state"))
+    let (condition, consequence) = (shortName(account?.other ?? subject), shortName(account?.expected ?? "the rest"))
     return switch reason(in: request) {
     case .repeated, .sentTwice, .calledTwice:
       action.map { "\($0) again\(keyRemark(at: position, in: request))" } ?? twice
@@ -158,6 +167,12 @@ struct Damage {
     case .repeatedForValue: action.map { "\($0) again, for \(name)" } ?? twice
     case .recordGone: "\(name) is gone from \(short), unprocessed"
     case .outputLost: "the output of \(consumer) never reaches \(short)"
+    case .unconfirmed: "the message of \(consumer) never reaches \(short)"
+    case .rowStuck: "\(row) stays in \(state)"
+    case .rowCycles: "\(row) returns to \(state) forever"
+    case .outOfRange: "\(row) becomes \(state), outside its range"
+    case .consequenceMissing: "\(condition) holds without \(consequence)"
+    case .contradiction: "\(condition) and \(consequence) both hold"
     case .journalLost: "the journal of \(short) loses \(name)"
     case .timerLost, .repliedEarly, .notAwaited, .unfinished: "\(short) never does the work of \(name)"
     case .keyShared, .runShared: "\(node) skips \(name): its key was used before"
@@ -215,7 +230,7 @@ struct Damage {
     let reached = Set(request.effects.compactMap { request[$0].site })
     return graph[handler].steps.filter { id in
       !reached.contains(id) && graph[id].when == nil
-        && (graph[id].verb.ownEffect != nil || graph[id].verb.output != nil)
+        && (graph[id].effect != nil || graph[id].verb.output != nil)
     }.map { graph[$0].label }
   }
 

@@ -127,7 +127,9 @@ public struct RaceTable {
     let name = Self.short(parts.subject) + (isOtherRow ? " for \(Self.short(parts.key))" : "")
     let detail = line.isWrong && line.event.kind == .effect ? " as well" : parts.detail
     let phrases: [TraceEvent.Verb: String] = [
-      .foundRow: "reads \(name): found", .missedRow: "reads \(name): missing", .wrote: "writes \(name)\(detail)",
+      .movedRow: "sets \(name) to \(parts.detail)",
+      .foundRow: "reads \(name): \(parts.detail.isEmpty ? "found" : parts.detail)",
+      .missedRow: "reads \(name): missing", .wrote: "writes \(name)\(detail)",
       .overwrote: "writes \(name): stale", .writeRefused: "writes \(name): refused",
       .blockedOnRow: "writes \(name): blocked", .did: "performs \(name)\(detail)", .sent: "sends \(name)\(detail)",
       .published: "publishes \(name)\(detail)", .stopped: "stops: \(name)", .locked: "takes the lock",

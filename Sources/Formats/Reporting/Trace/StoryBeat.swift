@@ -25,6 +25,7 @@ extension RequestTrace {
   func action(at position: Int) -> String {
     let event = all[position]
     let (node, object) = (shortName(event.node), shortName(event.object))
+    if case .state(let state) = event.detail { return "\(node) sets \(object) to \(shortName(state))" }
     if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
     let verbs: [TraceEvent.Verb: String] = [
       .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on",
@@ -47,7 +48,7 @@ extension RequestTrace {
       case .cancelled: "\(node) fails\(step): its key was cancelled"
       case .poisoned: "\(node) always fails\(step) (poison)"
       case .killed: "\(node) exceeds its time limit"
-      case .conflict: "\(node) fails\(step): the row has changed"
+      case .conflict: "\(node) fails\(step): the database refuses it"
       case .mismatched: "\(node) fails\(step): the journal differs"
       }
     return beat(position, text)

@@ -19,7 +19,7 @@ struct StoryCauses {
   var ranked: [StoryBeat] {
     let reaction: [StoryBeat] =
       switch damage.code {
-      case .dup, .diverge, .ooo, .stale: repetition + expiredLock
+      case .dup, .diverge, .ooo, .stale, .state: repetition + expiredLock
       case .lost, .stuck, .parked, .partial, .saga, .orphan: surrender
       case .overload: overload
       }
@@ -173,6 +173,7 @@ struct StoryCauses {
 
   /// The earlier work that makes the last event a damage: the first of two effects, or the effects that stay.
   private var background: [StoryBeat] {
+    if damage.account?.row != nil || damage.code == .state { return transitions }
     switch damage.code {
     case .dup, .diverge, .ooo, .stale:
       guard let end else { return [] }
@@ -186,8 +187,20 @@ struct StoryCauses {
       let signal = damage.account?.reason == .signalUnused
       let done = signal ? request.positions(of: .tookSignal, .timedOut) : damage.standing(in: request)
       return done.suffix(1).map { signal ? request.plain($0) : request.beat($0, request.action(at: $0)) }
-    case .lost, .stuck, .parked, .overload: return []
+    case .lost, .stuck, .parked, .overload, .state: return []
     }
+  }
+
+  /// The last writes to the row, by any request, and the effects that an implication names.
+  private var transitions: [StoryBeat] {
+    let names = damage.subject.split { ", =|".contains($0) }.map(String.init)
+    let all = request.all[..<(end ?? request.all.count)]
+    let own = request.own.last { request[$0].verb == .movedRow }.map { request[$0].key }
+    return all.indices.filter { position in
+      let event = all[position]
+      guard event.isEffect || event.verb == .movedRow, names.contains(event.object) else { return false }
+      return event.root == request.root || event.key == own
+    }.suffix(3).reversed().map { request.beat($0, request.action(at: $0)) }
   }
 
   private var overtaken: [StoryBeat] {

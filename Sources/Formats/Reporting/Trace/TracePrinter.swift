@@ -60,6 +60,7 @@ public enum TracePrinter: Sendable {
       case .repeated(let count, let isForgotten):
         detail = ": \(Self.ordinal(count)) time" + (isForgotten ? " (key forgotten)" : "")
       case .compensation: detail = ", as a compensation"
+      case .state(let state): detail = state
       case nil: break
       }
     }
@@ -92,10 +93,19 @@ extension TracePrinter.Parts {
     case .did: "\(subject == actor.withoutInstance ? "handles the call" : performs(subject)) for \(key)\(detail)"
     case .deduplicated: "detects a duplicate and skips \(subject)"
     case .outdated: "rejects a stale version of \(subject)"
-    case .foundRow: "reads \(subject) for \(key): found"
+    case .movedRow: "sets \(subject) for \(key) to \(detail)"
+    case .rowCreated: "has \(subject) for \(key): \(detail)"
+    case .rowAged: "has \(subject) for \(key) unchanged for \(detail)"
+    case .scanned: "scans \(subject), and selects \(counted(Int(clamping: number), "row"))"
+    case .unserializable: "aborts its transaction on \(subject) for \(key): a serialization failure"
+    case .deadlocked: "aborts its transaction on \(subject) for \(key): a deadlock"
+    case .booted: "boots"
+    case .foundRow: "reads \(subject) for \(key): \(detail.isEmpty ? "found" : detail)"
     case .missedRow: "reads \(subject) for \(key): missing"
     case .overwrote: "made a stale write: \(subject) for \(key) changed after it was read"
-    case .writeRefused: "cannot write \(subject) for \(key): a row changed after it was read"
+    case .writeRefused:
+      "cannot write \(subject) for \(key): "
+        + (detail.isEmpty ? "a row changed after it was read" : "the row is \(detail), and the guard fails")
     case .blockedOnRow: "cannot write \(subject) for \(key) yet: another transaction holds a row lock"
     case .stopped: "stops early for \(key): \(subject)"
     case .locked: "takes the lock on \(subject) for \(key)"
@@ -217,7 +227,7 @@ extension TracePrinter.Parts {
     case .cancelled: "its key was cancelled"
     case .poisoned: printer == .current ? "the trigger is poison" : "this trigger never gets past it"
     case .killed: printer == .current ? "it exceeded its time limit" : "it ran longer than it may"
-    case .conflict: "a row changed after it was read"
+    case .conflict: printer == .current ? "the database refused it" : "a row changed after it was read"
     case .mismatched: "the journal has another step here"
     }
   }

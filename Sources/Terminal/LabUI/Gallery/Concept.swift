@@ -60,8 +60,10 @@ struct Concept: Sendable {
     },
     Concept("race", "row, lost update, check-then-act, concurrent requests") { $0.hasRows },
     Concept("conditional write", "optimistic locking, compare-and-set, unique insert") { graph in
-      graph.steps.contains { $0.row?.isConditional == true }
+      graph.steps.contains { $0.row?.isGuarded == true }
     },
+    Concept("status column", "state machine, transition, job table, counter") { !$0.rows.isEmpty },
+    Concept("sweep", "scan, watchdog, reaper, reconciliation") { $0.steps.contains(where: \.isScan) },
     Concept("lock", "lease, mutex") { $0.nodes.contains { $0.lockLease != nil } },
     Concept("deploy", "release, rolling restart, versioning") { graph in
       graph.scenarios.flatMap(\.faults).contains { if case .deploy = $0.kind { true } else { false } }

@@ -65,6 +65,20 @@ import Testing
     #expect(counts.0 > 0 && kinds == [true, false], "a batch needs both sound and broken designs")
   }
 
+  @Test(arguments: 0..<(Self.asked ?? Sweep.count(100)) / 2)
+  func `the search finds all that the interleavings show of declared rows`(seed: Int) throws {
+    for faults in 0...1 {
+      let text = RandomStates.text(seed: UInt64(seed), isTiny: faults == 1)
+      let comparison = try Self.compare(text, faults: faults)
+      #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed), \(faults) faults\n\(text)")
+      if Self.asked != nil {
+        print(
+          "\(faults) faults: whole, failing \((comparison.isWhole ? 1 : 0, comparison.explored.isEmpty ? 0 : 1))"
+        )
+      }
+    }
+  }
+
   /// The search also tries faults other than a crash, so it may find more.
   @Test(arguments: Array(stride(from: 0, to: (Self.asked ?? Sweep.count(50)) / 5, by: 1)))
   func `with a crash the search finds all that the interleavings show`(seed: Int) throws {

@@ -22,7 +22,7 @@ import Testing
       #expect(tried.sorted() == applications(plan, deployment).filter(isEffect).sorted(), "\(scenario.name)")
       let uncaused = entries.filter { entry in
         guard let handler = entry.handler, entry.parent == nil else { return false }
-        return !graph[handler].startsItself && entry.node != graph.workflow.start
+        return !graph[handler].startsItself && !graph[handler].isRepair && entry.node != graph.workflow.start
       }
       #expect(uncaused.isEmpty, "\(scenario.name)")
       let unfinished = entries.filter { entry in

@@ -23,13 +23,15 @@ struct TraceClaim {
     case .repeated, .differentKeys, .repeatedForValue, .staleWrite:
       graph.steps.contains { $0.verb.ownEffect.map { graph[$0] } == subject }
     case .sentTwice, .recordGone, .outputLost, .recordKept, .notAcknowledged, .deadLetter, .storedOutOfOrder,
-      .staleRead:
+      .staleRead, .unconfirmed:
       graph.channels.contains { $0.name == subject }
     case .calledTwice, .journalLost, .timerLost, .repliedEarly, .notAwaited, .runShared, .requestFailed,
       .requestTimedOut, .unfinished, .abandoned, .triggerKept, .waiting, .suspended, .partlyDone, .runAborted,
       .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted,
       .swallowed:
       graph.nodes.contains { $0.name == subject }
+    case .rowStuck, .rowCycles, .outOfRange: graph.rows.contains { graph[$0.name] == account.row }
+    case .consequenceMissing, .contradiction: !graph.expectations.implies.isEmpty
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
     }
   }
@@ -80,7 +82,15 @@ struct TraceClaim {
     case .bothExclusive: Set(own.filter(\.isEffect).map(\.subject)).count >= count
     case .staleRead: events(.readTable, by: worker).contains { $0.subject == .name(subject) }
     case .endless, .overloaded: !trace.isEmpty
+    case .unconfirmed: !applications.contains { $0.root == root }
+    case .rowStuck, .rowCycles, .outOfRange: account.state.map(wasReached) == true
+    case .consequenceMissing, .contradiction:
+      account.history?.last(where: { !$0.hasPrefix("(") }).map(wasReached) != false
     }
+  }
+
+  private func wasReached(_ state: String) -> Bool {
+    state == "missing" || trace.contains { $0.subject == account.row.map { .name($0) } && $0.detail == .state(state) }
   }
 
   /// The work in the way may be that of another trigger.

@@ -11,6 +11,26 @@ struct RowLedger: Sendable {
     let at: EventStep
   }
 
+  enum Result {
+    /// A read took this branch, a position in `RowAccess.branches`.
+    case branch(Int)
+    /// A transition was committed.
+    case wrote
+    /// The step met a declared row that the same handler wrote last, for the same trigger, at this step or a later one.
+    case metOwnClaim
+
+    static let found = Result.branch(0)
+    static let missing = Result.branch(1)
+
+    fileprivate var number: Int {
+      switch self {
+      case .wrote: 0
+      case .metOwnClaim: 1
+      case .branch(let branch): 2 + branch
+      }
+    }
+  }
+
   /// The writes that overwrote a row changed since it was read; only the first for each step of each piece of work.
   private(set) var staleWrites: [StaleWrite] = []
   /// The leased locks that are currently held, oldest first. `work` is the holder's index in `WorkLedger.works`.
@@ -20,23 +40,46 @@ struct RowLedger: Sendable {
   /// The indices of the pieces of work whose lock lease expired. For lookup only; affects no verdict.
   private(set) var expired: Set<Int> = []
 
-  /// Whether each branching row read found its row, per piece of work, packed by `code(…)`. For lookup only.
+  private(set) var histories = RowHistories()
+  /// What the attempts of each piece of work have met at its steps, packed by `code(…)`. For lookup only.
   private var results: Set<Int> = []
-  /// An order-independent hash of the row read outcomes in `results`.
+  /// An order-independent hash of `results`.
   private var digest: UInt64 = 0
 
-  private static func code(_ work: Int, _ read: StepID, isFound: Bool) -> Int {
-    work << 17 | read.index << 1 | (isFound ? 1 : 0)
+  private static func code(_ work: Int, _ step: StepID, _ result: Result) -> Int {
+    work << 24 | step.index << 8 | result.number
   }
 
-  /// True if some attempt of this work ran the `read` step and found the row (or, if not `isFound`, missed it).
-  func has(_ work: Int, read: StepID, isFound: Bool) -> Bool {
-    results.contains(Self.code(work, read, isFound: isFound))
-  }
+  /// True if some attempt of this work had this result at the step.
+  func has(_ work: Int, _ step: StepID, _ result: Result) -> Bool { results.contains(Self.code(work, step, result)) }
 
-  mutating func noteBranch(of read: StepID, by work: Int, isFound: Bool) {
-    let code = Self.code(work, read, isFound: isFound)
+  mutating func note(_ result: Result, at step: StepID, by work: Int) {
+    let code = Self.code(work, step, result)
     if results.insert(code).inserted { digest &+= UInt64(code).fingerprint }
+  }
+
+  mutating func note(_ update: RowUpdate, at step: EventStep, _ catalogue: EffectCatalogue) {
+    guard update.age == .zero else { return }
+    let entry = RowHistory.Entry(state: RowState(raw: update.state), writer: nil, at: step)
+    histories.append(entry, to: update.row, under: update.root, catalogue)
+  }
+
+  /// - Parameter rootOfWork: the trigger of a piece of work.
+  mutating func note(
+    _ event: RowEvent, onDeclared row: Int, by work: Int, at step: EventStep, _ catalogue: EffectCatalogue,
+    rootOfWork: (Int) -> UInt64
+  ) {
+    if event.outcome == .wrote {
+      let entry = RowHistory.Entry(state: RowState(raw: event.state), writer: (work, event.step), at: step)
+      histories.append(entry, to: row, under: event.unit.root, catalogue)
+      return note(.wrote, at: event.step, by: work)
+    }
+    guard event.outcome == .refused || event.outcome == .found || event.outcome == .missing,
+      let writer = histories.history(of: row, under: event.unit.root, catalogue)?.last.writer,
+      catalogue.graph[writer.step].handler == event.unit.handler, writer.step >= event.step,
+      rootOfWork(writer.work) == event.unit.root
+    else { return }
+    note(.metOwnClaim, at: event.step, by: work)
   }
 
   mutating func note(_ event: RowEvent, by work: Int, at step: EventStep) {
@@ -60,6 +103,7 @@ struct RowLedger: Sendable {
     for write in staleWrites { fingerprinter.feed(write.work << 16 | write.step.index) }
     for lock in locks { fingerprinter.feed(~lock.work) }
     if !results.isEmpty { fingerprinter.feed(digest) }
+    histories.feed(into: &fingerprinter)
   }
 }
 
@@ -86,22 +130,39 @@ extension WorkJudge {
   /// attempts, apply the same effects, lose the same locks and continue after the same failed calls.
   public var raceProfile: UInt64 {
     var sums: [UInt64: UInt64] = [:]
+    var counts: [SIMD2<UInt64>: Int] = [:]
+    // An outage can store hundreds of copies of a message, and the fourth meets what the third did.
+    func add(_ part: UInt64, to root: UInt64) {
+      counts[SIMD2(root, part), default: 0] += 1
+      if counts[SIMD2(root, part), default: 0] <= 3 { sums[root, default: 0] &+= part.fingerprint }
+    }
     for (position, work) in ledger.works.enumerated() {
       let steps = catalogue.index.steps(of: work.unit.handler).filter {
         catalogue.graph[$0].row != nil && work.begun.contains($0)
       }
       let attempts = (ledger.rows.readers[position]?.count ?? 0) << 1 | (ledger.rows.expired.contains(position) ? 1 : 0)
-      for step in steps { sums[work.unit.root, default: 0] &+= UInt64(step.index << 8 | attempts).fingerprint }
+      for step in steps { add(UInt64(step.index << 8 | attempts), to: work.unit.root) }
     }
     for effect in ledger.effects {
-      sums[effect.identity.root, default: 0] &+= (1 << 32 | UInt64(effect.step.raw)).fingerprint
+      add(1 << 32 | UInt64(effect.step.raw), to: effect.identity.root)
+    }
+    // A row that passes through other states has other races.
+    for history in ledger.rows.histories.all {
+      let row = catalogue.graph.rows[history.row]
+      let states = history.entries.map { row.bounded($0.state) }.withoutRepeats.reduce(UInt64(history.row)) {
+        ($0 ^ $1.fingerprint).fingerprint
+      }
+      sums[history.root, default: 0] &+= states
     }
     for record in ledger.calls {
       guard case .failed = record.outcome, case .call(let call) = catalogue.graph[record.step].verb,
         call.onError != .fail
       else { continue }
-      sums[ledger.works[record.work].unit.root, default: 0] &+= (2 << 32 | UInt64(record.step.raw)).fingerprint
+      add(2 << 32 | UInt64(record.step.raw), to: ledger.works[record.work].unit.root)
     }
-    return ledger.roots.reduce(0) { $0 &+ (sums[$1.root] ?? 0).fingerprint }
+    // How often a timer has done the same brings no other races.
+    let firings = ledger.roots.filter { $0.timer != nil }.map { sums[$0.root] ?? 0 }.withoutRepeats
+    let triggers = ledger.roots.filter { $0.timer == nil }.map { sums[$0.root] ?? 0 }
+    return (triggers + firings).reduce(0) { $0 &+ $1.fingerprint }
   }
 }

@@ -18,19 +18,23 @@ struct RowCatalogue: Sendable {
   /// The names of the database rows that all triggers of the load access with the same key.
   private(set) var sharedRows = IdentifierSet<NameID>()
 
+  let flow: RowFlow
+
   init(_ index: GraphIndex, shared: [NameID]) {
     let graph = index.graph
+    flow = RowFlow(index)
     for entry in graph.expectations.oncePerValue where shared.contains(entry.field) {
       workFields.insert(entry.field)
       commonEffects.insert(entry.effect)
     }
     for (id, step) in zip(graph.stepIDs, graph.steps) {
-      if step.verb.isStop { skipping.insert(step.handler) }
+      if step.verb.isStop || step.verb.isUnconfirmed { skipping.insert(step.handler) }
+      if flow.followsRow(step.handler) { addWork(at: id, in: graph, shared: shared) }
       guard let access = step.row, let name = step.rowName else { continue }
       if !access.branches.isEmpty { skipping.insert(step.handler) }
       guard shared.contains(access.field) else { continue }
       sharedRows.insert(name)
-      for inner in index.steps(guardedBy: id) {
+      for inner in index.steps(guardedBy: id) where access.declared == nil {
         guarded.insert(inner)
         let verb = graph[inner].verb
         if let effect = verb.ownEffect { guardedEffects.insert(effect) }
@@ -47,6 +51,20 @@ struct RowCatalogue: Sendable {
     for step in graph.steps where step.verb.ownEffect.map(commonEffects.contains) == true {
       skipping.insert(step.handler)
     }
+  }
+
+  /// A step around a declared row is work for the row, which any trigger or scan may do.
+  private mutating func addWork(at step: StepID, in graph: Graph, shared: [NameID]) {
+    skipping.insert(graph[step].handler)
+    let effect = graph[step].effect
+    guard let field = effect.flatMap(graph.expectations.countingField) ?? flow.countingField(of: step),
+      shared.contains(field)
+    else { return }
+    guarded.insert(step)
+    workFields.insert(field)
+    guard let effect else { return }
+    guardedEffects.insert(effect)
+    commonEffects.insert(effect)
   }
 }
 

@@ -1,0 +1,81 @@
+import MachineContract
+import Primitives
+public import ProgressGraph
+
+/// What nodes and their shared database tell each other.
+public enum DatabaseNotice: Equatable, Sendable {
+  /// A trigger has started, which is about these rows.
+  case started(root: UInt64, RowSet)
+  case written(key: UInt64)
+  /// Locks were released. The database passes that on to every node.
+  case unlocked
+  /// The sender's process has died, and its transactions with it.
+  case disconnected
+}
+
+/// The part of the shared database that acts on its own: it creates `initial` rows, ages rows by its own clock, and
+/// ends the locks of dead connections. No fault reaches it (docs/decisions/rows.md).
+public struct DatabaseMachine: Equatable, Sendable {
+  let deployment: Deployment
+  var rows = RowTable()
+
+  public init(in deployment: Deployment) { self.deployment = deployment }
+
+  mutating func receive(_ notice: DatabaseNotice, from sender: MachineID, into out: inout LabOutbox) {
+    switch notice {
+    case .started(let root, let started):
+      for position in started.positions { create(position, root: root, into: &out) }
+    case .written(let key):
+      if let row = rows[key] { timeAge(of: row, into: &out) }
+    case .disconnected:
+      let holders = rows.locks.filter { $0.instance == sender.index }.map(\.holder)
+      for write in rows.releases(of: holders) { commit(write, into: &out) }
+      fallthrough
+    case .unlocked:
+      for machine in deployment.sharedRows.users { out.send(.instant(.database(.unlocked)), to: machine) }
+    }
+  }
+
+  /// The row has reached the next age that the design tests.
+  mutating func age(_ key: UInt64, into out: inout LabOutbox) {
+    guard var row = rows[key], let age = deployment.sharedRows.nextAge(of: row) else { return }
+    row.age = age
+    update(row, into: &out)
+  }
+
+  private mutating func create(_ position: Int, root: UInt64, into out: inout LabOutbox) {
+    let declared = deployment.graph.rows[position]
+    let key = deployment.rowKey(declared.name, by: declared.field, root: root)
+    var row = rows[key] ?? StoredRow(key: key, declared: position, state: declared.initial)
+    guard row.root == 0, row.state != .missing else { return }
+    row.root = root
+    update(row, into: &out)
+  }
+
+  private mutating func update(_ row: StoredRow, into out: inout LabOutbox) {
+    guard let position = row.declared else { preconditionFailure("the database has only declared rows") }
+    commit(deployment.sharedRows.write(row), into: &out)
+    out.observe(.rowUpdated(RowUpdate(row: position, root: row.root, state: row.state.raw, age: row.age)))
+    timeAge(of: row, into: &out)
+  }
+
+  private func timeAge(of row: StoredRow, into out: inout LabOutbox) {
+    guard let age = deployment.sharedRows.nextAge(of: row) else { return out.disarm(.rowAge(key: row.key)) }
+    // Without a timer that could act on the age, a run need not wait for it.
+    let purpose: TimerPurpose = deployment.sharedRows.hasTimer ? .work : .expiry
+    out.arm(.rowAge(key: row.key), after: .exactly(age - row.age), purpose: purpose)
+  }
+
+  private mutating func commit(_ write: RowWrite, into out: inout LabOutbox) {
+    rows.absorb(write)
+    out.commit(.rows(write))
+  }
+}
+
+extension LabOutbox {
+  /// Tells the database of a new trigger, if that may have to create rows.
+  mutating func announce(root: UInt64, starting rows: RowSet, in deployment: Deployment) {
+    guard !rows.isEmpty, let database = deployment.database else { return }
+    send(.instant(.database(.started(root: root, rows))), to: database)
+  }
+}

@@ -1,0 +1,208 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Reads and writes of database rows. A row's version is its count of writes; each attempt keeps the versions it saw.
+extension NodeMachine {
+  /// What the guards of a write decide.
+  enum Condition: Equatable {
+    case passed, refused
+    /// It depends on the outcome of the transaction that holds this lock.
+    case undecided(holder: UInt64)
+  }
+
+  // MARK: Reading
+
+  func performRead(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    guard let access = graph[step].row else { return completeStep(unit, into: &out) }
+    if access.visit != nil { return scan(step, unit, into: &out) }
+    takeSnapshot(for: unit)
+    let row = visibleRow(at: step, unit)
+    // `FOR UPDATE` finds nothing to lock in a row that is missing.
+    if access.locks, row.state != .missing, !acquire(row, at: step, unit, into: &out) { return }
+    noteRead(of: row, unit)
+    note(RowVersion(row: row.key, version: row.writes), unit)
+    observe(row.state == .missing ? .missing : .found, row.state, step, unit, into: &out)
+    if let target = self[programOf: unit].target(ofBranch: access.branch(for: row.state), of: step) {
+      units[unit].next = target
+    }
+    completeStep(unit, into: &out)
+  }
+
+  func committedRow(at step: StepID, root: UInt64) -> StoredRow {
+    guard let row = deployment[step].row else { preconditionFailure("\(graph[step].label) has no row") }
+    let key = deployment.rowKey(row.name, by: row.field, root: root)
+    return database.rows[key] ?? StoredRow(key: key, declared: row.declared, state: row.initial)
+  }
+
+  /// The row as this statement sees it: in the transaction's snapshot if it has one, and with its own writes.
+  private func visibleRow(at step: StepID, _ unit: UnitHandle) -> StoredRow {
+    let root = units[unit].work.root
+    var row = committedRow(at: step, root: root)
+    guard let buffer = transaction(of: unit).flatMap({ units[$0].buffer }) else { return row }
+    // An insert finds the key free, even if the snapshot still has a deleted row.
+    let inserts = graph[step].writesRow && row.state == .missing && graph[step].row?.inserts == true
+    if !inserts { row = buffer.snapshot.first { $0.key == row.key } ?? row }
+    for effect in buffer.effects where graph[effect.step].rowName == graph[step].rowName {
+      guard let access = graph[effect.step].row, committedRow(at: effect.step, root: root).key == row.key,
+        row.declared == nil || !isSkipped(effect.step, unit)
+      else { continue }
+      (row.state, row.age) = (access.state(after: row.state), .zero)
+    }
+    return row
+  }
+
+  /// Notes a row's version in a unit of work and its parents, so that a parallel branch's reads outlive the branch.
+  ///
+  /// - Parameter isWrite: the attempt has made this version itself. Unless it has read the row, that counts only for
+  ///   a declared row, as a fencing token.
+  private func note(_ row: RowVersion, isWrite: Bool = false, isDeclared: Bool = false, _ unit: UnitHandle) {
+    var next: UnitHandle? = unit
+    while let unit = next {
+      let known = units[unit].reads.firstIndex { $0.row == row.row }
+      let isToken = isWrite && known.map { units[unit].reads[$0].isToken } ?? true
+      if let known {
+        units[unit].reads[known] = isToken ? row.asToken : row
+      } else if !isWrite || isDeclared {
+        units[unit].reads.append(isToken ? row.asToken : row)
+      }
+      next = units[unit].strand.flatMap { $0.isDetached ? nil : units.handle(of: $0.parent) }
+    }
+  }
+
+  private func isOutdated(_ seen: RowVersion) -> Bool { database.rows[seen.row]?.writes ?? 0 != seen.writes }
+
+  // MARK: Writing
+
+  /// Tests the guards of a write, and takes its lock. Returns false if the work does not go on to write.
+  func passesGuards(of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
+    guard let row = deployment[step].row, row.isConditional || row.isLockedByWrites else { return true }
+    takeSnapshot(for: unit)
+    let visible = visibleRow(at: step, unit)
+    switch test(step, unit) {
+    case .passed: return isSkipped(step, unit) && row.isLockedByWrites || acquire(visible, at: step, unit, into: &out)
+    case .undecided(let holder): wait(for: holder, at: step, unit, into: &out)
+    case .refused:
+      // An insert meets the current row, whatever the snapshot has.
+      if graph[step].row?.states != [.missing] {
+        noteRead(of: visible, unit)
+      } else if !isCurrent(visible, at: step, unit, into: &out) {
+        return false
+      }
+      refuse(step, visible.state, unit, into: &out)
+    }
+    return false
+  }
+
+  /// Evaluates `from`, `older` and `if`. A write that is dropped as a duplicate or as outdated always passes.
+  func test(_ step: StepID, _ unit: UnitHandle) -> Condition {
+    guard let access = graph[step].row, !isSkipped(step, unit) else { return .passed }
+    let (row, transaction) = (visibleRow(at: step, unit), transaction(of: unit))
+    let holder = deployment[step].row?.isLockedByWrites == true ? holder(of: row.key, besides: transaction) : nil
+    guard access.accepts(row.state, age: row.age) else {
+      // An update does not wait for a row that it does not match, but an insert waits for the fate of its rival.
+      return if let holder, access.states == [.missing] { .undecided(holder: holder) } else { .refused }
+    }
+    guard access.isConditional else { return holder.map { .undecided(holder: $0) } ?? .passed }
+    if units[unit].reads.contains(where: { $0.row == row.key && $0.writes != row.writes }) { return .refused }
+    // A database tests only the row that it writes.
+    let others = graph.isolation(around: step) == nil ? units[unit].reads.filter { !$0.isToken } : []
+    if others.contains(where: isOutdated) { return .refused }
+    let rival = holder ?? others.lazy.compactMap { [self] in self.holder(of: $0.row, besides: transaction) }.first
+    return rival.map { .undecided(holder: $0) } ?? .passed
+  }
+
+  /// True for a write that its `key` or `version` drops.
+  private func isSkipped(_ step: StepID, _ unit: UnitHandle) -> Bool {
+    if let version = row(of: step, root: units[unit].work.root) { return precedence(of: version) != .newer }
+    guard let name = graph[step].rowName, graph[step].verb.key.map(isFresh) != true else { return false }
+    return dedupKey(of: name, key: graph[step].verb.key, step, unit).map { database.remembers(DedupKey($0)) } ?? false
+  }
+
+  private func refuse(_ step: StepID, _ state: RowState, _ unit: UnitHandle, into out: inout LabOutbox) {
+    observe(.refused, state, step, unit, into: &out)
+    guard let target = self[programOf: unit].target(ofBranch: 0, of: step) else {
+      return failInConflict(step, unit, into: &out)
+    }
+    units[unit].next = target
+    completeStep(unit, into: &out)
+  }
+
+  func failInConflict(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    guard node.work == .durable else { return failUnit(unit, step, .conflict, into: &out) }
+    // A durable workflow retries only the failed step (or transaction), and reuses the reads in its journal.
+    guard let transaction = units[unit].buffer?.step else { return failStep(step, unit, .conflict, into: &out) }
+    closeTransaction(of: unit, into: &out)
+    units[unit].position = self[programOf: unit].begin(of: transaction, before: units[unit].position)
+    failStep(transaction, unit, .conflict, into: &out)
+  }
+
+  /// Reports an applied effect, and commits the new version of its row, if it has one.
+  func announce(_ effect: AppliedEffect, _ unit: UnitHandle, into out: inout LabOutbox) {
+    guard deployment.hasRows else { return out.observe(.effect(effect)) }
+    let (step, root) = (effect.step, effect.unit.root)
+    if deployment.sharedRows.stepsWithSharedKey.contains(step), let key = rememberedKey(of: step, root: root) {
+      commit(.rows(.key(key.value)), into: &out)
+    }
+    guard let access = graph[step].row else { return out.observe(.effect(effect)) }
+    var row = committedRow(at: step, root: root)
+    // An atomic write is never stale: its guard was tested, and its row lock holds back later writes.
+    let isStale = !access.isAtomic && units[unit].reads.contains { $0.row == row.key && !$0.isToken && isOutdated($0) }
+    (row.state, row.writes, row.age) = (access.state(after: row.state), row.writes + 1, .zero)
+    if row.root == 0 { row.root = root }
+    commit(.rows(deployment.sharedRows.write(row)), into: &out)
+    if let declared = row.declared, deployment.sharedRows.isAgeTested(declared) {
+      tellDatabase(.written(key: row.key), into: &out)
+    }
+    note(RowVersion(row: row.key, version: row.writes), isWrite: true, isDeclared: row.declared != nil, unit)
+    observe(.wrote, row.state, step, unit, into: &out)
+    if access.change == nil { out.observe(.effect(effect)) }
+    if isStale { observe(.stale, row.state, step, unit, into: &out) }
+  }
+
+  func tellDatabase(_ notice: DatabaseNotice, into out: inout LabOutbox) {
+    if let database = deployment.database { out.send(.instant(.database(notice)), to: database) }
+  }
+
+  // MARK: After a crash
+
+  /// Saves the row versions that an attempt read, so that an attempt resumed from this step after a crash has them.
+  func storeReads(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    let rows = units[unit].reads.map { RowVersion(row: storedRead(of: $0.row, at: step, unit), version: $0.version) }
+    if !rows.isEmpty { commit(.transaction(keys: [], rows: rows, messages: []), into: &out) }
+  }
+
+  func restoreReads(at step: StepID, _ unit: UnitHandle) {
+    for access in self[programOf: unit].rowSteps {
+      let row = committedRow(at: access, root: units[unit].work.root).key
+      guard let version = database.versions[storedRead(of: row, at: step, unit)] else { continue }
+      note(RowVersion(row: row, version: version), unit)
+    }
+  }
+
+  private func storedRead(of row: UInt64, at step: StepID, _ unit: UnitHandle) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    feed(step, unit, into: &fingerprinter)
+    fingerprinter.feed(row)
+    return fingerprinter.value
+  }
+
+  func observe(
+    _ outcome: RowEvent.Outcome, _ state: RowState, _ step: StepID, _ unit: UnitHandle,
+    into out: inout LabOutbox
+  ) {
+    // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
+    let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
+    let number = UInt32(truncatingIfNeeded: attempt &+ UInt64(id.raw))
+    out.observe(.row(RowEvent(outcome, unit: units[unit].work, step: step, attempt: number, state: state.raw)))
+  }
+}
+
+extension RowVersion {
+  /// Marks the version of a row that the attempt has written without reading it.
+  private static var tokenBit: UInt64 { 1 << 63 }
+
+  fileprivate var isToken: Bool { version & Self.tokenBit != 0 }
+  fileprivate var asToken: RowVersion { RowVersion(row: row, version: version | Self.tokenBit) }
+  fileprivate var writes: UInt64 { version & ~Self.tokenBit }
+}

@@ -1,0 +1,74 @@
+public import Primitives
+import ProgressGraph
+
+/// What a run needs to know of the declared rows, computed once for a design.
+public final class SharedRows: Sendable {
+  /// The machines of the nodes that use a declared row or a shared key.
+  public let users: [MachineID]
+  /// Indexed by row: the accesses that test its age, and those that scan it.
+  private let ageTests: [[RowAccess]]
+  private let scans: [[RowAccess]]
+  /// Indexed by handler, and by channel: the rows with an `initial` state that a trigger there creates.
+  let createdByHandler: [RowSet]
+  let createdByChannel: [RowSet]
+  /// The keyed steps whose key several nodes use for one effect or write. For lookup only.
+  let stepsWithSharedKey: Set<StepID>
+  let hasTimer: Bool
+
+  init(_ index: GraphIndex, machines: [[MachineID]]) {
+    let graph = index.graph
+    let flow = RowFlow(index)
+    let accesses = graph.rows.indices.map { row in graph.steps.compactMap(\.row).filter { $0.declared == row } }
+    ageTests = accesses.map { $0.filter { $0.older != nil } }
+    scans = accesses.map { $0.filter { $0.visit != nil } }
+    let initial = RowSet(graph.rows.indices.filter { graph.rows[$0].initial != .missing }.map(RowSet.init(row:)))
+    let created = graph.handlerIDs.map { initial.isEmpty ? [] : flow.rows(startedAt: $0).intersection(initial) }
+    createdByHandler = created
+    createdByChannel = graph.channelIDs.map { RowSet(index.recipients(of: $0).map { created[$0.index] }) }
+    hasTimer = graph.handlers.contains(where: \.isFiredByTimer)
+    stepsWithSharedKey = Self.stepsWithSharedKey(index)
+    let steps = graph.stepIDs.filter { graph[$0].row?.declared != nil } + stepsWithSharedKey
+    users = index.nodes(of: steps).flatMap { machines[$0.index] }
+  }
+
+  /// A sweep repeats the effect of another node, and its receiver knows the key whoever sends it. A `dedup_window`
+  /// belongs to one node, so such a node shares nothing.
+  private static func stepsWithSharedKey(_ index: GraphIndex) -> Set<StepID> {
+    let graph = index.graph
+    guard !graph.rows.isEmpty else { return [] }
+    let keyed = graph.stepIDs.filter { id in
+      guard graph.rows.contains(where: { $0.field == graph[id].verb.key }),
+        graph[graph[graph[id].handler].node].dedupWindow == nil
+      else { return false }
+      return if case .effect = graph[id].verb { true } else { graph[id].row?.declared != nil }
+    }
+    let groups = Dictionary(grouping: keyed) { graph[$0].verb.ownEffect }.values
+    return Set(groups.filter { index.nodes(of: $0).count > 1 }.joined())
+  }
+
+  func write(_ row: StoredRow) -> RowWrite {
+    .row(row, isScanned: row.root != 0 && row.declared.map { scans[$0].contains { $0.selects(row.state) } } == true)
+  }
+
+  public func isScanned(_ row: Int) -> Bool { !scans[row].isEmpty }
+
+  func isAgeTested(_ row: Int) -> Bool { !ageTests[row].isEmpty }
+
+  /// The next age at which some step treats the row differently.
+  func nextAge(of row: StoredRow) -> SimDuration? {
+    row.declared.flatMap {
+      ageTests[$0].filter { $0.selects(row.state) }.compactMap(\.older).filter { $0 > row.age }.min()
+    }
+  }
+}
+
+extension Deployment {
+  /// Identifies a row: its name, and the value that this trigger has of its field.
+  public func rowKey(_ name: NameID, by field: NameID, root: UInt64) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(name: "row")
+    fingerprinter.feed(name)
+    fingerprinter.feed(value(of: field, root: root).packed)
+    return fingerprinter.value
+  }
+}

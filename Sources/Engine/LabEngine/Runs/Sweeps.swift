@@ -1,0 +1,171 @@
+package import GraphNodes
+package import MachineContract
+package import Primitives
+import ProgressGraph
+
+/// Decides how long the timers that read or scan rows keep firing (docs/decisions/rows.md#drivers-repeat-the-timers).
+///
+/// A firing that changes nothing and meets no failure would be repeated exactly, so a timer fires again only after a
+/// change or a failure. Its budget is renewed by news, of which a run has a finite amount.
+package struct Sweeps: Sendable {
+  private struct Timer: Sendable {
+    let handler: HandlerID
+    /// Nil unless all its steps are scans, so that a firing without a match does nothing.
+    let scans: [RowAccess]?
+    var matches = 0
+    var hasChanges = false
+    /// Firings left while other work is under way, and further ones for when the run is at rest.
+    var budget = Sweeps.budget
+    var reserve = Sweeps.budget
+    var firings = 0
+
+    var isUseful: Bool { hasChanges && (scans == nil || matches > 0) }
+  }
+
+  private struct Row: Sendable {
+    var state = RowState.missing
+    var age = SimDuration.zero
+  }
+
+  private static let budget = 3
+
+  private let deployment: Deployment
+  private var timers: [Timer]
+  private var rows = LookupTable<UInt64, Row>()
+  /// By the value of a field: a hash of the states of its rows.
+  private var combinations = LookupTable<UInt64, UInt64>()
+  /// Combinations of states, ages and effects.
+  private var seen = KeySet()
+  /// The greatest `older` of the design.
+  let longestAge: SimDuration
+
+  /// Nil if no timer reads or scans a row that it shares with other firings.
+  package init?(_ deployment: Deployment) {
+    let graph = deployment.graph
+    let timed = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
+    guard deployment.hasRows, !timed.isEmpty else { return nil }
+    let shared = deployment.sharedFields
+    let tests = graph.steps.filter { step in
+      guard let access = step.row else { return false }
+      return step.isScan || (access.isGuarded || !access.branches.isEmpty) && shared.contains(access.field)
+    }
+    let upstream = Set(GraphIndex(graph).flow().reversed.reached(from: tests.map(\.handler.index)))
+    timers = timed.filter { upstream.contains($0.index) }.map { handler in
+      let steps = graph[handler].steps.map { graph[$0] }
+      return Timer(handler: handler, scans: steps.allSatisfy(\.isScan) ? steps.compactMap(\.row) : nil)
+    }
+    guard !timers.isEmpty else { return nil }
+    self.deployment = deployment
+    longestAge = graph.steps.compactMap { $0.row?.older }.max() ?? .zero
+  }
+
+  // MARK: Asking
+
+  /// The timers that should fire at their next regular time.
+  var due: [HandlerID] { timers.filter { $0.isUseful && $0.budget > 0 }.map { $0.handler } }
+
+  /// The same once nothing else is left to do.
+  package var dueAtRest: [HandlerID] { timers.filter { $0.isUseful && $0.budget + $0.reserve > 0 }.map { $0.handler } }
+
+  package func firings(of handler: HandlerID) -> Int { timers.first { $0.handler == handler }?.firings ?? 0 }
+
+  // MARK: Observing
+
+  package static func reads(_ observation: WorkObservation) -> Bool {
+    switch observation {
+    case .row(let event): event.outcome == .wrote
+    case .rowUpdated, .effect, .due, .missed, .failed, .strandFailed, .callFailed, .timedOut, .chose: true
+    case .arrived, .accepted, .began, .performed, .ended, .replayed, .finished, .checkpointed, .checkpointStored,
+      .outputAborted, .rewound, .aborted, .suspended, .retrying, .attached, .compensating, .waiting, .signalled,
+      .signalTaken, .deduplicated, .outdated, .read, .lock, .called, .answered, .replied, .replyIgnored, .stored,
+      .storedAgain, .delivered, .leaseExpired, .acknowledged, .parked, .passedOver, .dropped, .expired, .started:
+      false
+    }
+  }
+
+  /// - Returns: true if the observation is news.
+  @discardableResult
+  package mutating func observe(_ observation: WorkObservation) -> Bool {
+    guard Self.reads(observation) else { return false }
+    var isNews = false
+    if case .due(let firing) = observation {
+      return spend(firing, hasRun: true)
+    } else if case .missed(let firing) = observation {
+      return spend(firing, hasRun: false)
+    } else if case .row(let event) = observation, let row = deployment[event.step].row?.declared {
+      isNews = update(row, root: event.unit.root, to: Row(state: RowState(raw: event.state)))
+    } else if case .rowUpdated(let change) = observation {
+      isNews = update(change.row, root: change.root, to: Row(state: RowState(raw: change.state), age: change.age))
+    } else if case .effect(let effect) = observation {
+      isNews = seen.insert(Self.owner(effect.unit.root).fingerprint ^ effect.step.fingerprint)
+    }
+    for timer in timers.indices { timers[timer].hasChanges = true }
+    if isNews { renew() }
+    return isNews
+  }
+
+  /// Something has happened that no observation shows, such as the end of a fault.
+  package mutating func renew() {
+    for timer in timers.indices {
+      (timers[timer].hasChanges, timers[timer].budget, timers[timer].reserve) = (true, Self.budget, Self.budget)
+    }
+  }
+
+  private mutating func spend(_ firing: TimerFiring, hasRun: Bool) -> Bool {
+    guard let timer = timers.firstIndex(where: { $0.handler == firing.handler }) else { return false }
+    if timers[timer].budget > 0 {
+      timers[timer].budget -= 1
+    } else {
+      timers[timer].reserve = max(0, timers[timer].reserve - 1)
+    }
+    timers[timer].hasChanges = !hasRun
+    timers[timer].firings += 1
+    return false
+  }
+
+  /// Returns true if the rows of this value have never been like this.
+  private mutating func update(_ position: Int, root: UInt64, to row: Row) -> Bool {
+    let declared = deployment.graph.rows[position]
+    let former = rows.updateValue(row, forKey: deployment.rowKey(declared.name, by: declared.field, root: root))
+    for timer in timers.indices {
+      for scan in timers[timer].scans ?? [] where scan.declared == position {
+        func count(_ row: Row?) -> Int {
+          row.map { $0.state != .missing && scan.accepts($0.state, age: $0.age) } == true ? 1 : 0
+        }
+        timers[timer].matches += count(row) - count(former)
+      }
+    }
+    func hash(_ row: Row?) -> UInt64 {
+      guard let row else { return 0 }
+      // A counter that runs away is no news.
+      let value = declared.bounded(row.state).raw
+      var fingerprinter = Fingerprinter()
+      fingerprinter.feed(numbers: position, Int(value), Int(row.age.microseconds))
+      return fingerprinter.value
+    }
+    let value = deployment.value(of: declared.field, root: root).root
+    let combination = combinations.update(value, default: 0) {
+      $0 = $0 &+ hash(row) &- hash(former)
+      return $0
+    }
+    return seen.insert(combination ^ Self.owner(value).fingerprint)
+  }
+
+  /// All firings of a timer count as one, or each would be news.
+  private static func owner(_ root: UInt64) -> UInt64 {
+    if case .tick(let handler, _) = RootNumber(root) { RootNumber.tick(handler, 0).root } else { root }
+  }
+}
+
+extension Sweeps: Fingerprintable, Equatable {
+  /// `combinations` stands for the rows.
+  package func feed(into fingerprinter: inout Fingerprinter) {
+    for timer in timers {
+      fingerprinter.feed(numbers: timer.matches, timer.hasChanges ? 1 : 0, timer.budget, timer.reserve, timer.firings)
+    }
+    fingerprinter.feed(seen)
+    for value in combinations.keys { fingerprinter.feed(combinations[value]) }
+  }
+
+  package static func == (left: Sweeps, right: Sweeps) -> Bool { left.fingerprint == right.fingerprint }
+}

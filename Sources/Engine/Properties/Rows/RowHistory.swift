@@ -1,0 +1,102 @@
+import MachineContract
+public import Primitives
+public import ProgressGraph
+
+/// One moment in the life of a declared row, as a report tells it.
+public enum RowMoment: Equatable, Sendable {
+  case state(RowState)
+  /// The work that wrote the state before this has crashed or failed, before anybody wrote the next.
+  case crash(NodeID)
+  case failure(NodeID)
+  case omission
+}
+
+/// The committed states of one declared row, for one value of its field.
+struct RowHistory: Sendable {
+  struct Entry: Sendable {
+    let state: RowState
+    /// The writer, as a position in `WorkLedger.works`; nil for the `initial` state.
+    let writer: (work: Int, step: StepID)?
+    let at: EventStep
+  }
+
+  /// A sweep can repeat a cycle of states for long. Its beginning and its end tell all.
+  private static let longest = 12
+
+  /// A position in `Graph.rows`.
+  let row: Int
+  /// Its first trigger.
+  let root: UInt64
+  private(set) var entries: [Entry] = []
+  private var hasGap = false
+  /// The first commit that left a counter outside its range.
+  private(set) var breach: Entry?
+
+  init(row: Int, root: UInt64) { (self.row, self.root) = (row, root) }
+
+  var last: Entry { entries[entries.count - 1] }
+
+  mutating func append(_ entry: Entry, range: ClosedRange<Int32>?) {
+    // Only the last write of a transaction is ever visible.
+    if breach?.at == entry.at { breach = nil }
+    if breach == nil, range?.contains(entry.state.raw) == false { breach = entry }
+    entries.append(entry)
+    guard entries.count > Self.longest else { return }
+    entries.remove(at: Self.longest / 3)
+    hasGap = true
+  }
+
+  /// The states since the row was last in its present one; empty if it has never left that and returned.
+  var lastCycle: [Entry] {
+    let before = entries.reversed().drop { $0.state == last.state }
+    return before.contains { $0.state == last.state } ? Array(before.prefix { $0.state != last.state }) : []
+  }
+
+  func moments(until end: EventStep = .max, of declared: DeclaredRow, in ledger: WorkLedger) -> [RowMoment] {
+    var moments: [RowMoment] = entries[0].writer == nil ? [] : [.state(declared.initial)]
+    for (position, entry) in entries.enumerated() where entry.at <= end {
+      if hasGap, position == Self.longest / 3 { moments.append(.omission) }
+      if moments.last != .state(entry.state) { moments.append(.state(entry.state)) }
+      guard let work = entry.writer.map({ ledger.works[$0.work] }) else { continue }
+      let next = min(end, position + 1 < entries.count ? entries[position + 1].at : .max)
+      if (entry.at..<max(entry.at, next)).contains(work.interruptedAt) {
+        moments.append(.crash(work.unit.node))
+      } else if (entry.at..<max(entry.at, next)).contains(work.failedAt) {
+        moments.append(.failure(work.unit.node))
+      }
+    }
+    return moments
+  }
+}
+
+/// The histories of all declared rows of a run.
+struct RowHistories: Sendable {
+  /// In the order in which the rows were created.
+  private(set) var all: [RowHistory] = []
+  private var positions = LookupTable<UInt64, Int>()
+
+  private static func key(_ row: Int, _ root: UInt64, _ catalogue: EffectCatalogue) -> UInt64 {
+    UInt64(row) << 58 ^ catalogue.value(of: catalogue.graph.rows[row].field, root: root)
+  }
+
+  /// Nil until the row that this trigger is about has been created or written.
+  func history(of row: Int, under root: UInt64, _ catalogue: EffectCatalogue) -> RowHistory? {
+    positions[Self.key(row, root, catalogue)].map { all[$0] }
+  }
+
+  mutating func append(_ entry: RowHistory.Entry, to row: Int, under root: UInt64, _ catalogue: EffectCatalogue) {
+    let position = positions.value(for: Self.key(row, root, catalogue), default: all.count)
+    if position == all.count { all.append(RowHistory(row: row, root: root)) }
+    all[position].append(entry, range: catalogue.graph.rows[row].range)
+  }
+
+  func feed(into fingerprinter: inout Fingerprinter) {
+    for history in all {
+      fingerprinter.feed(history.root ^ UInt64(history.row) << 58)
+      for entry in history.entries {
+        fingerprinter.feed(numbers: Int(entry.state.raw), entry.writer?.work ?? -1, entry.writer?.step.index ?? -1)
+      }
+      fingerprinter.feed(history.breach?.state)
+    }
+  }
+}

@@ -1,0 +1,184 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// STATE: a commit left a counter outside its range. Nothing later can take that back.
+func rangeBreaches(_ evidence: Evidence) -> [Anomaly] {
+  evidence.ledger.rows.histories.all.compactMap { history in
+    history.breach.map { entry in
+      var anomaly = evidence.anomaly(.state, about: .row(history.row, entry.state), history, at: entry)
+      anomaly.history = history.moments(until: entry.at, of: evidence.graph.rows[history.row], in: evidence.ledger)
+      anomaly.expectation = .inRange(history.row)
+      return anomaly.because(.outOfRange)
+    }
+  }
+}
+
+/// STUCK: a row remains in a state that `ends` does not list, or its sweeps take it through one forever.
+func stuckRows(_ evidence: Evidence) -> [Anomaly] {
+  evidence.graph.expectations.ends.flatMap { ending in
+    evidence.ledger.rows.histories.all.filter { $0.row == ending.row && !isOutOfRange($0, evidence.graph) }.compactMap {
+      history in
+      let visited = [history.last] + (evidence.isCycling(history) ? history.lastCycle : [])
+      guard let entry = visited.first(where: { $0.state != .missing && !ending.states.contains($0.state) }) else {
+        return nil
+      }
+      var anomaly = evidence.anomaly(.stuck, about: .row(history.row, entry.state), history, at: entry)
+      anomaly.expectation = .ends(history.row)
+      return anomaly.because(entry.at == history.last.at ? .rowStuck : .rowCycles)
+    }
+  }
+}
+
+/// Such a counter is reported once, for its first breach, and not for each value that it can end in.
+private func isOutOfRange(_ history: RowHistory, _ graph: Graph) -> Bool {
+  graph.rows[history.row].range?.contains(history.last.state.raw) == false
+    && !graph.expectations.tolerate.contains { $0.anomaly == .state }
+}
+
+/// STATE: the condition of an implication holds for some value, and its consequence does not.
+func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
+  evidence.graph.expectations.implies.enumerated().flatMap { position, implication in
+    evidence.rootGroups(by: evidence.graph.field(of: implication)).compactMap { roots in
+      guard let condition = evidence.witness(of: implication.condition, among: roots, isCondition: true) else {
+        return nil
+      }
+      let consequence = evidence.witness(of: implication.consequence, among: roots, isCondition: false)
+      guard (consequence != nil) == implication.isNegated else { return nil }
+      let last = consequence.flatMap { $0.at > condition.at ? $0 : nil } ?? condition
+      let unit = last.work.map { evidence.ledger.works[$0].unit }
+      let root = unit?.root ?? roots[0]
+      var anomaly = Anomaly(
+        code: .state, subject: .implication(position), key: root, count: 1, step: last.at, unit: unit,
+        handler: unit?.handler ?? evidence.ledger.root(root).flatMap(evidence.entryPoint), root: root)
+      if let row = implication.terms.compactMap(\.row).first, let history = evidence.history(of: row, under: root) {
+        anomaly.history = history.moments(of: evidence.graph.rows[row], in: evidence.ledger)
+      }
+      anomaly.expectation = .implies(position)
+      return anomaly.because(implication.isNegated ? .contradiction : .consequenceMissing)
+    }
+  }
+}
+
+extension Evidence {
+  func history(of row: Int, under root: UInt64) -> RowHistory? {
+    ledger.rows.histories.history(of: row, under: root, catalogue)
+  }
+
+  /// The triggers that have this one's value of the field.
+  func roots(sharing field: NameID?, with root: UInt64) -> [UInt64] {
+    field.map(catalogue.shared.contains) == true ? ledger.roots.map(\.root) : [root]
+  }
+
+  /// The handlers that some scan may still start for a row of this trigger, and all that they lead to.
+  func sweepers(under root: UInt64) -> [HandlerID] {
+    let flow = catalogue.rows.flow
+    let visits = graph.rows.indices.flatMap { row in
+      history(of: row, under: root).map { flow.visits(of: row, in: $0.last.state) } ?? []
+    }
+    return visits.isEmpty ? [] : flow.handlers(from: visits)
+  }
+
+  /// True if the work stopped on the claim of its own earlier attempt, and nobody has closed the row in another way.
+  /// A watchdog that gives the work up has closed it; one that only marks it as done has not.
+  func isMisledByOwnClaim(at step: StepID, in work: Int, on row: Int) -> Bool {
+    let unit = ledger.works[work].unit
+    guard ledger.rows.has(work, step, .metOwnClaim), let last = history(of: row, under: unit.root)?.last else {
+      return false
+    }
+    let isAccepted = graph.expectations.ends.contains { $0.row == row && $0.states.contains(last.state) }
+    let isOwnState = catalogue.index.forwardSteps(of: unit.handler).contains {
+      graph[$0].row?.declared == row && graph[$0].row?.change == .set(last.state)
+    }
+    return !isAccepted || isOwnState || last.writer.map { graph[$0.step].handler } == unit.handler
+  }
+
+  /// True for lost work that a scan has made up for: all its effects exist, and its rows have ended as they should.
+  func isRepairedByScan(_ anomaly: Anomaly) -> Bool {
+    guard anomaly.code == .lost, let handler = anomaly.handler else { return false }
+    let histories = graph.rows.indices.compactMap { history(of: $0, under: anomaly.root) }
+    guard histories.contains(where: { visits(to: $0).contains(where: \.isFinished) }) else { return false }
+    let steps = catalogue.rows.flow.handlers(from: [handler]).flatMap(catalogue.index.forwardSteps)
+    return steps.allSatisfy { step in
+      guard !graph[graph[step].handler].isVisit || graph[step].handler == handler else { return true }
+      guard graph[step].isTransition, let row = graph[step].row?.declared else {
+        guard graph[step].verb.output == nil else { return true }
+        return catalogue.names[step.index].allSatisfy { !effects(named: $0, for: anomaly.root).isEmpty }
+      }
+      let state = history(of: row, under: anomaly.root)?.last.state
+      return graph.expectations.ends.contains { $0.row == row && state.map($0.states.contains) == true }
+    }
+  }
+
+  private func visits(to history: RowHistory) -> [WorkRecord] {
+    catalogue.rows.flow.scans.compactMap { graph[$0].row }.filter { $0.declared == history.row }.compactMap { scan in
+      scan.visit.flatMap {
+        let unit = WorkUnit(node: graph[$0].node, handler: $0, root: history.root, path: $0.fingerprint, trigger: 0)
+        return ledger.position(of: unit).map { ledger.works[$0] }
+      }
+    }
+  }
+
+  /// True if a timer would visit the row again, and was stopped only because the row repeats its states.
+  fileprivate func isCycling(_ history: RowHistory) -> Bool {
+    let flow = catalogue.rows.flow
+    let timed = flow.handlers(from: graph.handlerIDs.filter { graph[$0].isFiredByTimer })
+    let scans = flow.visits(of: history.row, in: history.last.state).compactMap(graph.scan)
+    return scans.contains { timed.contains(graph[$0].handler) }
+      && !visits(to: history).contains { $0.arrivedAt > history.last.at }
+  }
+
+  fileprivate func anomaly(
+    _ code: AnomalyCode, about subject: AnomalySubject, _ history: RowHistory, at entry: RowHistory.Entry
+  ) -> Anomaly {
+    let unit = entry.writer.map { ledger.works[$0.work].unit }
+    let root = unit?.root ?? history.root
+    var anomaly = Anomaly(
+      code: code, subject: subject, key: root, count: 1, step: entry.at, unit: unit,
+      handler: unit?.handler ?? ledger.root(root).flatMap(entryPoint), root: root)
+    anomaly.history = history.moments(of: graph.rows[history.row], in: ledger)
+    return anomaly
+  }
+
+  /// One group of triggers for each value of the field.
+  fileprivate func rootGroups(by field: NameID?) -> [[UInt64]] {
+    let all = ledger.roots.map(\.root)
+    return field.map(catalogue.shared.contains) == true && !all.isEmpty ? [all] : all.map { [$0] }
+  }
+
+  /// What made the term true; nil if it is false.
+  ///
+  /// - Parameter isCondition: a row that nobody has used satisfies a condition only if one of the triggers is about it.
+  fileprivate func witness(of term: Expectations.Term, among roots: [UInt64], isCondition: Bool) -> (
+    work: Int?, at: EventStep
+  )? {
+    switch term {
+    case .effect(let name):
+      let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] }
+      return standing.max().map { (ledger.effects[$0].works.last, ledger.effects[$0].lastAt) }
+    case .row(let row, let states):
+      if let last = history(of: row, under: roots[0])?.last {
+        return states.contains(last.state) ? (last.writer?.work, last.at) : nil
+      }
+      let entries = roots.compactMap(ledger.root).flatMap(entryHandlers)
+      let isMeant = !isCondition || entries.contains { catalogue.rows.flow.rows(startedAt: $0).has(row) }
+      return isMeant && states.contains(graph.rows[row].initial) ? (nil, 0) : nil
+    }
+  }
+
+  private func entryHandlers(of root: RootRecord) -> [HandlerID] {
+    graph.entryPoint(ofRoot: root.root).map(catalogue.index.handlers) ?? entryPoint(of: root).map { [$0] } ?? []
+  }
+}
+
+extension GraphIndex {
+  /// True if the step can make the term true.
+  func establishes(_ term: Expectations.Term, _ step: StepID, names: [NameID]) -> Bool {
+    switch term {
+    case .effect(let name): return names.contains(name)
+    case .row(let row, let states):
+      guard graph[step].writesRow, let access = graph[step].row, access.declared == row else { return false }
+      return if case .set(let state) = access.change { states.contains(state) } else { true }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import CouplingAnalysis
+import DesignRules
+import Documents
+import Primitives
+import ProgressGraph
+
+/// Remedies for declared rows: guards on their transitions, and sweeps.
+extension Proposer {
+  /// Proposals to give a `from` to the transitions that lack one. A refused write skips the rest of its handler, or
+  /// only itself.
+  var transitions: [Proposal] {
+    let blind = steps.filter { graph[$0].isTransition && graph[$0].row?.states == nil }
+    let fallbacks: [YamlValue] = [.list([["stop": "too late"]]), .list([])]
+    return Sources.allCases.flatMap { sources in
+      fallbacks.map { fallback in blind.compactMap { guarding($0, from: sources, else: fallback) } }
+    }
+  }
+
+  /// The states that a guard accepts, the fewest first.
+  private enum Sources: CaseIterable {
+    /// Those that the handler has itself written or selected.
+    case known
+    case listedEarlier, notFinal
+  }
+
+  private func knownStates(before write: StepID) -> [RowState]? {
+    let (handler, row) = (graph[write].handler, graph[write].row?.declared)
+    let earlier = index.steps(of: handler).last {
+      graph[$0].isTransition && graph[$0].row?.declared == row && index.precedes($0, write)
+    }
+    if case .set(let state) = earlier.flatMap({ graph[$0].row?.change }) { return [state] }
+    return graph.scan(of: handler).flatMap { graph[$0].row?.declared == row ? graph[$0].row?.states : nil }
+  }
+
+  private func guarding(_ write: StepID, from kind: Sources, else fallback: YamlValue) -> Change? {
+    guard let access = graph[write].row, let position = access.declared else { return nil }
+    let row = graph.rows[position]
+    let final = graph.expectations.ends.first { $0.row == position }?.states ?? []
+    let known = kind == .known ? knownStates(before: write) : nil
+    let sources =
+      known
+      ?? row.values.filter { state in
+        let next = access.state(after: state)
+        if let range = row.range { return range.contains(next.raw) }
+        guard state != .missing else { return row.initial == .missing }
+        return !final.contains(state) && (kind == .notFinal || state < next)
+      }
+    guard !sources.isEmpty, sources.count < row.values.count else { return nil }
+    let part = graph.part(write)
+    let from = Change.Operation.set(part, "from", .list(sources.map { .word(row.name(of: $0)) }))
+    return Change(
+      .transition, graph[row.name], access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from])
+  }
+
+  /// For each claim of a consumer, a node that releases old claims and sends their message again.
+  var sweeps: [Proposal] {
+    steps.filter(coupling.wiring.guards.isClaim).compactMap { claim in
+      let handler = graph[claim].handler
+      guard let access = graph[claim].row, let position = access.declared, case .set(let claimed) = access.change,
+        let earlier = access.states?.first, let channel = graph[handler].channels.first.map({ graph[$0] }),
+        graph.expectations.ends.contains(where: { $0.row == position && !$0.states.contains(claimed) })
+      else { return nil }
+      let (row, name) = (graph.rows[position], graph[graph.rows[position].name])
+      guard index.node(named: "\(name)-sweeper") == nil else { return nil }
+      let state = YamlValue.list([.word(row.name(of: claimed))])
+      let release: YamlValue = [
+        "write": .word(name), "from": state, "to": .word(row.name(of: earlier)), "else": .list([["stop": "moved on"]]),
+      ]
+      let message = YamlValue.map([.init(key: channel.kind == .queue ? "send" : "publish", value: .word(channel.name))])
+      let age = max((coupling.slowest.work[handler.index] ?? .zero).withMargin, .seconds(600))
+      let scan: YamlValue = [
+        "scan": .word(name), "in": state, "older": .duration(age), "do": .list([["tx": .list([release, message])]]),
+      ]
+      let node: YamlValue = ["trigger": "every 5m", "do": .list([scan])]
+      return [Change(.sweep, name, [.set(.path(["nodes"]), "\(name)-sweeper", node)])]
+    }
+  }
+}

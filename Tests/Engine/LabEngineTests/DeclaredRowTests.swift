@@ -1,0 +1,186 @@
+import Checking
+import DesignRules
+import Diagnostics
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Testing
+
+/// Declared rows, sweeps and isolation, as docs/graph-file.md#rows-with-states describes them.
+///
+/// Method: a design has its fix written into it as `«before|after»`. A check must fail the first version with the
+/// given code, and pass the second.
+@Suite struct DeclaredRowTests {
+  private static func check(_ text: String) throws -> GraphReport {
+    let loaded = Lab.load(Array(("max_outage: 1h\n" + text).utf8), file: "design.yaml")
+    try #require(loaded.graph != nil, "\(loaded.diagnostics.map(\.message))")
+    return Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+  }
+
+  private static func worker(_ steps: String, nodes: String = "", expect: String = "ends: {job: [done]}") -> String {
+    """
+    rows: {job: {by: id, states: [open, running, done, void], initial: open}}
+    channels: {jobs: {kind: queue, dlq: true}}
+    nodes:
+      web: {kind: client, do: [{send: jobs}]}
+      worker: {trigger: jobs, concurrency: 4, do: [\(steps)]}
+      \(nodes)
+    expect: {\(expect)}
+    """
+  }
+
+  private static let claim = "{write: job, from: [open], to: running, else: [{stop: taken}]}"
+  private static let finish = "{write: job, from: [open, running], to: done, else: []}"
+  private static let mail = "{effect: mail, key: id}"
+  private static let release = "{write: job, from: [running], to: open, else: [{stop: gone}]}"
+
+  private static func janitor(_ steps: String) -> String {
+    "janitor: {trigger: every 5m, do: [{scan: job, in: [running], older: 10m, do: [\(steps)]}]}"
+  }
+
+  private static func twoDoctors(_ level: String) -> String {
+    func leave(_ own: String, _ other: String) -> String {
+      "\(own): [{tx: [{read: \(other), found: [{stop: alone}]}, {write: \(own), to: found}], isolation: \(level)}]"
+    }
+    return """
+      rows: {ann: {by: id}, bob: {by: id}}
+      nodes:
+        web: {kind: client, do: [{parallel: [[{call: ward.ann}], [{call: ward.bob}]]}]}
+        ward: {concurrency: 4, handlers: {\(leave("ann", "bob")), \(leave("bob", "ann"))}}
+      expect: {implies: [{if: {ann: found}, not: {bob: found}}]}
+      """
+  }
+
+  private static let pairs: [(AnomalyCode, String)] = [
+    (.stuck, worker("\(claim), \(mail), \(finish)", nodes: "«|\(janitor("{tx: [\(release), {send: jobs}]}"))»")),
+    // The worker was only slow.
+    (.dup, worker("\(claim), {effect: mail«|, key: id»}, \(finish)", nodes: janitor("\(mail), \(finish)"))),
+    (
+      .state,
+      worker(
+        "\(claim), \(mail), \(finish)", nodes: janitor("«|\(mail), »\(finish)"),
+        expect: "implies: [{if: {job: done}, then: mail}]")
+    ),
+    (
+      .state,
+      """
+      rows: {stock: {by: sku, range: [0, 1], initial: 1}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {concurrency: 4, do: [{tx: [{write: stock, add: -1«|, from: [1], else: [{stop: sold out}]»}]}]}
+      """
+    ),
+    (
+      .stuck,
+      """
+      rows: {job: {by: id, states: [running, done]}}
+      nodes:
+        web: {kind: client, do: [{call: api.run}]}
+        api:
+          handlers:
+            run:
+              - {write: job, from: [missing], to: running, else: [{stop: known}]}
+              - {reply: ok}
+              - {write: job, to: done}
+            «|on boot: [{scan: job, in: [running], do: [{write: job, from: [running], to: done, else: []}]}]»
+      expect: {ends: {job: [done]}}
+      """
+    ),
+    (
+      .lost,
+      """
+      channels: {jobs: {kind: queue, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{send: jobs«, await: false|»}]}
+        worker: {trigger: jobs, do: [\(mail)]}
+      """
+    ),
+    (.state, twoDoctors("«repeatable_read|serializable»")),
+    // The next firing repeats the call, unless the row says that it was made.
+    (
+      .lost,
+      """
+      nodes:
+        backup:
+          trigger: every 1h
+          do:
+            - {read: saved, row: id, found: [{stop: saved}]}
+            - {call: disk, on_error: «ignore|[{stop: later}]»}
+            - {write: saved, row: id, key: id}
+        disk: {do: [{write: file, key: id}]}
+      expect: {once: [{file: id}], eventually: [file], tolerate: [{anomaly: STUCK, of: backup, because: poison}]}
+      """
+    ),
+  ]
+
+  @Test(arguments: pairs)
+  func `the check fails the mistake, and passes its fix`(_ code: AnomalyCode, _ text: String) throws {
+    let before = try Self.check(text.replacing(/«(.*?)\|(.*?)»/) { $0.1 })
+    #expect(before.search?.violations.contains { $0.code == code } == true)
+    let after = try Self.check(text.replacing(/«(.*?)\|(.*?)»/) { $0.2 })
+    #expect(after.search?.violations.map { "\($0.code) \($0.subject) \($0.faults.texts)" } == [])
+    #expect(after.search?.isComplete == true && after.expectations.allSatisfy(\.holds))
+  }
+
+  @Test func `a stuck row has its history`() throws {
+    let report = try Self.check(Self.worker("\(Self.claim), \(Self.mail), \(Self.finish)"))
+    let stuck = try #require(report.search?.violations.first { $0.subject == "job=running" })
+    #expect(stuck.account?.history == ["open", "running", "(worker crashes)"])
+  }
+
+  @Test func `a row that its sweeps move forever is stuck`() throws {
+    let scans = [("open", "done"), ("done", "open")].map { "{scan: job, in: [\($0)], do: [{write: job, to: \($1)}]}" }
+    let janitor = "janitor: {trigger: every 5m, do: [\(scans.joined(separator: ", "))]}"
+    let text = Self.worker(
+      "{write: job, from: [open], to: open, else: []}", nodes: janitor, expect: "ends: {job: [open]}")
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: nil, faults: []) })
+    let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+    #expect(run.anomalies.contains { $0.account?.reason == .rowCycles } && run.violated.contains("ends job"))
+  }
+
+  @Test func `a restart is not mistaken for a firing of the same handler`() throws {
+    let text = """
+      nodes: {cleaner: {trigger: [every 5m, on boot], do: [{effect: cleanup}]}}
+      scenarios: {it: {faults: [{crash: cleaner, at: 1s, restart: 1s}]}}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: "it", faults: []) })
+    let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+    #expect(
+      run.outcome == [] && run.trace.count { $0.verb == .did } == 2 && run.trace.count { $0.verb == .booted } == 1)
+  }
+
+  @Test(arguments: ["", ", eventually: [mail]"])
+  func `an effect under a scan that nothing requires is noted`(_ demand: String) {
+    let janitor = Self.janitor("\(Self.mail), \(Self.finish)").replacing("older: 10m", with: "older: 1m")
+    let text = Self.worker(Self.claim, nodes: janitor, expect: "ends: {job: [done]}" + demand)
+    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
+    #expect(report.diagnostics.filter { $0.severity == .note }.map(\.code) == (demand.isEmpty ? ["HW902"] : []))
+  }
+
+  @Test func `a counter that runs away is one problem`() throws {
+    let text = """
+      rows: {stock: {by: sku, range: [0, 1], initial: 1}}
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 5}]}
+        shop: {do: [{write: stock, add: -1}]}
+      expect: {ends: {stock: [0, 1]}}
+      """
+    #expect(try Self.check(text).search?.violations.map(\.subject) == ["stock=-1"])
+  }
+
+  @Test(arguments: ["", "concurrency: 1, ", "serial: id, "])
+  func `a race that only the default of concurrency prevents is noted`(_ keys: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {\(keys)do: [{read: gift, row: id, found: [{stop: given}]}, {write: gift, row: id}]}
+      """
+    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
+    #expect(report.search?.violations.isEmpty == true)
+    #expect(report.diagnostics.filter { $0.severity == .note }.map(\.code) == (keys.isEmpty ? ["HW212"] : []))
+  }
+}

@@ -1,0 +1,71 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// `ends`, `implies` and `range`, from docs/graph-file.md#rows-with-states and docs/semantics.md#declared-rows.
+///
+/// The states are computed from the writes of the design, and not taken from the run.
+extension ReferenceJudge {
+  /// The triggers that have one value of the rows' field.
+  private var values: [[UInt64]] {
+    let triggers = table.entries.filter { !graph[$0.handler].isFiredByTimer && !graph[$0.handler].isRepair }.map(\.root)
+    return sharedFields.contains(graph.rows[0].field) ? [triggers] : triggers.map { [$0] }
+  }
+
+  /// The row's state after each commit, starting with the initial one.
+  private func states(of row: Int, _ roots: [UInt64]) -> [RowState] {
+    let writes = table.writes.filter { graph[$0.step].row?.declared == row && roots.contains($0.unit.root) }
+    return writes.reduce(into: [graph.rows[row].initial]) { states, write in
+      switch graph[write.step].row?.change {
+      case .set(let state): states.append(state)
+      case .add(let amount): states.append(RowState(raw: states[states.count - 1].raw + amount))
+      case .keep, nil: break
+      }
+    }
+  }
+
+  private func holds(_ term: Expectations.Term, _ roots: [UInt64]) -> Bool {
+    switch term {
+    case .row(let row, let listed): states(of: row, roots).last.map(listed.contains) == true
+    case .effect(let name): roots.contains { happened(name, $0) }
+    }
+  }
+
+  func violationsOfRows() -> [String: [Violation]] {
+    var all: [String: [Violation]] = [:]
+    for (position, row) in graph.rows.enumerated() {
+      guard let range = row.range else { continue }
+      all["range \(graph[row.name])"] = values.filter {
+        !states(of: position, $0).allSatisfy { range.contains($0.raw) }
+      }
+      .map { _ in Violation(reason: "out of range") }
+    }
+    for ending in graph.expectations.ends {
+      all["ends \(graph[graph.rows[ending.row].name])"] = values.filter {
+        !holds(.row(ending.row, ending.states + [.missing]), $0)
+      }.map { Violation(reason: "stuck", excuse: excuse(ofUnfinished: $0)) }
+    }
+    for entry in graph.expectations.implies {
+      all["implies \(graph.text(of: entry))"] = values.filter {
+        holds(entry.condition, $0) && holds(entry.consequence, $0) == entry.isNegated
+      }.map { Violation(reason: "broken", excuse: entry.isNegated ? nil : excuse(ofUnfinished: $0)) }
+    }
+    for name in graph.expectations.once {
+      let counts = values.map { roots in table.effects.count { $0.name == name && roots.contains($0.unit.root) } }
+      all["once \(graph[name]) by \(graph[graph.rows[0].field])"] = zip(values, counts).filter { $1 != 1 }.map {
+        Violation(reason: "\($1) times", excuse: $1 == 0 ? .notOnPath : nil)
+      }
+    }
+    return all
+  }
+
+  /// An upper bound: it does not ask whether the failed work or the scan leads to the missing state.
+  private func excuse(ofUnfinished roots: [UInt64]) -> Excuse? {
+    guard roots.contains(where: isLong) else { return nil }
+    let works = roots.flatMap(works).map { table[$0] }
+    if works.contains(where: { $0.records.values.contains(.parked) }) { return .parked }
+    if works.contains(where: { $0.results.values.contains(.callFailed) }) { return .callerTold }
+    let neverHeals = outage == .forever || faults.contains { if case .poison = $0.kind { true } else { false } }
+    return outage == .forever || neverHeals && graph.steps.contains(where: \.isScan) ? .waiting : nil
+  }
+}

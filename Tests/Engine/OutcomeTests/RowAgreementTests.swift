@@ -1,0 +1,27 @@
+import LabTesting
+import Properties
+import Results
+import Testing
+
+/// Method: random designs with declared rows run under random faults. The product must break what the reference
+/// breaks without an excuse, and nothing in which the reference finds no violation.
+@Suite struct RowAgreementTests {
+  @Test func `both judges agree on the states of rows`() throws {
+    var (held, broken, excused): (Set<Substring>, Set<Substring>, Int) = ([], [], 0)
+    for seed in 0..<UInt64(Sweep.count(10_000)) {
+      let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed))
+      guard let verdicts = Verdicts(run) else { continue }
+      // A row that its sweeps take round for ever has no final state.
+      if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { continue }
+      for (name, violations) in verdicts.violations {
+        let expectation = try #require(verdicts.expectations.first { $0.name == name }, "\(name)\n\(run.reproduction)")
+        let isBroken = violations.contains { $0.excuse == nil }
+        #expect(expectation.isBroken ? !violations.isEmpty : !isBroken, "seed \(seed): \(name)\n\(run.reproduction)")
+        let kind = name.prefix { $0 != " " }
+        if expectation.isBroken { broken.insert(kind) } else { held.insert(kind) }
+        if !expectation.isBroken, !violations.isEmpty, kind == "ends" { excused += 1 }
+      }
+    }
+    #expect(held == ["once", "ends", "implies", "range"] && broken == held && excused > 0)
+  }
+}

@@ -36,6 +36,7 @@ REASONS = {
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
     ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
     ("iot-ingestion/keyed-by-version.yaml", "key removed"): VERSIONED,
+    ("job-table/claim-and-watchdog.yaml", "tx opened"): "no single fault abandons a job and then hits the watchdog",
     ("loyalty-points/by-message-id.yaml", "tx opened"): SHOWN_ANYWAY,
     ("payout/again-on-monday.yaml", "acknowledged before"): TWICE,
     ("payout/again-on-monday.yaml", "key removed"): SHOWN_ANYWAY,

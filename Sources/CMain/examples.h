@@ -329,6 +329,21 @@
 #embed "../../Graphs/iot-ingestion/round-robin.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/job-table/README.md")
+{"Graphs/job-table/README.md", (const unsigned char[]){
+#embed "../../Graphs/job-table/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/job-table/claim-and-watchdog.yaml")
+{"Graphs/job-table/claim-and-watchdog.yaml", (const unsigned char[]){
+#embed "../../Graphs/job-table/claim-and-watchdog.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/job-table/claim-only.yaml")
+{"Graphs/job-table/claim-only.yaml", (const unsigned char[]){
+#embed "../../Graphs/job-table/claim-only.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/late-cache-fill/README.md")
 {"Graphs/late-cache-fill/README.md", (const unsigned char[]){
 #embed "../../Graphs/late-cache-fill/README.md" suffix(,)
@@ -342,6 +357,21 @@
 #if __has_embed("../../Graphs/late-cache-fill/fill-if-untouched.yaml")
 {"Graphs/late-cache-fill/fill-if-untouched.yaml", (const unsigned char[]){
 #embed "../../Graphs/late-cache-fill/fill-if-untouched.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/late-webhook/README.md")
+{"Graphs/late-webhook/README.md", (const unsigned char[]){
+#embed "../../Graphs/late-webhook/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/late-webhook/forward-only.yaml")
+{"Graphs/late-webhook/forward-only.yaml", (const unsigned char[]){
+#embed "../../Graphs/late-webhook/forward-only.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/late-webhook/last-event-wins.yaml")
+{"Graphs/late-webhook/last-event-wins.yaml", (const unsigned char[]){
+#embed "../../Graphs/late-webhook/last-event-wins.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/loan-application/README.md")
@@ -427,6 +457,36 @@
 #if __has_embed("../../Graphs/online-pharmacy/ack-late-and-park.yaml")
 {"Graphs/online-pharmacy/ack-late-and-park.yaml", (const unsigned char[]){
 #embed "../../Graphs/online-pharmacy/ack-late-and-park.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-cancellation/README.md")
+{"Graphs/order-cancellation/README.md", (const unsigned char[]){
+#embed "../../Graphs/order-cancellation/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-cancellation/check-then-ship.yaml")
+{"Graphs/order-cancellation/check-then-ship.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-cancellation/check-then-ship.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-cancellation/claim-then-ship.yaml")
+{"Graphs/order-cancellation/claim-then-ship.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-cancellation/claim-then-ship.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/oversold-stock/README.md")
+{"Graphs/oversold-stock/README.md", (const unsigned char[]){
+#embed "../../Graphs/oversold-stock/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/oversold-stock/check-then-decrement.yaml")
+{"Graphs/oversold-stock/check-then-decrement.yaml", (const unsigned char[]){
+#embed "../../Graphs/oversold-stock/check-then-decrement.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/oversold-stock/guarded-decrement.yaml")
+{"Graphs/oversold-stock/guarded-decrement.yaml", (const unsigned char[]){
+#embed "../../Graphs/oversold-stock/guarded-decrement.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/payment-or-expiry/README.md")
@@ -1107,6 +1167,31 @@
 #if __has_embed("../../Tutorials/22-two-at-once/shop.yaml")
 {"Tutorials/22-two-at-once/shop.yaml", (const unsigned char[]){
 #embed "../../Tutorials/22-two-at-once/shop.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/23-status-or-workflow/durable.yaml")
+{"Tutorials/23-status-or-workflow/durable.yaml", (const unsigned char[]){
+#embed "../../Tutorials/23-status-or-workflow/durable.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/23-status-or-workflow/keyed.yaml")
+{"Tutorials/23-status-or-workflow/keyed.yaml", (const unsigned char[]){
+#embed "../../Tutorials/23-status-or-workflow/keyed.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/23-status-or-workflow/lesson.yaml")
+{"Tutorials/23-status-or-workflow/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/23-status-or-workflow/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/23-status-or-workflow/status.yaml")
+{"Tutorials/23-status-or-workflow/status.yaml", (const unsigned char[]){
+#embed "../../Tutorials/23-status-or-workflow/status.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/23-status-or-workflow/swept.yaml")
+{"Tutorials/23-status-or-workflow/swept.yaml", (const unsigned char[]){
+#embed "../../Tutorials/23-status-or-workflow/swept.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Tutorials/your-own-design/lesson.yaml")

@@ -96,7 +96,10 @@ import Testing
 
   @Test func everyKeyCanBeLookedUp() throws {
     #expect(["tx", "undo", "call", "key", "work"].allSatisfy(Lab.keyNames.contains))
-    for name in Lab.keyNames { #expect(Article.find(name.uppercased())?.keyUses.isEmpty == false, "\(name)") }
+    for name in Lab.keyNames {
+      // `STATE` is an anomaly.
+      #expect(Article.find(name == "state" ? name : name.uppercased())?.keyUses.isEmpty == false, "\(name)")
+    }
     let undo = String(decoding: ArticleMarkdown.bytes(of: try #require(Article.find("undo"))), as: UTF8.self)
     #expect(undo.contains("In a step (call, write, effect): The compensation"))
     // A term keeps its article.

@@ -49,7 +49,12 @@ package struct Sweeps: Sendable {
       guard let access = step.row else { return false }
       return step.isScan || (access.isGuarded || !access.branches.isEmpty) && shared.contains(access.field)
     }
-    let upstream = Set(GraphIndex(graph).flow().reversed.reached(from: tests.map(\.handler.index)))
+    let callers = GraphIndex(graph).flow().reversed
+    var upstream = Set(callers.reached(from: tests.map(\.handler.index)))
+    // Each further firing would multiply the paths of a search, so only a scan repeats a `choose`.
+    let choices = graph.steps.filter { if case .choose = $0.verb { true } else { false } }
+    let scanning = callers.reached(from: tests.filter(\.isScan).map(\.handler.index))
+    upstream.subtract(Set(callers.reached(from: choices.map(\.handler.index))).subtracting(scanning))
     timers = timed.filter { upstream.contains($0.index) }.map { handler in
       let steps = graph[handler].steps.map { graph[$0] }
       return Timer(handler: handler, scans: steps.allSatisfy(\.isScan) ? steps.compactMap(\.row) : nil)

@@ -11,7 +11,7 @@ import Testing
     for seed in 0..<UInt64(Sweep.count(10_000)) {
       let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed))
       guard let verdicts = Verdicts(run) else { continue }
-      // A row that its sweeps take round for ever has no final state.
+      // A row in a livelock has no final state.
       if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { continue }
       for (name, violations) in verdicts.violations {
         let expectation = try #require(verdicts.expectations.first { $0.name == name }, "\(name)\n\(run.reproduction)")

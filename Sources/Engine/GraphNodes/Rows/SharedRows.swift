@@ -31,8 +31,8 @@ public final class SharedRows: Sendable {
     users = index.nodes(of: steps).flatMap { machines[$0.index] }
   }
 
-  /// A sweep repeats the effect of another node, and its receiver knows the key whoever sends it. A `dedup_window`
-  /// belongs to one node, so such a node shares nothing.
+  /// The receiver deduplicates by idempotency key across senders, so a sweep shares it with the node that it retries
+  /// for. A `dedup_window` is per node, so a node that has one shares no keys.
   private static func stepsWithSharedKey(_ index: GraphIndex) -> Set<StepID> {
     let graph = index.graph
     guard !graph.rows.isEmpty else { return [] }

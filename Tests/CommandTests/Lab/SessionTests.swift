@@ -154,7 +154,8 @@ import Testing
     let terminal = try bench.open([bench.graph])
     try terminal.wait(for: "this session is not being saved")
     try FileManager.default.removeItem(atPath: bench.state)
-    terminal.type(".")
+    // A resize wakes the lab. A key would also clear the notice, if the lab had saved already.
+    terminal.resize(columns: 100, rows: 30)
     try terminal.wait(for: "saving works again")
     try quit(terminal)
     #expect(bench.files().count == 1 && !terminal.text.contains("warning:"))

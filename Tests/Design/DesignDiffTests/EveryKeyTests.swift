@@ -120,14 +120,16 @@ import Testing
       // Verbs and triggers are structure, which `diff` and the export list apart. Kinds need other edits too.
       for key in same[0].table.keys where !key.isRequired && !["trigger", "kind"].contains(key.name) {
         let values = values(of: key.shape)
-        let isReported = same.contains { place in
-          values.contains { value in
-            guard let other = edited(place, key.name, to: value), settings(in: other) != usual else { return false }
-            return !DesignDiff(from: graph, to: other).changes.isEmpty
+        var hasEffect = false
+        for place in same {
+          for value in values {
+            guard let other = edited(place, key.name, to: value), settings(in: other) != usual else { continue }
+            hasEffect = true
+            #expect(!DesignDiff(from: graph, to: other).changes.isEmpty, "\(key.name): \(value) at \(place.path)")
           }
         }
         #expect(
-          isReported || values.isEmpty || needsOtherKeys(key, in: same[0].table), "\(key.name) of \(same[0].path)")
+          hasEffect || values.isEmpty || needsOtherKeys(key, in: same[0].table), "\(key.name) of \(same[0].path)")
       }
     }
   }

@@ -32,6 +32,11 @@ extension GraphIndex {
     return precedes(parent, later)
   }
 
+  /// True for a step behind an unconditional `stop` or `fail`.
+  public func isUnreachable(_ step: StepID) -> Bool {
+    steps(of: graph[step].handler).contains { graph.ends([$0]) && precedes($0, step) }
+  }
+
   private func isInOneList(_ one: StepID, _ other: StepID) -> Bool {
     guard graph[one].parent == graph[other].parent, self[one].branch == self[other].branch else { return false }
     guard let parent = graph[one].parent else { return true }

@@ -26,7 +26,7 @@ extension Design {
       for step in index.steps(of: waiting[next]) {
         guard case .call(let call) = graph[step].verb, repetitions[call.handler.index] == nil else { continue }
         if graph.isOnPlatform, node(of: step).isManaged, node(of: step).work == .durable { continue }
-        if isMarked(step) { continue }
+        if isMarked(step) || index.isUnreachable(step) { continue }
         repetitions[call.handler.index] = .rerun(step)
         waiting.append(call.handler)
       }

@@ -35,6 +35,7 @@ import Testing
     // A crash before the mark repeats the effect, and so does a second attempt that is refused too late.
     ("serial: id", [read, mail, write], "HW202"), (wide, [read, mail, claim], "HW202 HW212"),
     (wide, [read, "{effect: mail, key: id}", claim], ""),
+    (wide, ["{fail: refused}", mail], ""), (wide, [mail, "{fail: refused}"], "HW202"),
     (wide, [read, "{write: paid, row: id, if: unchanged, else: []}", mail], "HW202 HW212"),
     (wide, ["{read: paid, row: id, missing: [\(claim), \(mail)]}"], ""),
     // A guard reaches no further than its branch.

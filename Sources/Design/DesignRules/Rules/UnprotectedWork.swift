@@ -68,7 +68,9 @@ enum UnprotectedWork: Rule {
       case .service, .function, .agent: break
       }
       if isCompensation(handler, design) { return nil }
-      let effects = design.index.steps(of: handler).filter { !design.isRecognised($0) }
+      let effects = design.index.steps(of: handler).filter {
+        !design.isRecognised($0) && !design.index.isUnreachable($0)
+      }
       guard let first = effects.first else { return nil }
       let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
       return Finding(

@@ -181,6 +181,7 @@ package struct GraphPane {
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
+    line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
     for mark in usedMarks {
       line.append(mark.glyph(glyphs), mark.style)
       line.append(" \(mark.word)  ", Style(.muted))
@@ -205,6 +206,24 @@ package struct GraphPane {
       line.append(hint + "  ", Style(.muted))
     }
     grid.write(line, at: Point(x: area.x + 1, y: area.y), limit: area.width - 1, glyphs: glyphs)
+  }
+
+  /// The states of the declared rows with the current ones marked, or only those where all would not fit.
+  private func rowStates(within width: Int) -> StyledLine {
+    func line(showsAll: Bool) -> StyledLine {
+      var line = StyledLine(pieces: [])
+      for row in state.moment.rows {
+        line.append("\(row.name):", .plain)
+        for name in showsAll ? row.states : [row.current] {
+          let isCurrent = name == row.current
+          line.append(isCurrent ? " [\(name)]" : " \(name)", isCurrent ? Style(.accent, bold: true) : Style(.muted))
+        }
+        line.append((showsAll ? row.suffix : "") + "   ", Style(.muted))
+      }
+      return line
+    }
+    let full = line(showsAll: true)
+    return TextWidth.of(full.text, glyphs: glyphs) <= width ? full : line(showsAll: false)
   }
 
   private var usedMarks: [StepMark] {

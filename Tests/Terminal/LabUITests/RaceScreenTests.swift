@@ -9,8 +9,9 @@ import Testing
 
 /// Method: real sessions of small designs with rows, locks and deploys, and what the panes and menus show of them.
 @Suite struct RaceScreenTests {
-  private func session(_ api: String, faults: [String] = []) throws -> LabSession {
+  private func session(_ api: String, rows: String = "", faults: [String] = []) throws -> LabSession {
     let design = """
+      \(rows)
       nodes:
         user: {kind: client, concurrency: 2, do: [{call: api, timeout: 1m}]}
         api: {concurrency: 5, \(api)}
@@ -34,6 +35,17 @@ import Testing
     session.go(to: try #require(session.history.events.first { $0.verb == verb }).step + later)
     let facts = session.moment[.node(try #require(session.graph.node(named: "api")))].facts
     return Dictionary(uniqueKeysWithValues: facts.compactMap { fact in fact.key.map { ($0, fact.reading) } })
+  }
+
+  @Test(arguments: [(80, "job: open [running] done"), (40, "job: [running]")])
+  func `the map marks the state of a declared row`(width: Int, picture: String) throws {
+    var session = try session(
+      "do: [{write: job, from: [open], to: running, else: [{stop: taken}]}, {write: job, to: done}]",
+      rows: "rows: {job: {by: id, states: [open, running, done, cancelled_by_user], initial: open}}")
+    session.go(to: try #require(session.history.events.first { $0.verb == .movedRow }).step)
+    #expect(state(of: session, width: width).frame().lines().contains { $0.contains(picture) })
+    let facts = session.moment[.node(try #require(session.graph.node(named: "api")))].facts
+    #expect(facts.first { $0.label == "job" }?.reading == "open [running] done cancelled_by_user")
   }
 
   private static let lostUpdate = "do: [{read: stock, row: sku}, {compute: x, takes: 2s}, {write: stock, row: sku}]"

@@ -33,6 +33,9 @@ public struct LabMoment: Equatable, Sendable {
   /// How far each trigger has come.
   public var progress: [WorkflowReport] = []
   package var requests: MomentRequests?
+  /// Each declared row, for the value that was written last. Empty in a run that is too long to be scanned.
+  public var rows: [RowPicture] { rowPictures.value }
+  var rowPictures = OnDemand<[RowPicture]>(known: [])
   /// Equal exactly if the states of the run are.
   public var stateHash: UInt64 { fingerprint.value }
   var fingerprint = OnDemand<UInt64>(known: 0)

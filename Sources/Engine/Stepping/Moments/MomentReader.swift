@@ -71,6 +71,12 @@ final class MomentReader: Sendable {
     moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
     moment.faults = FaultHistory(of: branch, through: track.step, in: deployment.graph, directory).marks
     moment.requests = MomentRequests(attempts: branch.attempts, survey: now)
+    if !graph.rows.isEmpty, branch.trace.count <= RowFacts.longestTrace {
+      moment.rowPictures = OnDemand { [self] in
+        let past = branch.trace.prefix { $0.step <= now.track.step }
+        return graph.rows.map { RowPicture.all(of: $0, in: graph, after: past) }.map { $0.pictures[$0.latest] }
+      }
+    }
     moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }

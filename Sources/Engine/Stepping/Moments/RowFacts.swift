@@ -59,27 +59,10 @@ struct RowFacts {
   static func states(at node: NodeID, in graph: Graph, after trace: ArraySlice<TraceEvent>) -> [Fact] {
     let used = graph.steps.filter { graph[$0.handler].node == node }.compactMap(\.row?.declared)
     return graph.rows.indices.filter(used.contains).flatMap { position -> [Fact] in
-      let row = graph.rows[position]
-      let events = trace.filter {
-        [.rowCreated, .movedRow, .wrote].contains($0.verb) && $0.subjectName == graph[row.name]
-      }
-      let latest = events.grouped(by: \.key).prefix(mostNamed).compactMap(\.last)
-      guard !latest.isEmpty else { return [Fact(graph[row.name], picture(of: row, in: row.name(of: .missing)))] }
-      return latest.enumerated().map { number, event in
-        let state = if case .state(let state) = event.detail { state } else { row.name(of: .found) }
-        let label = graph[row.name] + (number == 0 ? "" : " \(number + 1)")
-        return Fact(label, picture(of: row, in: state) + (latest.count > 1 ? " for \(event.key ?? "")" : ""))
+      RowPicture.all(of: graph.rows[position], in: graph, after: trace).pictures.prefix(mostNamed).enumerated().map {
+        Fact($1.name + ($0 == 0 ? "" : " \($0 + 1)"), $1.text)
       }
     }
-  }
-
-  private static func picture(of row: DeclaredRow, in state: String) -> String {
-    if let range = row.range {
-      return
-        "[\(Int32(state).map(String.init) ?? row.name(of: row.initial))] of \(range.lowerBound) to \(range.upperBound)"
-    }
-    let shown = row.values.map(row.name).filter { $0 != row.name(of: .missing) || $0 == state }
-    return shown.map { $0 == state ? "[\($0)]" : $0 }.joined(separator: " ")
   }
 
   /// One inspector line that lists the first few items and counts the rest; no line for an empty list.

@@ -63,6 +63,7 @@ struct FaultSearch {
     }
     tally.omissions.add(.unsearchedPath, count: branches.remaining)
     reorderAfterFaults(progress)
+    varyRepairs(progress)
     if options.share.hasRest { runCombinations(&branches, progress) }
   }
 
@@ -155,6 +156,33 @@ struct FaultSearch {
     tally.omissions.add(.bound, count: runs.count - done)
   }
 
+  /// Takes every branch of a `choose` in a scan or at boot. No path comes there, because only a fault leaves it work.
+  private mutating func varyRepairs(_ progress: @escaping ProgressHandler) {
+    guard setup.deployment.graph.choosesInRepair else { return }
+    for base in raceCandidates.shortest where isWithinBounds {
+      var branches = BranchVariations(from: BranchVariations.Plan(choices: base.choices, holds: base.faults))
+      while tally.isComplete, let plan = branches.next() {
+        run(plan, &branches, ranks: base.ranks, progress)
+      }
+    }
+  }
+
+  private mutating func run(
+    _ plan: BranchVariations.Plan, _ branches: inout BranchVariations, ranks: [FaultMenu.Rank] = [],
+    _ progress: ProgressHandler
+  ) {
+    let status = status(after: 0, of: 1)
+    var run = setup.start(plan.holds, plan.choices)
+    while run.advance(pace: { progress(status) }) != nil { branches.observe(run.simulator.events) }
+    tally.isComplete = run.isComplete
+    guard run.isComplete else { return }
+    tally.coverage.take(run.judge, struckBy: [])
+    tally.take(
+      SearchTally.Run(run, faults: plan.holds, ranks: ranks, seed: setup.seed, choices: plan.choices, way: pathNumber))
+    pathNumber += 1
+    reportFindings()
+  }
+
   /// Runs the combinations of branches that no path took, without faults. A section of a design leaves them out.
   private mutating func runCombinations(_ branches: inout BranchVariations, _ progress: @escaping ProgressHandler) {
     let lastStep = tally.steps + Self.mostCombinationSteps
@@ -162,17 +190,8 @@ struct FaultSearch {
       guard options.scope == nil, isWithinBounds, tally.steps < lastStep, let plan = branches.nextCombination() else {
         break
       }
-      let status = status(after: 0, of: 1)
-      var run = setup.start(plan.holds, plan.choices)
-      while run.advance(pace: { progress(status) }) != nil { branches.observe(run.simulator.events) }
-      tally.isComplete = run.isComplete
-      guard run.isComplete else { break }
-      tally.coverage.take(run.judge, struckBy: [])
-      tally.take(
-        SearchTally.Run(run, faults: plan.holds, ranks: [], seed: setup.seed, choices: plan.choices, way: pathNumber))
-      pathNumber += 1
-      if options.faults > 0 { tally.omissions.add(.combinationWithoutFaults) }
-      reportFindings()
+      run(plan, &branches, progress)
+      if tally.isComplete, options.faults > 0 { tally.omissions.add(.combinationWithoutFaults) }
     }
     tally.omissions.add(.branchCombination, count: branches.untried)
   }
@@ -187,5 +206,15 @@ struct FaultSearch {
 
   private func status(after done: Int, of total: Int) -> Results.Progress {
     Progress(part: .search, runs: done, total: total, states: tally.states.count, tried: tally.runs)
+  }
+}
+
+extension Graph {
+  fileprivate var choosesInRepair: Bool {
+    let repairs = handlerIDs.filter { self[$0].isVisit || self[$0].triggers.contains(.boot) }
+    guard !repairs.isEmpty else { return false }
+    let reached = Set(GraphIndex(self).flow().reached(from: repairs.map(\.index)))
+    return steps.contains { step in if case .choose = step.verb { reached.contains(step.handler.index) } else { false }
+    }
   }
 }

@@ -1,4 +1,4 @@
-import ClusterModel
+public import ClusterModel
 public import MachineContract
 public import Primitives
 public import ProgressGraph
@@ -19,13 +19,14 @@ public final class PlannedHold<M: Machine>: Sendable {
   let nth: Int
   let end: Sign
   let times: Int
-  /// Whether deadlines stand still also while a trigger from outside is held.
-  let alwaysFreezes: Bool
+  /// True for a trigger from outside during whose hold deadlines stand still all the same.
+  let freezesFor: @Sendable (Action<M>) -> Bool
 
   public init(
-    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, alwaysFreezes: Bool = false
+    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int,
+    freezesFor: @escaping @Sendable (Action<M>) -> Bool = { _ in false }
   ) {
-    self.alwaysFreezes = alwaysFreezes
+    self.freezesFor = freezesFor
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
   }
 }
@@ -131,7 +132,7 @@ extension Simulator {
     }
     guard let hold = holds.firstIndex(where: { $0.stage == .due && $0.machine == machine && $0.since == steps })
     else { return false }
-    begin(hold, content, left: wait)
+    begin(hold, content, left: wait, freezes: true)
     return true
   }
 
@@ -144,7 +145,7 @@ extension Simulator {
     }
     for hold in concerned where holds[hold].stage == .watching && holds[hold].plan.start.isArrival {
       guard isDue(hold, at: machine) else { continue }
-      begin(hold, content, left: .zero)
+      begin(hold, content, left: .zero, freezes: !content.comesFromOutside || holds[hold].plan.freezesFor(action))
       return true
     }
     for hold in concerned where holds[hold].stage == .holding && holds[hold].plan.end.isArrival { overtake(hold) }
@@ -159,10 +160,10 @@ extension Simulator {
     return true
   }
 
-  private mutating func begin(_ hold: Int, _ content: Content, left: SimDuration) {
+  private mutating func begin(_ hold: Int, _ content: Content, left: SimDuration, freezes: Bool) {
     let wasFrozen = isFrozen
     (holds[hold].stage, holds[hold].held) = (.holding, (content, left))
-    holds[hold].freezes = !content.comesFromOutside || holds[hold].plan.alwaysFreezes
+    holds[hold].freezes = freezes
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
     guard isFrozen, !wasFrozen else { return }

@@ -19,6 +19,13 @@ import Testing
     return Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal)))
   }
 
+  /// Runs the scenario `it`.
+  private static func run(_ text: String) throws -> ScenarioReport {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: "it", faults: []) }, "\(loaded.diagnostics)")
+    return try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+  }
+
   private static func worker(_ steps: String, nodes: String = "", expect: String = "ends: {job: [done]}") -> String {
     """
     rows: {job: {by: id, states: [open, running, done, void], initial: open}}
@@ -97,6 +104,19 @@ import Testing
         worker: {trigger: jobs, do: [\(mail)]}
       """
     ),
+    // The worker can be faster than the insert.
+    (
+      .parked,
+      """
+      rows: {job: {by: id}}
+      channels: {jobs: {kind: queue, dlq: true, max_deliveries: 1}}
+      nodes:
+        web: {kind: client, do: [{call: api, retry: forever}]}
+        api: {do: [«{send: jobs}, {write: job, to: found}|{tx: [{write: job, to: found}, {send: jobs}]}»]}
+        worker: {trigger: jobs, do: [{read: job, missing: [{fail: not found}]}, \(mail)]}
+      expect: {eventually: [mail], tolerate: [{anomaly: STUCK, of: web, because: poison}]}
+      """
+    ),
     (.state, twoDoctors("«repeatable_read|serializable»")),
     // The next firing repeats the call, unless the row says that it was made.
     (
@@ -134,11 +154,82 @@ import Testing
     let scans = [("open", "done"), ("done", "open")].map { "{scan: job, in: [\($0)], do: [{write: job, to: \($1)}]}" }
     let janitor = "janitor: {trigger: every 5m, do: [\(scans.joined(separator: ", "))]}"
     let text = Self.worker(
-      "{write: job, from: [open], to: open, else: []}", nodes: janitor, expect: "ends: {job: [open]}")
-    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
-    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: nil, faults: []) })
-    let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+      "{write: job, from: [void], to: open, else: [{stop: usual}]}, \(Self.mail)", nodes: janitor,
+      expect: "ends: {job: [open]}, implies: [{if: {job: done}, then: mail}]")
+    let run = try Self.run(text + "\nscenarios: {it: {}}")
+    #expect(run.anomalies.contains { $0.account?.reason == .consequenceMissing })
     #expect(run.anomalies.contains { $0.account?.reason == .rowCycles } && run.violated.contains("ends job"))
+  }
+
+  @Test func `a timer that polls a row and then chooses makes up for a missed firing`() throws {
+    let run = try Self.run(
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop.add}]}
+        clock: {trigger: cron 5m, do: [{call: shop.poll}]}
+        shop:
+          handlers:
+            add: [{write: wish, row: id, key: id}]
+            poll: [{read: wish, row: id, missing: [{stop: none}]}, {choose: {a: [], b: []}}, {effect: van, key: id}]
+      expect: {once: [{van: id}], eventually: [van]}
+      scenarios: {it: {load: {count: 1, same: [id]}, faults: [{crash: clock, at: 299s, restart: 10s}]}}
+      """)
+    #expect(run.violated == [] && run.trace.count { $0.verb == .did } == 1)
+  }
+
+  private static func sweep(_ keys: String = "", visit: String, rest: String) -> String {
+    """
+    rows: {job: {by: id, states: [open, done]}}
+    nodes:
+      web: {kind: client, do: [{write: job, from: [missing], to: open, else: []}]}
+      janitor: {trigger: every 1m, \(keys)do: [{scan: job, in: [open], do: [\(visit)]}]}
+    \(rest)
+    """
+  }
+
+  @Test(arguments: [("1d", [AnomalyCode.dup]), ("forever", [])])
+  func `a sweep outlasts a dedup window`(_ window: String, _ outcome: [AnomalyCode]) throws {
+    let text = Self.sweep("dedup_window: \(window), ", visit: Self.mail, rest: "scenarios: {it: {}}")
+    #expect(try Self.run(text).outcome == outcome)
+  }
+
+  @Test(arguments: 0..<3)
+  func `each branch of a sweep is tried, although only a fault leads there`(_ wrong: Int) throws {
+    let branches = (0..<3).map {
+      "b\($0): [{write: job, from: [running], to: \($0 == wrong ? "void" : "done"), else: []}]"
+    }
+    let janitor = Self.janitor("{choose: {\(branches.joined(separator: ", "))}}")
+    let report = try Self.check(Self.worker("\(Self.claim), \(Self.finish)", nodes: janitor))
+    #expect(report.search?.violations.map(\.subject) == ["job=void"])
+  }
+
+  @Test func `a sweep outlasts a breaker`() throws {
+    let rest = """
+        bank: {do: [{effect: charge, key: id}]}
+      expect: {ends: {job: [done]}}
+      scenarios: {it: {faults: [{down: bank, at: 0s, for: 90s}]}}
+      """
+    let visit = "{call: bank, breaker: {of: 1, for: 1h}}, {write: job, to: done}"
+    #expect(try Self.run(Self.sweep(visit: visit, rest: rest)).violated == [])
+  }
+
+  @Test func `a durable scan does not repeat the visit that it resumes`() throws {
+    let visit = "{compute: pack, takes: 2s}, {effect: mail}, {write: job, to: done}"
+    let rest = "scenarios: {it: {load: 1, faults: [{crash: janitor, during: pack, restart: 1s}]}}"
+    let run = try Self.run(Self.sweep("work: durable, ", visit: visit, rest: rest))
+    #expect(run.unstruck == [] && run.outcome == [] && run.trace.count { $0.verb == .did } == 1)
+  }
+
+  @Test func `a race of a sweep and a redelivery are two problems`() throws {
+    let rest = """
+        sender: {trigger: mails, do: [{effect: mail}, {write: job, to: done}]}
+      channels: {mails: {kind: queue, dlq: true}}
+      expect: {once: [{mail: id}]}
+      """
+    let loaded = Lab.load(Array(Self.sweep(visit: "{send: mails}", rest: rest).utf8), file: "design.yaml")
+    let problems = Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal), rules: .init())).problems
+    #expect(problems.first { $0.code == "DUP" }?.cause == .race)
+    #expect(problems.first { $0.code == "HW202" }?.cause == .shortFault)
   }
 
   @Test func `a restart is not mistaken for a firing of the same handler`() throws {
@@ -146,9 +237,7 @@ import Testing
       nodes: {cleaner: {trigger: [every 5m, on boot], do: [{effect: cleanup}]}}
       scenarios: {it: {faults: [{crash: cleaner, at: 1s, restart: 1s}]}}
       """
-    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
-    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: "it", faults: []) })
-    let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+    let run = try Self.run(text)
     #expect(
       run.outcome == [] && run.trace.count { $0.verb == .did } == 2 && run.trace.count { $0.verb == .booted } == 1)
   }
@@ -169,7 +258,9 @@ import Testing
         shop: {do: [{write: stock, add: -1}]}
       expect: {ends: {stock: [0, 1]}}
       """
-    #expect(try Self.check(text).search?.violations.map(\.subject) == ["stock=-1"])
+    let report = try Self.check(text)
+    #expect(report.search?.violations.map(\.subject) == ["stock=-1"])
+    #expect(report.expectations.first { $0.name == "ends stock" }?.holds == false)
   }
 
   @Test(arguments: ["", "concurrency: 1, ", "serial: id, "])

@@ -49,7 +49,7 @@ struct FindingEvidence {
       return !faults.isEmpty && reason != .recordGone
         && (violation.account?.worker ?? finding.subject) == finding.subject
     case .repetition:
-      return reason != .repeatedForValue || !faults.isEmpty
+      return violation.mechanism != .race && (reason != .repeatedForValue || !faults.isEmpty)
     case .race:
       return reason == .staleWrite || violation.faults.contains(where: \.isHold)
         || reason == .repeatedForValue && faults.allSatisfy(\.takesTime)

@@ -162,8 +162,10 @@ struct SearchSummary {
       guard variant.isVariant else { return false }
       return !primary.lazy.map(\.violation).contains { other in
         guard other.isEvidence != true else { return false }
-        // A loss that needs no fault also shows in the runs with one, which then is not its cause.
-        let isIncidental = other.cause <= .race && [.lostWrites, .shortRetention].contains(variant.mechanism)
+        // Damage that needs no fault also shows in the runs with one, which then is not its cause.
+        let isIncidental =
+          other.cause <= .race && [.lostWrites, .shortRetention].contains(variant.mechanism)
+          || other.mechanism == .race && (other.cause == .noFault || variant.faults.contains(where: \.isHold))
         return other.isSameAnomaly(as: variant) && (other.mechanism == variant.mechanism || isIncidental)
       }
     }
@@ -182,7 +184,7 @@ struct SearchSummary {
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil
-    report.mechanism = finding.mechanism(among: graph.channels)
+    report.mechanism = finding.mechanism(among: graph.channels, hasDeclaredRows: !graph.rows.isEmpty)
     report.span = span(of: finding)
     report.same = finding.same?.map { graph[$0] }
     if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }

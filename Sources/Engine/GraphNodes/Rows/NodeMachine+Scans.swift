@@ -19,7 +19,12 @@ struct SelectedRow: Equatable, Fingerprintable, Sendable {
 extension NodeMachine {
   func scan(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard let access = graph[step].row else { preconditionFailure("a scan has a row") }
-    let rows = database.rows.scanned.filter { $0.declared == access.declared && access.accepts($0.state, age: $0.age) }
+    var rows = database.rows.scanned.filter { $0.declared == access.declared && access.accepts($0.state, age: $0.age) }
+    if units[unit].replay.isResumed {
+      // The journal has brought back the visit that was under way, and an engine would not start it a second time.
+      let resumed = units.all.filter { $0.work.handler == access.visit && $0.replay.isResumed }.map(\.work.root)
+      rows.removeAll { resumed.contains($0.root) }
+    }
     observe(.scanned, RowState(raw: Int32(clamping: rows.count)), step, unit, into: &out)
     units[unit].selected = rows.reversed().map {
       SelectedRow(root: $0.root, version: RowVersion(row: $0.key, version: $0.writes))

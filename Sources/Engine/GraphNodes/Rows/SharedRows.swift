@@ -14,6 +14,11 @@ public final class SharedRows: Sendable {
   /// The keyed steps whose key several nodes use for one effect or write. For lookup only.
   let stepsWithSharedKey: Set<StepID>
   let hasTimer: Bool
+  let pollers: [Poller]
+  /// The greatest `older` of the design.
+  package let longestAge: SimDuration
+  /// The longest time for which a `dedup_window` or an open breaker can make a firing do nothing.
+  package let longestMemory: SimDuration
 
   init(_ index: GraphIndex, machines: [[MachineID]]) {
     let graph = index.graph
@@ -26,6 +31,10 @@ public final class SharedRows: Sendable {
     createdByHandler = created
     createdByChannel = graph.channelIDs.map { RowSet(index.recipients(of: $0).map { created[$0.index] }) }
     hasTimer = graph.handlers.contains(where: \.isFiredByTimer)
+    pollers = Poller.all(in: index)
+    longestAge = graph.steps.compactMap(\.row?.older).max() ?? .zero
+    let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
+    longestMemory = (breakers.map(\.length) + graph.nodes.compactMap(\.dedupWindow?.finite)).max() ?? .zero
     stepsWithSharedKey = Self.stepsWithSharedKey(index)
     let steps = graph.stepIDs.filter { graph[$0].row?.declared != nil } + stepsWithSharedKey
     users = index.nodes(of: steps).flatMap { machines[$0.index] }

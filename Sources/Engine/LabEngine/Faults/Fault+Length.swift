@@ -36,6 +36,7 @@ extension RunFacts {
     let outage = faults.map { $0.outage(in: graph) }.max() ?? .zero
     self.init(
       neverHeals: faults.contains(where: \.kind.isPoison) || outage == .forever, outage: outage, missing: missing)
+    isFaultless = faults.allSatisfy(\.kind.isHold)
   }
 }
 

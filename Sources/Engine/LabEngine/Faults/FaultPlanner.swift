@@ -86,13 +86,10 @@ package struct FaultPlanner {
     typealias Sign = PlannedHold<LabMachine>.Sign
     let end: Sign = until.map { graph[$0].row == nil ? .point(.after(.step($0))) : .access($0) } ?? .arrival
     // A firing that is held back is not late, so no row may age meanwhile.
-    var isSweeper = false
-    if case .node(let node) = target, graph.steps.contains(where: { $0.row?.older != nil }) {
-      isSweeper = graph[node].handlers.contains { graph[$0].isFiredByTimer }
-    }
+    let hasAges = deployment.sharedRows.longestAge > .zero
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times, alwaysFreezes: isSweeper)
+      until: end, times: times, freezesFor: { if case .invoke(_, .tick) = $0 { hasAges } else { false } })
     return PlannedFault(.hold(hold))
   }
 

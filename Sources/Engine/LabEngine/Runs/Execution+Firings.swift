@@ -29,13 +29,17 @@ extension Execution {
       schedule.wrappedValue.renewedAt = endOfFaults
       schedule.wrappedValue.policy.renew()
     }
+    var start = now
+    if isAtRest, schedule.wrappedValue.policy.dueAtRest.isEmpty {
+      start = now + (schedule.wrappedValue.policy.outwaitMemory() ?? .zero)
+    }
     let before = inputs
     for handler in isAtRest ? schedule.wrappedValue.policy.dueAtRest : schedule.wrappedValue.policy.due {
       guard let period = deployment.graph[handler].triggers.compactMap(\.period).first,
         case let fired = schedule.wrappedValue.policy.firings(of: handler),
         fired >= schedule.wrappedValue.scheduled[handler.index], let firing = nextFiring(of: handler)
       else { continue }
-      let instant = SimInstant.start + period * ((now - .start).microseconds / period.microseconds + 1)
+      let instant = SimInstant.start + period * ((start - .start).microseconds / period.microseconds + 1)
       schedule.wrappedValue.scheduled[handler.index] = fired + 1
       countInput()
       horizon.postpone(until: instant)

@@ -239,8 +239,8 @@ package struct Execution: Sendable {
     if case .delivered(let record, let delivery) = observation, delivery > 1 {
       loops?.wrappedValue.loop.noteRedelivery(delivery, of: record)
     }
-    if sweeps?.wrappedValue.policy.observe(observation) == true, let age = sweeps?.wrappedValue.policy.longestAge {
-      horizon.postpone(until: step.time + age)
+    if sweeps?.wrappedValue.policy.observe(observation) == true {
+      horizon.postpone(until: step.time + deployment.sharedRows.longestAge)
     }
     promises.observe(observation)
     witness.observe(observation)

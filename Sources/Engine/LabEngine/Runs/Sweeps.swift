@@ -9,9 +9,7 @@ import ProgressGraph
 /// change or a failure. Its budget is renewed by news, of which a run has a finite amount.
 package struct Sweeps: Sendable {
   private struct Timer: Sendable {
-    let handler: HandlerID
-    /// Nil unless all its steps are scans, so that a firing without a match does nothing.
-    let scans: [RowAccess]?
+    let poller: Poller
     var matches = 0
     var hasChanges = false
     /// Firings left while other work is under way, and further ones for when the run is at rest.
@@ -19,7 +17,8 @@ package struct Sweeps: Sendable {
     var reserve = Sweeps.budget
     var firings = 0
 
-    var isUseful: Bool { hasChanges && (scans == nil || matches > 0) }
+    var handler: HandlerID { poller.handler }
+    var isUseful: Bool { hasChanges && (poller.scans == nil || matches > 0) }
   }
 
   private struct Row: Sendable {
@@ -36,32 +35,14 @@ package struct Sweeps: Sendable {
   private var combinations = LookupTable<UInt64, UInt64>()
   /// Combinations of states, ages and effects.
   private var seen = KeySet()
-  /// The greatest `older` of the design.
-  let longestAge: SimDuration
+  /// True once the scans have waited for keys and breakers to expire, until there is news.
+  private var hasWaited = false
 
-  /// Nil if no timer reads or scans a row that it shares with other firings.
+  /// Nil if no timer reads or scans a row that it shares with other work.
   package init?(_ deployment: Deployment) {
-    let graph = deployment.graph
-    let timed = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
-    guard deployment.hasRows, !timed.isEmpty else { return nil }
-    let shared = deployment.sharedFields
-    let tests = graph.steps.filter { step in
-      guard let access = step.row else { return false }
-      return step.isScan || (access.isGuarded || !access.branches.isEmpty) && shared.contains(access.field)
-    }
-    let callers = GraphIndex(graph).flow().reversed
-    var upstream = Set(callers.reached(from: tests.map(\.handler.index)))
-    // Each further firing would multiply the paths of a search, so only a scan repeats a `choose`.
-    let choices = graph.steps.filter { if case .choose = $0.verb { true } else { false } }
-    let scanning = callers.reached(from: tests.filter(\.isScan).map(\.handler.index))
-    upstream.subtract(Set(callers.reached(from: choices.map(\.handler.index))).subtracting(scanning))
-    timers = timed.filter { upstream.contains($0.index) }.map { handler in
-      let steps = graph[handler].steps.map { graph[$0] }
-      return Timer(handler: handler, scans: steps.allSatisfy(\.isScan) ? steps.compactMap(\.row) : nil)
-    }
+    timers = deployment.pollers.map { Timer(poller: $0) }
     guard !timers.isEmpty else { return nil }
     self.deployment = deployment
-    longestAge = graph.steps.compactMap { $0.row?.older }.max() ?? .zero
   }
 
   // MARK: Asking
@@ -111,9 +92,20 @@ package struct Sweeps: Sendable {
 
   /// Something has happened that no observation shows, such as the end of a fault.
   package mutating func renew() {
+    hasWaited = false
     for timer in timers.indices {
       (timers[timer].hasChanges, timers[timer].budget, timers[timer].reserve) = (true, Self.budget, Self.budget)
     }
+  }
+
+  /// Renews the scans, and returns how long keys and breakers take to expire. Nil if they have had that time.
+  mutating func outwaitMemory() -> SimDuration? {
+    guard !hasWaited, deployment.sharedRows.longestMemory > .zero else { return nil }
+    hasWaited = true
+    for timer in timers.indices where timers[timer].poller.leadsToScan {
+      (timers[timer].hasChanges, timers[timer].reserve) = (true, Self.budget)
+    }
+    return deployment.sharedRows.longestMemory
   }
 
   private mutating func spend(_ firing: TimerFiring, hasRun: Bool) -> Bool {
@@ -133,7 +125,7 @@ package struct Sweeps: Sendable {
     let declared = deployment.graph.rows[position]
     let former = rows.updateValue(row, forKey: deployment.rowKey(declared.name, by: declared.field, root: root))
     for timer in timers.indices {
-      for scan in timers[timer].scans ?? [] where scan.declared == position {
+      for scan in timers[timer].poller.scans ?? [] where scan.declared == position {
         func count(_ row: Row?) -> Int {
           row.map { $0.state != .missing && scan.accepts($0.state, age: $0.age) } == true ? 1 : 0
         }
@@ -169,6 +161,7 @@ extension Sweeps: Fingerprintable, Equatable {
       fingerprinter.feed(numbers: timer.matches, timer.hasChanges ? 1 : 0, timer.budget, timer.reserve, timer.firings)
     }
     fingerprinter.feed(seen)
+    fingerprinter.feed(hasWaited)
     for value in combinations.keys { fingerprinter.feed(combinations[value]) }
   }
 

@@ -44,6 +44,8 @@ final class Excuses {
     let isImplied = graph.expectations.impliesEventually
     var kind: Excuse.Kind? =
       switch gap.state {
+      // Work on a declared row that fails with nothing broken has lost a race.
+      case .parked where evidence.facts.isFaultless && catalogue.rows.flow.followsRow(gap.handler): nil
       case .parked, .forwarded: .parked
       case .expired: .expired
       case .cancelled: .compensated

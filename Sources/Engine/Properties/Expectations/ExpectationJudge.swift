@@ -49,7 +49,13 @@ struct ExpectationJudge {
     case .allOrNone: forbid(outcome.splits, in: &result)
     case .wholeHandler: forbid(outcome.halfDone, in: &result)
     case .exclusive: forbid(outcome.conflicts, in: &result)
-    case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles, .ends, .implies,
+    case .ends(let row):
+      forbid(anomalies, in: &result)
+      for breach in anomalies where breach.expectation == .inRange(row) {
+        guard let history = evidence.history(of: row, under: breach.root) else { continue }
+        if isOutOfRange(history, evidence.graph) { result.violatedBy.append(.anomaly(breach)) }
+      }
+    case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles, .implies,
       .inRange:
       forbid(anomalies, in: &result)
     }
@@ -88,7 +94,10 @@ struct ExpectationJudge {
       } else if let excuse = excuses.sweep(leadingTo: name, under: row.root) {
         result.add(excuse)
       } else {
-        let causes = causes(of: result.expectation, row.root)
+        var causes = causes(of: result.expectation, row.root)
+        if unexcused?.state == .parked {
+          causes += explanations[row.root, default: []].filter { $0.code == .parked }.map { .anomaly($0) }
+        }
         result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes
       }
     }

@@ -131,10 +131,11 @@ extension WorkJudge {
   public var raceProfile: UInt64 {
     var sums: [UInt64: UInt64] = [:]
     var counts: [SIMD2<UInt64>: Int] = [:]
-    // An outage can store hundreds of copies of a message, and the fourth meets what the third did.
+    let hasDeclaredRows = !catalogue.graph.rows.isEmpty
+    // A sweep stores hundreds of copies of a message during an outage, and the fourth meets what the third did.
     func add(_ part: UInt64, to root: UInt64) {
       counts[SIMD2(root, part), default: 0] += 1
-      if counts[SIMD2(root, part), default: 0] <= 3 { sums[root, default: 0] &+= part.fingerprint }
+      if !hasDeclaredRows || counts[SIMD2(root, part), default: 0] <= 3 { sums[root, default: 0] &+= part.fingerprint }
     }
     for (position, work) in ledger.works.enumerated() {
       let steps = catalogue.index.steps(of: work.unit.handler).filter {
@@ -160,8 +161,9 @@ extension WorkJudge {
       else { continue }
       add(2 << 32 | UInt64(record.step.raw), to: ledger.works[record.work].unit.root)
     }
-    // How often a timer has done the same brings no other races.
-    let firings = ledger.roots.filter { $0.timer != nil }.map { sums[$0.root] ?? 0 }.withoutRepeats
+    // Equal firings count once where a scan repeats them, and otherwise as far as they can race with two triggers.
+    let firings = ledger.roots.filter { $0.timer != nil }.map { sums[$0.root] ?? 0 }.grouped(by: \.self)
+      .flatMap { $0.prefix(hasDeclaredRows ? 1 : 3) }
     let triggers = ledger.roots.filter { $0.timer == nil }.map { sums[$0.root] ?? 0 }
     return (triggers + firings).reduce(0) { $0 &+ $1.fingerprint }
   }

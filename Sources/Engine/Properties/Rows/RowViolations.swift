@@ -30,20 +30,34 @@ func stuckRows(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
-/// Such a counter is reported once, for its first breach, and not for each value that it can end in.
-private func isOutOfRange(_ history: RowHistory, _ graph: Graph) -> Bool {
+/// Such a counter is reported once, for its first breach, and not for each value that it can end in. That breach also
+/// violates `ends`.
+func isOutOfRange(_ history: RowHistory, _ graph: Graph) -> Bool {
   graph.rows[history.row].range?.contains(history.last.state.raw) == false
     && !graph.expectations.tolerate.contains { $0.anomaly == .state }
 }
+
+/// The write or the effect that made a term true; its work is a position in `WorkLedger.works`.
+private typealias Witness = (work: Int?, at: EventStep)
 
 /// STATE: the condition of an implication holds for some value, and its consequence does not.
 func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
   evidence.graph.expectations.implies.enumerated().flatMap { position, implication in
     evidence.rootGroups(by: evidence.graph.field(of: implication)).compactMap { roots in
-      guard let condition = evidence.witness(of: implication.condition, among: roots, isCondition: true) else {
-        return nil
+      // Two cycling rows may move together, so only the cycle of a single one is judged as a whole.
+      let cycling = implication.terms.compactMap(\.row).compactMap { evidence.history(of: $0, under: roots[0]) }
+        .filter { !$0.lastCycle.isEmpty && evidence.isCycling($0) }
+      let cycle = cycling.count == 1 ? cycling[0].lastCycle : []
+      func witness(_ term: Expectations.Term, isCondition: Bool) -> Witness? {
+        let atEnd = evidence.witness(of: term, among: roots, isCondition: isCondition)
+        guard case .row(let row, let states) = term, row == cycling.first?.row else { return atEnd }
+        guard isCondition || implication.isNegated else {
+          return cycle.allSatisfy { states.contains($0.state) } ? atEnd : nil
+        }
+        return atEnd ?? cycle.first { states.contains($0.state) }.map { ($0.writer?.work, $0.at) }
       }
-      let consequence = evidence.witness(of: implication.consequence, among: roots, isCondition: false)
+      guard let condition = witness(implication.condition, isCondition: true) else { return nil }
+      let consequence = witness(implication.consequence, isCondition: false)
       guard (consequence != nil) == implication.isNegated else { return nil }
       let last = consequence.flatMap { $0.at > condition.at ? $0 : nil } ?? condition
       let unit = last.work.map { evidence.ledger.works[$0].unit }
@@ -149,9 +163,7 @@ extension Evidence {
   /// What made the term true; nil if it is false.
   ///
   /// - Parameter isCondition: a row that nobody has used satisfies a condition only if one of the triggers is about it.
-  fileprivate func witness(of term: Expectations.Term, among roots: [UInt64], isCondition: Bool) -> (
-    work: Int?, at: EventStep
-  )? {
+  fileprivate func witness(of term: Expectations.Term, among roots: [UInt64], isCondition: Bool) -> Witness? {
     switch term {
     case .effect(let name):
       let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] }

@@ -32,6 +32,9 @@ public enum AnomalySubject: Hashable, Sendable {
     }
   }
 
+  /// The names of effects, rows and states in a printed subject, such as `map=done, sheet`.
+  public static func names(in subject: String) -> [String] { subject.split { ", []=|".contains($0) }.map(String.init) }
+
   /// Effects before groups, nodes and channels; each kind in the order of the file.
   var rank: (Int, Int) {
     switch self {
@@ -162,6 +165,8 @@ public struct RunFacts: Equatable, Sendable {
   public var neverHeals: Bool
   /// The longest time for which a fault held work up, of whatever kind; `forever` for a crash without a restart.
   public var outage: SimDuration
+  /// True if it is known that nothing but holds was injected.
+  public var isFaultless = false
   /// True for a run that was ended because it would be busy for ever.
   public var isEndless: Bool
   /// Ids of messages and invocations that were stored or accepted and that no log holds any more: what would be STUCK

@@ -4,6 +4,7 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 
 /// Edits that are tried together. Unnecessary ones are pruned afterwards.
 typealias Proposal = [Change]
@@ -25,8 +26,7 @@ final class Proposer: ChangeSource {
   init(_ draft: Draft, _ index: GraphIndex? = nil, about names: [String], suspects: [NodeID] = []) {
     let (graph, index) = (draft.graph, index ?? GraphIndex(draft.graph))
     let named = names.compactMap(index.channel(named:))
-    // The subject of a row's anomaly is `map=drawing`, and that of an implication lists two terms.
-    let terms = graph.rows.isEmpty ? [] : names.flatMap { $0.split { ", =|".contains($0) } }.map(String.init)
+    let terms = graph.rows.isEmpty ? [] : names.flatMap(AnomalySubject.names)
     let owners = (names + terms).flatMap { name in
       [index.node(named: name)].compactMap(\.self)
         + graph.stepIDs.filter { graph[$0].verb.ownEffect.map { graph[$0] } == name }.map(graph.node(of:))

@@ -26,7 +26,7 @@ struct BranchVariations {
   }
 
   private let hasRows: Bool
-  private var waiting = [Plan()]
+  private var waiting: [Plan]
   private var current = Plan()
   /// Of the present way.
   private var firstDecision: (root: UInt64, step: StepID, option: Int)?
@@ -40,7 +40,7 @@ struct BranchVariations {
   /// True once `nextCombination` was called: every further branch is then a combination.
   private var isCombining = false
 
-  init(hasRows: Bool = false) { self.hasRows = hasRows }
+  init(hasRows: Bool = false, from first: Plan = Plan()) { (self.hasRows, waiting) = (hasRows, [first]) }
 
   /// How many ways are known and have not been run.
   var remaining: Int { waiting.count }

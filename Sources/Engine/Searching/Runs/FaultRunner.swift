@@ -110,8 +110,10 @@ struct FaultRunner: Sendable {
     trail.finish(skipsLoops: skipsLoops, pace: pace)
     guard let judged = take(trail.run, [site.offer], &result.tally) else { return [] }
     if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
-    // The check has failed once a counter has left its range, and each further value would bring other races.
-    let hasRunAway = judged.judgement.hasViolation && judged.judgement.anomalies.contains { $0.reason == .outOfRange }
+    // The check fails once a counter has left its range, and each further value would bring other races.
+    let hasRunAway =
+      judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }
+      && !setup.deployment.graph.scenarios.contains { $0.outcome?.contains(.state) == true }
     if setup.deployment.hasRows, trail.run.rest == .settled, !hasRunAway {
       result.reorderable.append((trail.run.judge.raceProfile, judged))
     } else if setup.deployment.hasRows {

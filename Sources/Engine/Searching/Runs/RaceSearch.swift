@@ -48,7 +48,7 @@ struct RaceSearch: Sendable {
   init(_ setup: RunSetup) {
     self.setup = setup
     let graph = setup.deployment.graph
-    hasSweeps = Sweeps(setup.start([], .none).deployment) != nil
+    hasSweeps = !setup.deployment.sharing(setup.load.same).pollers.isEmpty
     let handlers = graph.steps.filter { $0.row != nil }.map(\.handler)
     func marking(_ machines: [MachineID]) -> [Bool] {
       let marked = Set(machines)

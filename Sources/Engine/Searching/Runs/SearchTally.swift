@@ -163,10 +163,12 @@ package struct SearchTally: Sendable {
   package private(set) var excused = BestRuns<Excused.Key, Excused>()
   package var coverage: SearchCoverage
   private let channels: [Channel]
+  private let hasDeclaredRows: Bool
 
   init(_ graph: Graph) {
     coverage = SearchCoverage(graph)
     channels = graph.channels
+    hasDeclaredRows = !graph.rows.isEmpty
   }
 
   /// In the order of the faults that show them.
@@ -188,7 +190,8 @@ package struct SearchTally: Sendable {
     for finding in Self.findings(in: run) {
       keep(finding)
       guard finding.anomaly != nil, finding.standing.faults <= 1 else { continue }
-      let variant = Variant(thing: finding.thing, mechanism: finding.mechanism(among: channels))
+      let mechanism = finding.mechanism(among: channels, hasDeclaredRows: hasDeclaredRows)
+      let variant = Variant(thing: finding.thing, mechanism: mechanism)
       byMechanism.keep(finding, for: variant, finding.standing)
     }
     let standing = Standing(run)
@@ -293,8 +296,9 @@ extension SearchTally.Finding {
     anomaly?.subject.name(in: graph) ?? failure?.subject.map { graph[$0].name } ?? graph.name
   }
 
-  package func mechanism(among channels: [Channel]) -> Mechanism {
+  package func mechanism(among channels: [Channel], hasDeclaredRows: Bool) -> Mechanism {
     guard let anomaly else { return .usual }
+    if hasDeclaredRows, anomaly.code == .dup, path == nil, faults.allSatisfy(\.kind.isHold) { return .race }
     if anomaly.isForgotten { return .forgottenKey }
     if anomaly.reason == .differentKeys { return .differentKeys }
     if anomaly.reason == .keyShared || anomaly.reason == .runShared { return .sharedKey }

@@ -1,3 +1,4 @@
+import Properties
 public import Results
 
 /// The two or three attempts that raced on a row in a failing run, and their events in order.
@@ -68,8 +69,7 @@ private struct RaceFinder {
 
   init(_ attempts: RowAttempts, subjects: [String]) {
     self.attempts = attempts
-    // Split the subjects into names too, because that of an `exclusive` or `all_or_none` anomaly lists several effects.
-    names = Set(subjects + subjects.flatMap { $0.split { ", []=|".contains($0) }.map(String.init) })
+    names = Set(subjects + subjects.flatMap(AnomalySubject.names))
     hasHolds = attempts.trace.contains { $0.verb == .held }
   }
 

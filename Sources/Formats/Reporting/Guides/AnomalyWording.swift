@@ -30,6 +30,9 @@ struct AnomalyWording {
     case .lost where account?.reason == .unconfirmed: "wait for the confirmation, or send from an outbox"
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"
+    case .stuck where account?.reason == .waiting:
+      "give the call or the wait a `timeout`, limit its retries, and say what happens then"
+    case .stuck where account?.reason == .lockHeld: "give the lock a `lease`"
     case .stuck where account?.row != nil:
       "guard each transition with `from`, and add a sweep: a timer that scans for old rows and repeats their work"
     case .state:

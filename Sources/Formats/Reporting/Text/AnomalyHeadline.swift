@@ -16,7 +16,7 @@ extension AnomalyCode {
       case .overload: "overloaded"
       case .diverge: "went both ways"
       case .stale: "on stale data"
-      case .state: subject.contains(",") ? "disagree" : "out of range"
+      case .state: "inconsistent"
       }
     return "\(subject) \(state)"
   }

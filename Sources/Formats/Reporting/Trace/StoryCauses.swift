@@ -173,8 +173,9 @@ struct StoryCauses {
 
   /// The earlier work that makes the last event a damage: the first of two effects, or the effects that stay.
   private var background: [StoryBeat] {
-    if damage.account?.row != nil || damage.code == .state { return transitions }
+    if damage.account?.row != nil { return transitions }
     switch damage.code {
+    case .state: return transitions
     case .dup, .diverge, .ooo, .stale:
       guard let end else { return [] }
       let rival = damage.rival(of: end, in: request).map { position in
@@ -187,13 +188,13 @@ struct StoryCauses {
       let signal = damage.account?.reason == .signalUnused
       let done = signal ? request.positions(of: .tookSignal, .timedOut) : damage.standing(in: request)
       return done.suffix(1).map { signal ? request.plain($0) : request.beat($0, request.action(at: $0)) }
-    case .lost, .stuck, .parked, .overload, .state: return []
+    case .lost, .stuck, .parked, .overload: return []
     }
   }
 
   /// The last writes to the row, by any request, and the effects that an implication names.
   private var transitions: [StoryBeat] {
-    let names = damage.subject.split { ", =|".contains($0) }.map(String.init)
+    let names = AnomalySubject.names(in: damage.subject)
     let all = request.all[..<(end ?? request.all.count)]
     let own = request.own.last { request[$0].verb == .movedRow }.map { request[$0].key }
     return all.indices.filter { position in

@@ -24,8 +24,34 @@ extension BookKeeperPicture {
     let owner = metadata.owner.map { "owner \(group.name(of: $0))" } ?? "no owner"
     rows.append(row(for: group.metadataStore, role: "metadata store", facts: [owner]))
     if let replicator = group.autoRecovery { rows.append(row(replicator)) }
-    let ledgers = metadata.ledgers.enumerated().map { "L\($0.offset + 1) \(group.words(for: $0.element))" }
-    return LogPicture(rows: rows, facts: ["list \(metadata.chain.words)"] + ledgers)
+    let ledgers = metadata.ledgers.enumerated().map { "ledger \($0.offset + 1): \(words(for: $0.element))" }
+    let listed = metadata.chain.links.map { "\($0.ledger)" }.joined(separator: " ")
+    return LogPicture(rows: rows, facts: ["listed ledgers \(listed)"] + ledgers)
+  }
+
+  /// `closed at entry 2 on bookies 1 2 3 (from entry 1 on 1 2 4)`. It has no comma, because commas separate facts.
+  private func words(for metadata: LedgerMetadata) -> String {
+    let status =
+      switch metadata.status {
+      case .open: "open"
+      case .inRecovery: "in recovery"
+      case .closed: metadata.lastEntry < 0 ? "closed empty" : "closed at entry \(metadata.lastEntry)"
+      }
+    let fragments = metadata.fragments.enumerated().map { place, fragment in
+      let bookies = fragment.ensemble.bookies.map { "\($0 + 1)" }.joined(separator: " ")
+      return place == 0 ? "on bookies \(bookies)" : "(from entry \(fragment.firstEntry) on \(bookies))"
+    }
+    return ([status] + fragments).joined(separator: " ")
+  }
+
+  /// Spells out the `L1`, `e0` and `-1` in the phase of a recovery or an audit.
+  private func spelled(_ phase: String) -> String {
+    guard phase != "closes at -1" else { return "closes it empty" }
+    let words = phase.split(separator: ", lac")[0].split(separator: " ").map { word in
+      guard let number = Int(word.dropFirst()), word.first == "L" || word.first == "e" else { return String(word) }
+      return "\(word.first == "L" ? "ledger" : "entry") \(number)"
+    }
+    return words.joined(separator: " ")
   }
 
   /// Nil where the bookie has nothing to do with the ledger.
@@ -48,10 +74,10 @@ extension BookKeeperPicture {
       return LogPicture.Cell(
         word(payload), epoch: UInt64(ledger), isDurable: durable?[entry] != nil, state: state)
     }
-    var facts = ["lac \(held?.lac ?? -1)"]
+    var facts = [held.flatMap { $0.lac < 0 ? nil : "knows LAC \($0.lac)" } ?? "knows no LAC"]
     if held?.isFenced == true { facts.append("fenced") }
-    if ledger < disk.limboEnd { facts.append("limbo") }
-    if !disk.hasCookie { facts.append("no cookie") }
+    if ledger < disk.limboEnd { facts.append("in limbo") }
+    if !disk.hasCookie { facts.append("new disk") }
     return row(
       for: group.bookie(bookie), part: "L\(ledger)", role: "bookie", firstPosition: observedIndex(ledger, 0),
       cells: cells, facts: facts)
@@ -62,21 +88,23 @@ extension BookKeeperPicture {
     let slot = cluster[machine]
     var (role, facts) = (group.isBroker(machine) ? "broker" : "replicator", [String]())
     if slot.status == .up, case .broker(let machine) = slot.machine { (role, facts) = words(for: machine) }
-    if slot.status == .up, case .autoRecovery(let machine) = slot.machine { facts = [machine.words] }
+    if slot.status == .up, case .autoRecovery(let machine) = slot.machine { facts = [spelled(machine.words)] }
     return row(for: machine, role: role, facts: facts)
   }
 
   private func words(for broker: Broker) -> (role: String, facts: [String]) {
     switch broker.role {
     case .standby: ("standby", [])
-    case .acquiring: ("acquiring", [])
-    case .recovering(let recovery): ("recovering L\(recovery.ledger)", [recovery.words])
-    case .recovered: ("recovered", [])
-    case .opening(let record, _, _): ("opening \(record.map { "L\($0.ledger)" } ?? "a ledger")", [])
+    case .acquiring: ("taking over", [])
+    case .recovering(let recovery): ("recovering", ["ledger \(recovery.ledger)", spelled(recovery.words)])
+    case .recovered: ("owner", ["no ledger yet"])
+    case .opening(let record, _, _): ("owner", ["opens \(record.map { "ledger \($0.ledger)" } ?? "a ledger")"])
     case .writing(let writer):
       (
-        "writer L\(writer.ledger)",
-        ["lac \(writer.lac)", "lap \(writer.lastPushed)"] + (writer.isChanging ? ["changes metadata"] : [])
+        "writer",
+        ["ledger \(writer.ledger)", writer.lac < 0 ? "none confirmed" : "confirmed to entry \(writer.lac)"]
+          + (writer.pending.isEmpty ? [] : ["\(writer.pending.count) in flight"])
+          + (writer.isChanging ? ["changes metadata"] : [])
       )
     case .retired: ("retired", [])
     }

@@ -23,7 +23,7 @@ extension ObjectPicture {
     let unused = view.objects.keys.filter { view.catalog.fates[$0]?.pointerCount ?? 0 == 0 }
     let service = row(
       for: group.service, role: "service", firstPosition: UInt64(log.first + 1),
-      cells: (log.first..<log.end).map { cell(at: $0, view) }, facts: ["next \(log.end + 1)"])
+      cells: (log.first..<log.end).map { cell(at: $0, view) }, facts: ["next position \(log.end + 1)"])
     let store = row(for: group.objectStore, role: "store", facts: [counted(view.objects.keys.count, "object")])
     let rows = newest.map { row(ofUsed: $0, view) } + unused.suffix(Self.mostRows).map { row(ofUnused: $0, view) }
     let orphans = unused.count { view.catalog.fates[$0] == nil && owner(of: $0) == nil }
@@ -81,7 +81,7 @@ extension Broker {
   public func facts(word: (Payload) -> String) -> [String] {
     let gathering = gathered.entries.map { word($0.payload) }.joined(separator: " ")
     return (gathering.isEmpty ? [] : ["gathers \(gathering)"])
-      + uploads.map { "\($0.isStored ? "commits" : "puts") \(group.words(for: [$0.key]))" }
+      + uploads.map { "\($0.isStored ? "commits" : "puts") object \(group.number(of: $0.key))" }
       + (isCompacting ? ["compacts"] : reads.map { "reads from \($0.from + 1)" })
   }
 }

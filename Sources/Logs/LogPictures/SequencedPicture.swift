@@ -19,9 +19,9 @@ extension SequencedPicture {
       (members + group.servers.filter { !members.contains($0) }).map { storageRow($0, decided, view) }
       + (group.sequencers + group.appServers + [group.layoutStore]).map { row(of: $0, view) }
     let open = (min(view.trimmed, end)..<end).filter { decided[$0] == nil }.map { String($0 + 1) }
-    var facts = ["committed \(view.decidedEnd)", "handed out \(handedOut)"]
-    if !open.isEmpty { facts.append("open \(open.prefix(6).joined(separator: " "))") }
-    if view.trimmed > 0 { facts.append("trimmed \(view.trimmed)") }
+    var facts = ["committed \(view.decidedEnd)", "positions handed out \(handedOut)"]
+    if !open.isEmpty { facts.append("undecided at \(open.prefix(6).joined(separator: " "))") }
+    if view.trimmed > 0 { facts.append("trimmed up to \(view.trimmed)") }
     return LogPicture(rows: rows, facts: facts)
   }
 
@@ -51,7 +51,7 @@ extension SequencedPicture {
       )
     }
     return row(
-      for: group.machine(server), role: isMember ? role(of: server, among: view.layout.members) : "outside",
+      for: group.machine(server), role: isMember ? role(of: server, among: view.layout.members) : "no member",
       firstPosition: UInt64(disk.log.first + 1), cells: cells, facts: [disk.words])
   }
 
@@ -62,27 +62,35 @@ extension SequencedPicture {
 
   private func row(of machine: MachineID, _ view: SequencedView) -> LogPicture.Row {
     let slot = cluster[machine]
-    var (role, facts) = ("layout", [group.words(for: view.layout)])
+    var (role, facts) = ("layout store", facts(of: view.layout))
     if case .sequencer(let sequencer) = slot.machine {
       let isOver = sequencer.next != nil && sequencer.epoch != view.layout.epoch
-      (role, facts) = ("sequencer", slot.status == .up ? [sequencer.words] + (isOver ? ["over"] : []) : [])
+      (role, facts) = ("sequencer", slot.status == .up ? [sequencer.words] + (isOver ? ["replaced"] : []) : [])
     } else if case .appServer(let server) = slot.machine {
       (role, facts) = ("client", slot.status == .up ? server.facts(word: word) : [])
     }
     return row(for: machine, role: role, facts: facts)
+  }
+
+  private func facts(of layout: Layout) -> [String] {
+    let members = layout.members.map { group.name(of: group.machine($0.server)) }.joined(separator: " ")
+    let sequencer = group.name(of: group.sequencer(of: layout.epoch))
+    return ["epoch \(layout.epoch) on \(members)", "\(sequencer) orders from \(layout.start + 1)"]
   }
 }
 
 // MARK: - Labels, with positions counted from 1
 
 extension StorageDisk {
-  public var words: String { epoch == 0 ? "a new disk" : "e\(epoch), tail \(log.tail)" }
+  public var words: String {
+    epoch == 0 ? "a new disk" : "epoch \(epoch), " + (log.tail == 0 ? "empty" : "up to \(log.tail)")
+  }
 }
 
 extension Sequencer {
   public var words: String {
     guard let epoch else { return "a new disk" }
-    return epoch == 0 ? "standby" : "e\(epoch), " + (next.map { "next \($0 + 1)" } ?? "idle")
+    return epoch == 0 ? "standby" : "epoch \(epoch), " + (next.map { "next position \($0 + 1)" } ?? "counter lost")
   }
 }
 
@@ -93,6 +101,6 @@ extension AppServer {
         ?? "needs a position for \(word(append.payload))"
     }
     let reading = reads.map { $0.tail == nil ? "asks for the tail" : "reads at \($0.next + 1)" }
-    return ["e\(layout.epoch)"] + (isReconfiguring ? ["seals"] : []) + writing + reading
+    return ["epoch \(layout.epoch)"] + (isReconfiguring ? ["reconfigures"] : []) + writing + reading
   }
 }

@@ -14,11 +14,11 @@ extension VirtualLogPicture {
     var rows: [LogPicture.Row] = []
     for position in group.logServers.indices { rows += logServerRows(position) }
     rows += group.appServers.map(clientRow)
-    let chain = group.words(for: view.chain)
-    rows.append(row(for: group.metaStore, role: "MetaStore", facts: ["chain \(chain)"]))
+    let chain = view.chain.segments.map(words)
+    rows.append(row(for: group.metaStore, role: "MetaStore", facts: ["chain version \(view.chain.version)"] + chain))
     rows += group.replicas.map(replicaRow)
     if group.configuration.loglet == .backup { rows.append(backupRow()) }
-    return LogPicture(rows: rows, facts: ["committed \(committed)", "chain \(chain)"])
+    return LogPicture(rows: rows, facts: ["committed \(committed)"] + chain)
   }
 
   private func logServerRows(_ position: Int) -> [LogPicture.Row] {
@@ -26,9 +26,8 @@ extension VirtualLogPicture {
     let logServer = cluster[machine].status == .up ? cluster[machine].machine.logServer : nil
     return view.known(position).copies.map { copy in
       let orders = logServer?.ordered.contains { $0.id == copy.id } == true
-      var facts = ["tail \(copy.tail)"]
-      if let known = logServer?.knownTail(of: copy.id), known > 0 { facts.append("known \(known)") }
-      if copy.isSealed { facts.append("sealed") }
+      var facts = (copy.isSealed ? ["sealed"] : []) + ["\(copy.tail) stored"]
+      if let known = logServer?.knownTail(of: copy.id), known > 0 { facts.append("\(known) known committed") }
       return row(
         for: machine, part: group.name(of: copy.id), role: orders ? "sequencer" : "LogServer",
         firstPosition: copy.start + copy.id.offset(of: copy.trimmed) + 1, cells: cells(of: copy, at: position),
@@ -60,8 +59,7 @@ extension VirtualLogPicture {
     let moved = view.chain.segments.filter { $0.loglet.home == .backupStore }
     let facts = moved.map { segment in
       let held = view.backup(of: segment.loglet)?.entries.compactMap { $0.map { word($0.payload) } } ?? []
-      return "\(group.name(of: segment.loglet.id)) \(segment.start)..\(segment.stop.map(String.init) ?? "") "
-        + held.joined(separator: " ")
+      return "loglet \(segment.loglet.id.version) [\(held.joined(separator: " "))]"
     }
     return row(for: group.backupStore, role: "backup store", facts: facts)
   }
@@ -73,7 +71,7 @@ extension VirtualLogPicture {
     let facts = view.chain.segments.filter { $0.loglet.home == .sharedLog }.compactMap { segment -> String? in
       guard let held = view.shared(segment.loglet, by: machine) else { return nil }
       let entries = held.entries.map { word($0.entry.payload) }.joined(separator: " ")
-      return "\(group.name(of: segment.loglet.id)) [\(entries)]" + (held.isSealed ? " sealed" : "")
+      return "loglet \(segment.loglet.id.version) [\(entries)]" + (held.isSealed ? " sealed" : "")
     }
     let role = cluster[machine].status == .up ? host.role(of: replica) : "down"
     return row(for: machine, role: role, facts: facts)
@@ -83,7 +81,8 @@ extension VirtualLogPicture {
     guard let client = cluster[machine].machine.appServer else {
       preconditionFailure("clients talk to app servers")
     }
-    var facts = ["chain v\(client.chain.version)\(client.isStale ? " stale" : "")", "applied \(client.learner.end)"]
+    let loglet = "loglet \(client.chain.last.id.version)"
+    var facts = [client.isStale ? "refused by \(loglet)" : "uses \(loglet)", "applied \(client.learner.end)"]
     if !client.appends.isEmpty {
       facts.append("appending " + client.appends.map { word($0.entry.payload) }.joined(separator: " "))
     }
@@ -92,12 +91,21 @@ extension VirtualLogPicture {
     return row(for: machine, role: "client", facts: facts)
   }
 
+  /// Positions are counted from 1, like the columns of the picture.
+  private func words(for segment: VirtualLogSegment) -> String {
+    let first = segment.start + 1
+    let range =
+      segment.stop.map { $0 < first ? "closed empty" : $0 == first ? "position \($0)" : "positions \(first) to \($0)" }
+      ?? "open from \(first)"
+    return "loglet \(segment.loglet.id.version): \(range)" + (segment.loglet.home == .backupStore ? " in backup" : "")
+  }
+
   private func words(for step: Reconfiguration.Step) -> String {
     switch step {
     case .sealing: "sealing"
     case .tails: "looking for the tail"
-    case .fetching(let tail), .repairing(let tail, _, _): "repairing up to \(tail)"
-    case .installing(let chain): "installing v\(chain.version + 1)"
+    case .fetching, .repairing: "repairing"
+    case .installing(let chain): "adding loglet \(chain.last.id.version)"
     }
   }
 }

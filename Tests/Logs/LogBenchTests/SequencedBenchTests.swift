@@ -89,7 +89,7 @@ import Testing
   @Test func `a hole that nobody fills leaves the read waiting`() throws {
     let report = try Self.unfilledHole.play(isWeakened: true)
     #expect(!report.trace.contains { $0.hasPrefix("client: a read") })
-    #expect(report.told.last?.picture.facts == ["committed 0", "handed out 2", "open 1"])
+    #expect(report.told.last?.picture.facts == ["committed 0", "positions handed out 2", "undecided at 1"])
   }
 
   @Test(arguments: ["chain", "quorum"]) func `random schedules with every tolerated fault`(_ way: String) throws {

@@ -42,7 +42,7 @@ import Testing
     let arguments = ["naive.yaml", "--fault", crash, "--pane"]
     #expect(try show(arguments + ["inspector"], in: folder).output.contains(/\n +effects +charge 2\n/))
     #expect(try show(arguments + ["log"], in: folder).output.contains(/\norders +kafka\n/))
-    #expect(try show(arguments + ["log"], in: folder).output.contains(/\n +broker 1 +leader e1 +\[web-1\/1\]/))
+    #expect(try show(arguments + ["log"], in: folder).output.contains(/\n +broker 1 +leader, epoch 1 +\[web-1\/1\]/))
     #expect(try show(arguments + ["progress"], in: folder).output.contains("\n          pay  done, attempt 2\n"))
     #expect(try show(arguments + ["properties"], in: folder).output.contains(/\nVIOLATED +once charge\b/))
     let calm = try show(["naive.yaml", "--pane", "properties", "--watch", "orders.stored"], in: folder).output

@@ -12,16 +12,16 @@ extension KafkaPicture {
     let partition = view.image.partition
     let controller = row(
       for: group.controller, role: "controller",
-      facts: ["metadata \(view.image.offset)", "p\(partition.partitionEpoch)"])
+      facts: ["metadata offset \(view.image.offset)", "partition epoch \(partition.partitionEpoch)"])
     let rows = group.positions.map { row(of: $0, view) } + [controller]
     let leader = partition.leader.map { group.name(of: $0) } ?? "nobody"
     var facts = [
-      "\(leader) leads e\(partition.leaderEpoch)", "isr \(partition.isr.numbers)",
-      "elr \(partition.elr.numbers)", "committed \(committed)",
+      "\(leader) leads epoch \(partition.leaderEpoch)", "ISR \(words(for: partition.isr))",
+      "eligible \(words(for: partition.elr))", "committed \(committed)",
     ]
-    if !partition.lastKnownELR.isEmpty { facts.append("last known elr \(partition.lastKnownELR.numbers)") }
+    if !partition.lastKnownELR.isEmpty { facts.append("last eligible \(partition.lastKnownELR.numbers)") }
     if let last = partition.lastResort { facts.append("last known leader \(group.name(of: last))") }
-    if !partition.newDisks.isEmpty { facts.append("new disk \(partition.newDisks.numbers)") }
+    if !partition.newDisks.isEmpty { facts.append("new disk on \(partition.newDisks.numbers)") }
     if !partition.adding.isEmpty { facts.append("adding \(partition.adding.numbers)") }
     if !partition.removing.isEmpty { facts.append("removing \(partition.removing.numbers)") }
     return LogPicture(rows: rows, facts: facts)
@@ -40,14 +40,16 @@ extension KafkaPicture {
         word(record.payload), epoch: record.leaderEpoch, isDurable: isDurable,
         state: offset < highWatermark ? .committed : .stored)
     }
-    row.facts = ["LEO \(log.endOffset)", "hw \(highWatermark)"]
-    if let broker = view.up(position), broker.brokerEpoch > 0 { row.facts.append("b\(broker.brokerEpoch)") }
-    if let leadership = view.up(position)?.leadership, leadership.pendingChange != nil {
-      row.facts.append("maximal isr \(leadership.maximalISR.numbers)")
-    }
+    row.facts = ["log end \(log.endOffset)", "high watermark \(highWatermark)"]
     if view.image.brokers[position].isFenced { row.facts.append("fenced") }
+    if let leadership = view.up(position)?.leadership, leadership.pendingChange != nil {
+      row.facts.append("maximal ISR \(leadership.maximalISR.numbers)")
+    }
+    if let broker = view.up(position), broker.brokerEpoch > 0 { row.facts.append("broker epoch \(broker.brokerEpoch)") }
     return row
   }
+
+  private func words(for brokers: ServerSet) -> String { brokers.isEmpty ? "none" : brokers.numbers }
 
   private func storedRecords(_ slot: SlotView<M>) -> KafkaRecords {
     guard case .broker(let store) = slot.store else { return KafkaRecords() }
@@ -63,8 +65,8 @@ extension KafkaPicture {
     case .stopped: return "stopped"
     case .running: break
     }
-    if broker.leadership != nil { return "leader e\(partition.leaderEpoch)" }
+    if broker.leadership != nil { return "leader, epoch \(partition.leaderEpoch)" }
     if !partition.replicas.contains(broker.id) { return "no replica" }
-    return partition.leader == nil ? "waiting e\(partition.leaderEpoch)" : "follower e\(partition.leaderEpoch)"
+    return "\(partition.leader == nil ? "waiting" : "follower"), epoch \(partition.leaderEpoch)"
   }
 }

@@ -15,7 +15,7 @@ extension MultiPaxosPicture {
     rows += group.fronts.map { computeRow($0, view) }
     rows += group.pageservers.map { pageserverRow($0, view) }
     rows.append(controllerRow(view))
-    return LogPicture(rows: rows, facts: ["committed \(committed)", group.words(for: view.register)])
+    return LogPicture(rows: rows, facts: ["committed \(committed)", words(for: view.register)])
   }
 
   private func safekeeperRow(_ position: Int, _ view: MultiPaxosView) -> LogPicture.Row {
@@ -24,16 +24,18 @@ extension MultiPaxosPicture {
     let control = view.safekeeper(position)?.control ?? store.control
     let commitLsn = view.safekeeper(position)?.commitLsn ?? control.commitLsn
     let isMember = view.register.everybody.contains(position)
-    var row = row(for: machine, role: "\(isMember ? "acceptor" : "spare") t\(control.term)")
+    var row = row(for: machine, role: "\(isMember ? "acceptor" : "spare"), ballot \(control.term)")
     let wal = view.wal(position)
     row.firstPosition = wal.start
     row.cells = cells(of: wal, committedBelow: commitLsn) { lsn in
       lsn >= store.wal.start && lsn < store.wal.end && store.wal[lsn] == wal[lsn]
     }
-    row.facts = [control.history.words, "commit \(commitLsn)"]
+    row.facts = ["commit \(commitLsn - 1)"]
     if control.membership.generation != view.register.generation {
-      row.facts.append("g\(control.membership.generation)")
+      let generation = control.membership.generation
+      row.facts.append(generation == 0 ? "no configuration" : "configuration \(generation)")
     }
+    row.facts += words(for: control.history)
     return row
   }
 
@@ -52,18 +54,18 @@ extension MultiPaxosPicture {
     let role =
       switch compute.phase {
       case .down: "no compute"
-      case .greeting: "greets"
-      case .campaigning: "asks for votes t\(compute.term)"
-      case .elected: compute.isSyncing ? "syncs t\(compute.term)" : "proposer t\(compute.term)"
+      case .greeting: "asks for ballots"
+      case .campaigning: "candidate, ballot \(compute.term)"
+      case .elected: "\(compute.isSyncing ? "recovers" : "proposer"), ballot \(compute.term)"
       case .awaitingImage: "waits for its image"
       }
     var row = row(for: machine, role: role)
     if compute.phase == .elected {
       row.firstPosition = compute.buffer.start
       row.cells = cells(of: compute.buffer, committedBelow: compute.commitLsn) { _ in false }
-      row.facts = ["from \(compute.termStartLsn)", "commit \(compute.commitLsn)"]
+      row.facts = ["commit \(compute.commitLsn - 1)", "writes from \(compute.termStartLsn)"]
     }
-    if let image = compute.image { row.facts.append("image \(image.lsn)") }
+    if let image = compute.image { row.facts.append("image up to \(image.lsn - 1)") }
     return row
   }
 
@@ -78,8 +80,30 @@ extension MultiPaxosPicture {
 
   private func controllerRow(_ view: MultiPaxosView) -> LogPicture.Row {
     var row = row(for: group.storageController, role: "configuration store")
-    row.facts = [group.words(for: view.register)]
-    if let stage = view.runningController?.stage { row.facts.append("\(stage)") }
+    row.facts = [words(for: view.register)]
+    if let stage = view.runningController?.stage { row.facts.append(words(for: stage)) }
     return row
+  }
+
+  // MARK: Words
+
+  /// `configuration 2: A B C to B C D`.
+  private func words(for membership: MultiPaxosMembership) -> String {
+    let sets = [membership.members, membership.newMembers].compactMap { $0?.map(group.letter).joined(separator: " ") }
+    return "configuration \(membership.generation): \(sets.joined(separator: " to "))"
+  }
+
+  /// `ballot 3 from 2`, the latest first: a narrow table drops the last facts.
+  private func words(for history: MultiPaxosTermHistory) -> [String] {
+    history.switches.dropFirst().reversed().map { "ballot \($0.term) from \($0.lsn)" }
+  }
+
+  private func words(for stage: MultiPaxosStorageController.Stage) -> String {
+    switch stage {
+    case .writing: "writes it"
+    case .informing: "tells the old members"
+    case .syncing: "waits for the new members"
+    case .delivering: "announces it"
+    }
   }
 }

@@ -63,7 +63,7 @@ import Testing
     let lab = try lab()
     try lab.press("4zfc", until: "┌✗ broker 1")
     try lab.press("1", until: "✗ broker 1 crashed")
-    try lab.press("4G", until: "leader e2")
+    try lab.press("4G", until: "leader, epoch 2")
     lab.expect("fetch reply")
   }
 
@@ -143,10 +143,10 @@ import Testing
 
   @Test func theLogKeepsItsColumnsWhenItsLeaderDies() throws {
     let lab = try lab()
-    for (keys, text) in [("G4zfc", "┌✗ broker 1"), ("G", "leader e2")] {
+    for (keys, text) in [("G4zfc", "┌✗ broker 1"), ("G", "leader, epoch 2")] {
       try lab.press(keys, until: text)
       let columns = lab.screen.lines.compactMap { line in
-        line.firstMatch(of: /LEO \d/).map { line[..<$0.range.lowerBound].count }
+        line.firstMatch(of: /log end \d/).map { line[..<$0.range.lowerBound].count }
       }
       #expect(columns.count == 3 && Set(columns).count == 1, "\(lab.screen.text)")
     }

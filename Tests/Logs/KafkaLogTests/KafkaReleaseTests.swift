@@ -50,7 +50,7 @@ import Testing
   private let powerCut: KeyValuePairs<Budget, Int> = [.elections: 3, .crashes: 2, .unsyncedCrashes: 1]
   private let wipe: KeyValuePairs<Budget, Int> = [.elections: 3, .crashes: 2, .wipes: 1]
 
-  @Test(arguments: [("on", "kip_966", "isr 1 2"), ("off", "kip_966", "isr 1 2"), ("off", "v3_5", "isr 1")])
+  @Test(arguments: [("on", "kip_966", "ISR 1 2"), ("off", "kip_966", "ISR 1 2"), ("off", "v3_5", "ISR 1")])
   func `only Kafka 3.5 commits below min_isr`(elr: String, version: String, isr: String) throws {
     let run = try play(Self.belowMinISR, [.elections: 2], set: [("elr", elr)], weaken: [("protocol_version", version)])
     let commit = try #require(run.facts.first { $0.contains("committed 1") })
@@ -59,24 +59,24 @@ import Testing
 
   @Test func `the last known leader is elected without the record, which is beyond the guarantee`() throws {
     let run = try play(Self.outage(leader: "crashes and loses"), powerCut)
-    #expect(run.facts.last?.first == "broker 1 leads e3")
+    #expect(run.facts.last?.first == "broker 1 leads epoch 3")
     #expect(run.finding.verdict == .beyond && run.finding.brokenLaws.contains("C1"))
   }
 
   @Test func `the unreleased recovery finds the record`() throws {
     let run = try play(Self.outage(leader: "crashes and loses"), powerCut, set: [("unreleased_longest_log", "on")])
-    #expect(run.facts.last?.first == "broker 3 leads e3" && run.finding.verdict == .pass)
+    #expect(run.facts.last?.first == "broker 3 leads epoch 3" && run.finding.verdict == .pass)
   }
 
   @Test(arguments: ["on", "off"])
   func `a last leader with a new disk is not elected, and nobody else is`(elr: String) throws {
     let run = try play(Self.outage(leader: "loses its disk"), wipe, set: [("elr", elr)])
-    #expect(run.facts.last?.first == "nobody leads e2" && run.finding.verdict == .pass)
+    #expect(run.facts.last?.first == "nobody leads epoch 2" && run.finding.verdict == .pass)
   }
 
   @Test func `an unclean election passes over a new disk`() throws {
     let run = try play(Self.outage(leader: "loses its disk"), wipe, set: [("unclean_election", "on")])
-    #expect(run.facts.last?.first == "broker 2 leads e3" && run.finding.verdict == .pass)
+    #expect(run.facts.last?.first == "broker 2 leads epoch 3" && run.finding.verdict == .pass)
   }
 
   @Test func `Kafka 3.5 has no directory ids`() throws {

@@ -171,7 +171,7 @@ import Testing
   @Test func kafkasAbbreviationsAreExplained() throws {
     var lab = try Bench(Self.shop.replacing("log: {protocol: raft}", with: "product: kafka"))
     lab.press("GVVVVV")
-    for entry in ["isr in-sync replicas", "elr eligible leader replicas", "LEO log end offset", "hw high watermark"] {
+    for entry in ["ISR in-sync replicas", "eligible none", "log end", "high watermark"] {
       #expect(lab.state.text.contains(entry))
     }
   }

@@ -96,9 +96,11 @@ public struct RowGuards: Sendable {
   public func isIsolated(_ read: StepID, _ write: StepID) -> Bool {
     guard let transaction = index[read].transaction, transaction == index[write].transaction else { return false }
     if graph.isolation(around: read).map({ $0 != .readCommitted }) == true { return true }
-    // A lock needs a row, and only a declared one is known to exist.
     guard let access = graph[read].row, access.locks, let row = access.declared else { return false }
-    return graph.rows[row].initial != .missing
+    // A lock needs a row: one that exists from the start, or one that the read has found.
+    let existing = access.found + access.cases.filter { $0.state != .missing }.flatMap(\.steps)
+    return graph.rows[row].initial != .missing || graph.ends(access.missing)
+      || graph.nesting(of: write).contains(where: existing.contains)
   }
 
   /// True if both steps are writes or messages of the same transaction.

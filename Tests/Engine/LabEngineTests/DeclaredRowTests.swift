@@ -250,6 +250,41 @@ import Testing
     #expect(report.diagnostics.filter { $0.severity == .note }.map(\.code) == (demand.isEmpty ? ["HW902"] : []))
   }
 
+  @Test func `the effect of another trigger does not excuse a row that is left behind`() throws {
+    let text = """
+      rows: {slots: {by: pool, range: [0, 1]}, parked: {by: id}}
+      channels: {jobs: {kind: queue, dlq: true}}
+      nodes:
+        app: {kind: client, do: [{call: adapter}]}
+        adapter:
+          concurrency: 10
+          do: [{write: slots, from: [0], add: 1, else: [{write: parked, to: found}, {stop: parked}]}, {send: jobs}]
+        worker:
+          trigger: jobs
+          do:
+            - {effect: perform, key: id}
+            - {write: slots, from: [1], add: -1, else: []}
+            - {scan: parked, do: [{write: parked, to: missing}, {send: jobs}]}
+      expect: {eventually: [perform]}
+      scenarios:
+        it: {load: {count: 2, every: 0s, same: [pool]}, faults: [{hold: adapter, before: parked, until: worker/parked}]}
+      """
+    let run = try Self.run(text)
+    #expect(run.unstruck == [] && run.violated == ["eventually perform"])
+  }
+
+  @Test(arguments: [("is: {idle: [{write: job, to: taken}]}}", false), ("missing: [{write: job, to: taken}]}", true)])
+  func `a lock isolates a write if the read has found the row`(_ branch: String, isRace: Bool) {
+    let text = """
+      rows: {job: {by: id, states: [idle, taken]}}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {instances: 2, do: [{isolation: read_committed, dedup: false, tx: [{read: job, lock: true, \(branch)]}]}
+      """
+    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
+    #expect(report.diagnostics.contains { $0.code == "HW212" && $0.severity != .note } == isRace)
+  }
+
   @Test func `a counter that runs away is one problem`() throws {
     let text = """
       rows: {stock: {by: sku, range: [0, 1], initial: 1}}

@@ -201,7 +201,9 @@ struct SearchSummary {
     switch anomaly.subject {
     case .effect(let name):
       let step = graph.stepIDs.first { id in
-        guard anomaly.code != .stale || graph[id].handler == anomaly.handler else { return false }
+        guard anomaly.code != .stale || anomaly.site.map({ $0 == id }) ?? (graph[id].handler == anomaly.handler) else {
+          return false
+        }
         return switch graph[id].verb {
         case .write(name, _, _), .effect(name, _): true
         case .send(let send): deployment.channelNames[send.channel.index] == name

@@ -30,6 +30,7 @@ final class Excuses {
       all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
       && (!evidence.effects(named: name).isEmpty || pendingEffects.contains(name)
         || all.allSatisfy { awaitsPendingRow($0, under: root) })
+      && !isOwedPerRow(name)
     if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
       return [gap]
@@ -38,6 +39,15 @@ final class Excuses {
     if !catalogue.copied.contains(name), let parked = all.first(where: { $0.state == .parked }) { return [parked] }
     let highest = all.map(\.state.rank).max()
     return all.filter { $0.state.rank == highest }
+  }
+
+  /// True if the effect is applied once for each declared row, so that another trigger's effect does not count.
+  private func isOwedPerRow(_ name: NameID) -> Bool {
+    !graph.rows.isEmpty
+      && graph.stepIDs.contains {
+        catalogue.names[$0.index].contains(name) && catalogue.rows.flow.followsRow(graph[$0].handler)
+          && !catalogue.rows.guarded.contains($0)
+      }
   }
 
   func excuse(for gap: Gap, before name: NameID, in row: Outcome.Row, isOnce: Bool) -> Excuse? {

@@ -111,8 +111,9 @@ struct RowLedger: Sendable {
 func staleWrites(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.rows.staleWrites.map { write in
     let subject = evidence.graph[write.step].rowName.map(AnomalySubject.effect)
-    return Anomaly(.stale, about: subject, in: evidence.ledger.works[write.work].unit, step: write.at).because(
-      .staleWrite)
+    var anomaly = Anomaly(.stale, about: subject, in: evidence.ledger.works[write.work].unit, step: write.at)
+    anomaly.site = write.step
+    return anomaly.because(.staleWrite)
   }
 }
 

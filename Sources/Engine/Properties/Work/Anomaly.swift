@@ -79,7 +79,7 @@ public struct Anomaly: Equatable, Sendable {
   /// PARTIAL, SAGA and DIVERGE of a group: the effects that stand.
   public var standing: [NameID] = []
   /// The step that was repeated, or the decision that diverged. In spans also the first step that is missing.
-  var site: StepID?
+  package var site: StepID?
   /// DIVERGE: the branches of `site` that left effects; nil where that is not known.
   var branches: [Int]?
   /// STUCK: who waits for whom.

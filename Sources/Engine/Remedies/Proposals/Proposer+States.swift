@@ -45,7 +45,10 @@ extension Proposer {
         guard state != .missing else { return row.initial == .missing }
         return !final.contains(state) && (kind == .notFinal || state < next)
       }
-    guard !sources.isEmpty, sources.count < row.values.count else { return nil }
+    // A write that changes nothing from any of them would only switch the step off.
+    guard sources.contains(where: { access.state(after: $0) != $0 }), sources.count < row.values.count else {
+      return nil
+    }
     let part = graph.part(write)
     let from = Change.Operation.set(part, "from", .list(sources.map { .word(row.name(of: $0)) }))
     return Change(

@@ -55,7 +55,9 @@ struct Epilogue {
     } else if !run.gaveUp.isEmpty {
       sentences.append(
         "\(enumerated(run.gaveUp.map { "`\(clipped($0))`" })) ended without an effect that must happen.")
-    } else if run.anomalies.isEmpty, !run.excuses.contains(where: { $0.kind == .ignored || $0.kind == .tolerated }) {
+    } else if run.anomalies.isEmpty, run.violated.isEmpty,
+      !run.excuses.contains(where: { $0.kind == .ignored || $0.kind == .tolerated })
+    {
       let fault = injected.isEmpty ? "" : " in spite of \(enumerated(injected))"
       let order = holds.isEmpty ? "" : "\(fault.isEmpty ? "" : ",") in the order set by \(enumerated(holds))"
       sentences.append("Nothing was lost, doubled or left half done\(fault)\(order).")

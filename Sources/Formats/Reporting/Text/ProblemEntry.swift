@@ -162,7 +162,10 @@ final class ProblemEntry {
     }
     let hasNoReason = [.budget, .unrepeatable, nil].contains(lead.advice?.obstacle)
     let wording = AnomalyWording(code: code, account: lead.witness?.violation.account)
-    return hasNoReason && lead.advice?.remedies.isEmpty != false ? wording.remedy : lead.help
+    guard hasNoReason, lead.advice?.remedies.isEmpty != false else { return lead.help }
+    // Designs with states differ too much for a general fix to be trusted.
+    let isAboutRow = code == .state || lead.witness?.violation.account?.row != nil
+    return wording.remedy + (isAboutRow ? " (general advice, not tested on this design)" : "")
   }
 }
 

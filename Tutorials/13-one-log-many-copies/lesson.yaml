@@ -10,11 +10,10 @@ steps:
       three, and `S1` leads: it gives every order a position and sends it to `S2`
       and `S3`.
 
-      The view Replicas has a row for each copy. `shop-1/1~` is
-      the order before it is synced to that disk, `shop-1/1` after. Brackets mean
-      committed: enough copies have it, so the log will never drop it. The `·` is
-      an entry that the leader writes for itself.
-    task: Step until the order has brackets.
+      The view Replicas has a lane for each server, with its messages and
+      decisions. An entry is first written, then synced to that disk, and then
+      committed: enough copies have it, so the log will never drop it.
+    task: Step until `S1` commits the order.
     view: log
     begin: [run calm, go start, select orders]
     goal: committed(orders) >= 1 and viewed(log)
@@ -27,8 +26,8 @@ steps:
       - right: step 13
     answer: ["13", "step 13"]
     hints:
-      - <focusLog> opens the log of `orders`.
-      - <stepForward> goes one step on. Watch the disks fill, then the brackets come.
+      - <nextNotable> goes to the next decision. <focusLog> shows each copy, with `~` until it is synced.
+      - <stepForward> goes one step on. Watch for the arrow from `S1` to the client.
       - Press <stepForward> 13 times. In the events (<focusEvents>), `shop` has sent its order at step 13.
     solution: [select orders, show log, step 11]
     done: >-
@@ -54,7 +53,7 @@ steps:
     answer: ["3", "position 3", "third"]
     hints:
       - The partition heals after one second.
-      - <tip> goes to the end of the run; the log shows the position of each record.
+      - <nextNotable> goes through the election, the truncation and the retry. Each append names its position.
       - Press <tip>, then <focusLog>, and read the number above `shop-1`.
     solution: [go end]
     done: >-
@@ -86,9 +85,9 @@ steps:
         because: The new leader had the order, and committed it.
     answer: ["1", "one", "one meal", "1 meal", "only one", "once"]
     hints:
-      - Step until `shop-1` is in all three rows and none is marked with `~`.
-      - With `orders` selected, <faultMenu> lists its three servers at the end.
-      - <stepForward> 10 times, <faultMenu>, then the crash of `S1`, then <tip>.
+      - Step until both followers have replied to `S1`, but `S1` has not committed yet.
+      - The selected server is in brackets. <faultMenu> lists its faults.
+      - <stepForward> 10 times, <faultMenu>, then crash, then <tip>.
     solution: [step 10, "fault {crash: orders/log/1}", go end]
     done: >-
       `shop` retried, so the order was written again, under the same message id. The queue deduplicates it and

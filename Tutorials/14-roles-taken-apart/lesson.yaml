@@ -13,32 +13,32 @@ steps:
 
       So what is lost when the leader crashes? Its machine held no copy that
       counts.
-    task: Crash the compute while the order is on its way, and see the end.
+    task: Crash the compute while the order is on its way, and follow the recovery with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/4) >= 1 and log(orders, 'proposer t3') >= 1
-    ask: Two elections follow, one for recovery and one to serve. What is the final leader's term?
+    ask: Two elections follow, one for recovery and one to serve. What is the final leader's ballot?
     choices:
-      - wrong: term 1
-        because: That was the term of the compute that crashed.
-      - wrong: term 2
-        because: That term only recovered the log. One more election follows.
-      - right: term 3
-    answer: ["3", "term 3", "t3", "third"]
+      - wrong: ballot 1
+        because: That was the ballot of the compute that crashed.
+      - wrong: ballot 2
+        because: That ballot only recovered the log. One more election follows.
+      - right: ballot 3
+    answer: ["3", "ballot 3", "term 3", "t3", "third"]
     hints:
-      - Go a few steps on, until a safekeeper has `shop-1`. The leader is one of the machines that <faultMenu> offers.
-      - With `orders` selected, <faultMenu> lists the machines of its log at the end. Then <tip>, and <focusEvents>.
-      - <stepForward> 8 times, <faultMenu>, then the crash of the compute, then <tip>. It is term 3.
+      - Go a few steps on, until a safekeeper has `shop-1`. The compute is selected already.
+      - <faultMenu> lists its faults. Then <nextNotable> stops at each promise and each ballot.
+      - <stepForward> 8 times, <faultMenu>, then crash, then <tip>. It is ballot 3.
     solution: [step 8, "fault {crash: orders/log/4}", go end]
     done: >-
-      A new compute started with empty memory, won a higher term with the votes of the safekeepers, and
+      A new compute started with empty memory, won a higher ballot with the promises of the safekeepers, and
       continued from their logs. A leader is a process, and a process can be replaced.
   - say: |
       A failure detector can only guess. What if the first compute was only slow,
       and now two of them believe that they lead?
 
-      The safekeepers decide. One that has voted in term 2 rejects all records of
-      term 1. Turn this rule off (`reject_old_term_append`), and let the log bench
+      The safekeepers decide. One that has promised ballot 2 rejects all records
+      of ballot 1. Turn this rule off (`reject_old_term_append`), and let the log bench
       try every interleaving with two computes.
     task: Run the search, and read how the old compute confirms a record.
     view: log
@@ -59,7 +59,7 @@ steps:
     solution: [bench]
     done: >-
       Compute 1 acknowledges the record to its client, while compute 2 starts from a log without that record.
-      With the rule there may be as many computes as you like. Only the highest term gets anything confirmed.
+      With the rule there may be as many computes as you like. Only the highest ballot gets anything confirmed.
   - say: |
       A new compute has to choose which log to continue from. Here is a hard case.
 
@@ -79,7 +79,7 @@ steps:
       - right: "`shop-2`"
     answer: [shop-2, "2", order 2, order-2, second, second order, shop 2]
     hints:
-      - Read what the log holds now, before you go on.
+      - <nextNotable> stops where the new compute chooses a log, and where `B` drops its record.
       - <tip> goes to the end, and <focusEvents> tells which order `kitchen` cooks.
       - Press <tip>, then <focusEvents>. `kitchen` makes the meal of `shop-1`. `shop-2` was at position 1 of B and C.
     solution: [go end]
@@ -87,10 +87,10 @@ steps:
       Two unacknowledged records replaced an acknowledged one. Length shows how much a safekeeper received, not
       how much of it was committed.
   - say: |
-      What should decide instead? `B` took part in a later term than `A`. A later
-      term begins with everything that was committed before it, so the log with
-      the latest term cannot lack a confirmed record. Length only decides between
-      logs of the same term.
+      What should decide instead? `B` took part in a later ballot than `A`. A
+      later ballot begins with everything that was committed before it, so the log
+      with the latest ballot cannot lack a confirmed record. Length only decides
+      between logs of the same ballot.
 
       That is the protocol's default. This file weakens it.
     task: Take `weaken` out of the design, and run `two-power-cuts` to its end.

@@ -7,7 +7,7 @@ design: two-planes.yaml
 steps:
   - say: |
       This topic counts its copies differently. It needs no majority: a record is
-      committed once every replica in the in-sync set has it, `isr` in the log.
+      committed once every replica in the in-sync set (ISR) has it.
 
       So one slow replica blocks every commit, until it is taken out of the set.
       Broker 3 hangs from the first second on. The second order comes at 5 s.
@@ -24,12 +24,12 @@ steps:
         because: Broker 3 hangs that long, but it is taken out of the set much earlier.
     answer: ["4", "4s", 4 s, 4 seconds, "4.0", "4.002", four, four seconds, about 4, about 4 seconds]
     hints:
-      - <nextNotable> goes from one notable event to the next.
+      - <nextNotable> goes from one decision to the next. Watch the controller change the ISR.
       - <focusEvents> lists when `shop-2` starts, and when it is published.
       - Press <nextNotable> until `shop-2` is published. It started at 5 s and is published at 9 s.
     solution: [until times(orders) = 2]
     done: >-
-      After those 4 seconds the log says `isr 1 2`. Two copies are enough now, and the third order does not
+      After those 4 seconds the ISR is brokers 1 and 2. Two copies are enough now, and the third order does not
       wait. The set shrinks so that writes can continue.
   - say: |
       What removes a broker from the set, and chooses the leader? The controller.
@@ -52,8 +52,8 @@ steps:
     answer: [controller, orders/log/4, log/4, "4", the controller]
     hints:
       - Two brokers are healthy and have every record. Look at what they wait for.
-      - With `orders` selected, <faultMenu> lists its brokers and the controller. Then <tip>, and <focusEvents>.
-      - <faultMenu>, then the crash of broker 1, then <tip>. Broker 2 leads right after the controller restarts.
+      - Broker 1 is selected, and <faultMenu> lists its faults. Then follow the controller with <nextNotable>.
+      - <faultMenu>, then crash, then <tip>. Broker 2 leads right after the controller restarts.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       Broker 1 was down for one second, and for 27 seconds there was no leader. The order came through even
@@ -85,7 +85,7 @@ steps:
     answer: ["1", broker 1, orders/log/1, log/1, the first]
     hints:
       - Two disks still have the order. Look at what happens to them.
-      - <tip> goes to the end; <focusLog> and <focusEvents> tell the rest.
+      - <nextNotable> stops at the election, and at each truncation.
       - Press <tip>. Broker 1 leads, and brokers 2 and 3 truncate their logs to match its empty one.
     solution: [go end]
     done: >-
@@ -95,7 +95,7 @@ steps:
       The controller could have known better. When the second broker dropped out,
       too few were left to commit anything new. So that broker cannot lack a
       confirmed record. Kafka 4 remembers it as an eligible leader replica
-      (`elr`), and drops from that list any replica that crashed or has a new
+      (ELR), and drops from that list any replica that crashed or has a new
       disk.
     task: Take `weaken` out of the design, and run the scenario to its end again.
     view: log
@@ -103,7 +103,7 @@ steps:
     goal: seen(LOST) = 0 and ended and struck(crash, orders/log/1) and struck(crash, orders/log/3)
     hints:
       - Without `weaken` you get Kafka 4. Apply the edit.
-      - The same scenario runs on the new design. Watch `elr` while the brokers drop out.
+      - The same scenario runs on the new design. <nextNotable> shows which broker stays eligible.
       - Apply the edit, then press <tip>.
     solution: [apply, go end]
     done: >-

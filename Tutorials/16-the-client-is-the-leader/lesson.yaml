@@ -10,9 +10,9 @@ steps:
       sends each one to three bookies. Two acknowledgements are enough. Bookies
       store, and never talk to each other.
 
-      What does the writer do when a bookie crashes? The line `list` above the log
-      tells which bookies belong to the ledger `L1`, and from which entry on.
-    task: Crash the bookie `b1` before the order is written, and go to the end.
+      The bookies of a ledger are its ensemble. What does the writer do when one
+      of them crashes?
+    task: Select the bookie `b1` with <right>, crash it, and go on with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/1) and log(orders, 'b4 L1') >= 1
@@ -25,9 +25,9 @@ steps:
         because: The ledger needs three bookies, so the writer picks a spare one.
     answer: [b4, bookie 4, "4", orders/log/4]
     hints:
-      - Break it at the very start of the run, with `orders` selected.
-      - <faultMenu> lists the four bookies of the log at the end. Then <tip>.
-      - <faultMenu>, then the crash of `b1`, then <tip>. <focusLog> shows `b4 b2 b3`.
+      - Crash it at the very start of the run.
+      - The selected machine is in brackets, and <faultMenu> lists its faults.
+      - <right> twice, <faultMenu>, then crash, then <tip>. <focusLog> shows that ledger 1 is on bookies 4, 2 and 3.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       No vote, no leader among the bookies. The writer noted in the metadata store that b4 belongs to the ledger
@@ -36,32 +36,32 @@ steps:
       So everything depends on the writer, and the writer is only a library in a
       broker. Now `w1` crashes while the order is in flight.
 
-      Then `w2` takes over. It fences ledger `L1` (`fenced`), reads its entries,
+      Then `w2` takes over. It fences ledger 1, reads its entries,
       records where it ends, and opens a new one.
-    task: Crash `w1` while the order is on its way, and go to the end.
+    task: Crash `w1` while the order is on its way, and follow the recovery with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, step 14]
     goal: struck(crash, orders/log/5) and log(orders, 'w2 writer') >= 1
     ask: Which ledger does `w2` write to?
     choices:
-      - wrong: "`L1`"
-        because: "`L1` is fenced and closed. It never takes another record."
-      - right: "`L2`"
+      - wrong: ledger 1
+        because: "Ledger 1 is fenced and closed. It never takes another record."
+      - right: ledger 2
     answer: [L2, ledger 2, ledger L2, "2"]
     hints:
-      - The machines of the log are in the same menu as before.
-      - <faultMenu> has `w1` after the bookies. Then <tip>, and <focusLog>.
-      - <faultMenu>, then the crash of `w1`, then <tip>. The log lists `L1 L2`.
+      - "`w1` is selected already, and <faultMenu> lists its faults."
+      - <nextNotable> stops at the fence, at the end of ledger 1, and at the next ledger.
+      - <faultMenu>, then crash, then <tip>. The first row names the writer and its ledger.
     solution: ["fault {crash: orders/log/5}", go end]
     done: >-
-      `L1` was not repaired. It was closed at its last entry and left alone. That is simpler than teaching
+      Ledger 1 was not repaired. It was closed at its last entry and left alone. That is simpler than teaching
       storage nodes to agree on a leader.
   - say: |
       The dangerous case: `w1` is not dead. It hangs for three seconds, and then
-      resumes. It still believes that it owns `L1`, and it has an order to write.
+      resumes. It still believes that it owns ledger 1, and has an order to write.
 
       It is not told that it was replaced. So what stops it?
-    task: Go to the end of the run, and see what becomes of `w1`.
+    task: Go on with <nextNotable>, and see what becomes of `w1`.
     view: log
     begin: [run the-writer-hangs, go start, select orders, "until struck(pause, orders/log/5) = 1"]
     goal: log(orders, 'w1 retired') >= 1
@@ -69,14 +69,14 @@ steps:
     choices:
       - right: none
       - wrong: one bookie
-        because: Every row of `L1` says `fenced`.
+        because: All three bookies have fenced ledger 1.
       - wrong: all three
         because: "`w2` fenced them while `w1` hung."
     answer: ["0", none, zero, "no", nobody, no bookie]
     hints:
-      - The rows with `L1` are the ledger that `w1` writes to.
-      - <tip> goes to the end. The view Replicas has a row for each.
-      - Press <tip>. All three rows of `L1` say `fenced`, and none has a record.
+      - Ledger 1 is the one that `w1` writes to.
+      - Watch the replies of the bookies after `w1` resumes.
+      - Press <tip>, then <focusLog>. All three rows of `L1` say `fenced`, and none has a record.
     solution: [go end]
     done: >-
       Each bookie rejected the write on its own, without any coordination. After the first rejection, `w1` gives

@@ -7,31 +7,31 @@ design: chain.yaml
 steps:
   - say: |
       One server, `S1`, hands out the positions in this log, and three servers
-      store. There is no election at all. If `S1` crashes, this log, called `L1`,
+      store. There is no election at all. If `S1` crashes, this loglet
       will never take another record.
 
-      So the log that `shop` sees is a chain. The line above the records says
-      which loglets it has: `chain v1 L1 0..`. One order is done, two will come.
-    task: Crash `S1` now, go to the end, and read the chain.
+      So the log that `shop` sees is a chain of loglets. So far it has only
+      loglet 1. One order is done, two will come.
+    task: Crash `S1` now, and follow the seal and the new loglet with <nextNotable>.
     view: log
     begin: [run three-orders, go start, select orders, show log, step 30]
     goal: struck(crash, orders/log/1) and log(orders, 'L2') >= 1
-    ask: How many positions are missing between the end of `L1` and the start of `L2`?
+    ask: How many positions are missing between the end of loglet 1 and the start of loglet 2?
     choices:
       - right: none
       - wrong: one position
-        because: "`L1` ends before position 2, and `L2` begins with it."
+        because: Loglet 1 ends at position 2, and loglet 2 begins at 3.
       - wrong: two positions
-        because: The 2 in the chain is where one loglet ends and the next begins.
+        because: Positions 1 and 2 are not missing. They are in loglet 1.
     answer: ["0", none, zero, "no", nothing]
     hints:
-      - With `orders` selected, its servers are in the menu of faults.
-      - <faultMenu> lists `S1` at the end. Then <tip>, and read the line with `chain`.
-      - <faultMenu>, then the crash of `S1`, then <tip>. `L1 0..2, L2/S1 2..` means that one ends at 2 and the other begins there.
+      - "`S1` is selected already, and <faultMenu> lists its faults."
+      - <nextNotable> stops at the seal, at the tail, and where the MetaStore adds a loglet.
+      - <faultMenu>, then crash, then <tip> and <focusLog>. Loglet 1 has positions 1 to 2, and loglet 2 is open from 3.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
-      `S1` was back after a second and did not resume `L1`. The next append got no reply, so `L1` was sealed,
-      its tail was read, and the chain got `L2`. To `shop` it is one log without a gap.
+      `S1` was back after a second and did not resume loglet 1. The next append got no reply, so the loglet was
+      sealed, its tail was read, and the chain got loglet 2. To `shop` it is one log without a gap.
   - say: |
       Something has to remember the chain, and it must never be wrong: if two
       servers added two different loglets, there would be two logs. That is the
@@ -62,7 +62,7 @@ steps:
       critical and rarely used state is a good fit for consensus.
   - say: |
       The critical moment is the change from one loglet to the next. There are
-      three steps: seal `L1`, so that it accepts no more records; read its tail,
+      three steps: seal it, so that it accepts no more records; read its tail,
       the position where it ends; write that into the chain.
 
       Does their order matter? Try reading the tail first and sealing afterwards.
@@ -88,7 +88,7 @@ steps:
       - The search belongs to this step; the lesson offers to run it.
       - "The last lines show the new chain: `L1`, from where to where?"
       - The record is confirmed at step 5, after the request for the tail and before its reply. The chain
-        says `L1 0..0`.
+        says that loglet 1 is closed empty.
     solution: [bench]
     done: >-
       The tail was correct when it was read, and stale when it was recorded. Seal first: only a sealed log has a

@@ -13,9 +13,9 @@ steps:
       Here the sequencer only counts. A writer asks it for a position, and then
       writes the record to three storage servers itself.
 
-        the sequencer        row `Q1`
-        the writer           row `A1`
-        the storage servers  rows `S1` to `S3`
+        the sequencer        `Q1`
+        the writer           `A1`
+        the storage servers  `S1` to `S3`
     task: Step until the order is committed, and watch where the record goes.
     view: log
     begin: [run calm, go start, select orders, show log, step 4]
@@ -29,13 +29,13 @@ steps:
       - right: "`S3`"
     answer: [S3, "3", last, orders/log/3]
     hints:
-      - A position is handed out first. Then a record appears in one row after another.
-      - <stepForward> goes one step on. Watch the rows of the storage servers.
-      - The record reaches the first server, the middle one, then the last. Only then is it in brackets.
+      - A position is handed out first. Then the record goes to one server after another.
+      - <stepForward> goes one step on. Watch the arrows to the storage servers.
+      - The record reaches the first server, the middle one, then the last. Only then is it committed.
     solution: ["until committed(orders) >= 1"]
     done: |
-      The sequencer went from `next 1` to `next 2` and never saw the order, so it
-      is no bottleneck. If the last server has a record, all have it, so a reader
+      The sequencer handed out position 1 and never saw the order, so it is no
+      bottleneck. If the last server has a record, all have it, so a reader
       asks only that one.
   - say: |
       A position is now reserved by one machine and filled by another. The
@@ -43,7 +43,7 @@ steps:
       a record for it yet.
 
       What if the writer never writes it?
-    task: Crash the writer (`A1`) now, and go to the end.
+    task: Select the writer (`A1`) with <left>, crash it, and go to the end.
     view: log
     begin: [run calm, go start, select orders, show log, "until log(orders, 'handed out 1') >= 1"]
     goal: struck(crash, orders/log/6) and ended and log(orders, 'open 1') >= 1
@@ -56,9 +56,9 @@ steps:
         because: The queue retried through the second writer.
     answer: ["2", two, position 2, second]
     hints:
-      - With `orders` selected, the machines of its log are in the menu of faults.
-      - <faultMenu> lists the writer as `A1`. Then <tip>, and read the row of the last storage server.
-      - The queue asked the second writer instead, which got the next position. Position 1 is a hole, shown as `-`.
+      - The selected machine is in brackets, and <faultMenu> lists its faults.
+      - <left> twice, <faultMenu>, then crash. <nextNotable> shows which position the order gets.
+      - The queue asked the second writer instead, which got the next position. Position 1 is a hole.
     solution: ["fault {crash: orders/log/6}", go end]
     done: >-
       The order is safe, above a hole. No writer waits for a position below its own, so the hole has had no
@@ -68,7 +68,7 @@ steps:
       be slow. And it cannot wait forever, because the writer may be dead.
 
       The same hole again. This time the queue restarts at 2 s and reads its log.
-    task: Go on until the hole is closed, and look at the clock.
+    task: Go on with <nextNotable> until the hole is filled, and look at the clock.
     view: log
     begin: [run a-hole-and-a-reader, go start, select orders, show log, "until log(orders, 'reads at 1') >= 1"]
     goal: log(orders, 'committed 3') >= 1
@@ -81,7 +81,7 @@ steps:
         because: The reader gives the position up, and fills it with junk.
     answer: ["10", ten, 10 s, 10s, 10 seconds, ten seconds]
     hints:
-      - The row of the reader says `reads at 1`. It retries every second.
+      - The reader waits at position 1. It retries every second.
       - <tip> goes to the end. Position 1 then holds junk, which readers skip.
       - The read begins at about 2 s, and the junk is written at about 12 s.
     solution: [go end]
@@ -90,12 +90,12 @@ steps:
       The next reader pays for a dead writer by waiting.
   - say: |
       The second part: a record is stored before it gets its position. Any broker
-      puts records into an object store. Then the metadata service (row `M`) gives
+      puts records into an object store. Then the metadata service (`M`) gives
       each a position and keeps a pointer. So there are no holes.
 
       The first broker (`B1`) has just stored the first object (`o1`), and the
       metadata service knows nothing of it yet.
-    task: Crash the first broker (`B1`) now, and go on until the order is committed.
+    task: Select the first broker (`B1`) with <left>, crash it, and go on until the order is committed.
     view: log
     begin:
       [design objects.yaml, run calm, go start, select orders, show log, "until log(orders, 'no pointer') >= 1"]
@@ -107,8 +107,8 @@ steps:
       - right: "`o2`"
     answer: [o2, "2", object 2]
     hints:
-      - The brokers are in the menu of faults. The log has a row for each object.
-      - <faultMenu> lists the first broker as `B1`. Then go on step by step.
+      - <focusLog> has a row for each object.
+      - With `B1` in brackets, <faultMenu>, then crash. Then go on with <nextNotable>.
       - The queue retries at the second broker, which stores the order again. The row of the first object says `orphan`.
     solution: ["fault {crash: orders/log/1}", "until committed(orders) >= 1"]
     done: |

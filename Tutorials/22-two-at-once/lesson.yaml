@@ -35,7 +35,7 @@ steps:
       lock has a lease of 500 ms, or one crash would block the coupon forever.
 
       But a lease also expires when its holder is only slow.
-    task: Pause `shop/1` between its read and its write for two seconds.
+    task: Pause `shop/1` between its read and its write for five seconds.
     begin: [design locked.yaml, run double-click, go start]
     goal: seen(DUP, gift) >= 1
     hints:
@@ -43,7 +43,7 @@ steps:
       - Select `shop`. <faultMenu> can pause one instance.
       - Or press <check>, and open the problem that it finds.
     solution:
-      - fault: {pause: shop/1, before: validate, for: 2s}
+      - fault: {pause: shop/1, before: validate, for: 5s}
       - go: end
     done: |
       The lease expired, the second request took the lock, and then the first woke

@@ -26,7 +26,9 @@ extension BookKeeperPicture {
     if let replicator = group.autoRecovery { rows.append(row(replicator)) }
     let ledgers = metadata.ledgers.enumerated().map { "ledger \($0.offset + 1): \(words(for: $0.element))" }
     let listed = metadata.chain.links.map { "\($0.ledger)" }.joined(separator: " ")
-    return LogPicture(rows: rows, facts: ["listed ledgers \(listed)"] + ledgers)
+    let terse = metadata.ledgers.enumerated().map { "L\($0.offset + 1) \(group.words(for: $0.element))" }
+    return LogPicture(
+      rows: rows, facts: ["listed ledgers \(listed)"] + ledgers, terse: ["list \(metadata.chain.words)"] + terse)
   }
 
   /// `closed at entry 2 on bookies 1 2 3 (from entry 1 on 1 2 4)`. It has no comma, because commas separate facts.
@@ -78,18 +80,36 @@ extension BookKeeperPicture {
     if held?.isFenced == true { facts.append("fenced") }
     if ledger < disk.limboEnd { facts.append("in limbo") }
     if !disk.hasCookie { facts.append("new disk") }
+    let terse = facts.dropFirst().map { ["in limbo": "limbo", "new disk": "no cookie"][$0] ?? $0 }
     return row(
       for: group.bookie(bookie), part: "L\(ledger)", role: "bookie", firstPosition: observedIndex(ledger, 0),
-      cells: cells, facts: facts)
+      cells: cells, facts: facts, terse: ["bookie", "lac \(held?.lac ?? -1)"] + terse)
   }
 
   /// Of a machine without a disk.
   private func row(_ machine: MachineID) -> LogPicture.Row {
     let slot = cluster[machine]
     var (role, facts) = (group.isBroker(machine) ? "broker" : "replicator", [String]())
-    if slot.status == .up, case .broker(let machine) = slot.machine { (role, facts) = words(for: machine) }
-    if slot.status == .up, case .autoRecovery(let machine) = slot.machine { facts = [spelled(machine.words)] }
-    return row(for: machine, role: role, facts: facts)
+    var terse: [String]?
+    if slot.status == .up, case .broker(let broker) = slot.machine {
+      ((role, facts), terse) = (words(for: broker), terseWords(for: broker))
+    } else if slot.status == .up, case .autoRecovery(let replicator) = slot.machine {
+      (facts, terse) = ([spelled(replicator.words)], [role, replicator.words])
+    }
+    return row(for: machine, role: role, facts: facts, terse: terse)
+  }
+
+  private func terseWords(for broker: Broker) -> [String]? {
+    switch broker.role {
+    case .standby, .retired: nil
+    case .acquiring: ["acquiring"]
+    case .recovering(let recovery): ["recovering L\(recovery.ledger)", recovery.words]
+    case .recovered: ["recovered"]
+    case .opening(let record, _, _): ["opening \(record.map { "L\($0.ledger)" } ?? "a ledger")"]
+    case .writing(let writer):
+      ["writer L\(writer.ledger)", "lac \(writer.lac)", "lap \(writer.lastPushed)"]
+        + (writer.isChanging ? ["changes metadata"] : [])
+    }
   }
 
   private func words(for broker: Broker) -> (role: String, facts: [String]) {

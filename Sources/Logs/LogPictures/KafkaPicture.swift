@@ -12,7 +12,8 @@ extension KafkaPicture {
     let partition = view.image.partition
     let controller = row(
       for: group.controller, role: "controller",
-      facts: ["metadata offset \(view.image.offset)", "partition epoch \(partition.partitionEpoch)"])
+      facts: ["metadata offset \(view.image.offset)", "partition epoch \(partition.partitionEpoch)"],
+      terse: ["controller", "metadata \(view.image.offset)", "p\(partition.partitionEpoch)"])
     let rows = group.positions.map { row(of: $0, view) } + [controller]
     let leader = partition.leader.map { group.name(of: $0) } ?? "nobody"
     var facts = [
@@ -24,7 +25,7 @@ extension KafkaPicture {
     if !partition.newDisks.isEmpty { facts.append("new disk on \(partition.newDisks.numbers)") }
     if !partition.adding.isEmpty { facts.append("adding \(partition.adding.numbers)") }
     if !partition.removing.isEmpty { facts.append("removing \(partition.removing.numbers)") }
-    return LogPicture(rows: rows, facts: facts)
+    return LogPicture(rows: rows, facts: facts, terse: facts.map(terse))
   }
 
   private func row(of position: Int, _ view: KafkaView) -> LogPicture.Row {
@@ -46,7 +47,17 @@ extension KafkaPicture {
       row.facts.append("maximal ISR \(leadership.maximalISR.numbers)")
     }
     if let broker = view.up(position), broker.brokerEpoch > 0 { row.facts.append("broker epoch \(broker.brokerEpoch)") }
+    let (fenced, others) = (row.facts.filter { $0 == "fenced" }, row.facts.dropFirst(2).filter { $0 != "fenced" })
+    row.terse = ([row.role] + row.facts.prefix(2) + others.reversed() + fenced).map(terse)
     return row
+  }
+
+  private func terse(_ fact: String) -> String {
+    [
+      ("log end", "LEO"), ("high watermark", "hw"), ("broker epoch ", "b"), (", epoch ", " e"), ("epoch ", "e"),
+      ("ISR", "isr"), ("last eligible", "last known elr"), ("eligible", "elr"), ("disk on", "disk"),
+      ("none", ServerSet().numbers),
+    ].reduce(fact) { $0.replacing($1.0, with: $1.1) }
   }
 
   private func words(for brokers: ServerSet) -> String { brokers.isEmpty ? "none" : brokers.numbers }

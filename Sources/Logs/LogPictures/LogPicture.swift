@@ -13,8 +13,10 @@ public struct LogPicture: Equatable, Sendable {
     /// The first cell is at this position.
     public var firstPosition: UInt64
     public var cells: [Cell]
-    /// `fenced`, `sealed`, `LEO 3`.
+    /// `fenced`, `sealed`, `log end 3`.
     public var facts: [String]
+    /// The role and facts as release 0.3.0 abbreviated them, which its lessons still match; nil if they are the same.
+    var terse: [String]?
     /// Whose row it is; nil in a picture that no machine stands behind.
     public var machine: MachineID?
 
@@ -50,16 +52,30 @@ public struct LogPicture: Equatable, Sendable {
   }
 
   public var rows: [Row]
-  /// Of the log as a whole, in order: `committed 3`, `isr S1 S2`, `chain L1 0..2, L2 2..`.
+  /// Of the log as a whole, in order: `committed 3`, `ISR 1 2`, `loglet 2: open from 3`.
   public var facts: [String]
+  /// As release 0.3.0 abbreviated them; nil if they are the same.
+  var terseFacts: [String]?
 
-  public init(rows: [Row], facts: [String]) {
-    self.rows = rows
-    self.facts = facts
+  public init(rows: [Row], facts: [String], terse: [String]? = nil) {
+    (self.rows, self.facts, terseFacts) = (rows, facts, terse)
   }
 }
 
 extension LogPicture {
+  /// How many lines contain a text. Lessons of release 0.3.0 look for its abbreviations, so those are tried first.
+  public func countLines(containing text: String) -> Int {
+    func count(_ facts: [String], _ words: (Row) -> [String]) -> Int {
+      let lines = rows.map { row in
+        let (words, state) = (words(row), row.isUp ? row.isPaused ? "paused" : "" : "down")
+        return ([row.name, words[0], state] + words.dropFirst()).joined(separator: " ")
+      }
+      return (facts + lines).count { $0.contains(text) }
+    }
+    let terse = count(terseFacts ?? facts) { $0.terse ?? [$0.role] + $0.facts }
+    return terse > 0 ? terse : count(facts) { [$0.role] + $0.facts }
+  }
+
   /// True for any difference: a machine may have changed its role, and none of its cells. False where no older picture
   /// is known.
   public func hasChanged(_ row: Row, since older: LogPicture?) -> Bool {

@@ -63,7 +63,9 @@ public struct LogTable {
     let filled = picture.rows.filter { !$0.cells.isEmpty }
     nameWidth = picture.rows.map { page.measure($0.name) }.max() ?? 0
     // Wide enough for `candidate t2` where there is room.
-    roleWidth = max(page.isSteady && page.width >= 60 ? 12 : 0, filled.map { page.measure($0.role) }.max() ?? 0)
+    roleWidth = max(
+      page.isSteady && page.width >= 60 ? (page.width >= 100 ? 20 : 12) : 0,
+      filled.map { page.measure($0.role) }.max() ?? 0)
     // The first fact of a machine, how far it knows the log to be committed, is worth a column.
     let facts = page.width < 60 ? 0 : filled.map { page.measure($0.facts.first ?? "") + 2 }.max() ?? 0
     let first = filled.map(\.places.lowerBound).min() ?? 1

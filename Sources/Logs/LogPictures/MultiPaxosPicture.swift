@@ -15,7 +15,9 @@ extension MultiPaxosPicture {
     rows += group.fronts.map { computeRow($0, view) }
     rows += group.pageservers.map { pageserverRow($0, view) }
     rows.append(controllerRow(view))
-    return LogPicture(rows: rows, facts: ["committed \(committed)", words(for: view.register)])
+    return LogPicture(
+      rows: rows, facts: ["committed \(committed)", words(for: view.register)],
+      terse: ["committed \(committed)", group.words(for: view.register)])
   }
 
   private func safekeeperRow(_ position: Int, _ view: MultiPaxosView) -> LogPicture.Row {
@@ -31,9 +33,11 @@ extension MultiPaxosPicture {
       lsn >= store.wal.start && lsn < store.wal.end && store.wal[lsn] == wal[lsn]
     }
     row.facts = ["commit \(commitLsn - 1)"]
+    row.terse = [row.role.replacing(", ballot ", with: " t"), control.history.words, "commit \(commitLsn)"]
     if control.membership.generation != view.register.generation {
       let generation = control.membership.generation
       row.facts.append(generation == 0 ? "no configuration" : "configuration \(generation)")
+      row.terse?.append("g\(generation)")
     }
     row.facts += words(for: control.history)
     return row
@@ -59,13 +63,20 @@ extension MultiPaxosPicture {
       case .elected: "\(compute.isSyncing ? "recovers" : "proposer"), ballot \(compute.term)"
       case .awaitingImage: "waits for its image"
       }
-    var row = row(for: machine, role: role)
+    let terse = [
+      ("asks for ballots", "greets"), ("candidate", "asks for votes"), ("recovers", "syncs"), (", ballot ", " t"),
+    ]
+    var row = row(for: machine, role: role, terse: [terse.reduce(role) { $0.replacing($1.0, with: $1.1) }])
     if compute.phase == .elected {
       row.firstPosition = compute.buffer.start
       row.cells = cells(of: compute.buffer, committedBelow: compute.commitLsn) { _ in false }
       row.facts = ["commit \(compute.commitLsn - 1)", "writes from \(compute.termStartLsn)"]
+      row.terse? += ["from \(compute.termStartLsn)", "commit \(compute.commitLsn)"]
     }
-    if let image = compute.image { row.facts.append("image up to \(image.lsn - 1)") }
+    if let image = compute.image {
+      row.facts.append("image up to \(image.lsn - 1)")
+      row.terse?.append("image \(image.lsn)")
+    }
     return row
   }
 
@@ -80,8 +91,9 @@ extension MultiPaxosPicture {
 
   private func controllerRow(_ view: MultiPaxosView) -> LogPicture.Row {
     var row = row(for: group.storageController, role: "configuration store")
-    row.facts = [words(for: view.register)]
-    if let stage = view.runningController?.stage { row.facts.append(words(for: stage)) }
+    let stages = [view.runningController?.stage].compactMap(\.self)
+    row.facts = [words(for: view.register)] + stages.map(words)
+    row.terse = [row.role, group.words(for: view.register)] + stages.map { "\($0)" }
     return row
   }
 

@@ -23,7 +23,8 @@ extension ObjectPicture {
     let unused = view.objects.keys.filter { view.catalog.fates[$0]?.pointerCount ?? 0 == 0 }
     let service = row(
       for: group.service, role: "service", firstPosition: UInt64(log.first + 1),
-      cells: (log.first..<log.end).map { cell(at: $0, view) }, facts: ["next position \(log.end + 1)"])
+      cells: (log.first..<log.end).map { cell(at: $0, view) }, facts: ["next position \(log.end + 1)"],
+      terse: ["service", "next \(log.end + 1)"])
     let store = row(for: group.objectStore, role: "store", facts: [counted(view.objects.keys.count, "object")])
     let rows = newest.map { row(ofUsed: $0, view) } + unused.suffix(Self.mostRows).map { row(ofUnused: $0, view) }
     let orphans = unused.count { view.catalog.fates[$0] == nil && owner(of: $0) == nil }
@@ -69,7 +70,9 @@ extension ObjectPicture {
   }
 
   private func row(ofBroker machine: MachineID) -> LogPicture.Row {
-    row(for: machine, role: "broker", facts: broker(at: machine)?.facts(word: word) ?? [])
+    let facts = broker(at: machine)?.facts(word: word) ?? []
+    let terse = facts.map { $0.replacing("ts object ", with: "ts o") }
+    return row(for: machine, role: "broker", facts: facts, terse: ["broker"] + terse)
   }
 
   private func row(of key: ObjectKey, facts: [String]) -> LogPicture.Row {

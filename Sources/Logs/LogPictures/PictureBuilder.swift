@@ -20,11 +20,13 @@ public struct PictureBuilder<Group: MachineNaming, M: Machine> {
   /// One drawn row for a machine. `part` names the segment or object shown, if the machine has a row for each.
   func row(
     for machine: MachineID, part: String? = nil, role: String, firstPosition: UInt64 = 1,
-    cells: [LogPicture.Cell] = [], facts: [String] = []
+    cells: [LogPicture.Cell] = [], facts: [String] = [], terse: [String]? = nil
   ) -> LogPicture.Row {
     let slot = cluster[machine]
-    return LogPicture.Row(
+    var row = LogPicture.Row(
       group.name(of: machine) + (part.map { " \($0)" } ?? ""), role: role, isUp: slot.status == .up,
       isPaused: slot.isPaused, firstPosition: firstPosition, cells: cells, facts: facts, machine: machine)
+    row.terse = terse
+    return row
   }
 }

@@ -22,7 +22,22 @@ extension SequencedPicture {
     var facts = ["committed \(view.decidedEnd)", "positions handed out \(handedOut)"]
     if !open.isEmpty { facts.append("undecided at \(open.prefix(6).joined(separator: " "))") }
     if view.trimmed > 0 { facts.append("trimmed up to \(view.trimmed)") }
-    return LogPicture(rows: rows, facts: facts)
+    return LogPicture(rows: rows.map { withTerseWords($0, view) }, facts: facts, terse: facts.map(terse))
+  }
+
+  private func withTerseWords(_ row: LogPicture.Row, _ view: SequencedView) -> LogPicture.Row {
+    var row = row
+    let isLayout = row.machine == group.layoutStore
+    row.terse = isLayout ? ["layout", group.words(for: view.layout)] : ([row.role] + row.facts).map(terse)
+    return row
+  }
+
+  private func terse(_ fact: String) -> String {
+    [
+      ("positions handed", "handed"), ("undecided at", "open"), ("trimmed up to", "trimmed"), ("no member", "outside"),
+      ("epoch ", "e"), (", empty", ", tail 0"), (", up to", ", tail"), ("next position", "next"),
+      ("counter lost", "idle"), ("replaced", "over"), ("reconfigures", "seals"),
+    ].reduce(fact) { $0.replacing($1.0, with: $1.1) }
   }
 
   /// The number of log positions known to be assigned: the sequencer's counter, or a lower bound if a crash lost it.

@@ -15,10 +15,11 @@ extension VirtualLogPicture {
     for position in group.logServers.indices { rows += logServerRows(position) }
     rows += group.appServers.map(clientRow)
     let chain = view.chain.segments.map(words)
-    rows.append(row(for: group.metaStore, role: "MetaStore", facts: ["chain version \(view.chain.version)"] + chain))
+    let (version, terse) = ("chain version \(view.chain.version)", "chain \(group.words(for: view.chain))")
+    rows.append(row(for: group.metaStore, role: "MetaStore", facts: [version] + chain, terse: ["MetaStore", terse]))
     rows += group.replicas.map(replicaRow)
     if group.configuration.loglet == .backup { rows.append(backupRow()) }
-    return LogPicture(rows: rows, facts: ["committed \(committed)"] + chain)
+    return LogPicture(rows: rows, facts: ["committed \(committed)"] + chain, terse: ["committed \(committed)", terse])
   }
 
   private func logServerRows(_ position: Int) -> [LogPicture.Row] {
@@ -27,11 +28,14 @@ extension VirtualLogPicture {
     return view.known(position).copies.map { copy in
       let orders = logServer?.ordered.contains { $0.id == copy.id } == true
       var facts = (copy.isSealed ? ["sealed"] : []) + ["\(copy.tail) stored"]
-      if let known = logServer?.knownTail(of: copy.id), known > 0 { facts.append("\(known) known committed") }
+      let (role, known) = (orders ? "sequencer" : "LogServer", logServer?.knownTail(of: copy.id) ?? 0)
+      if known > 0 { facts.append("\(known) known committed") }
+      let terse =
+        [role, "tail \(copy.tail)"] + (known > 0 ? ["known \(known)"] : []) + (copy.isSealed ? ["sealed"] : [])
       return row(
-        for: machine, part: group.name(of: copy.id), role: orders ? "sequencer" : "LogServer",
+        for: machine, part: group.name(of: copy.id), role: role,
         firstPosition: copy.start + copy.id.offset(of: copy.trimmed) + 1, cells: cells(of: copy, at: position),
-        facts: facts)
+        facts: facts, terse: terse)
     }
   }
 
@@ -57,11 +61,14 @@ extension VirtualLogPicture {
 
   private func backupRow() -> LogPicture.Row {
     let moved = view.chain.segments.filter { $0.loglet.home == .backupStore }
-    let facts = moved.map { segment in
-      let held = view.backup(of: segment.loglet)?.entries.compactMap { $0.map { word($0.payload) } } ?? []
-      return "loglet \(segment.loglet.id.version) [\(held.joined(separator: " "))]"
+    var row = row(for: group.backupStore, role: "backup store", terse: ["backup store"])
+    for segment in moved {
+      let entries = view.backup(of: segment.loglet)?.entries.compactMap { $0.map { word($0.payload) } } ?? []
+      let (id, held) = (segment.loglet.id, entries.joined(separator: " "))
+      row.facts.append("loglet \(id.version) [\(held)]")
+      row.terse?.append("\(group.name(of: id)) \(segment.start)..\(segment.stop.map(String.init) ?? "") \(held)")
     }
-    return row(for: group.backupStore, role: "backup store", facts: facts)
+    return row
   }
 
   private func replicaRow(_ machine: MachineID) -> LogPicture.Row {
@@ -74,7 +81,7 @@ extension VirtualLogPicture {
       return "loglet \(segment.loglet.id.version) [\(entries)]" + (held.isSealed ? " sealed" : "")
     }
     let role = cluster[machine].status == .up ? host.role(of: replica) : "down"
-    return row(for: machine, role: role, facts: facts)
+    return row(for: machine, role: role, facts: facts, terse: [role] + facts.map { $0.replacing("loglet ", with: "L") })
   }
 
   private func clientRow(_ machine: MachineID) -> LogPicture.Row {
@@ -88,7 +95,9 @@ extension VirtualLogPicture {
     }
     if !client.reads.isEmpty { facts.append("reading") }
     if let step = client.change?.step { facts.append(words(for: step)) }
-    return row(for: machine, role: "client", facts: facts)
+    let chain = "chain v\(client.chain.version)\(client.isStale ? " stale" : "")"
+    let terse = facts.dropFirst().map { $0.replacing("adding loglet ", with: "installing v") }
+    return row(for: machine, role: "client", facts: facts, terse: ["client", chain] + terse)
   }
 
   /// Positions are counted from 1, like the columns of the picture.
@@ -104,7 +113,7 @@ extension VirtualLogPicture {
     switch step {
     case .sealing: "sealing"
     case .tails: "looking for the tail"
-    case .fetching, .repairing: "repairing"
+    case .fetching(let tail), .repairing(let tail, _, _): "repairing up to \(tail)"
     case .installing(let chain): "adding loglet \(chain.last.id.version)"
     }
   }

@@ -122,7 +122,7 @@ extension Practice {
     case .kind: return .text(kind(of: first))
     case .committed: return log(first).map { .count(Self.committed($0).count) } ?? .nothing
     case .copies: return log(first).map { .count(Self.copies($0)) } ?? .nothing
-    case .log: return log(first).map { .count(Self.lines(of: $0).count { $0.contains(second ?? "") }) } ?? .nothing
+    case .log: return log(first).map { .count($0.countLines(containing: second ?? "")) } ?? .nothing
     case .bench:
       return .flag(bench.map { $0.finding.brokenLaws.contains(first) || $0.finding.verdict.rawValue == first } ?? false)
     }
@@ -217,13 +217,5 @@ extension Practice {
       row.cells.lastIndex { !$0.isNoOp && $0.state != .hole }.map { row.firstPosition + UInt64($0) }
     }
     return ends.max().map { last in ends.count { $0 == last } } ?? 0
-  }
-
-  private static func lines(of picture: LogPicture) -> [String] {
-    picture.facts
-      + picture.rows.map { row in
-        let state = row.isUp ? row.isPaused ? "paused" : "" : "down"
-        return ([row.name, row.role, state] + row.facts).joined(separator: " ")
-      }
   }
 }

@@ -113,7 +113,7 @@ struct LessonCard {
       if !play.isLast { return [option("n", "next step", .goOn)] + leaving }
       return desk.next == nil ? leaving.reversed() : [option("n", "next lesson", .nextLesson)] + leaving
     }
-    var options = choices.indices.map { option(Unicode.Scalar(UInt8(ascii: "1") + UInt8($0)), "", .choose($0)) }
+    var options = answers
     if play.stage == .asked, choices.isEmpty {
       options.append(Option(key: .character("w"), name: "type the answer", effect: .prompt(Prompt(.answer))))
     }
@@ -123,6 +123,14 @@ struct LessonCard {
     if play.step.search != nil { options.append(option("s", "run the search", .search)) }
     if play.hints < play.step.hints.count { options.append(option("h", "hint", .hint)) }
     return options + [option("p", "solution", .solution)] + leaving
+  }
+
+  var answers: [Option] {
+    choices.indices.map {
+      Option(
+        key: .character(Unicode.Scalar(UInt8(ascii: "1") + UInt8($0))), name: "", effect: .command(.lesson(.choose($0)))
+      )
+    }
   }
 
   /// What Enter does in the panel; nil where it only returns the keys to the lab.
@@ -140,7 +148,7 @@ struct LessonCard {
     if !choices.isEmpty { hints.insert(KeyBar.Hint(key: "1-\(choices.count)", name: "answer"), at: 0) }
     if desk.hasKeys { return hints + [KeyBar.Hint(key: panelKey, name: "back to the lab")] }
     let first = hints.prefix(mainOption != nil || !choices.isEmpty ? 1 : 0).map { hint in
-      let isDirect = hint.key == Self.applyKey.name && keys.action(for: Self.applyKey) == nil
+      let isDirect = !choices.isEmpty || hint.key == Self.applyKey.name && keys.action(for: Self.applyKey) == nil
       return isDirect ? hint : KeyBar.Hint(key: "\(panelKey) \(hint.key)", name: hint.name)
     }
     let editor = desk.edit.isEmpty ? [] : [KeyBar.Hint(key: keys.keyName(of: .editSource), name: "edit it yourself")]

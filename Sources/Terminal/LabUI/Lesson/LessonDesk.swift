@@ -129,6 +129,7 @@ extension AppState {
     if turn == .reached { playback.isPlaying = false }
     guard turn == .step else { return }
     (layers, playback.isPlaying, isInspecting, isEnlarged, focus, bottom) = ([], false, false, false, .graph, .events)
+    select(replica: nil)
     if let view = play.step.view { show(view) }
   }
 

@@ -1,7 +1,7 @@
 import Lessons
 import Screen
 
-/// The keys of the lesson's panel. It has them only after the learner asks for that, never by itself.
+/// The keys of the lesson's panel. It has them only after the learner asks for that, except for the digits of answers.
 extension AppState {
   /// Handles a key that is meant for the lesson; nil for one that is meant for the lab.
   mutating func pressInLesson(_ key: Key) -> [Command]? {
@@ -12,6 +12,8 @@ extension AppState {
       return []
     }
     guard desk.hasKeys else {
+      // While a question is open, the digits of its answers do not open panes.
+      if let answer = card.answers.first(where: { $0.key == key }), layers.isEmpty { return carryOut(answer.effect) }
       let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
       return applies ? applyEdit() : nil
     }

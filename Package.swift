@@ -61,6 +61,7 @@ let layers: [[Module]] = [
     cold(
       "Logs/LogPictures",
       "\(protocols) ClusterModel IdealLog LogContract LogViews MachineContract Primitives Quorums Text"),
+    cold("Logs/LogStories", "\(protocols) LogContract MachineContract Primitives ProgressGraph Quorums Text"),
     cold("Engine/Results", "Diagnostics GraphNodes MachineContract Primitives ProgressGraph Properties"),
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules GraphFile Primitives ProgressGraph"),
   ],
@@ -73,20 +74,22 @@ let layers: [[Module]] = [
       """
       \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures LogViews MachineContract Primitives
       Quorums
-      """),
+      """)
+  ],
+  [
     hot(
       "Engine/LabWorld",
       """
-      ClusterModel GraphNodes IdealLog LogContract LogDescriptors LogPictures LogViews MachineContract Primitives
-      ProgressGraph
-      """),
+      ClusterModel GraphNodes IdealLog LogBench LogContract LogDescriptors LogPictures LogViews MachineContract
+      Primitives ProgressGraph
+      """)
   ],
   [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel DesignRules GraphFile GraphNodes Infrastructure LabWorld LogPictures MachineContract Primitives
-      ProgressGraph Properties Results Simulation
+      ClusterModel DesignRules GraphFile GraphNodes Infrastructure LabWorld LogBench LogContract LogPictures
+      MachineContract Primitives ProgressGraph Properties Results Simulation
       """)
   ],
   [
@@ -103,8 +106,8 @@ let layers: [[Module]] = [
       "Engine/Checking",
       """
       ClusterModel CouplingAnalysis DesignDiff DesignRules Documents Exploration GraphFile GraphNodes Infrastructure
-      LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching Simulation Spans
-      Text
+      LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching Simulation
+      Spans Text
       """),
     cold(
       "Engine/CouplingRuns",
@@ -123,8 +126,8 @@ let layers: [[Module]] = [
     cold(
       "Engine/Stepping",
       """
-      Checking ClusterModel Documents GraphFile GraphNodes Infrastructure LabEngine LabWorld LogPictures MachineContract
-      Primitives ProgressGraph Properties Remedies Results Simulation Text
+      Checking ClusterModel Documents GraphFile GraphNodes Infrastructure LabEngine LabWorld LogBench LogContract
+      LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Simulation Text
       """)
   ],
   [
@@ -132,7 +135,7 @@ let layers: [[Module]] = [
       "Formats/Reporting",
       """
       Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents GraphDrawing GraphNodes LabEngine LogBench
-      LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Stepping Text
+      LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Stepping Text
       """)
   ],
   [
@@ -159,7 +162,7 @@ let layers: [[Module]] = [
     cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures
+      Checking CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures LogStories
       MachineContract Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
       """)
   ],

@@ -57,6 +57,7 @@ public struct LogSpecification: Hashable, Sendable {
   /// Only what the file sets, in its order.
   public var settings: [Entry]
   public var weakened: [Entry]
+  public var alone: LogAlone?
 
   public init(protocol: LogProtocol, name: String? = nil, settings: [Entry] = [], weakened: [Entry] = []) {
     self.protocol = `protocol`
@@ -151,6 +152,7 @@ extension LogSpecification {
 
   /// The machines that run it.
   public var layout: LogLayout {
+    if let alone { return LogLayout(alone.machines.map { .init($0, 1) }, fronts: 0..<1) }
     let size = sizes.first?.value ?? 1
     switch `protocol` {
     case .ideal: return LogLayout([.init("log", 1)], fronts: 0..<1)

@@ -103,6 +103,7 @@ public final class Deployment: Sendable {
     var next = graph.nodes.count
     brokers = graph.channelIDs.map { channel in
       if graph[channel].kind == .table { return tableJobs[channel.index].map { MachineID(raw: $0.raw) } }
+      guard graph.logAlone == nil else { return nil }
       defer { next += 1 }
       return MachineID(next)
     }

@@ -1,5 +1,5 @@
 import IdealLog
-import LogContract
+public import LogContract
 public import MachineContract
 public import Primitives
 
@@ -49,6 +49,7 @@ extension LabMachine {
         into: &out, node: { $0.start(incarnation, into: &$1) }, broker: { $0.restart(incarnation, into: &$1) },
         replica: { .start(incarnation: incarnation) }, ideal: { .start(incarnation: incarnation) },
         database: { _, _ in })
+    case .invoke(.log(let operation)): dispatch(into: &out, replica: { .invoke(operation) })
     case .invoke(let operation):
       dispatch(into: &out, node: { $0.invoke(operation, into: &$1) }, broker: { $0.invoke(operation, into: &$1) })
     case .persisted(.replica(let write)): dispatch(into: &out, replica: { .persisted(write) })
@@ -124,7 +125,7 @@ extension LabMessage {
     @inline(__always) get { if case .node(let message) = self { message } else { misrouted() } }
   }
 
-  fileprivate var forReplica: Replica.Message {
+  public var forReplica: Replica.Message {
     switch self {
     case .replica(let message): .peer(message)
     case .node(.log(let message)): .client(message.map { Erased($0) })

@@ -1,3 +1,4 @@
+public import LogContract
 public import MachineContract
 public import Primitives
 
@@ -20,13 +21,15 @@ public enum NodeOperation: Equatable, Sendable {
   case owner(isAway: Bool)
   /// Tells a durable node that has just restarted that its code now differs at this step.
   case change(StepID)
+  /// What a client or an operator asks of a machine of a log that runs alone.
+  case log(Erased)
 
   /// The id of the top-level trigger that this operation starts; nil if the operation starts no work.
   public var root: UInt64? {
     switch self {
     case .trigger(let root): root
     case .tick(let firing): firing.root
-    case .poison, .storeTwice, .startLate, .signal, .owner, .change: nil
+    case .poison, .storeTwice, .startLate, .signal, .owner, .change, .log: nil
     }
   }
 }
@@ -47,6 +50,7 @@ extension NodeOperation: Fingerprintable {
     case .change(let step): fingerprinter.feed(7 | UInt64(step.raw) << 8)
     case .startLate(let node, _): fingerprinter.feed(6 | UInt64(node.raw) << 8)
     case .owner(let isAway): fingerprinter.feed(isAway ? 40 : 41 as UInt64)
+    case .log(let operation): fingerprinter.feed(operation)
     case .storeTwice(let nth):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(nth)

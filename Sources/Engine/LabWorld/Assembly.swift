@@ -1,6 +1,7 @@
 public import ClusterModel
 public import GraphNodes
 import IdealLog
+import LogBench
 public import LogContract
 import LogDescriptors
 import MachineContract
@@ -13,7 +14,8 @@ extension Cluster where M == LabMachine {
     var machines: [(machine: LabMachine, store: LabStore)] = deployment.graph.nodeIDs.map {
       (LabMachine(NodeMachine($0, in: deployment)), .node(NodeStore()))
     }
-    for channel in deployment.graph.channelIDs where deployment.graph[channel].kind != .table {
+    for channel in deployment.graph.channelIDs
+    where deployment.graph[channel].kind != .table && deployment.brokers[channel.index] != nil {
       machines.append((LabMachine(BrokerMachine(channel, in: deployment)), .broker))
     }
     for node in deployment.graph.nodeIDs {
@@ -31,6 +33,7 @@ extension Cluster where M == LabMachine {
 extension LabMachine {
   fileprivate static func group(of placement: Deployment.LogPlacement) -> [(machine: LabMachine, store: LabStore)] {
     let log = placement.specification
+    if let alone = log.alone { return BenchRun(alone).replicas().map { (.replica($0.machine), .replica($0.store)) } }
     guard let descriptor = log.protocol.descriptor else {
       return [(LabMachine(IdealMachine(latency: log.duration("latency") ?? .milliseconds(2))), .ideal(IdealStore()))]
     }
@@ -54,7 +57,9 @@ extension LabMachine {
 
 extension LogSpecification {
   /// The knobs that a file has set to something else than their sound value, as `persist_vote=false`.
-  public var weakenedKnobs: [String] { weakened.isEmpty ? [] : `protocol`.descriptor?.knobs(weakenedBy: self) ?? [] }
+  public var weakenedKnobs: [String] {
+    alone?.weakened ?? (weakened.isEmpty ? [] : `protocol`.descriptor?.knobs(weakenedBy: self) ?? [])
+  }
 }
 
 extension LogDescriptor {

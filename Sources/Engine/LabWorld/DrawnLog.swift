@@ -34,17 +34,5 @@ extension Cluster where M == LabMachine {
   }
 }
 
-extension Deployment.LogPlacement {
-  /// What is said to a machine of this log, or by one, in a few words.
-  public func words(for message: LabMessage) -> String {
-    func words<Log: LogDescriptor>(_: Log.Type, _ message: Erased) -> String {
-      Log(self).words(for: message[as: Log.M.Message.self])
-    }
-    if case .node(.log(let message)) = message { return caseName(of: message) }
-    guard case .replica(let message) = message, let descriptor = runs.descriptor else { return "message" }
-    return words(descriptor, message)
-  }
-}
-
 /// For a machine of another kind than its log asks for.
 private func mistaken() -> Never { preconditionFailure("a log is laid out on machines of its protocol") }

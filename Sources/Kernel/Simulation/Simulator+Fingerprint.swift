@@ -97,6 +97,7 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(6 as UInt64)
       feed(envelope: injector.entries[fault].held, into: &fingerprinter)
     case .sync(let disk): fingerprinter.feed(8 | UInt64(disk) << 8)
+    case .wake: fingerprinter.feed(9 as UInt64)
     }
   }
 

@@ -71,7 +71,7 @@ extension Simulator {
         return (content, .choose(machine, choice.token, option: option))
       }
     // The load and the disks keep their own time.
-    case .arrival, .sync: return []
+    case .arrival, .sync, .wake: return []
     case .act(let position):
       if case .invoke(let machine, _) = planned(position), cluster[machine].isPaused { return [] }
       return [(content, planned(position))]
@@ -110,6 +110,15 @@ extension Simulator {
 
   /// Does this next, whatever is due.
   public mutating func decide(_ operation: PlannedFault<M>.Operation) { decisions.append(.operation(operation)) }
+
+  /// True if a decision or a fault comes before whatever is due.
+  public var hasUrgentAction: Bool { !decisions.isEmpty || injector.isInjecting }
+
+  /// Lets background activity go on until then, although no work waits for it.
+  public mutating func stayAwake(until instant: SimInstant) { schedule(.wake, at: instant) }
+
+  /// Runs the timers of the machine's group as after a fault.
+  public mutating func disturb(_ machine: MachineID) { background.disturb(machine, at: now) }
 
   /// Takes back a fault of the plan: what it has not done yet it will not do.
   public mutating func withdraw(fault: Int) {

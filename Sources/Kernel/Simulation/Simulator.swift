@@ -57,10 +57,12 @@ public struct Simulator<M: Machine>: Sendable {
     case release(fault: Int)
     /// The periodic sync of one of `lazyDisks`.
     case sync(disk: Int)
+    /// Keeps the run from resting before then.
+    case wake
 
     var comesFromOutside: Bool {
       switch self {
-      case .act, .arrival, .inject: true
+      case .act, .arrival, .inject, .wake: true
       case .deliver, .fire, .completeWrite, .choose, .release, .sync: false
       }
     }
@@ -379,6 +381,7 @@ extension Simulator {
     case .sync(let disk):
       intervalEnded(of: disk)
       return nil
+    case .wake: return nil
     }
   }
 
@@ -493,7 +496,7 @@ extension Simulator {
     switch content {
     case .fire(let id): !cluster.isArmed(id)
     case .completeWrite, .choose: true
-    case .deliver, .act, .arrival, .inject, .release, .sync: false
+    case .deliver, .act, .arrival, .inject, .release, .sync, .wake: false
     }
   }
 

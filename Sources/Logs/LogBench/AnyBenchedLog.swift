@@ -82,6 +82,10 @@ extension BenchedLog {
   func orderer(among replicas: Cluster<Replica>) -> MachineID? { orderer(in: ClusterView(replicas)) }
   func hasGivenUpUnsyncedWrites(_ laws: Erased) -> Bool { laws[as: Laws.self].hasGivenUpUnsyncedWrites }
 
+  func stands(_ entry: UInt64, at index: UInt64, _ replicas: Cluster<Replica>, _ laws: Erased) -> Bool {
+    laws[as: Laws.self].stands(entry, at: index, in: ClusterView(replicas))
+  }
+
   func words(forMessage message: Replica.Message) -> String { words(for: message[as: M.Message.self]) }
   func words(forTimer timer: Replica.Timer) -> String { words(for: timer[as: M.Timer.self]) }
   func words(forWrite write: Erased) -> String { words(for: write[as: M.Write.self]) }

@@ -65,13 +65,7 @@ public struct Bench: Sendable {
   /// - Parameter words: what each step was called. Where a number means something else by now, its words decide.
   public func replay(_ choices: [Int], words: [String]) -> BenchReplay {
     var teller = prologue
-    let isWhole = zip(choices, words).allSatisfy { saved, words in
-      let meant = ([saved] + teller.choices.indices).first { choice in
-        var trial = teller
-        return trial.take(choice) && trial.steps.last?.words == words
-      }
-      return teller.take(meant ?? saved)
-    }
+    let isWhole = zip(choices, words).allSatisfy { teller.take(teller.choice($0, called: $1) ?? $0) }
     return BenchReplay(report: report(of: teller, isWhole: isWhole), isWhole: isWhole)
   }
 

@@ -31,7 +31,7 @@ final class BenchRules: Model {
   }
 
   /// The requests of reads count on where those of appends can never be.
-  private static func request(ofRead number: Int) -> UInt64 { UInt64(256 + number) }
+  static func request(ofRead number: Int) -> UInt64 { UInt64(256 + number) }
 
   func isAnswer(_ message: M.Message) -> Bool { log.isAnswer(erased: message) }
 
@@ -203,8 +203,11 @@ final class BenchRules: Model {
   /// Whether what a path has broken counts against the configuration as it is meant to be.
   func tolerates(_ path: BenchPath) -> Bool {
     let used = limits.used(leaving: path.environment.left)
-    if used[.unsyncedCrashes] > 0, log.hasGivenUpUnsyncedWrites(path.history.laws) { return false }
-    let tolerance = log.tolerance
-    return used[.unsyncedCrashes] <= tolerance.unsyncedCrashes ?? .max && used[.wipes] <= tolerance.wipes ?? .max
+    return tolerates(unsyncedCrashes: used[.unsyncedCrashes], wipes: used[.wipes], path.history)
+  }
+
+  func tolerates(unsyncedCrashes: Int, wipes: Int, _ history: History) -> Bool {
+    if unsyncedCrashes > 0, log.hasGivenUpUnsyncedWrites(history.laws) { return false }
+    return unsyncedCrashes <= log.tolerance.unsyncedCrashes ?? .max && wipes <= log.tolerance.wipes ?? .max
   }
 }

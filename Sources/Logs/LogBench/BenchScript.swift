@@ -35,12 +35,15 @@ public struct BenchScript: Equatable, Sendable {
   /// As messages and commands name it: a path.
   public var name: String
   public var lines: [Line]
+  /// The words of its first line, also if that is a comment.
+  public var heading: [String]
 
   /// Reads a script. Everything that is no verb is an action's words, so every text is one; whether there is such an
   /// action shows when it is played.
   public init(_ text: String, name: String) {
     self.name = name
     let texts = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    heading = texts[0].split { $0.isWhitespace || $0 == "\u{FEFF}" }.map(String.init)
     lines = texts.enumerated().compactMap { offset, line in
       let words = line.split(whereSeparator: \.isWhitespace)
       guard let first = words.first, !first.hasPrefix("#") else { return nil }

@@ -68,6 +68,14 @@ struct BenchTeller {
     return true
   }
 
+  /// The choice with these words, preferably the one with this number; nil if no step is called so now.
+  func choice(_ saved: Int, called words: String) -> Int? {
+    ([saved] + choices.indices).first { choice in
+      var trial = self
+      return trial.take(choice) && trial.steps.last?.words == words
+    }
+  }
+
   /// An action that may come next, as the step that it would be.
   func words(for action: Action<Replica>) -> String { shape(of: action, cluster, isLost: false).words }
 

@@ -10,8 +10,8 @@ extension BenchedLog {
     return Self(try configuration(of: order), clients: order.clients, spares: spares)
   }
 
-  static func inTime(for order: BenchOrder) throws(BenchRefusal) -> Self {
-    inTime(try configuration(of: order), clients: 2)
+  static func inTime(for order: BenchOrder, clients: Int = 2) throws(BenchRefusal) -> Self {
+    inTime(try configuration(of: order), clients: clients)
   }
 
   var warnings: [String] { configuration.warnings }

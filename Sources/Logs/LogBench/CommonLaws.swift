@@ -60,6 +60,8 @@ public struct CommonLaws: Equatable, Sendable {
     appends[request - 1] = Append(entry: entry, floor: highestAcknowledged, follows: unplaced)
   }
 
+  func wasAsked(_ request: Int) -> Bool { request <= appends.count && appends[request - 1] != nil }
+
   public mutating func readAsked(_ request: UInt64) {
     reads.append(Read(request: request, floor: highestAcknowledged))
   }

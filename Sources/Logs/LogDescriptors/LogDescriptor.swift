@@ -24,22 +24,13 @@ public protocol LogDescriptor: ReplicaGroup {
   ///   - word: returns a payload's label in a cell.
   func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
     -> LogPicture
-
-  /// A short label for a message between the log's machines.
-  func words(for message: M.Message) -> String
 }
 
 extension LogDescriptor {
-  func words(for message: M.Message) -> String { Self.kind(of: message) }
 
   static func isDeferred(_ write: M.Write) -> Bool { false }
 
   public static func isDeferred(erased write: Erased) -> Bool { isDeferred(write[as: M.Write.self]) }
-
-  /// A message's case name as separate words: `fetch reply` for `.fetchReply`.
-  static func kind(of message: M.Message) -> String { spaced(caseName(of: message)) }
-
-  static func kind(ofErased message: Erased) -> String { kind(of: message[as: M.Message.self]) }
 }
 
 extension LogProtocol {
@@ -64,8 +55,6 @@ extension VirtualLogConfiguration.LogletKind {
 }
 
 // MARK: - Shared by descriptors
-
-func spaced(_ name: String) -> String { name.map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined() }
 
 func numbered(_ payloads: [Erased], from first: UInt64 = 0) -> [StoredCopy] {
   payloads.enumerated().map { (first + UInt64($0), $1) }

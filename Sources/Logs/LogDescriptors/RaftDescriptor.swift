@@ -42,16 +42,6 @@ struct RaftDescriptor: LogDescriptor {
       .picture(committed: committed.last, membership: nil, agreement: committed.agreement(with:))
   }
 
-  func words(for message: M.Message) -> String {
-    switch message {
-    case .requestVote(let request): "\(request.isPreVote ? "pre-vote" : "vote")? t\(request.term)"
-    case .voteReply(_, let granted, _): granted ? "vote yes" : "vote no"
-    case .appendEntries(let append): append.entries.isEmpty ? "heartbeat" : "append \(append.previousIndex + 1)"
-    case .appendReply(let reply): if case .matches(let last) = reply.outcome { "ack \(last)" } else { "reject" }
-    case .installSnapshot, .fetch, .client: Self.kind(of: message)
-    }
-  }
-
   static func status(of machine: M, on disk: M.Store) -> String? { machine.words(disk) }
 }
 

@@ -38,12 +38,6 @@ struct SequencedLogDescriptor: LogDescriptor {
     SequencedPicture(group, of: cluster, word: word).picture()
   }
 
-  func words(for message: M.Message) -> String {
-    if case .request(_, _, let request) = message { return caseName(of: request) }
-    if case .answer(_, let answer) = message { return spaced(caseName(of: answer)) }
-    return Self.kind(of: message)
-  }
-
   static func status(of machine: M, on disk: M.Store) -> String? {
     switch machine {
     case .storage(let server): server.disk.words

@@ -62,12 +62,6 @@ struct VirtualLogDescriptor: LogDescriptor {
     return VirtualLogPicture(group, of: cluster, word: word).picture(committed: max(committed.last, shared ?? 0))
   }
 
-  func words(for message: M.Message) -> String {
-    guard case .replica(let inner) = message, let host = group.configuration.loglet.host as? any LogDescriptor.Type
-    else { return Self.kind(of: message) }
-    return host.kind(ofErased: inner)
-  }
-
   static func status(of machine: M, on disk: M.Store) -> String? { machine.words(disk) }
 }
 

@@ -33,15 +33,31 @@ public struct LogEvent: Equatable, Sendable {
   public let isUnsafe: Bool
 
   public init(_ kind: Kind, at machine: MachineID, _ sentence: String, isUnsafe: Bool = false) {
-    (self.kind, self.machine, self.sentence, self.isUnsafe) = (kind, machine, sentence, isUnsafe)
+    (self.kind, self.machine, self.isUnsafe) = (kind, machine, isUnsafe)
+    let first = sentence.prefix { $0 != " " }
+    // A name such as `w1` keeps its case.
+    let opening =
+      Self.articled[first]
+      ?? (first.contains(where: \.isNumber) ? "\(first)" : first.prefix(1).uppercased() + first.dropFirst())
+    self.sentence = opening + sentence.dropFirst(first.count)
+  }
+
+  /// Machines that are named after their role.
+  private static let articled: [Substring: String] = [
+    "controller": "The controller", "store": "The metadata store", "meta": "The MetaStore",
+    "pageserver": "The pageserver",
+  ]
+
+  public func names(_ entry: String) -> Bool {
+    ["[\(entry)]", "[\(entry),", ", \(entry)]", ", \(entry),"].contains { sentence.contains($0) }
   }
 }
 
 /// What a machine is for. The lab groups machines by it, in this order.
 public enum LogPart: CaseIterable, Sendable {
-  case orders, ordersAndStores, stores, keepsMetadata
   /// It neither orders nor stores: a client that writes the copies itself, a reader, a repair job.
   case uses
+  case orders, ordersAndStores, stores, keepsMetadata
 }
 
 /// A machine at one moment, for a box that is about 16 columns wide.

@@ -57,7 +57,7 @@ struct ReplicaStep<M: Machine> {
   }
 
   func event(_ kind: LogEvent.Kind, _ sentence: String, isUnsafe: Bool = false) -> LogEvent {
-    LogEvent(kind, at: id, sentence.prefix(1).uppercased() + sentence.dropFirst(), isUnsafe: isUnsafe)
+    LogEvent(kind, at: id, sentence, isUnsafe: isUnsafe)
   }
 }
 

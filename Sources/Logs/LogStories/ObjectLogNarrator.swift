@@ -35,7 +35,7 @@ struct ObjectLogNarrator: LogNarrator {
     case .service(let service):
       let log = service.catalog.log
       let details = [counted(log.pointers.count, "pointer")] + (log.first > 0 ? ["\(log.first) trimmed"] : [])
-      return ReplicaState("metadata", details, isOrderer: true)
+      return ReplicaState("metadata service", details, isOrderer: true)
     }
   }
 

@@ -23,6 +23,9 @@ public enum Pane: Int, CaseIterable, Sendable {
 
   var title: String { "\(self)".capitalizedFirst }
 
+  /// A log alone has no work to show in the others.
+  static let ofLogAlone: [Pane] = [.graph, .time, .log, .events, .properties, .runs]
+
   /// Shares the strip at the bottom with others.
   var isInStrip: Bool {
     switch self {
@@ -76,6 +79,8 @@ public struct AppState: Sendable {
   public internal(set) var selectedEdge: DrawnEdge?
   /// One of the messages on their way at the selection, by its code.
   public internal(set) var selectedMessage: String?
+  /// In the Replicas view; nil follows the machine that orders.
+  var selectedReplica: MachineID?
   public internal(set) var view = LabView.run
   public var look = GraphLook()
   public var playback = Playback()
@@ -125,12 +130,12 @@ public struct AppState: Sendable {
   let machineNames: MachineNames
   let edges: [Edge]
 
-  /// - Parameter graph: has at least one node.
+  /// - Parameter graph: has at least one node, or is a log alone.
   public init(
     graph: Graph, file: String, seed: UInt64, history: LabHistory, moment: LabMoment, glyphs: GlyphSet,
     keys: KeyMap = KeyMap(), width: Int, height: Int
   ) {
-    precondition(!graph.nodes.isEmpty, "a graph has at least one node")
+    precondition(!graph.nodes.isEmpty || graph.logAlone != nil, "a design has at least one node")
     self.graph = graph
     self.file = file
     self.seed = seed
@@ -140,7 +145,8 @@ public struct AppState: Sendable {
     self.keys = keys
     self.width = width
     self.height = height
-    selection = .node(graph.workflow.start ?? NodeID(0))
+    selection = graph.logAlone == nil ? .node(graph.workflow.start ?? NodeID(0)) : .channel(ChannelID(0))
+    if graph.logAlone != nil { view = .replicas }
     (machineNames, edges) = (MachineNames(graph), graph.edges())
     let diagram = Diagram(mapOf: graph)
     look.extent.groups = Self.initialGroups(of: graph, diagram)

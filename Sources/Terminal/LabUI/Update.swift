@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import LabGraph
 import Lessons
+import ProgressGraph
 import Reporting
 import Screen
 import Stepping
@@ -120,6 +121,7 @@ extension AppState {
       isEnlarged = false
       find = ""
       selectedEdge = nil
+      if view == .replicas { selectedMessage = nil }
       return []
     }
     defer { lesson?.open(focus, view) }
@@ -162,12 +164,15 @@ extension AppState {
     case .viewForward: return show(views.forward(from: currentView))
     case .lastBranch: return views.lastBranch.map { [.switchBranch($0)] } ?? []
     case .nextMessage: selectNextMessage()
+    case .inputMenu where graph.logAlone != nil: open(.menu(requestMenu()))
     case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink: return Self.requests[action].map { [$0] } ?? []
     case .bookmarks, .compare, .faultMenu, .scenarioMenu, .branchMenu, .palette, .help, .settings, .copy,
       .export:
+      if action == .faultMenu { pinReplica() }
       if let menu = Self.menus[action] { open(.menu(menu(self))) }
     case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
+    case .explain where graph.logAlone != nil: open(.menu(logExplanationMenu()))
     case .explain: return riddle.map { [.explain($0)] } ?? []
     case .editSource: return [.edit(selection)]
     case .reload: return [.reload]
@@ -241,6 +246,7 @@ extension AppState {
   }
 
   mutating func focus(on pane: Pane) {
+    guard graph.logAlone == nil || Pane.ofLogAlone.contains(pane) else { return }
     focus = pane
     if pane.isInStrip { (bottom, isInspecting, why) = (pane, false, nil) }
     if pane == .inspector { isInspecting = true }
@@ -274,7 +280,7 @@ extension AppState {
   }
 
   private mutating func cycleFocus(by direction: Int) {
-    let panes = Pane.allCases
+    let panes = graph.logAlone == nil ? Pane.allCases : Pane.ofLogAlone
     let position = panes.firstIndex(of: focus) ?? 0
     focus(on: panes[(position + direction + panes.count) % panes.count])
   }

@@ -124,7 +124,9 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
   switch pane {
   case .graph:
     if state.split != nil { line.append(dash + state.graph.name, Style(.title, bold: true)) }
-    if state.view != .run { line.append(dash + state.view.title, Style(.accent, bold: true)) }
+    if state.view != .run, state.graph.logAlone == nil {
+      line.append(dash + state.view.title, Style(.accent, bold: true))
+    }
     guard state.view.showsMap else { return StyledLine(pieces: line.pieces + [.init(" ", .plain)]) }
     if state.showsDrawing, let drawing = state.drawing {
       line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords(in: layout)) ", Style(.muted))
@@ -163,7 +165,8 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
   } else if let broken = state.moment.properties.first(where: { $0.verdict == .violated }) {
     let place = broken.step.map { " at step \($0)" } ?? ""
     let key = state.keys.keyName(of: .explain)
-    line.append("expectation '\(broken.name)' violated\(place): \(key) explains it", Style(.bad, bold: true))
+    let noun = state.graph.logAlone == nil ? "expectation" : "invariant"
+    line.append("\(noun) '\(broken.name)' violated\(place): \(key) explains it", Style(.bad, bold: true))
   } else if let fault = state.moment.activeFaults.first {
     line.append(state.machineNames(fault.text), Style(.warning))
   } else if !state.history.weakened.isEmpty {

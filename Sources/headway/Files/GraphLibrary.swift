@@ -1,4 +1,5 @@
 import LabUI
+import LogBench
 import SystemPackage
 
 /// The designs that come with the program (`docs/install.md#examples-and-lessons`).
@@ -49,6 +50,10 @@ struct GalleryShelves {
   init(library: String?, lessons: [String] = []) {
     for path in lessons {
       entries.append(GalleryEntry(.lessons, path: path, folder: "", name: GraphPaths.name(of: path)))
+    }
+    for kind in BenchKind.allCases {
+      entries.append(GalleryEntry(.logs, path: LogOpening.path(of: kind), folder: "", name: kind.rawValue))
+      entries[entries.count - 1].content = .log(kind.title)
     }
     let libraryRoot = library.flatMap { GraphPaths.real($0) }
     // Beside the library of a source tree lie only designs for tests and benchmarks.

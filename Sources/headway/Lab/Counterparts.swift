@@ -1,6 +1,7 @@
 import ArgumentParser
 import LabEngine
 import LabUI
+import LogBench
 import ProgressGraph
 import Results
 import Stepping
@@ -9,6 +10,9 @@ import Stepping
 enum Counterparts {
   /// Other designs in or below the folder of `path`, ranked by shared node names, since faults refer to nodes by name.
   static func near(_ path: String?, like graph: Graph, pace: () -> Pace) -> [(path: String, summary: String)] {
+    guard graph.logAlone == nil else {
+      return BenchKind.allCases.map { ($0.rawValue, $0.title) }
+    }
     let folder = GraphPaths.folder(of: path ?? "")
     let own = path.flatMap(GraphPaths.real)
     let names = Set(graph.nodes.map(\.name))
@@ -28,10 +32,16 @@ enum Counterparts {
     }
   }
 
-  static func open(_ path: String, following session: LabSession, _ options: RunOptions) throws(CommandFailure)
+  /// Beside a log alone, `path` names a protocol. Both lose their leader, unless the session has a fault already.
+  static func open(_ path: String, following session: inout LabSession, _ options: RunOptions) throws(CommandFailure)
     -> Counterpart
   {
-    let loaded = try load(path)
+    var log: LogOpening?
+    if session.graph.logAlone != nil {
+      log = try LogOpening(LogOpening.path(of: try LogRequest.kind(named: path)), nil)
+      if session.isUndisturbed, let plan = session.planLosingLeader { session.start(plan) }
+    }
+    let loaded = if let log { log.loaded } else { try load(path) }
     guard let graph = loaded.graph else {
       let mistake = loaded.diagnostics.first { $0.severity == .error }
       throw .cannot(

@@ -3,6 +3,7 @@ import Curses
 import Glibc
 import LabEngine
 import LabUI
+import LogBench
 import Primitives
 import ProgressGraph
 import Remedies
@@ -21,6 +22,8 @@ struct LabCommand: ParsableCommand {
         headway lab checkout.yaml --fault '{crash: pay, after: work}' --step 40 --focus pay
         headway lab checkout.yaml --load '50/s for 1m' --with shop.max_wait=500ms
         headway lab --run runs/checkout-DUP.json
+        headway lab --protocol raft   one replicated log, without a design
+        headway lab docs/stories/raft-figure-8.steps
         headway lab --resume
 
       The session is saved as you work: a design reopens as you left it, with every branch. If the design has changed \
@@ -30,11 +33,14 @@ struct LabCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: ArgumentHelp("A graph file, or a saved run or session (*.json).", valueName: "graph|run"), completion: .file()
+    help: ArgumentHelp(
+      "A graph file, a saved run or session (*.json), or the story of a log (*.steps).", valueName: "graph|run"),
+    completion: .file()
   )
   var path: String?
 
   @OptionGroup(title: "What to run") var start: LabOptions.Run
+  @OptionGroup(title: "A log alone") var log: LabOptions.Log
   @OptionGroup(title: "What to show first") var view: LabOptions.View
   @OptionGroup(title: "Sessions") var sessions: LabOptions.Session
   @OptionGroup(title: "Appearance") var look: LabOptions.Appearance
@@ -45,16 +51,20 @@ struct LabCommand: ParsableCommand {
       throw CommandFailure(message: "`--with` needs a graph file, not a saved run or session", status: 64)
     }
     guard Console.isInteractive else {
-      let told = path.map { sessions.savedRun == nil ? "run \($0)" : "replay \($0)" } ?? "run GRAPH"
+      let told =
+        log.protocol.map { "log \($0)" } ?? path.map { path in
+          path.hasSuffix(".steps")
+            ? "log PROTOCOL --script \(path)" : sessions.savedRun == nil ? "run \(path)" : "replay \(path)"
+        } ?? "run GRAPH"
       throw CommandFailure.cannot(
         "the lab needs a terminal that can draw; `headway \(told)` prints the same as a trace")
     }
     guard let path else { return try browse() }
     let settings = try settings()
-    let opening = try opening(path, announces: true)
+    var opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
-    let counterpart = try view.beside.map { [session = opening.lab.session, options = opening.request.options] in
-      try Counterparts.open($0, following: session, options)
+    let counterpart = try view.beside.map {
+      try Counterparts.open($0, following: &opening.lab.session, opening.request.options)
     }
     // The engine is quick, but a person may have lost patience with a large graph.
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
@@ -140,7 +150,7 @@ struct LabCommand: ParsableCommand {
 
   private func loop(_ opening: Opening, _ path: String, _ screen: LabScreen) -> LabLoop {
     let loaded = opening.request.loaded
-    let isFile = sessions.savedRun == nil && !SavedRuns.isSaved(path) && !isAltered
+    let isFile = sessions.savedRun == nil && !SavedRuns.isSaved(path) && !isAltered && loaded.graph?.logAlone == nil
     let design = LabDesign(loaded: loaded, options: opening.request.options, path: isFile ? path : nil)
     let loop = LabLoop(
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
@@ -167,6 +177,15 @@ struct LabCommand: ParsableCommand {
 
   /// Nil for the gallery.
   private func chosenPath() throws(CommandFailure) -> String? {
+    if let name = log.protocol {
+      guard path == nil, sessions.savedRun == nil, !sessions.resume else {
+        throw CommandFailure(message: "`--protocol` opens a log alone, and takes no file or session", status: 64)
+      }
+      return LogOpening.path(of: try LogRequest.kind(named: name))
+    }
+    guard log.rules.set.isEmpty && log.rules.weaken.isEmpty || path?.hasSuffix(".steps") == true else {
+      throw CommandFailure(message: "`--set` and `--weaken` need `--protocol` or a story", status: 64)
+    }
     // A saved run has its design with it; the graph beside it is how `check` names the file to open.
     if let path = sessions.savedRun ?? path.map(GraphPaths.design) { return path }
     if sessions.resume {
@@ -180,6 +199,13 @@ struct LabCommand: ParsableCommand {
   }
 
   private func request(_ path: String) throws(CommandFailure) -> RunRequest {
+    if let opening = try LogOpening(path, log.rules) {
+      guard !describesRun, !isAltered else {
+        throw CommandFailure(
+          message: "a log alone has no scenario or load; inject its faults with `f` in the lab", status: 64)
+      }
+      return try RunRequest(opening, start.engine.run, colour: look.color)
+    }
     guard sessions.savedRun != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
         graph: path, scenario: start.scenario, load: start.load, sharing: start.sharing, faults: start.fault,
@@ -209,7 +235,8 @@ struct LabCommand: ParsableCommand {
     }
     let namesRun = describesRun || view.step ?? 0 > 0 || SavedRuns.isSaved(path)
     let wish = LabOpening.Wish(
-      isFresh: sessions.fresh, takesOver: takesOver, namesRun: namesRun, step: view.step, isAltered: isAltered)
+      isFresh: sessions.fresh, takesOver: takesOver, namesRun: namesRun, step: view.step,
+      isAltered: isAltered || request.loaded.graph?.logAlone != nil)
     return try LabOpening.open(request, of: path, wish)
   }
 

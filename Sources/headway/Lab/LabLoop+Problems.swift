@@ -19,7 +19,7 @@ extension LabLoop {
 
   /// In a lesson, the list would give the answers away.
   func startFirstCheck() {
-    guard room == nil, session.graph.nodes.count <= Self.mostNodesCheckedOnOpening else { return }
+    guard room == nil, (1...Self.mostNodesCheckedOnOpening).contains(session.graph.nodes.count) else { return }
     startCheck(faults: 1, isRequested: false)
   }
 

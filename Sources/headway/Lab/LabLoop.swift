@@ -319,7 +319,9 @@ final class LabLoop {
   private func openBeside(_ path: String) {
     begin("running \(path)") { [session, design] _ in
       do throws(CommandFailure) {
-        return .event(.beside(try Counterparts.open(path, following: session, design.options)))
+        var copy = session
+        let other = try Counterparts.open(path, following: &copy, design.options)
+        return copy.point.branch == session.point.branch ? .event(.beside(other)) : .session(copy, then: .beside(other))
       } catch {
         return .event(.rejected(error.message ?? "'\(path)' cannot be executed", place: nil))
       }

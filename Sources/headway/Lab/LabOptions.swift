@@ -40,6 +40,13 @@ enum LabOptions {
     @OptionGroup var engine: EngineOptions
   }
 
+  struct Log: ParsableArguments {
+    @Option(help: ArgumentHelp("Open this protocol without a design; `headway log` lists them.", valueName: "name"))
+    var `protocol`: String?
+
+    @OptionGroup var rules: LogOptions
+  }
+
   struct View: ParsableArguments {
     @Option(
       parsing: .unconditional, help: ArgumentHelp("Begin at this step. (default: 0)", valueName: "n"),

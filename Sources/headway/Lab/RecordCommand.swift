@@ -28,7 +28,9 @@ struct RecordCommand: ParsableCommand {
     case svg, text
   }
 
-  @Argument(help: ArgumentHelp("A graph file, or a saved run (*.json).", valueName: "run|graph"), completion: .file())
+  @Argument(
+    help: ArgumentHelp("A graph file, a saved run (*.json), or a story (*.steps).", valueName: "run|graph"),
+    completion: .file())
   var path: String
 
   @Option(help: ArgumentHelp("Run this scenario of the graph.", valueName: "name"))
@@ -81,11 +83,12 @@ struct RecordCommand: ParsableCommand {
     let delivery = try Delivery(to: output, colour: .never, sparing: &files)
     let request = try request()
     var session = try request.session(of: path)
+    let other = try beside.map { try Counterparts.open($0, following: &session, request.options) }
     guard step <= session.history.tip else {
       throw CommandFailure(message: "the run ends at step \(session.history.tip)", status: 64)
     }
     session.go(to: step)
-    let state = try state(of: session, request)
+    let state = try state(of: session, beside: other, request)
     guard let still else {
       let pace = { () -> Pace in Interruption.signal == nil ? .goOn : .stop }
       let bytes =
@@ -104,13 +107,15 @@ struct RecordCommand: ParsableCommand {
   private var isPage: Bool { [".html", ".htm"].contains { output?.lowercased().hasSuffix($0) ?? false } }
 
   private func request() throws(CommandFailure) -> RunRequest {
-    guard SavedRuns.isSaved(path) else {
+    let log = try LogOpening(path, nil)
+    guard log != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
         graph: path, scenario: scenario, sharing: sharing, faults: fault, choices: .none, engine.run, colour: .auto)
     }
     guard scenario == nil, fault.isEmpty, sharing.isEmpty else {
       throw CommandFailure(message: "a saved run already fixes its scenario and faults", status: 64)
     }
+    if let log { return try RunRequest(log, engine.run, colour: .auto) }
     return try RunRequest(saved: path, colour: .auto)
   }
 
@@ -126,7 +131,9 @@ struct RecordCommand: ParsableCommand {
   }
 
   /// Builds the UI state to record. It ignores user settings, so that the same command always writes the same bytes.
-  private func state(of session: LabSession, _ request: RunRequest) throws(CommandFailure) -> AppState {
+  private func state(of session: LabSession, beside other: Counterpart?, _ request: RunRequest) throws(CommandFailure)
+    -> AppState
+  {
     let sides = size.lowercased().split(separator: "x").map { Int($0) ?? 0 }
     guard sides.count == 2, (40...400).contains(sides[0]), (10...200).contains(sides[1]) else {
       throw CommandFailure(message: "`--size` takes columns and rows, from 40x10 to 400x200", status: 64)
@@ -148,7 +155,7 @@ struct RecordCommand: ParsableCommand {
       _ = update(&state, .listed(report))
     }
     if let (explanation, step) = explanation(of: session, request.loaded) { state.dock(explanation, from: step) }
-    if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
+    if let other { _ = update(&state, .beside(other)) }
     while let graph = state.unmeasuredGraph {
       let study = CouplingStudy(measuring: graph, request.options) { _, _ in Interruption.signal == nil ? .goOn : .stop
       }

@@ -170,7 +170,7 @@ struct LogCommand: ParsableCommand {
 
   // MARK: The order
 
-  private func order(_ kind: BenchKind) throws(CommandFailure) -> BenchOrder {
+  func order(_ kind: BenchKind) throws(CommandFailure) -> BenchOrder {
     var order = BenchOrder(kind)
     order.mode = try mode
     order.settings = try LogRequest.choices(log.set, of: "--set")

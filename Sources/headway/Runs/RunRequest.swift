@@ -19,6 +19,7 @@ struct RunRequest {
   var isSavedRun: Bool { saved != nil }
   /// Whether the whole run will do where a saved one was shortened to what matters of it.
   var acceptsWhole = false
+  private var notice: String?
 
   /// A graph file with a scenario of its own and faults of the command line.
   init(
@@ -46,6 +47,12 @@ struct RunRequest {
     let loaded = Lab.load(savedIn: run)
     try self.init(loaded, Lab.plan(of: run, in: loaded), RunOptions(seed: run.seed, logs: run.logs), colour)
     saved = run
+  }
+
+  init(_ log: LogOpening, _ options: RunOptions, colour: ColourChoice) throws(CommandFailure) {
+    let request = Lab.plan(log.loaded, scenario: nil, faults: [], as: "faults")
+    try self.init(log.loaded, request, RunOptions(seed: options.seed), colour)
+    notice = log.notice
   }
 
   /// The design of a saved session, from itself alone.
@@ -122,7 +129,7 @@ struct RunRequest {
   func difference(in session: LabSession) -> String? {
     let branch = session.history.branches[session.point.branch]
     let end = LabPoint(branch: session.point.branch, step: branch.tip)
-    guard let saved else { return nil }
+    guard let saved else { return notice }
     if let obstacle = session.obstacles.first { return obstacle }
     guard session.moment(at: end).stateHash != saved.hashes.final else { return nil }
     guard isOutdated(saved) else { return "the saved run was shrunk; this is the full run" }

@@ -172,7 +172,7 @@ extension BrokerMachine: Fingerprintable {
       absent.append(subscriber)
       out.armDurably(.firstStart(subscriber), after: .exactly(delay))
     case .trigger(let root): storeFromOutside(root: root, into: &out)
-    case .tick, .poison, .signal, .change, .owner: preconditionFailure("an operation of nodes at a broker")
+    case .tick, .poison, .signal, .change, .owner, .log: preconditionFailure("another machine's operation at a broker")
     }
   }
 

@@ -173,7 +173,7 @@ extension NodeMachine: Fingerprintable {
     case .tick(let firing) where firing.isDurable:
       MissedOperation(write: .node(.tickDue(firing)), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
-    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change: nil
+    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .log: nil
     }
   }
 
@@ -333,6 +333,7 @@ extension NodeMachine {
       database.poisons.append(Poison(step: step, nth: nth))
       out.commit(.poisons(database.poisons))
     case .storeTwice, .startLate: preconditionFailure("\(node.name) is no broker")
+    case .log: misrouted()
     case .signal(let signal): accept(signal, from: .outside, into: &out)
     case .change(let step): commit(.changedSteps(database.changedSteps + [step]), into: &out)
     case .owner(let isAway): noteOwner(isAway: isAway, into: &out)

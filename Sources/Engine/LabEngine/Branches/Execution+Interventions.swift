@@ -1,6 +1,9 @@
 import ClusterModel
 package import GraphNodes
-import Primitives
+import LabWorld
+package import LogBench
+import LogContract
+package import Primitives
 import ProgressGraph
 package import Simulation
 
@@ -13,6 +16,15 @@ extension Execution {
   /// - Returns: false, with nothing changed, where there is nothing to do: what was to be healed works, the message has
   ///   arrived.
   mutating func carryOut(_ intervention: Intervention) -> Bool {
+    guard arrange(intervention) else { return false }
+    if benchDriver != nil {
+      benchDriver?.wrappedValue.scripted = nil
+      watchRecovery(around: MachineID(0))
+    }
+    return true
+  }
+
+  private mutating func arrange(_ intervention: Intervention) -> Bool {
     switch intervention {
     case .fault(let fault):
       guard let planned = FaultPlanner(deployment: deployment).plan(fault) else { return false }
@@ -31,11 +43,12 @@ extension Execution {
       for position in pending { withdraw(fault: position) }
       return heal(.everything) || !pending.isEmpty
     case .input(let code, _):
-      guard let action = ActionCode.action(code, in: simulator.cluster), simulator.cluster.allows(action) else {
-        return false
-      }
+      let actions = actions(ofInput: code).filter(simulator.cluster.allows)
+      guard !actions.isEmpty else { return false }
       countInput()
-      decide { $0.decide(.act(action)) }
+      decide { for action in actions { $0.decide(.act(action)) } }
+      if case .fire(let machine, .replica) = actions[0] { watchRecovery(around: machine) }
+      if case .sever(let machine, _) = actions[0] { watchRecovery(around: machine) }
       return true
     case .next(let code, _):
       let cluster = simulator.cluster
@@ -44,6 +57,30 @@ extension Execution {
       }
       decide { $0.bringForward(next) }
       return true
+    }
+  }
+
+  // MARK: Inputs
+
+  /// Besides an `ActionCode`, `isolate 3` cuts a machine off from the others of its log, and `ask 3 append c` is a
+  /// request to a log that runs alone.
+  private func actions(ofInput code: String) -> [Action<LabMachine>] {
+    if let request = bench?.requests.first(where: { $0.code == code }) {
+      return [.invoke(request.machine, .log(request.operation))]
+    }
+    guard let machine = deployment.allMachines.first(where: { Intervention.code(isolating: $0) == code }) else {
+      return ActionCode.action(code, in: simulator.cluster).map { [$0] } ?? []
+    }
+    let others = deployment.placement(at: machine)?.replicas.filter { $0 != machine } ?? []
+    return others.flatMap { [.sever(from: machine, to: $0), .sever(from: $0, to: machine)] }
+  }
+
+  /// Runs the timers of a machine's log for as long as it may need to recover, even if no work waits for it.
+  private mutating func watchRecovery(around machine: MachineID) {
+    guard let log = deployment.placement(at: machine) else { return }
+    decide { simulator in
+      simulator.disturb(machine)
+      simulator.stayAwake(until: simulator.now + LabMachine.settlingTime(of: log.specification))
     }
   }
 
@@ -62,12 +99,13 @@ extension Execution {
       decide { $0.decide(.postpone(id, by: lead)) }
     }
     note(Fault(kind: .message(fault, .link(from: from, to: to)), point: .at(simulator.now), text: ""))
+    watchRecovery(around: max(envelope.from, envelope.to))
     return true
   }
 
-  /// Nil for a machine of a log.
   private func end(_ machine: MachineID) -> FaultTarget? {
     if let node = deployment.node(at: machine) { return .node(node) }
+    if let replica = deployment.target(ofReplica: machine) { return replica }
     return deployment.brokers.firstIndex(of: machine).map { .channel(ChannelID($0)) }
   }
 
@@ -207,4 +245,13 @@ extension Cluster<LabMachine> {
     var scratch = Scratch()
     return copy.apply(action, into: &scratch)
   }
+}
+
+extension Intervention {
+  package static func code(isolating machine: MachineID) -> String { "isolate \(machine.raw)" }
+}
+
+extension BenchRun.Request {
+  /// A stored intervention has a colon before its text, so none may be in its code.
+  package var code: String { "ask \(machine.raw) \(words.replacing(":", with: ""))" }
 }

@@ -1,4 +1,6 @@
+package import ClusterModel
 package import GraphNodes
+package import LogBench
 package import Primitives
 package import ProgressGraph
 package import Properties
@@ -16,6 +18,8 @@ package struct LabTrack: Sendable {
   package private(set) var traffic: TrafficWriter
   package private(set) var troubles = TroubleTally()
   private(set) var crashed = CrashedMachines()
+  /// Nil at the start.
+  package private(set) var lastAction: Action<LabMachine>?
 
   init(_ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions) {
     let execution = Execution(
@@ -34,6 +38,7 @@ package struct LabTrack: Sendable {
   /// - Parameter owners: names the attempts of the action's events.
   package mutating func advance(owners: (Execution) -> [TraceEvent.Owner?] = { _ in [] }) -> Bool {
     guard let action = execution.advance() else { return false }
+    lastAction = action
     let simulator = execution.simulator
     trace.record(
       action, simulator.events, simulator.interferences, owners: owners(execution), step: simulator.steps,
@@ -97,6 +102,8 @@ package struct LabBranch: Sendable {
   private let codes: [String]
   /// `clean`, or its anomalies, as in `DUP charge`.
   package let outcome: String
+  /// Of a log alone.
+  package let violation: BenchRun.Violation?
   /// By step, the first one at step 0. A snapshot at the step of a fork stands behind the intervention.
   private let snapshots: [LabTrack]
   /// The steps at which this branch, and the branches it came from, left the one before; in order.
@@ -172,8 +179,9 @@ package struct LabBranch: Sendable {
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil
-    codes = judgement.outcome.map(\.rawValue)
-    outcome = judgement.words(in: start.execution.deployment.graph)
+    violation = track.execution.bench?.violation
+    codes = violation.map { [$0.law.id] } ?? judgement.outcome.map(\.rawValue)
+    outcome = violation.map { "\($0.law.id) \($0.law.name)" } ?? judgement.words(in: start.execution.deployment.graph)
   }
 
   /// Records the attempts up to a step again. In a snapshot, the recorder would be copied at every step of the lab.

@@ -87,9 +87,11 @@ extension LabTrack {
       targets = execution.simulator.upcoming.map(\.action)
         .map { ($0, .next(ActionCode.text(of: $0, in: cluster), text: text)) }
     case .input(_, let text):
-      targets = inputs.compactMap { input in
-        ActionCode.action(input.code, in: cluster).map { ($0, .input(input.code, text: text)) }
+      let timers = cluster.machineIDs.dropFirst(execution.deployment.firstReplica).flatMap { machine in
+        cluster[machine].timers.map { Action<LabMachine>.fire(machine, $0.timer) }
       }
+      targets = (inputs.compactMap { ActionCode.action($0.code, in: cluster) } + timers)
+        .map { ($0, .input(ActionCode.text(of: $0, in: cluster), text: text)) }
     case .withdraw(_, let text): return pendingFaults.map { ($0.name, .withdraw($0.position, text: text)) }
     case .fault, .heal, .healAll, .quiet, .skipped: return []
     }

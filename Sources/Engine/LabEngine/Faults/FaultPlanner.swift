@@ -18,6 +18,7 @@ package struct FaultPlanner {
   /// Nil for a fault on a machine that does not exist: an ideal log has no replica to break, a table without a source
   /// no job.
   package func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
+    guard graph.logAlone == nil || fault.hitsOnlyReplicas else { return nil }
     switch fault.kind {
     case .crash(let target, let restart, let disk):
       if case .node(let node) = target, fault.instance != nil, graph[node].instances > 1, graph[node].machineCount == 1
@@ -208,6 +209,16 @@ extension Graph {
   package func topicsReadFromLatest(by node: NodeID) -> [ChannelID] {
     eachOnce(self[node].handlers.flatMap { self[$0].channels }).filter {
       self[$0].kind == .topic && reader(node, of: $0).start == .latest
+    }
+  }
+}
+
+extension Fault {
+  fileprivate var hitsOnlyReplicas: Bool {
+    guard case .at = point else { return false }
+    return switch kind {
+    case .crash(.logReplica, _, _), .pause(.logReplica, _), .partition(.logReplica, .logReplica, _, _): true
+    case .crash, .pause, .partition, .down, .slow, .poison, .message, .skew, .deploy, .hold: false
     }
   }
 }

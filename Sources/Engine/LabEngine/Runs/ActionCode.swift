@@ -33,6 +33,7 @@ package enum ActionCode {
     case .invoke(let machine, .tick(let firing)):
       "tick \(machine.raw) \(firing.handler.raw) \(firing.root) \(firing.isDurable ? "every" : "cron")"
     case .invoke(let machine, .poison(let step, let nth)): "poison \(machine.raw) \(step.raw) \(nth)"
+    case .invoke(let machine, .log): "ask \(machine.raw)"
     case .invoke(let machine, .change(let step)): "change \(machine.raw) \(step.raw)"
     case .invoke(let machine, .storeTwice(let nth)): "twice \(machine.raw) \(nth)"
     case .invoke(let machine, .startLate(let node, let delay)): "late \(machine.raw) \(node.raw) \(delay.microseconds)"

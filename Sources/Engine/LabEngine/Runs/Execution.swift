@@ -27,7 +27,7 @@ package struct Execution: Sendable {
   /// Nil unless `watchDeadlines` was called.
   package private(set) var deadlines: Deadlines?
   /// Nil while the run goes on.
-  package private(set) var ending: Ending?
+  package internal(set) var ending: Ending?
 
   /// Where a run ends whatever it does. One that was disturbed shortly before is cut: nothing is known of its end.
   package static func stepLimit(with load: Load) -> Int {
@@ -47,6 +47,8 @@ package struct Execution: Sendable {
   package private(set) var inputs = 0
   /// Nil unless a timer reads or scans rows.
   var sweeps: Boxed<SweepSchedule>?
+  /// Nil for a design. Only `advance` drives it.
+  var benchDriver: Boxed<BenchDriver>?
   package let load: Load
   /// Nil unless `skipLoops` was called.
   var loops: Boxed<LoopSkipper>?
@@ -63,6 +65,7 @@ package struct Execution: Sendable {
     self.faults = faults
     self.load = load
     sweeps = SweepSchedule(deployment, load: load).map { Boxed(wrappedValue: $0) }
+    benchDriver = BenchDriver(deployment).map { Boxed(wrappedValue: $0) }
     stepLimit = Self.stepLimit(with: load)
     depthLimit = deployment.graph.handlers.count + 100
     judging = .one(blankJudge ?? WorkJudge(graph: deployment.graph, same: load.same))
@@ -113,11 +116,14 @@ package struct Execution: Sendable {
   /// - Returns: the action; nil once the run rests.
   package mutating func advance() -> Action<LabMachine>? {
     while rest == nil {
+      if benchDriver != nil { driveBench() }
+      guard rest == nil else { break }
       let limit = limit
       switch simulator.advance(until: limit) {
       case .rested(let rest): endUnlessExtended(rest, beyond: limit)
       case .acted(let action):
         observeAction(skipsRoutine: false)
+        if benchDriver != nil { followOnBench(action) }
         return action
       }
     }
@@ -163,7 +169,7 @@ package struct Execution: Sendable {
 
   @inline(never)
   private mutating func endUnlessExtended(_ rest: Simulator<LabMachine>.Rest, beyond former: SimInstant) {
-    let goesOn = rest == .limit ? limit > former : continueSweeps(isAtRest: true)
+    let goesOn = rest == .limit ? limit > former : continueSweeps(isAtRest: true) || awaitClient()
     if !goesOn { ending = .rested(rest) }
   }
 

@@ -23,6 +23,17 @@ extension Deployment {
     }
   }
 
+  /// Nil for any other machine, and for an ideal log.
+  package func target(ofReplica machine: MachineID) -> FaultTarget? {
+    guard let log = placement(at: machine), !log.isIdeal else { return nil }
+    let number = machine.index - log.replicas[0].index + 1
+    switch log.owner {
+    case .channel(let channel): return channel == engine ? nil : .logReplica(channel, number)
+    case .journal(let node): return .journalReplica(node, number)
+    case .table: return nil
+    }
+  }
+
   /// The name by which a fault refers to this machine. The job that fills a table is named as the table's broker.
   func address(of machine: MachineID) -> String {
     channel(at: machine).map { "\(graph[$0].name)/broker" } ?? name(of: machine)

@@ -17,6 +17,8 @@ struct EventTranslator: Sendable {
   /// For each piece of work, the id of its attempt that last accessed a database row.
   private var attempts: [WorkUnit: UInt32] = [:]
   private var polls = EnginePolls()
+  /// A replica that has just restarted. It announces its log anew, beginning with a truncation that deletes nothing.
+  private var restarting: MachineID?
   private var graph: Graph { deployment.graph }
 
   init(_ deployment: Deployment) {
@@ -50,7 +52,7 @@ struct EventTranslator: Sendable {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
     case .change(let step): TraceEvent(lane(machine), .codeChanged, name(step))
-    case .trigger, .tick, .signal, .startLate, .owner: nil
+    case .trigger, .tick, .signal, .startLate, .owner, .log: nil
     }
   }
 
@@ -76,6 +78,9 @@ struct EventTranslator: Sendable {
   }
 
   mutating func event(for event: Event<LabMachine>) -> TraceEvent? {
+    if case .restarted(let machine) = event { restarting = machine }
+    if case .delivered = event { restarting = nil }
+    if case .fired = event { restarting = nil }
     switch event {
     case .observed(let machine, .work(let observation)):
       if case .delivered(let record, _) = observation { acknowledged.remove(record) }
@@ -86,8 +91,9 @@ struct EventTranslator: Sendable {
       return event
     case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))
     case .observed(let machine, .log(.becameLeader(let epoch))):
-      return TraceEvent(lane(machine), .becameLeader, detail: .number(epoch))
-    case .observed(let machine, .log(.truncated(let index))):
+      let runs = deployment.placement(at: machine)?.runs.rawValue
+      return TraceEvent(lane(machine), .becameLeader, runs.map { .name($0) }, detail: .number(epoch))
+    case .observed(let machine, .log(.truncated(let index))) where machine != restarting:
       return TraceEvent(lane(machine), .truncated, detail: .number(index))
     case .crashed(let machine, .wipeDisk, _): return TraceEvent(lane(machine), .wiped)
     case .crashed(let machine, let fate, let lost):

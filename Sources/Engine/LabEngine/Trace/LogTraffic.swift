@@ -1,33 +1,21 @@
-import ClusterModel
+package import ClusterModel
 package import GraphNodes
-import LabWorld
 import Primitives
 import Simulation
 
-/// A message to or from a replica of a replicated log.
-public struct ReplicaMessage: Equatable, Sendable {
-  /// This message's position, from 1, among all messages sent to or from the replicas of its log.
-  public let number: Int
-  /// The sender's index among the log's replicas; nil for the broker or node that uses the log. Likewise `to`.
-  public let from: Int?
-  public let to: Int?
-  public let words: String
-  public let journey: Journey
-}
-
 /// All messages to or from log replicas on one timeline of an interactive run.
 package struct LogTraffic: Sendable {
-  private struct Entry: Sendable {
-    let envelope: Envelope<LabMachine>
-    var journey: Journey
+  package struct Entry: Sendable {
+    package let envelope: Envelope<LabMachine>
+    package fileprivate(set) var journey: Journey
   }
 
   /// The messages of each replicated log, in the order in which they were sent. For lookup only.
   private var entries: [Deployment.LogOwner: [Entry]] = [:]
   private var underWay: [EnvelopeID: Int] = [:]
 
-  /// The maximum number of messages that `messages(of:upTo:in:)` returns: more than fit on a screen.
-  private static let mostRead = 100
+  /// More than fit on a screen, although most are heartbeats.
+  private static let mostRead = 600
 
   /// Records the log messages that were sent, delivered or lost in the action that `run` has just executed.
   mutating func record(_ run: Execution) {
@@ -53,15 +41,8 @@ package struct LogTraffic: Sendable {
   }
 
   /// The latest messages to or from one log's replicas that were sent up to this step, oldest first.
-  package func messages(of log: Int, upTo step: Int, in deployment: Deployment) -> [ReplicaMessage] {
-    let log = deployment.placements[log]
-    let latest = entries[log.owner, default: []].prefix { $0.journey.sent <= step }.suffix(Self.mostRead)
-    return zip(latest.indices, latest).map { position, entry in
-      ReplicaMessage(
-        number: position + 1, from: log.replicas.firstIndex(of: entry.envelope.from),
-        to: log.replicas.firstIndex(of: entry.envelope.to),
-        words: log.words(for: entry.envelope.message), journey: entry.journey)
-    }
+  package func messages(of log: Deployment.LogOwner, upTo step: Int) -> ArraySlice<Entry> {
+    entries[log, default: []].prefix { $0.journey.sent <= step }.suffix(Self.mostRead)
   }
 
   private mutating func end(_ envelope: Envelope<LabMachine>, _ loss: Passage.Loss?, in run: Execution) {

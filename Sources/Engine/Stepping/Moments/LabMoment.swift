@@ -1,5 +1,4 @@
 public import LabEngine
-public import LogPictures
 public import Primitives
 public import ProgressGraph
 public import Results
@@ -95,47 +94,6 @@ public struct PlaceStatus: Equatable, Sendable {
   }
 
   public subscript(key: Fact.Key) -> Fact? { facts.first { $0.key == key } }
-}
-
-/// A replicated log at a moment.
-public struct LogStatus: Equatable, Sendable {
-  /// The channel or node whose log it is; nil for that of the durable-execution engine.
-  public var place: Edge.End?
-  /// `orders`, `pay/journal`: how faults name it.
-  public var name: String
-  /// The protocol that runs, as files name it.
-  public var runs: String
-  public var picture: LogPicture { details.picture.value }
-  /// One step earlier; nil at the first step.
-  public var before: LogPicture? { details.before.value }
-  /// How a fault names the machine of each row of the picture; nil for what never fails.
-  public var targets: [FaultTarget?] { details.targets.value }
-  /// How far each consumer of a topic has come.
-  public var consumers: [String] { details.consumers.value }
-  public var machines: [Machine] { details.machines.value }
-  /// The latest ones, the oldest first.
-  public var messages: [ReplicaMessage] { details.messages.value }
-  /// For each machine of a Raft log, the time until its next timer; empty for other protocols.
-  public var timers: [SimDuration?] { details.timers.value }
-  /// True while its machines talk or write.
-  public var isReplicating = false
-  let details: Details
-
-  public struct Machine: Equatable, Sendable {
-    public let id: MachineID
-    public let name: String
-    public let health: PlaceStatus.Health
-  }
-
-  struct Details: Equatable, Sendable {
-    var picture: OnDemand<LogPicture>
-    var before = OnDemand<LogPicture?>(known: nil)
-    var targets: OnDemand<[FaultTarget?]>
-    var consumers = OnDemand<[String]>(known: [])
-    var machines = OnDemand<[Machine]>(known: [])
-    var timers = OnDemand<[SimDuration?]>(known: [])
-    var messages = OnDemand<[ReplicaMessage]>(known: [])
-  }
 }
 
 /// A way on which everything is lost.

@@ -3,6 +3,7 @@ import GraphNodes
 import LabEngine
 import LabWorld
 import LogPictures
+import LogStories
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -169,7 +170,7 @@ extension MomentReader {
   }
 
   /// How far each consumer of a topic has come: `mailer at 6, 3 behind`.
-  private func consumers(of channel: ChannelID, in track: LabTrack) -> [String] {
+  func consumers(of channel: ChannelID, in track: LabTrack) -> [String] {
     guard let broker = deployment.brokers[channel.index],
       let machine = track.execution.simulator.cluster[broker].machine.broker
     else { return [] }
@@ -183,6 +184,7 @@ extension MomentReader {
   }
 
   func facts(of channel: ChannelID, in track: LabTrack, _ waits: Waits) -> [Fact] {
+    guard graph.logAlone == nil else { return logFacts(of: .channel(channel), in: track) }
     let count = track.tally.channels[channel.index]
     var facts: [Fact] = []
     if let broker = deployment.brokers[channel.index] { facts.append(Fact(.broker, state(of: broker, in: track))) }
@@ -218,7 +220,7 @@ extension MomentReader {
     let names = layout.names
     for (position, machine) in placement.replicas.enumerated() {
       let slot = track.execution.simulator.cluster[machine]
-      guard let words = slot.replicaWords else { continue }
+      guard let words = slot.replicaWords ?? stateWords(of: slot, in: placement) else { continue }
       var fact = Fact(names[position], slot.isRunning ? words : state(of: machine, in: track))
       fact.role = layout.role(at: position)
       facts.append(fact)
@@ -226,51 +228,11 @@ extension MomentReader {
     return facts
   }
 
-  func logs(_ now: TrackSurvey, before: TrackSurvey?) -> [LogStatus] {
-    deployment.placements.enumerated().map { position, log in
-      let details = LogStatus.Details(
-        picture: OnDemand { [self] in picture(of: position, in: now.track) },
-        before: OnDemand { [self] in before.map { picture(of: position, in: $0.track) } },
-        targets: OnDemand { [self] in
-          picture(of: position, in: now.track).rows.map { row in
-            row.machine.flatMap { target($0, of: deployment.placements[position]) }
-          }
-        },
-        consumers: OnDemand { [self, owner = log.owner] in
-          guard case .channel(let channel) = owner, channel.index < graph.channels.count else { return [] }
-          return consumers(of: channel, in: now.track)
-        },
-        machines: OnDemand { [self] in machines(of: deployment.placements[position], in: now.track) },
-        timers: OnDemand { [self] in timers(of: deployment.placements[position], in: now.track) },
-        messages: OnDemand { [self] in
-          branch.logTraffic.messages(of: position, upTo: now.track.step, in: deployment)
-        })
-      // A run that has come to rest may leave messages of its logs on the wire.
-      let isOver = now.track.step == branch.tip && !branch.isCut
-      return LogStatus(
-        place: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue,
-        isReplicating: !isOver && now.busyLogs.contains(log.owner), details: details)
-    }
-  }
-
-  private func machines(of log: Deployment.LogPlacement, in track: LabTrack) -> [LogStatus.Machine] {
-    zip(log.replicas, log.isIdeal ? ["log"] : log.specification.layout.names).map {
-      LogStatus.Machine(id: $0, name: $1, health: health(of: $0, in: track))
-    }
-  }
-
-  private func picture(of log: Int, in track: LabTrack) -> LogPicture {
-    track.execution.simulator.cluster.picture(
-      of: deployment.placements[log], committed: track.commits.histories[log], word: deployment.graph.word)
-  }
-
-  private func target(_ machine: MachineID, of log: Deployment.LogPlacement) -> FaultTarget? {
-    guard !log.isIdeal, let position = log.replicas.firstIndex(of: machine) else { return nil }
-    switch log.owner {
-    case .channel(let channel): return channel.index < graph.channels.count ? .logReplica(channel, position + 1) : nil
-    case .journal(let node): return .journalReplica(node, position + 1)
-    case .table: return nil
-    }
+  /// The machines of the bench have no status line.
+  private func stateWords(of slot: Slot<LabMachine>, in log: Deployment.LogPlacement) -> String? {
+    guard graph.logAlone != nil, case .replica(let replica) = slot.machine else { return nil }
+    return deployment.narration(of: log).map { $0.state(of: replica) }
+      .map { ([$0.role] + $0.details).joined(separator: ", ") }
   }
 
   // MARK: Machines

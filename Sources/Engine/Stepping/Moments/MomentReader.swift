@@ -1,6 +1,7 @@
 import ClusterModel
 import GraphNodes
 import LabEngine
+import LogBench
 import Primitives
 import ProgressGraph
 import Properties
@@ -184,6 +185,14 @@ final class MomentReader: Sendable {
   /// The judgement of the whole branch, as far as it can be known at this step.
   private func properties(at step: Int) -> [PropertyStatus] {
     let isOver = step == branch.tip
+    if graph.logAlone != nil {
+      guard let broken = branch.violation, broken.step <= step else {
+        return [PropertyStatus("the protocol's invariants", .holds)]
+      }
+      return [
+        PropertyStatus("\(broken.law.id) \(broken.law.name)", .violated, detail: broken.law.message, step: broken.step)
+      ]
+    }
     let untested = isOver ? branch.untested : [:]
     var properties = branch.judgement.expectations.map { result in
       let steps = result.violatedBy.map(\.step)

@@ -37,6 +37,7 @@ public struct LabHistory: Equatable, Sendable {
   public var cutBranches: [Int] = []
   /// The spans of the recorded trace that the branch was fitted to; nil for any other branch.
   public var seen: SeenRun?
+  public var logStory = LogStory()
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

@@ -1,6 +1,7 @@
 import Checking
 import GraphNodes
 public import LabEngine
+import LogBench
 import Primitives
 public import ProgressGraph
 import Properties
@@ -162,7 +163,8 @@ extension LabSession {
   /// The step that violates an expectation first; nil where all hold.
   public var firstViolation: Int? {
     let branch = branches[point.branch]
-    return branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
+    return branch.violation?.step
+      ?? branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
   }
 }
 

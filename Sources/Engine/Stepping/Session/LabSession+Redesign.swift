@@ -66,6 +66,7 @@ extension LabSession {
 
   /// Shows what the load and the faults of another session's present branch do to this design.
   public mutating func mirror(_ other: LabSession) throws(FaultMistake) {
+    guard graph.logAlone == nil else { return try mirror(leaderOf: other) }
     let branch = other.branches[other.point.branch]
     do throws(Obstacle) {
       let plan = try translated(other.recipe(of: other.point.branch).plan, of: other.graph)

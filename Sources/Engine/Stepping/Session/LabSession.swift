@@ -1,5 +1,6 @@
 import GraphNodes
 public import LabEngine
+import LogBench
 public import Primitives
 public import ProgressGraph
 import Properties
@@ -30,6 +31,9 @@ public struct LabSession: Sendable {
   @Boxed private(set) var present: LabTrack
   @Boxed public private(set) var moment: LabMoment
   private let edges: [EdgeFacts]
+
+  /// Of the present branch.
+  private var logStory: LogStory
 
   /// By the position of the branch. For lookup only.
   var seenRuns: [Int: SeenRun] = [:]
@@ -65,6 +69,7 @@ public struct LabSession: Sendable {
     self.directory = directory
     (self.branches, self.bookmarks, self.done, self.undone) = (branches, bookmarks, done, undone)
     current = point.branch
+    logStory = LogStory(of: branches[point.branch], in: deployment)
     edges = EdgeReader(graph: graph, sources: sources).edges()
     coverage = LabCoverage(of: point.branch, among: branches, in: graph)
     let reader = MomentReader(
@@ -107,6 +112,7 @@ public struct LabSession: Sendable {
   }
 
   private mutating func stand(at point: LabPoint) {
+    if point.branch != current { logStory = LogStory(of: branches[point.branch], in: deployment) }
     current = point.branch
     (present, moment) = reader(of: current).look(at: point.step, from: nil)
     coverage = LabCoverage(of: current, among: branches, in: graph)
@@ -173,7 +179,11 @@ public struct LabSession: Sendable {
   public mutating func showEffect() {
     let effects = branches[current].trace.drop { $0.step <= moment.step }
       .prefix { $0.time == moment.time || $0.step == moment.step + 1 }
-    if let effect = effects.first(where: { $0.kind == .fault || $0.kind == .recovery }) { go(to: effect.step) }
+    if let effect = effects.first(where: { $0.kind == .fault || $0.kind == .recovery }) { return go(to: effect.step) }
+    // What is done to the timers and messages of a log has no event in the trace.
+    if branches[current].track(at: min(moment.step + 1, branches[current].tip), from: present).hasActedInLog {
+      go(to: moment.step + 1)
+    }
   }
 
   /// How many faults of the present branch never strike.
@@ -283,8 +293,10 @@ public struct LabSession: Sendable {
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
       canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
       watches: watches, edges: edges, load: branch.load, activity: branch.activity, losses: branch.losses,
-      failingBranches: branches.indices.filter { !branches[$0].judgement.violations.isEmpty },
-      cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen)
+      failingBranches: branches.indices.filter {
+        !branches[$0].judgement.violations.isEmpty || branches[$0].violation != nil
+      },
+      cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen, logStory: logStory)
   }
 
   // MARK: Branches

@@ -1,5 +1,6 @@
 import GraphFile
 public import LabEngine
+import LogBench
 public import Primitives
 public import Results
 
@@ -89,7 +90,9 @@ public struct SavedSession: Equatable, Sendable {
   }
 
   /// Read anew each time.
-  public var design: LoadedGraph { Lab.load(Array(graphText.utf8), file: file) }
+  public var design: LoadedGraph {
+    BenchRecipe(graphText).flatMap { try? Lab.load($0, file: file) } ?? Lab.load(Array(graphText.utf8), file: file)
+  }
   public var options: RunOptions { RunOptions(seed: seed, logs: logs) }
 
   public var key: UInt64 { Self.key(graphText: graphText, seed: seed, logs: logs) }

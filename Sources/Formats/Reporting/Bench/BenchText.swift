@@ -224,14 +224,14 @@ extension BenchKind {
         "t1 = term 1; prev 2/t1 = the preceding entry is at position 2, of term 1\n"
           + "2.. = from position 2; round = a leadership check before a read"
       case .multipaxos:
-        "t1 = term 1; 1@2 = term 1 starts at position 2; g1 = membership version 1\n"
+        "t1 = ballot 1; 1@2 = ballot 1 starts at position 2; g1 = membership version 1\n"
           + "flush, commit = first position not yet synced, not yet committed"
       case .kafka:
-        "e1, b1, p1 = leader, broker, partition epoch 1; LEO = log end offset\n"
+        "e1, b1, p1 = leader, broker, partition epoch 1\n"
           + "hw = high watermark; isr = in-sync, elr = eligible leader replicas"
       case .bookkeeper:
         "L1 = ledger 1; e0 = entry 0; at 1:0 = ledger 1, entry 0; v0 = version 0\n"
-          + "lac = last add confirmed; lap = last add pushed (sent); -1 = none yet"
+          + "lac = last add confirmed; -1 = none yet"
       case .virtualLog: "L1 = loglet (log segment) 1; v1 = version 1; known = known committed tail"
       case .sequencedLog: "e1 = epoch 1; tail = last used position; open = assigned, not committed"
       case .objectLog: "o1 = object 1; pointer = a log entry that refers to an object"

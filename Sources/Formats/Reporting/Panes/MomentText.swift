@@ -1,6 +1,8 @@
 import CouplingRuns
 public import LabEngine
 import LogPictures
+import LogStories
+import Primitives
 public import ProgressGraph
 import Results
 public import Stepping
@@ -146,10 +148,10 @@ public struct MomentText {
   /// What its machines have said last, the oldest first.
   private func writeMessages(of log: LogStatus, to text: inout StyledText) {
     for message in log.messages {
-      let ends = [message.from, message.to].map { $0.map { log.machines[$0].name } ?? "client" }
+      let ends = [message.from, message.to].map { id in log.machines.first { $0.id == id }?.name ?? "client" }
       let isOver = message.journey.ended.map { $0 <= moment.step } ?? false
       let fate = isOver ? (message.journey.loss == nil ? "" : " (lost)") : " (in flight)"
-      text.line("  s\(message.journey.sent)  \(ends[0]) -> \(ends[1]): \(message.words)\(fate)", .muted)
+      text.line("  s\(message.journey.sent)  \(ends[0]) -> \(ends[1]): \(message.label.text)\(fate)", .muted)
     }
   }
 

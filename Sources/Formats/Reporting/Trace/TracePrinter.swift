@@ -147,7 +147,7 @@ extension TracePrinter.Parts {
     case .breakerClosed: "closes its breaker for \(subject)"
     case .shortCircuited: "sends nothing to \(subject): the breaker is open"
     case .cacheHit: "has the answer of \(subject) for \(key) in its cache"
-    case .becameLeader: "leads term \(number)"
+    case .becameLeader: "\(Self.takeover(in: LogProtocol(rawValue: subject))) \(number)"
     case .truncated: "truncates its log from \(number)"
     case .crashed: "crashes" + (number == 0 ? "" : " and loses \(counted(Int(clamping: number), "unsynced write"))")
     case .wiped: "crashes and loses its disk"
@@ -201,7 +201,8 @@ extension TracePrinter.Parts {
       .timerFired: "has its timer go off: \(key)", .durableTimerFired: "has its durable timer go off: \(key)",
       .timerMissed: "is down when its timer should go off: \(key) is missed",
       .leaseExpired: "has no acknowledgement from \(subject) and its lease ends",
-      .acknowledged: "is done with \(key) for \(actor)", .truncated: "cuts its log back to before \(number)",
+      .becameLeader: "leads term \(number)", .acknowledged: "is done with \(key) for \(actor)",
+      .truncated: "cuts its log back to before \(number)",
       .wiped: "crashes and its disk is gone", .restarted: "comes up again", .paused: "stops without dying",
       .resumed: "goes on as if nothing had happened", .accepting: "takes work again",
     ]
@@ -271,6 +272,19 @@ extension Passage.Loss {
     case .dropped: "dropped in transit"
     case .partitioned: "the network is partitioned"
     case .receiverDown: "the receiver is down"
+    }
+  }
+}
+
+extension TracePrinter.Parts {
+  fileprivate static func takeover(in runs: LogProtocol?) -> String {
+    switch runs {
+    case .raft: "leads term"
+    case .multipaxos: "leads ballot"
+    case .bookkeeper: "writes ledger"
+    case .virtualLog: "sequences loglet"
+    case .sequencedLog: "sequences epoch"
+    case .kafka, .objectLog, .ideal, nil: "leads epoch"
     }
   }
 }

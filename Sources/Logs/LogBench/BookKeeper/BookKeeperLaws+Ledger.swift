@@ -38,7 +38,7 @@ extension BookKeeperLaws {
       found.append(
         LawViolation(
           "B-I1", "NoDivergenceBetweenClientAndMetadata",
-          "L\(ledger) is closed at e\(end), and its writer confirmed e\(confirmed[place])"))
+          "ledger \(ledger) is closed before entry \(end + 1), but its writer confirmed entry \(confirmed[place])"))
     }
     if let before = closed[place], before != end {
       let now = end.map { "closed at e\($0)" } ?? "no longer closed"

@@ -69,7 +69,7 @@ public struct SequencedLaws: LogLaws {
       if known.voids(Int(index) - 1, of: Int(epoch)) {
         found.append(
           LawViolation(
-            "Q-I4", "NoAckBeyondEnd", "e\(epoch) has decided position \(index), which a later epoch hands out"))
+            "Q-I4", "NoAckBeyondEnd", "epoch \(epoch) has decided position \(index), which a later epoch hands out"))
       }
       // The observed `index` counts from 1, whereas the log positions used elsewhere in this file count from 0.
       if let late = steady.acknowledged(index, in: epoch, named: "a writer of e\(epoch)") { found.append(late) }
@@ -137,7 +137,7 @@ public struct SequencedLaws: LogLaws {
       found.append(
         LawViolation(
           "Q-I5", "StartCoversAcknowledged",
-          "e\(next.epoch) starts at \(next.start + 1), and \(last + 1) is acknowledged"))
+          "epoch \(next.epoch) starts at position \(next.start + 1), but position \(last + 1) is already acknowledged"))
     }
     if let change = SteadyOn.changed(
       from: "e\(known.epoch)", isConditional: isNext, isSealed: refusing(known) >= sealSize)

@@ -62,7 +62,8 @@ extension VirtualLogLaws {
         broken.append(LawViolation("D-I2", "SealedBeforeClosed", "\(name) has a stop and no seal on a majority"))
       }
       if let ack = acks.first(where: { $0.loglet == segment.loglet.id && $0.position + segment.start >= stop }) {
-        let message = "\(name) acknowledged position \(ack.position), and stops at \(stop - segment.start)"
+        let message =
+          "\(name) acknowledged its entry \(ack.position + 1), but the chain keeps only \(stop - segment.start)"
         broken.append(LawViolation("D-I3", "StopCoversAcked", message))
       }
       broken += unreadable(segment, stop, view)

@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabGraph
+import ProgressGraph
 import Screen
 import Stepping
 
@@ -65,11 +66,13 @@ struct LabLayout {
       panes = [(state.focus, rest)]
       return
     }
-    guard rest.height >= 18 else {
-      // Below a lesson's rows there is no room for a dock, so its panes are tabs of the main pane.
+    guard rest.height >= 18, state.graph.logAlone == nil else {
+      // Below a lesson's rows there is no room for a dock, and a log alone needs none, so the panes are tabs.
       let (time, main) = rest.cut(bottom: 1)
       panes = [(state.single, main), (.time, time)]
-      mainTabs = [.graph, .inspector] + Pane.allCases.filter(\.isInStrip)
+      mainTabs =
+        state.graph.logAlone == nil
+        ? [.graph, .inspector] + Pane.allCases.filter(\.isInStrip) : Pane.ofLogAlone.filter { $0 != .time }
       return
     }
     placeOpen(in: rest, state)
@@ -147,7 +150,9 @@ struct LabLayout {
   }
 
   private mutating func placeSplit(in rest: Rect, _ state: AppState) {
-    let (strip, upper) = rest.cut(bottom: hasBorders ? (state.single == .graph ? 7 : max(7, rest.height / 4)) : 3)
+    let (strip, upper) = rest.cut(
+      bottom: hasBorders
+        ? (state.single == .graph ? (state.graph.logAlone == nil ? 7 : 5) : max(7, rest.height / 4)) : 3)
     let (time, above) = upper.cut(bottom: state.size >= .narrow ? 1 : 0)
     let (own, other) = above.cut(left: above.width / 2)
     (panes, self.other) = ([(.graph, own)] + (time.isEmpty ? [] : [(.time, time)]), other)

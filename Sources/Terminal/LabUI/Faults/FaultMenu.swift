@@ -16,7 +16,8 @@ extension AppState {
     case .place(.channel(let channel)): builder.addFaults(of: channel)
     case .edge(let edge): builder.addFaults(of: edge)
     case .message(let flight): builder.addFaults(of: flight)
-    case .replica(let log, let row): builder.addFaults(of: log, row: row)
+    case .replica(let log, let machine): builder.addFaults(of: machine, in: log)
+    case .logMessage(let log, let message): builder.addFaults(of: message, in: log)
     }
     var menu = Menu(
       title: "Break \(subject.name) at step \(moment.step)", items: builder.items.filter { $0.refusal == nil })
@@ -69,8 +70,21 @@ struct FaultMenuBuilder {
     lines.append((isFirst ? way : nil, item))
   }
 
+  /// Adds a line that is no way of its own, under a key that is easy to remember if that is free.
+  mutating func add(
+    preferring letter: Unicode.Scalar?, _ label: String, detail: String, _ intervention: Intervention?,
+    refusal: String? = nil
+  ) {
+    let key = letter.map(Key.character).flatMap { takenKeys.contains($0) ? nil : $0 }
+    add(nil, label, detail: detail, intervention, refusal: refusal)
+    guard let key else { return }
+    (lines[lines.count - 1].item.key, lines[lines.count - 1].item.keyName) = (key, key.name)
+  }
+
+  private var takenKeys: Set<Key> { Set(lines.compactMap(\.item.key)).union(state.keys.faultKeys.values) }
+
   private var spareKey: Key? {
-    let taken = Set(lines.compactMap(\.item.key)).union(state.keys.faultKeys.values)
+    let taken = takenKeys
     return "123456789abefgimtvABCDEFGHIJKLMNOPRSTUVWX".unicodeScalars.map { .character($0) }
       .first { !taken.contains($0) }
   }

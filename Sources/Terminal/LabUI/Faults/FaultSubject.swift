@@ -1,5 +1,6 @@
 import LabGraph
 import LogPictures
+import Primitives
 import ProgressGraph
 import Screen
 import Stepping
@@ -10,8 +11,8 @@ struct FaultSubject {
     case place(Edge.End)
     case edge(DrawnEdge)
     case message(Flight)
-    /// A row of the log's picture.
-    case replica(LogStatus, row: Int)
+    case replica(LogStatus, LogStatus.Machine)
+    case logMessage(LogStatus, ReplicaMessage)
   }
   let kind: Kind
   let name: String
@@ -22,6 +23,12 @@ extension AppState {
   /// message, edge or place.
   var faultSubject: FaultSubject {
     if focus == .log, let subject = highlightedInLog { return subject }
+    if let log = shownLog {
+      if let message = selectedMessage(of: log) {
+        return FaultSubject(kind: .logMessage(log, message), name: log.words(for: message))
+      }
+      if let machine = selectedMachine(of: log), machine.target != nil { return subject(machine, of: log) }
+    }
     if let flight = selectedFlight {
       return FaultSubject(kind: .message(flight), name: "the \(graph.words(for: flight))")
     }
@@ -36,10 +43,16 @@ extension AppState {
     let (pane, width) = (LogPane(self), (LabLayout(self).inside(.log)?.width ?? self.width) - 1)
     guard let log = pane.log(at: logCursor, width: width) else { return nil }
     let row = pane.replica(at: logCursor, width: width)?.row
-    if row == nil, let place = log.place { return FaultSubject(kind: .place(place), name: name(of: place)) }
+    if row == nil, graph.logAlone == nil, let place = log.place {
+      return FaultSubject(kind: .place(place), name: name(of: place))
+    }
     // The log of the workflow engine has no place in the design.
-    guard let row = row ?? log.picture.rows.indices.first else { return nil }
-    return FaultSubject(kind: .replica(log, row: row), name: "\(log.picture.rows[row].name) of \(log.name)")
+    let id = log.picture.rows.dropFirst(row ?? 0).first?.machine
+    return (log.machines.first { $0.id == id } ?? log.machines.first).map { subject($0, of: log) }
+  }
+
+  private func subject(_ machine: LogStatus.Machine, of log: LogStatus) -> FaultSubject {
+    FaultSubject(kind: .replica(log, machine), name: "\(machine.name) of \(log.name)")
   }
 
   // MARK: Messages
@@ -56,11 +69,13 @@ extension AppState {
   /// Nil once it has arrived.
   var selectedFlight: Flight? { selectedMessage.flatMap { code in messages.first { $0.code == code } } }
 
+  /// The codes of those in flight: in the Replicas view at its log, else at the selection.
+  var selectableMessages: [String] { shownLog?.messages.compactMap(\.code) ?? messages.map(\.code) }
+
   /// One message further; behind the last one none is selected.
   mutating func selectNextMessage() {
-    let messages = messages
-    let next = selectedFlight.flatMap { messages.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-    selectedMessage = messages.indices.contains(next) ? messages[next].code : nil
+    let codes = selectableMessages
+    selectedMessage = codes.dropFirst(selectedMessage.flatMap(codes.firstIndex).map { $0 + 1 } ?? 0).first
     notice = "\(faultSubject.name): \(keys.keyName(of: .faultMenu)) injects a fault"
   }
 }

@@ -1,6 +1,5 @@
 import LabEngine
 import LabGraph
-import LogPictures
 import Primitives
 import ProgressGraph
 import Stepping
@@ -115,49 +114,16 @@ extension FaultMenuBuilder {
     sortByWay()
   }
 
-  /// A machine of a replicated log.
-  mutating func addFaults(of log: LogStatus, row: Int) {
-    let picture = log.picture.rows[row]
-    guard log.targets.indices.contains(row), let target = log.targets[row] else {
-      return refuse(FaultWay.everywhere, because: "this log is ideal: it never fails")
-    }
-    let address = texts.name(target)
-    let name = state.machineNames(address)
-    let gone = picture.isUp ? nil : "\(picture.name) is down already"
-    addCrash(.crash, "crash, back after 1s", of: target, called: name, refusal: gone)
-    addRestart(of: address, isDown: !picture.isUp)
-    let others = log.targets.indices.filter { log.targets[$0] != target }
-    for other in others {
-      guard let there = log.targets[other] else { continue }
-      add(
-        .partition, "partition from \(log.picture.rows[other].name) for 10s",
-        "{partition: [\(name), \(texts.name(there))], \(at), for: 10s}",
-        .partition(target, there, oneWay: false, for: .seconds(10)))
-    }
-    add(
-      .heal, "heal all faults here", detail: "heal \(name)", .heal(.machine(address)),
-      refusal: picture.isUp && !picture.isPaused ? "it is running" : nil)
-    refuse(
-      [.drop, .duplicate, .delay, .reorder], because: "not for a log's messages; use a partition")
-    refuse([.slow, .clock], because: "only for nodes")
-    add(
-      .unsynced, "crash and lose unsynced writes", "{crash: \(name), \(at), disk: lose_unsynced}",
-      .crash(target, restart: .seconds(1), disk: .loseUnsynced), refusal: gone)
-    let still = gone ?? (picture.isPaused ? "it is paused already" : nil)
-    addOutages(of: target, called: name, crashRefusal: gone, pauseRefusal: still)
-    sortByWay()
-  }
-
   // MARK: Parts
 
-  private mutating func addCrash(
+  mutating func addCrash(
     _ way: FaultWay?, _ label: String, of target: FaultTarget, called name: String, refusal: String? = nil
   ) {
     add(way, label, "{crash: \(name), \(at)}", .crash(target, restart: .seconds(1), disk: .keep), refusal: refusal)
   }
 
   /// The faults that nodes and replicas share besides a plain crash.
-  private mutating func addOutages(
+  mutating func addOutages(
     of target: FaultTarget, called name: String, crashRefusal: String?, pauseRefusal: String?
   ) {
     add(
@@ -171,7 +137,7 @@ extension FaultMenuBuilder {
       refusal: pauseRefusal)
   }
 
-  private mutating func addRestart(of name: String, isDown: Bool) {
+  mutating func addRestart(of name: String, isDown: Bool) {
     add(
       .restart, "restart now", detail: "heal \(name)", .heal(.machine(name)),
       refusal: isDown ? nil : "it is running")

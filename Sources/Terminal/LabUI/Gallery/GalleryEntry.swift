@@ -8,6 +8,7 @@ public struct GalleryEntry: Sendable {
     case folder = "Below this folder"
     case lessons = "Lessons"
     case library = "Library"
+    case logs = "Replicated logs"
     /// YAML below the current folder that does not look like a design.
     case other = "Other YAML files"
   }
@@ -16,6 +17,8 @@ public struct GalleryEntry: Sendable {
     /// Its turn has not come yet: the screen opens before everything is read.
     case unread
     case design(Graph)
+    /// A protocol that runs alone, with one line about it.
+    case log(String)
     /// With how far somebody is, `done` or `2/4`, and the design that it begins with.
     case lesson(Lesson, standing: Standing, Graph?)
     /// The first error, with its place: `3:5: …`.
@@ -53,6 +56,7 @@ public struct GalleryEntry: Sendable {
     switch content {
     case .unread: ""
     case .design(let graph): graph.summary
+    case .log(let title): title
     case .lesson(let lesson, _, _): lesson.summary
     case .broken(let message): message
     }
@@ -62,7 +66,7 @@ public struct GalleryEntry: Sendable {
     switch content {
     case .design(let graph): graph
     case .lesson(_, _, let graph): graph
-    case .unread, .broken: nil
+    case .unread, .log, .broken: nil
     }
   }
 

@@ -1,6 +1,7 @@
 import GraphDrawing
 import LabEngine
 import LabGraph
+import ProgressGraph
 import Results
 import Screen
 import Stepping
@@ -9,6 +10,7 @@ extension AppState {
   /// Why an action does nothing now; nil where it works. Help, palette and key bar show what works.
   func refusal(of action: Action) -> String? {
     if let split, let target = split.position(after: action) { return split.refusal(toGoTo: target) }
+    if graph.logAlone != nil, Self.needingDesign.contains(action) { return "this needs a design, and a log runs alone" }
     switch action {
     case .stepForward, .tip, .playPause, .nextNotable, .nextChange:
       if isAtBound { return "the run was cut off here by a limit" }
@@ -34,7 +36,10 @@ extension AppState {
     case .editSource, .reload: return isEditable ? nil : whatIf.missingFile
     case .undo: return undoCommand != nil ? nil : "no action to undo"
     case .redo: return redoCommand != nil ? nil : "nothing was undone"
-    case .explain: return riddle == nil ? "no violation so far, and \(name(of: selection)) is not waiting" : nil
+    case .explain:
+      guard riddle == nil else { return nil }
+      return graph.logAlone == nil
+        ? "no violation so far, and \(name(of: selection)) is not waiting" : "no invariant is broken so far"
     case .shrink: return history.branches[history.current].codes.isEmpty ? "nothing goes wrong in this run" : nil
     case .findNext, .findPrevious:
       if find.isEmpty { return "nothing was searched for" }
@@ -55,7 +60,7 @@ extension AppState {
       case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
-    case .nextMessage: return messages.isEmpty ? "no message is in flight here" : nil
+    case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
       return isAtBound ? "the run was cut off here by a limit: step back to start a branch" : nil
     case .whatIf, .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
@@ -66,6 +71,12 @@ extension AppState {
       return nil
     }
   }
+
+  private static let needingDesign: Set<Action> = [
+    .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .nextView, .editSource, .reload, .nextPlace,
+    .nextEdge, .minimap, .fold, .lessAround, .moreAround, .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut,
+    .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems,
+  ]
 
   /// True at the last step of a run that was cut before it came to rest.
   var isAtBound: Bool { history.isCut && moment.step >= history.tip }
@@ -86,7 +97,7 @@ extension AppState {
   /// The nearest notable step after, or before, this one. Where a log is looked at, its commits matter too.
   func notableStep(after: Bool) -> Int? {
     let notable = history.notableStep(after: after, moment.step)
-    return nearest([notable].compactMap { $0 } + (focus == .log ? commits : []), after: after)
+    return nearest([notable].compactMap { $0 } + (focus == .log ? commits : []) + logSteps, after: after)
   }
 
   /// The nearest step after, or before, this one at which the selection did something or its log committed something.

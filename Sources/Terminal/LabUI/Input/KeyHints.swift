@@ -1,3 +1,4 @@
+import ProgressGraph
 import Screen
 import Stepping
 
@@ -8,6 +9,8 @@ extension AppState {
     let wanted: [Action] =
       switch focus {
       case .graph where view.showsCoupling: (witness == nil ? [] : [.open]) + [view == .matrix ? .sideBySide : .matrix]
+      case .graph where view == .replicas:
+        [.nextNotable, .faultMenu, .right, .nextMessage] + (isBroken ? [.explain] : [])
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
       case .problems: [.down, .explain]
       case .runs: [.branchMenu, .undo]
@@ -30,7 +33,8 @@ extension AppState {
       guard refusal(of: action) == nil, let binding = keys.binding(of: action), let key = binding.keys.first
       else { continue }
       let name =
-        action == .playPause && playback.isPlaying ? "pause" : action == .down ? "next problem" : binding.name
+        action == .playPause && playback.isPlaying
+        ? "pause" : [.down: "next problem", .right: "select"][action] ?? binding.name
       hints.append((action, KeyBar.Hint(key: key.name, name: name)))
     }
     return hints
@@ -40,7 +44,8 @@ extension AppState {
   func label(of pane: Pane) -> String {
     let key = keys.binding(of: pane.focusing)?.keys.first?.name
     let count = pane == .problems && problems.errorCount > 0 ? " (\(problems.errorCount))" : ""
-    return (key.map { "\($0) \(pane.title)" } ?? pane.title) + count
+    let title = pane == .graph && graph.logAlone != nil ? view.title : pane.title
+    return (key.map { "\($0) \(title)" } ?? title) + count
   }
 
   /// The key bar while a menu or a prompt is open.

@@ -1,3 +1,4 @@
+import ProgressGraph
 public import Screen
 
 /// What can be taken out of the lab, into a file of the current folder.
@@ -28,7 +29,8 @@ public enum Export: String, CaseIterable, Sendable {
 
 extension AppState {
   func exportMenu() -> Menu {
-    let items = Export.allCases.map { export in
+    let exports: [Export] = graph.logAlone == nil ? Export.allCases : [.recording, .page, .paneText, .panePicture]
+    let items = exports.map { export in
       Menu.Item(
         key: .character(export.menuLine.key), label: export.menuLine.label,
         detail: "writes a new file in the current folder", effect: .command(.export(export)))

@@ -20,6 +20,7 @@ extension AppState {
     case .inputs: title = "Send an external input at step \(moment.step)"
     case .faults:
       title = "Active and planned faults"
+      guard graph.logAlone == nil else { break }
       let prompt = Prompt(.planFault, text: faultDraft)
       let item = Menu.Item(
         key: .character("+"), label: "type a fault ...", detail: "by time or occurrence, as in a graph file",

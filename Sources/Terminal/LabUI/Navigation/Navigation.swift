@@ -54,6 +54,7 @@ extension AppState {
   /// Enter: what it opens depends on the pane.
   mutating func openLine() -> [Command] {
     switch focus {
+    case .graph where graph.logAlone != nil: return perform(.faultMenu)
     case .graph:
       focus(on: .inspector)
       return []
@@ -205,6 +206,11 @@ extension AppState {
     focus(on: pane)
     switch pane {
     case .graph:
+      if view == .replicas, let area = layout.inside(.graph),
+        let machine = ReplicasView(self)?.machine(at: point, in: area)
+      {
+        select(replica: machine)
+      }
       guard view.showsMap else { return [] }
       if showsDrawing, let drawing, let canvas, let box = drawing.box(at: canvas.point(at: point)) {
         selection = drawing.diagram.boxes[box].id

@@ -1,4 +1,5 @@
 import LabGraph
+import Primitives
 import Screen
 
 /// How the run is looked at, as words that outlast the program. What a later version does not know is passed over.
@@ -14,6 +15,7 @@ extension AppState {
     if !view.showsMap { words.append("view=\(view.rawValue)") }
     if logCursor > 0 { words.append("replica=\(logCursor)") }
     if let selectedEdge, let edge = edges(at: selection).firstIndex(of: selectedEdge) { words.append("edge=\(edge)") }
+    if let selectedReplica { words.append("machine=\(selectedReplica.index)") }
     if isEnlarged { words.append("enlarged") }
     if !find.isEmpty { words.append("find=\(find)") }
     return words
@@ -38,6 +40,7 @@ extension AppState {
       case "view": switchView(to: LabView(rawValue: value) ?? view)
       case "replica": logCursor = min(max(0, Int(value) ?? 0), 10_000)
       case "edge": selectedEdge = edges(at: selection).dropFirst(max(0, Int(value) ?? 0)).first
+      case "machine": selectedReplica = UInt16(value).map(MachineID.init(raw:))
       case "enlarged": isEnlarged = true
       case "find": find = value
       default: break

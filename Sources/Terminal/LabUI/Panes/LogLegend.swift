@@ -1,4 +1,5 @@
 import LogPictures
+import LogStories
 import Screen
 import Stepping
 
@@ -8,28 +9,21 @@ struct LogLegend {
   let glyphs: GlyphSet
 
   private static let facts: [(short: String, long: String)] = [
-    ("isr", "in-sync replicas"), ("elr", "eligible leader replicas"), ("LEO", "log end offset"),
-    ("hw", "high watermark"), ("lac", "last add confirmed"), ("lap", "last add pushed"),
-  ]
-  /// Letters that are followed by a number.
-  private static let counters: [(short: String, long: String)] = [
-    ("t", "term"), ("e", "leader epoch"), ("b", "broker epoch"), ("p", "partition epoch"), ("L", "ledger"),
+    ("ISR", "in-sync replicas"), ("LAC", "last add confirmed"),
   ]
 
   /// Explains what is visible: the table of entries, the boxes above the lanes, or both.
   func lines(width: Int, hasTable: Bool, hasBoxes: Bool) -> [StyledLine] {
     let picture = log.picture
     let facts = hasTable ? picture.facts + picture.rows.flatMap(\.facts) : []
-    let words = (picture.rows.map(\.role) + facts).flatMap { $0.split(separator: " ") }
+    let words = ((hasTable ? picture.rows.map(\.role) : []) + facts).flatMap { $0.split(separator: " ") }
     var entries = Self.facts.filter { words.contains($0.short[...]) }
-    entries += Self.counters.compactMap { counter in
-      let word = words.first { $0.hasPrefix(counter.short) && Int($0.dropFirst()) != nil }
-      // Other protocols number their machines with the same letters.
-      let isKnown = counter.short == "t" || log.runs == (counter.short == "L" ? "bookkeeper" : "kafka")
-      return isKnown ? word.map { (String($0), counter.long) } : nil
+    if let term = words.first(where: { $0.hasPrefix("t") && Int($0.dropFirst()) != nil }) {
+      entries.append((String(term), "term"))
     }
     if hasBoxes {
       entries += [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "stored"), ("~", "not synced")]
+      entries += [(MessageLabel.Plane.data, "data"), (.control, "control")].map { (String($0.stroke(glyphs)), $1) }
     }
     var lines: [StyledLine] = []
     for (short, long) in entries {

@@ -1,5 +1,6 @@
 import LabGraph
 import LogPictures
+import Primitives
 import ProgressGraph
 import Screen
 import Stepping
@@ -13,6 +14,7 @@ struct LogPane {
   /// Positions out of sight at the right.
   private let passed: Int
   private let glyphs: GlyphSet
+  /// True above the lanes of the Replicas view, which draws those and the legend itself.
   private let isView: Bool
 
   /// - Parameter log: the log of the Replicas view; nil for the pane.
@@ -29,7 +31,7 @@ struct LogPane {
     let page = page(width: width)
     return logs.flatMap { log in
       var heading = StyledLine(log.name, Style(.title, bold: true))
-      heading.append("  \(log.runs)", Style(.muted))
+      if log.runs != log.name { heading.append("  \(log.runs)", Style(.muted)) }
       let consumers =
         log.consumers.isEmpty
         ? []
@@ -37,7 +39,8 @@ struct LogPane {
           StyledLine("  consumers: " + log.consumers.joined(separator: "; "), Style(.accent))
         ]
       let table = LogTable(log.picture, since: log.before, on: page)
-      return [heading] + table.lines.map { line($0, of: log.picture.rows) } + consumers
+      let (rows, machines) = (log.picture.rows, log.machines)
+      return [heading] + table.lines.map { line($0, of: rows, machines) } + consumers
     }
   }
 
@@ -88,13 +91,15 @@ struct LogPane {
     return max(0, (ends.max() ?? 0) - 1)
   }
 
-  private func line(_ pieces: [LogTable.Piece], of rows: [LogPicture.Row]) -> StyledLine {
+  private func line(_ pieces: [LogTable.Piece], of rows: [LogPicture.Row], _ machines: [LogStatus.Machine])
+    -> StyledLine
+  {
     StyledLine(
       pieces: pieces.map { piece in
         // An entry of the protocol's own.
         let text = glyphs == .ascii ? piece.text.replacing("·", with: ".") : piece.text
         let owner = piece.tone == .plain ? rows.first { $0.isUp && $0.role == piece.text } : nil
-        var style = owner?.termStyle ?? style(of: piece.tone)
+        var style = machines.first { $0.id == owner?.machine }?.style ?? style(of: piece.tone)
         // The line below the table names the same cells: neither colour nor weight is the only signal.
         if piece.isChanged { (style.isBold, style.isUnderlined) = (true, true) }
         return StyledLine.Piece(text, style)
@@ -117,14 +122,12 @@ struct LogPane {
     let inner = area.cut(left: 1).1
     guard !logs.isEmpty else { return grid.write(note: "this design has no log", in: area, glyphs: glyphs) }
     let lines = lines(width: inner.width)
+    guard !isView else { return ScrolledList(lines).draw(into: &grid, in: inner, glyphs: glyphs) }
     let log = replica(at: cursor ?? 0, width: inner.width)?.log ?? logs[0]
-    let hasLanes = (isView || state.isEnlarged || state.size < .standard) && inner.height >= 10
+    let hasLanes = (state.isEnlarged || state.size < .standard) && inner.height >= 10
     // By its machines and not by its lines, which come and go.
     let rows = logs.reduce(0) { $0 + max($1.machines.count, $1.picture.rows.count) + 6 }
-    // In a low view the boxes stand in for the table, which the Log pane still has.
-    // Lessons speak of the table's rows, so there it stays.
-    let isLow = isView && state.lesson == nil && inner.height < rows + 8
-    let tableRows = !hasLanes ? inner.height : isLow ? 0 : min(rows, inner.height / 2)
+    let tableRows = hasLanes ? min(rows, inner.height / 2) : inner.height
     let (table, below) = inner.cut(top: tableRows)
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: table, glyphs: glyphs)
     let legend = LogLegend(log: log, glyphs: glyphs).lines(

@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import ProgressGraph
 import Screen
 import Stepping
 import Text
@@ -13,11 +14,13 @@ struct TitleLine {
   /// Nil while no expectation is decided. The long form is shown only where it displaces nothing.
   private let verdict: (short: StyledLine, long: StyledLine)?
   private let view: LabView
+  private let hasViews: Bool
   private let viewKey: String
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
     (view, viewKey, glyphs) = (state.view, state.keys.keyName(of: .nextView), state.glyphs)
+    hasViews = state.graph.logAlone == nil
     let history = state.history
     let branch = state.machineNames(history.branches[history.current].name)
     let listed = history.listed
@@ -43,7 +46,11 @@ struct TitleLine {
     // What only the end of the run decides does not hold yet.
     let held = properties.filter { $0.verdict == .holds }.count
     let total = counted(properties.count, "expectation")
-    if broken > 0 {
+    if !hasViews {
+      verdict =
+        broken > 0
+        ? (StyledLine("BROKEN", Style(.bad, bold: true)), StyledLine("INVARIANT BROKEN", Style(.bad, bold: true))) : nil
+    } else if broken > 0 {
       let style = Style(.bad, bold: true)
       verdict = (StyledLine("\(broken) violated", style), StyledLine("\(broken) of \(total) violated", style))
     } else if held > 0, held < properties.count {
@@ -63,7 +70,7 @@ struct TitleLine {
   /// The names of the views at the right end, after the key that switches between them. A narrow header has room only
   /// for the current one.
   private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
-    guard area.width >= 80 else { return nil }
+    guard area.width >= 80, hasViews else { return nil }
     let isCompact = (120..<160).contains(area.width)
     // The matrix has a key of its own, and its tab would push out the name of the branch.
     let views = area.width >= 120 ? LabView.allCases.filter { !isCompact || $0 != .matrix || $0 == view } : [view]

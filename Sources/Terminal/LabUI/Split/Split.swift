@@ -60,6 +60,7 @@ extension AppState {
       return Menu.Item(
         key: Self.digit(rank), label: label, detail: design.summary, effect: .command(.openBeside(design.path)))
     }
+    guard graph.logAlone == nil else { return Menu(title: "Lose the leader, side by side with", items: items) }
     items.append(Menu.Item(key: .character("+"), label: "another file ...", effect: .prompt(Prompt(.designPath))))
     return Menu(title: "Side by side with", items: items)
   }

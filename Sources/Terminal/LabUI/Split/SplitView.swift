@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import LabGraph
+import LogStories
 import Primitives
 import ProgressGraph
 import Remedies
@@ -26,6 +27,8 @@ struct SplitView {
       if let obstacle {
         let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
         ScrolledList(lines).draw(into: &grid, in: inner.cut(left: 1).1, glyphs: state.glyphs)
+      } else if state.graph.logAlone != nil {
+        ReplicasView(split.other)?.draw(into: &grid, in: inner)
       } else {
         drawGraph(of: split.other, into: &grid, in: inner)
       }
@@ -58,7 +61,23 @@ struct SplitView {
     }
   }
 
+  private func rows(ofLog side: AppState) -> [(label: String, value: StyledLine)] {
+    let (story, key) = (side.history.logStory, state.keys.keyName(of: .faultMenu))
+    let fault = story.moments.first { $0.event.kind == .fault }.map { StyledLine($0.event.sentence) }
+    let writes = story.outages.first.map { outage in
+      outage.end.map { StyledLine("resume after \($0.after.rough)", Style(.good, bold: true)) }
+        ?? StyledLine("do not resume by themselves", Style(.bad, bold: true))
+    }
+    let last = story.moments.last { $0.step <= side.moment.step }
+    return [
+      ("fault", fault ?? StyledLine("none; \(key) injects one in both", Style(.warning))),
+      ("writes", writes ?? StyledLine("go on")),
+      ("now", StyledLine(last?.event.sentence ?? "", last?.event.style ?? .plain)),
+    ]
+  }
+
   private func rows(of side: AppState, _ run: ComparedRun) -> [(label: String, value: StyledLine)] {
+    guard side.graph.logAlone == nil else { return rows(ofLog: side) }
     let branch = side.history.branches[side.history.current]
     let last = side.history.events.last { $0.step <= side.moment.step }
     // List the injected faults: a clean run proves nothing about a fault that was never injected.

@@ -1,4 +1,5 @@
 import LabGraph
+import ProgressGraph
 
 /// What the main pane shows. The header lists the views by name.
 public enum LabView: String, CaseIterable, Sendable {
@@ -22,6 +23,7 @@ public enum LabView: String, CaseIterable, Sendable {
 
 extension AppState {
   public mutating func switchView(to view: LabView) {
+    guard graph.logAlone == nil else { return }
     self.view = view
     look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
     refreshCoupling()

@@ -22,8 +22,9 @@ import Testing
     let graph = try #require(Lab.load(Array(text.utf8), file: "one.yaml").graph)
     let session = LabSession(graph, .calm(of: graph), RunOptions(seed: 1, logs: .replicated))
     let status = session.moment.logs[0]
-    for (row, target) in zip(status.picture.rows, status.targets) {
-      let name = try #require(status.machines.first { $0.id == row.machine }?.name)
+    for row in status.picture.rows {
+      let machine = try #require(status.machines.first { $0.id == row.machine })
+      let (name, target) = (machine.name, machine.target)
       #expect((row.name + " ").hasPrefix(name + " "))
       let fault = try session.fault(written: "{pause: jobs/log/\(name.replacing(" ", with: "-")), for: 1s}")
       #expect(fault.kind == .pause(try #require(target), for: .seconds(1)))

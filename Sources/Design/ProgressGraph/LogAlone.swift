@@ -1,0 +1,22 @@
+/// A log that runs without a design, on the machines of `headway log` (docs/decisions/lab.md#a-log-alone).
+///
+/// Its graph has one channel, no broker and no node, so these machines keep their numbers.
+public final class LogAlone: Hashable, Sendable {
+  /// The text of a `BenchRecipe`.
+  public let recipe: String
+  public let machines: [String]
+  /// As `persist_vote=false`.
+  public let weakened: [String]
+
+  public init(recipe: String, machines: [String], weakened: [String]) {
+    (self.recipe, self.machines, self.weakened) = (recipe, machines, weakened)
+  }
+
+  public static func == (left: LogAlone, right: LogAlone) -> Bool { left.recipe == right.recipe }
+  public func hash(into hasher: inout Hasher) { hasher.combine(recipe) }
+}
+
+extension Graph {
+  /// Nil for a design.
+  public var logAlone: LogAlone? { nodes.isEmpty ? channels.first?.log?.alone : nil }
+}

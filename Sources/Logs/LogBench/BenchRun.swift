@@ -1,0 +1,162 @@
+public import ClusterModel
+import Exploration
+public import LogContract
+public import LogPictures
+import MachineContract
+public import Primitives
+
+/// A log on the bench whose actions somebody else schedules. It follows them, and judges the invariants after each.
+public struct BenchRun: Sendable {
+  /// Something that a client or an operator can ask of a machine now.
+  public struct Request: Sendable {
+    public enum Kind: Sendable {
+      case append, read, operation
+      /// Starts a leader of Multi-Paxos, which has no failure detector.
+      case takeover
+    }
+
+    public let kind: Kind
+    public let machine: MachineID
+    public let operation: Erased
+    /// As in a script.
+    public let words: String
+    /// For a menu.
+    public let label: String
+  }
+
+  /// The first invariant that broke.
+  public struct Violation: Equatable, Sendable {
+    public let step: Int
+    public let law: LawViolation
+    public let isWithinTolerance: Bool
+    /// The entries that were acknowledged or committed, and are no longer where they were.
+    public let lost: [String]
+  }
+
+  private let kind: BenchKind
+  private let rules: BenchRules
+  private var cluster: Cluster<Replica>
+  private var history: BenchChecker
+  private var steps = 0
+  private var (appends, reads) = (0, 0)
+  private var (unsyncedCrashes, wipes) = (0, 0)
+  private var promised: [(entry: UInt64, index: UInt64)] = []
+  /// The actions of a counterexample, as far as they are still possible; nil for a log that runs in time.
+  public let script: [Action<Replica>]?
+  public private(set) var violation: Violation?
+
+  private var log: any BenchedLog { rules.log }
+
+  public init(_ recipe: BenchRecipe) throws(BenchRefusal) {
+    let order = recipe.order
+    kind = order.kind
+    // A protocol that needs spare machines has nobody who watches over it.
+    let isTimed = recipe.steps == nil && order.limits[.reconfigurations] == 0
+    let log = try isTimed ? order.kind.log.inTime(for: order, clients: order.clients) : order.kind.log.make(for: order)
+    var teller = BenchTeller(log, limits: order.limits)
+    (rules, cluster, history) = (teller.rules, teller.cluster, teller.path.history)
+    script = recipe.steps.map { steps in
+      var actions: [Action<Replica>] = []
+      for step in steps {
+        guard let choice = teller.choice(step.choice, called: step.words) else { break }
+        actions.append(teller.choices[choice])
+        teller.take(choice)
+      }
+      return actions
+    }
+  }
+
+  // MARK: Looking
+
+  public func replicas() -> [(machine: Replica, store: Replica.Store)] { log.replicas() }
+  public var machines: [String] { cluster.machineIDs.map(log.name) }
+  public var picture: LogPicture { log.picture(among: cluster, history.laws) }
+  public var orderer: MachineID? { log.orderer(among: cluster) }
+
+  /// The rules that do not have their sound value, as `persist_vote=false`.
+  public var weakened: [String] {
+    log.values.filter { choice in kind.knobs.contains { $0.name == choice.name && $0.values.first != choice.value } }
+      .map { "\($0.name)=\($0.value)" }
+  }
+
+  public func words(for operation: Erased) -> String { log.words(forOperation: operation) }
+
+  /// The entry of an append, by the number that its acknowledgement has.
+  public static func entry(ofRequest request: UInt64) -> String? {
+    (1...UInt64(Budgets.most)).contains(request) ? BenchPayload(UInt8(request)).description : nil
+  }
+
+  /// How many entries have been appended.
+  public var appendCount: Int { appends }
+
+  public var requests: [Request] {
+    func request(_ kind: Request.Kind, _ operation: Erased, at machine: MachineID) -> Request {
+      let words = words(for: operation)
+      let label =
+        switch kind {
+        case .append: "append [\(BenchPayload(UInt8(appends + 1)))]"
+        case .read: "read"
+        case .takeover: "take over"
+        case .operation: words
+        }
+      return Request(kind: kind, machine: machine, operation: operation, words: words, label: label)
+    }
+    var budgets = Budgets()
+    for budget in Budget.allCases { budgets[budget] = 1 }
+    let targets = appends < Budgets.most ? log.appendTargets(among: cluster) : []
+    return targets.map { request(.append, nextAppend, at: $0) }
+      + log.readTargets(among: cluster).map { request(.read, nextRead, at: $0) }
+      + log.requests(among: cluster, within: budgets).map {
+        request(kind == .multipaxos && $0.budget == .elections ? .takeover : .operation, $0.operation, at: $0.machine)
+      }
+  }
+
+  private var nextAppend: Erased { log.append(BenchPayload(UInt8(appends + 1))) }
+  private var nextRead: Erased { log.read(request: BenchRules.request(ofRead: reads)) }
+
+  // MARK: Following
+
+  public mutating func follow(_ action: Action<Replica>) {
+    var scratch = Cluster<Replica>.Scratch()
+    precondition(cluster.apply(action, into: &scratch), "both clusters have done the same actions")
+    steps += 1
+    rules.record(scratch.events, paying: count(action), cluster, in: &history)
+    for case .observed(_, .log(let observation)) in scratch.events {
+      if case .acknowledged(_, let index, let entry) = observation { promise(entry, at: index) }
+      if case .committed(let index, _, let entry) = observation { promise(entry, at: index) }
+    }
+    guard violation == nil, let law = history.broken.first else { return }
+    let isWithin = rules.tolerates(unsyncedCrashes: unsyncedCrashes, wipes: wipes, history)
+    violation = Violation(step: steps, law: law, isWithinTolerance: isWithin, lost: lostEntries)
+  }
+
+  /// Returns what the invariants have to know of the action.
+  private mutating func count(_ action: Action<Replica>) -> BenchCost? {
+    if case .crash(_, .losePending) = action { unsyncedCrashes += 1 }
+    if case .crash(_, .wipeDisk) = action { wipes += 1 }
+    guard case .invoke(_, let operation) = action else { return nil }
+    if operation == nextRead {
+      reads += 1
+      return .read(request: BenchRules.request(ofRead: reads - 1))
+    }
+    // A script may append its entries in any order, and repeat one.
+    let numbers = 1...max(min(appends + 1, Budgets.most), rules.limits[.appends])
+    guard let number = numbers.first(where: { log.append(BenchPayload(UInt8($0))) == operation }),
+      !history.common.wasAsked(number)
+    else { return nil }
+    appends = max(appends, number)
+    return .append(number: UInt8(number))
+  }
+
+  private mutating func promise(_ entry: UInt64, at index: UInt64) {
+    if !promised.contains(where: { $0 == (entry, index) }) { promised.append((entry, index)) }
+  }
+
+  private var lostEntries: [String] {
+    (0..<appends).map { BenchPayload(UInt8($0 + 1)) }.filter { payload in
+      promised.contains {
+        $0.entry == payload.fingerprint && !log.stands($0.entry, at: $0.index, cluster, history.laws)
+      }
+    }.map(\.description)
+  }
+}

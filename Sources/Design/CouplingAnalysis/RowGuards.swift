@@ -99,8 +99,9 @@ public struct RowGuards: Sendable {
     guard let access = graph[read].row, access.locks, let row = access.declared else { return false }
     // A lock needs a row: one that exists from the start, or one that the read has found.
     let existing = access.found + access.cases.filter { $0.state != .missing }.flatMap(\.steps)
-    return graph.rows[row].initial != .missing || graph.ends(access.missing)
-      || graph.nesting(of: write).contains(where: existing.contains)
+    let nesting = graph.nesting(of: write)
+    return graph.rows[row].initial != .missing || nesting.contains(where: existing.contains)
+      || graph.ends(access.missing) && !nesting.contains(where: access.missing.contains)
   }
 
   /// True if both steps are writes or messages of the same transaction.

@@ -41,7 +41,7 @@ extension Design {
       return .delivery(channel)
     }
     if let scan = graph.scan(of: handler) { return .scan(scan) }
-    let (node, callers) = (node(of: handler), index.callers(of: handler))
+    let (node, callers) = (node(of: handler), index.callers(of: handler).filter { !index.isUnreachable($0) })
     if node.instances > 1, node.work != .durable, graph[handler].triggers.contains(where: \.isInMemory) {
       return .timerInEachInstance
     }

@@ -64,9 +64,12 @@ public struct RowFlow: Sendable {
   /// The field for each of whose values the step is work that any trigger or scan may do; nil if each trigger has its
   /// own. A step with another `key` than a counter's field is such: different orders draw on one stock.
   public func countingField(of step: StepID) -> NameID? {
-    let handler = graph[step].handler
-    guard !isFannedOut[handler.index], graph.mostExecutions(of: step) == 1 else { return nil }
-    let rows = inherited[handler.index].positions.map { graph.rows[$0] }
+    !isFannedOut[graph[step].handler.index] && graph.mostExecutions(of: step) == 1 ? rowField(of: step) : nil
+  }
+
+  /// The same field, also for a step that runs several times for each value.
+  public func rowField(of step: StepID) -> NameID? {
+    let rows = inherited[graph[step].handler.index].positions.map { graph.rows[$0] }
     let own = graph[step].row?.field ?? graph[step].verb.identity
     return (rows.first { $0.field == own } ?? rows.first { $0.range == nil || own == nil })?.field
   }

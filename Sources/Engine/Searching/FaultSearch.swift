@@ -31,6 +31,7 @@ struct FaultSearch {
   /// Nil for a design without rows.
   private let races: RaceSearch?
   private var raceCandidates = RaceCandidates()
+  private var repairCandidates = RaceCandidates()
   private(set) var raceReport: RaceReport?
 
   /// Faults handed to the crew at a time. Bounds are checked between batches, so the crew does not affect the result.
@@ -64,7 +65,9 @@ struct FaultSearch {
     tally.omissions.add(.unsearchedPath, count: branches.remaining)
     reorderAfterFaults(progress)
     varyRepairs(progress)
-    if options.share.hasRest { runCombinations(&branches, progress) }
+    guard options.share.hasRest else { return }
+    let combinations = runCombinations(&branches, until: tally.steps + Self.mostCombinationSteps, progress)
+    if options.faults > 0 { tally.omissions.add(.combinationWithoutFaults, count: combinations) }
   }
 
   // MARK: One path
@@ -129,6 +132,7 @@ struct FaultSearch {
         visited.formUnion(result.visited)
         selector.record(result.outcomes, of: site)
         for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile) }
+        for (profile, run) in result.repairing { repairCandidates.offer(run, profile: profile) }
         if result.tally.isComplete { done += 1 }
       }
       reportFindings()
@@ -156,14 +160,19 @@ struct FaultSearch {
     tally.omissions.add(.bound, count: runs.count - done)
   }
 
-  /// Takes every branch of a `choose` in a scan or at boot. No path comes there, because only a fault leaves it work.
+  /// Varies each `choose` in a scan or at boot. No path comes there, because only a fault leaves it work.
   private mutating func varyRepairs(_ progress: @escaping ProgressHandler) {
-    guard setup.deployment.graph.choosesInRepair else { return }
-    for base in raceCandidates.shortest where isWithinBounds {
+    let lastStep = tally.steps + Self.mostCombinationSteps
+    for base in repairCandidates.shortest {
+      guard isWithinBounds else {
+        tally.omissions.add(.bound)
+        continue
+      }
       var branches = BranchVariations(from: BranchVariations.Plan(choices: base.choices, holds: base.faults))
       while tally.isComplete, let plan = branches.next() {
         run(plan, &branches, ranks: base.ranks, progress)
       }
+      runCombinations(&branches, ranks: base.ranks, until: lastStep, progress)
     }
   }
 
@@ -183,17 +192,21 @@ struct FaultSearch {
     reportFindings()
   }
 
-  /// Runs the combinations of branches that no path took, without faults. A section of a design leaves them out.
-  private mutating func runCombinations(_ branches: inout BranchVariations, _ progress: @escaping ProgressHandler) {
-    let lastStep = tally.steps + Self.mostCombinationSteps
-    for _ in 0..<Self.mostCombinations {
-      guard options.scope == nil, isWithinBounds, tally.steps < lastStep, let plan = branches.nextCombination() else {
-        break
-      }
-      run(plan, &branches, progress)
-      if tally.isComplete, options.faults > 0 { tally.omissions.add(.combinationWithoutFaults) }
+  /// Runs the combinations of branches that no path took, and returns how many. A section of a design leaves them out.
+  @discardableResult
+  private mutating func runCombinations(
+    _ branches: inout BranchVariations, ranks: [FaultMenu.Rank] = [], until lastStep: Int,
+    _ progress: @escaping ProgressHandler
+  ) -> Int {
+    var done = 0
+    while done < Self.mostCombinations, options.scope == nil, isWithinBounds, tally.steps < lastStep,
+      let plan = branches.nextCombination()
+    {
+      run(plan, &branches, ranks: ranks, progress)
+      if tally.isComplete { done += 1 }
     }
     tally.omissions.add(.branchCombination, count: branches.untried)
+    return done
   }
 
   // MARK: Progress
@@ -206,15 +219,5 @@ struct FaultSearch {
 
   private func status(after done: Int, of total: Int) -> Results.Progress {
     Progress(part: .search, runs: done, total: total, states: tally.states.count, tried: tally.runs)
-  }
-}
-
-extension Graph {
-  fileprivate var choosesInRepair: Bool {
-    let repairs = handlerIDs.filter { self[$0].isVisit || self[$0].triggers.contains(.boot) }
-    guard !repairs.isEmpty else { return false }
-    let reached = Set(GraphIndex(self).flow().reached(from: repairs.map(\.index)))
-    return steps.contains { step in if case .choose = step.verb { reached.contains(step.handler.index) } else { false }
-    }
   }
 }

@@ -273,7 +273,10 @@ import Testing
     #expect(run.unstruck == [] && run.violated == ["eventually perform"])
   }
 
-  @Test(arguments: [("is: {idle: [{write: job, to: taken}]}}", false), ("missing: [{write: job, to: taken}]}", true)])
+  @Test(arguments: [
+    ("is: {idle: [{write: job, to: taken}]}}", false),
+    ("missing: [{write: job, to: taken}]}", true), ("missing: [{write: job, to: taken}, {stop: created}]}", true),
+  ])
   func `a lock isolates a write if the read has found the row`(_ branch: String, isRace: Bool) {
     let text = """
       rows: {job: {by: id, states: [idle, taken]}}
@@ -283,6 +286,69 @@ import Testing
       """
     let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
     #expect(report.diagnostics.contains { $0.code == "HW212" && $0.severity != .note } == isRace)
+  }
+
+  @Test func `the trigger that claims a shared row does the whole fan-out`() throws {
+    let text = """
+      rows: {job: {by: id, states: [open, done], initial: open}}
+      channels: {mails: {kind: queue, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{tx: [{write: job, from: [open], to: done, else: [{stop: taken}]}, {send: mails}]}]}
+        mailer: {trigger: mails, work: idempotent, do: [{each: 2, do: [{effect: mail}]}]}
+      expect: {eventually: [mail]}
+      scenarios: {it: {load: {count: 2, every: 1s, same: [id]}}}
+      """
+    #expect(try Self.run(text).violated == [])
+  }
+
+  @Test func `a sweep waits for a breaker without outliving its keys`() throws {
+    let visit = "{effect: mail, key: id}, {call: bank, breaker: {of: 1, for: 1h}}, {write: job, to: done}"
+    let rest = """
+        bank: {do: [{effect: charge, key: id}]}
+      expect: {ends: {job: [done]}, once: [{mail: id}]}
+      scenarios: {it: {load: 1, faults: [{down: bank, at: 0s, for: 90s}]}}
+      """
+    #expect(try Self.run(Self.sweep("dedup_window: 1d, ", visit: visit, rest: rest)).violated == [])
+  }
+
+  @Test(arguments: [
+    ("a: [{effect: ship, key: id}], b: []", "c: [{effect: refund, key: id}], d: []"),
+    ("a: [{effect: ship, key: id}], b: []", "c: [], d: [{effect: refund, key: id}]"),
+    ("a: [], b: [{effect: ship, key: id}]", "c: [{effect: refund, key: id}], d: []"),
+    ("a: [], b: [{effect: ship, key: id}]", "c: [], d: [{effect: refund, key: id}]"),
+  ])
+  func `every combination of branches in a sweep is run`(first: String, second: String) throws {
+    let visit = "{choose: {\(first)}}, {choose: {\(second)}}, \(Self.finish)"
+    let text = Self.worker(
+      "\(Self.claim), {compute: pack}, \(Self.finish)", nodes: Self.janitor(visit),
+      expect: "exclusive: [[ship, refund]]")
+    #expect(try Self.check(text).search?.violations.contains { $0.code == .diverge } == true)
+  }
+
+  @Test(arguments: ["a: BOTH, b: [], c: []", "a: [], b: BOTH, c: []", "a: [], b: [], c: BOTH"])
+  func `every branch at boot is run, also without rows`(_ branches: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: api.pay}]}
+        api: {handlers: {pay: [{effect: charge, key: id}], on boot: [{choose: {\(branches)}}]}}
+      expect: {exclusive: [[wipe, keep]]}
+      """.replacing("BOTH", with: "[{effect: wipe}, {effect: keep}]")
+    #expect(try Self.check(text).search?.violations.contains { $0.code == .diverge } == true)
+  }
+
+  @Test func `a consumer of dead letters does not hide a race`() throws {
+    let text = """
+      rows: {job: {by: id}}
+      channels: {jobs: {kind: queue, dlq: dead, max_deliveries: 1}, dead: {kind: queue, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{send: jobs}, {write: job, to: found}]}
+        ops: {trigger: dead, do: [{effect: alert, key: id}]}
+        worker: {trigger: jobs, do: [{read: job, missing: [{fail: not found}]}, {effect: mail, key: id}]}
+      expect: {once: [mail]}
+      """
+    #expect(try Self.check(text).expectations.first { $0.name == "once mail" }?.holds == false)
   }
 
   @Test func `a counter that runs away is one problem`() throws {

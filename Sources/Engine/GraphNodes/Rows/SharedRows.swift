@@ -17,8 +17,8 @@ public final class SharedRows: Sendable {
   let pollers: [Poller]
   /// The greatest `older` of the design.
   package let longestAge: SimDuration
-  /// The longest time for which a `dedup_window` or an open breaker can make a firing do nothing.
-  package let longestMemory: SimDuration
+  /// For how long each `dedup_window` or open breaker can make a firing do nothing, the shortest first.
+  package let memories: [SimDuration]
 
   init(_ index: GraphIndex, machines: [[MachineID]]) {
     let graph = index.graph
@@ -34,7 +34,7 @@ public final class SharedRows: Sendable {
     pollers = Poller.all(in: index)
     longestAge = graph.steps.compactMap(\.row?.older).max() ?? .zero
     let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
-    longestMemory = (breakers.map(\.length) + graph.nodes.compactMap(\.dedupWindow?.finite)).max() ?? .zero
+    memories = Set(breakers.map(\.length) + graph.nodes.compactMap(\.dedupWindow?.finite)).sorted()
     stepsWithSharedKey = Self.stepsWithSharedKey(index)
     let steps = graph.stepIDs.filter { graph[$0].row?.declared != nil } + stepsWithSharedKey
     users = index.nodes(of: steps).flatMap { machines[$0.index] }

@@ -35,8 +35,8 @@ package struct Sweeps: Sendable {
   private var combinations = LookupTable<UInt64, UInt64>()
   /// Combinations of states, ages and effects.
   private var seen = KeySet()
-  /// True once the scans have waited for keys and breakers to expire, until there is news.
-  private var hasWaited = false
+  /// For how many of `SharedRows.memories` the scans have waited since the last news.
+  private var waits = 0
 
   /// Nil if no timer reads or scans a row that it shares with other work.
   package init?(_ deployment: Deployment) {
@@ -92,20 +92,20 @@ package struct Sweeps: Sendable {
 
   /// Something has happened that no observation shows, such as the end of a fault.
   package mutating func renew() {
-    hasWaited = false
+    waits = 0
     for timer in timers.indices {
       (timers[timer].hasChanges, timers[timer].budget, timers[timer].reserve) = (true, Self.budget, Self.budget)
     }
   }
 
-  /// Renews the scans, and returns how long keys and breakers take to expire. Nil if they have had that time.
+  /// Renews the scans, and returns how long the next key or breaker takes to expire. Nil once all have.
   mutating func outwaitMemory() -> SimDuration? {
-    guard !hasWaited, deployment.sharedRows.longestMemory > .zero else { return nil }
-    hasWaited = true
+    guard waits < deployment.sharedRows.memories.count else { return nil }
+    waits += 1
     for timer in timers.indices where timers[timer].poller.leadsToScan {
       (timers[timer].hasChanges, timers[timer].reserve) = (true, Self.budget)
     }
-    return deployment.sharedRows.longestMemory
+    return deployment.sharedRows.memories[waits - 1]
   }
 
   private mutating func spend(_ firing: TimerFiring, hasRun: Bool) -> Bool {
@@ -161,7 +161,7 @@ extension Sweeps: Fingerprintable, Equatable {
       fingerprinter.feed(numbers: timer.matches, timer.hasChanges ? 1 : 0, timer.budget, timer.reserve, timer.firings)
     }
     fingerprinter.feed(seen)
-    fingerprinter.feed(hasWaited)
+    fingerprinter.feed(waits)
     for value in combinations.keys { fingerprinter.feed(combinations[value]) }
   }
 

@@ -47,6 +47,7 @@ final class Excuses {
       && graph.stepIDs.contains {
         catalogue.names[$0.index].contains(name) && catalogue.rows.flow.followsRow(graph[$0].handler)
           && !catalogue.rows.guarded.contains($0)
+          && catalogue.rows.flow.rowField(of: $0).map(catalogue.shared.contains) != true
       }
   }
 
@@ -54,9 +55,9 @@ final class Excuses {
     let isImplied = graph.expectations.impliesEventually
     var kind: Excuse.Kind? =
       switch gap.state {
-      // Work on a declared row that fails with nothing broken has lost a race.
-      case .parked where evidence.facts.isFaultless && catalogue.rows.flow.followsRow(gap.handler): nil
-      case .parked, .forwarded: .parked
+      // Without a fault, work on a declared row is parked by a race, or by a step that always fails.
+      case .parked, .forwarded:
+        evidence.facts.isFaultless && catalogue.rows.flow.followsRow(gap.handler) ? nil : .parked
       case .expired: .expired
       case .cancelled: .compensated
       case .superseded: .superseded

@@ -20,6 +20,8 @@ struct FaultRunner: Sendable {
     var outcomes: [FaultHistory.Outcome] = []
     /// Its runs with one fault, in a design with rows.
     var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
+    /// Those that came to a `choose` in a scan or at boot.
+    var repairing: [(profile: UInt64, run: SearchTally.Run)] = []
   }
 
   /// Whether identical rounds of an endless redelivery are skipped.
@@ -28,6 +30,7 @@ struct FaultRunner: Sendable {
   private let options: SearchOptions
   private let path: ExecutionPath
   private let isCyclic: Bool
+  private let repairChoices: [StepID]
   /// The selected faults that are injected from the start of the run.
   private let fromStart: Set<Fault>
   private let start: Trail
@@ -44,6 +47,7 @@ struct FaultRunner: Sendable {
     self.options = options
     self.path = path
     isCyclic = selection.isCyclic
+    repairChoices = setup.deployment.graph.repairChoices
     fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
     cursor = Trail(setup.start(path.plan.holds, path.plan.choices), setup.menu)
     _ = cursor.begin()
@@ -118,6 +122,10 @@ struct FaultRunner: Sendable {
       result.reorderable.append((trail.run.judge.raceProfile, judged))
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
+    }
+    if case let reached = repairChoices.filter(trail.run.judge.hasBegun), !reached.isEmpty, !hasRunAway {
+      let profile = reached.reduce(trail.run.judge.raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
+      result.repairing.append((profile, judged))
     }
     result.tally.omissions.add(.repeatedKill, count: trail.run.deadlines?.omittedKills ?? 0)
     if options.faults > 1, !site.isPaired { result.tally.omissions.add(.unpaired) }
@@ -203,5 +211,17 @@ struct FaultRunner: Sendable {
       choices: path.plan.choices, way: path.number)
     tally.take(judged)
     return judged
+  }
+}
+
+extension Graph {
+  /// The `choose` steps that a scan or a boot leads to.
+  fileprivate var repairChoices: [StepID] {
+    let repairs = handlerIDs.filter { self[$0].isVisit || self[$0].triggers.contains(.boot) }
+    guard !repairs.isEmpty else { return [] }
+    let reached = Set(GraphIndex(self).flow().reached(from: repairs.map(\.index)))
+    return stepIDs.filter {
+      if case .choose = self[$0].verb { reached.contains(self[$0].handler.index) } else { false }
+    }
   }
 }

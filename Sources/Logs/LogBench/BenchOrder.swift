@@ -83,14 +83,16 @@ public struct BenchReport: Equatable, Sendable {
   public var steps: [BenchStep]
 }
 
+extension BenchKind {
+  func weakened(in values: [BenchOrder.Choice]) -> [BenchOrder.Choice] {
+    let knobs = knobs
+    return values.filter { choice in knobs.contains { $0.name == choice.name && $0.values.first != choice.value } }
+  }
+}
+
 extension BenchReport {
   /// The knobs that do not have their sound value.
-  public var weakened: [BenchOrder.Choice] {
-    let knobs = order.kind.knobs
-    return configuration.filter { choice in
-      knobs.contains { $0.name == choice.name && $0.values.first != choice.value }
-    }
-  }
+  public var weakened: [BenchOrder.Choice] { order.kind.weakened(in: configuration) }
 
   /// What there is to tell step by step: the way to the violation, or the run.
   public var told: [BenchStep] { finding.violation?.steps ?? steps }

@@ -39,6 +39,7 @@ public struct BenchRun: Sendable {
   private var history: BenchChecker
   private var steps = 0
   private var (appends, reads) = (0, 0)
+  private var isLastAcknowledged = true
   private var (unsyncedCrashes, wipes) = (0, 0)
   private var promised: [(entry: UInt64, index: UInt64)] = []
   /// The actions of a counterexample, as far as they are still possible; nil for a log that runs in time.
@@ -50,9 +51,10 @@ public struct BenchRun: Sendable {
   public init(_ recipe: BenchRecipe) throws(BenchRefusal) {
     let order = recipe.order
     kind = order.kind
-    // A protocol that needs spare machines has nobody who watches over it.
-    let isTimed = recipe.steps == nil && order.limits[.reconfigurations] == 0
-    let log = try isTimed ? order.kind.log.inTime(for: order, clients: order.clients) : order.kind.log.make(for: order)
+    // `inTime` adds the failure detectors but no spare machine. Raft has its own detector, and needs the spare.
+    let needsDetectors = recipe.steps == nil && order.limits[.reconfigurations] == 0
+    let log =
+      try needsDetectors ? order.kind.log.inTime(for: order, clients: order.clients) : order.kind.log.make(for: order)
     var teller = BenchTeller(log, limits: order.limits)
     (rules, cluster, history) = (teller.rules, teller.cluster, teller.path.history)
     script = recipe.steps.map { steps in
@@ -71,12 +73,10 @@ public struct BenchRun: Sendable {
   public func replicas() -> [(machine: Replica, store: Replica.Store)] { log.replicas() }
   public var machines: [String] { cluster.machineIDs.map(log.name) }
   public var picture: LogPicture { log.picture(among: cluster, history.laws) }
-  public var orderer: MachineID? { log.orderer(among: cluster) }
 
   /// The rules that do not have their sound value, as `persist_vote=false`.
   public var weakened: [String] {
-    log.values.filter { choice in kind.knobs.contains { $0.name == choice.name && $0.values.first != choice.value } }
-      .map { "\($0.name)=\($0.value)" }
+    kind.weakened(in: log.values).map { "\($0.name)=\($0.value)" }
   }
 
   public func words(for operation: Erased) -> String { log.words(forOperation: operation) }
@@ -86,15 +86,18 @@ public struct BenchRun: Sendable {
     (1...UInt64(Budgets.most)).contains(request) ? BenchPayload(UInt8(request)).description : nil
   }
 
-  /// How many entries have been appended.
+  /// The number of the last entry that was appended.
   public var appendCount: Int { appends }
+
+  /// A log that numbers a producer's entries refuses a gap, so its client repeats an entry until it is acknowledged.
+  public var nextEntry: Int { log.numbersAppends && !isLastAcknowledged ? appends : appends + 1 }
 
   public var requests: [Request] {
     func request(_ kind: Request.Kind, _ operation: Erased, at machine: MachineID) -> Request {
       let words = words(for: operation)
       let label =
         switch kind {
-        case .append: "append [\(BenchPayload(UInt8(appends + 1)))]"
+        case .append: "\(nextEntry > appends ? "append" : "retry") [\(BenchPayload(UInt8(nextEntry)))]"
         case .read: "read"
         case .takeover: "take over"
         case .operation: words
@@ -111,7 +114,7 @@ public struct BenchRun: Sendable {
       }
   }
 
-  private var nextAppend: Erased { log.append(BenchPayload(UInt8(appends + 1))) }
+  private var nextAppend: Erased { log.append(BenchPayload(UInt8(nextEntry))) }
   private var nextRead: Erased { log.read(request: BenchRules.request(ofRead: reads)) }
 
   // MARK: Following
@@ -122,7 +125,10 @@ public struct BenchRun: Sendable {
     steps += 1
     rules.record(scratch.events, paying: count(action), cluster, in: &history)
     for case .observed(_, .log(let observation)) in scratch.events {
-      if case .acknowledged(_, let index, let entry) = observation { promise(entry, at: index) }
+      if case .acknowledged(let request, let index, let entry) = observation {
+        promise(entry, at: index)
+        if request == appends { isLastAcknowledged = true }
+      }
       if case .committed(let index, _, let entry) = observation { promise(entry, at: index) }
     }
     guard violation == nil, let law = history.broken.first else { return }
@@ -144,7 +150,7 @@ public struct BenchRun: Sendable {
     guard let number = numbers.first(where: { log.append(BenchPayload(UInt8($0))) == operation }),
       !history.common.wasAsked(number)
     else { return nil }
-    appends = max(appends, number)
+    (appends, isLastAcknowledged) = (max(appends, number), false)
     return .append(number: UInt8(number))
   }
 

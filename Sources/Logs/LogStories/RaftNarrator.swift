@@ -136,12 +136,18 @@ struct RaftNarrator: LogNarrator {
     let entries = log.entries(from: first, limit: Int(server.commitIndex - first + 1))
     let holders = server.matchIndex.indices.filter { server.matchIndex[$0] >= server.commitIndex }
       .map { server.configuration.servers[$0] }
-    let deed = "\(name(step.id)) commits \(words(for: entries))"
     if let term = entries.last?.term, term != step.before.currentTerm {
+      let deed = "\(name(step.id)) commits \(words(for: entries))"
       return step.event(.commit, "\(deed) by counting copies, although it is of the old term \(term).", isUnsafe: true)
     }
+    let own = entries.filter { $0.term == step.before.currentTerm }
+    let inherited =
+      own.count < entries.count ? ", and with that the inherited \(words(for: Array(entries.dropLast(own.count))))" : ""
     let reason = holders.isEmpty ? "a quorum has" : "\(list(holders)) \(holders.count == 1 ? "has" : "have")"
-    return step.event(.commit, "\(deed), because \(reason) \(entries.count == 1 ? "it" : "them").")
+    let deed = "\(name(step.id)) commits \(words(for: own))\(inherited)"
+    return step.event(
+      .commit, "\(deed), because \(reason) \(entries.count == 1 ? "it" : "them")."
+    )
   }
 
   private func truncation(_ step: Step) -> LogEvent? {

@@ -7,6 +7,7 @@ import LogBench
 import Primitives
 import ProgressGraph
 import Remedies
+import Results
 import Text
 
 /// `headway lab`: reads the design, runs it, and opens the screen on the run.
@@ -203,6 +204,9 @@ struct LabCommand: ParsableCommand {
       guard !describesRun, !isAltered else {
         throw CommandFailure(
           message: "a log alone has no scenario or load; inject its faults with `f` in the lab", status: 64)
+      }
+      guard view.view ?? .replicas == .replicas, start.engine.logs == .replicated else {
+        throw CommandFailure(message: "a log alone has only the Replicas view, and cannot be ideal", status: 64)
       }
       return try RunRequest(opening, start.engine.run, colour: look.color)
     }

@@ -17,9 +17,22 @@ import Testing
   /// was.
   @Test(arguments: [(160, 48), (80, 24), (40, 10), (20, 5), (1, 1)])
   func aStormDoesNoHarm(columns: Int, rows: Int) throws {
-    let bench = try StormBench(columns: columns, rows: rows)
-    var storm = KeyStorm(seed: UInt64(columns), columns: columns, rows: rows)
-    for count in 1...Self.strikes {
+    try storm(
+      StormBench(columns: columns, rows: rows), KeyStorm(seed: UInt64(columns), columns: columns, rows: rows),
+      Self.strikes)
+  }
+
+  @Test(arguments: ["raft", "multipaxos", "kafka", "bookkeeper", "virtual_log", "sequenced_log", "object_log"])
+  func aStormDoesNoHarmToALog(_ name: String) throws {
+    let bench = try StormBench(columns: 80, rows: 24, log: name)
+    try storm(
+      bench, KeyStorm(seed: name.utf8.reduce(0) { $0 + UInt64($1) }, columns: 80, rows: 24),
+      Self.asked ?? Sweep.count(2_000))
+  }
+
+  private func storm(_ bench: StormBench, _ storm: KeyStorm, _ strikes: Int) throws {
+    var storm = storm
+    for count in 1...strikes {
       bench.suffer(storm.next())
       if count % 20 == 0 { try bench.settle() }
       if count % 500 == 0 { try bench.compareWithRedrawn() }
@@ -38,8 +51,9 @@ private final class StormBench {
   /// What was suffered since the program was opened, for whoever has to do it again.
   private var log: [UInt8] = []
 
-  init(columns: Int, rows: Int) throws {
-    lab = try LabFolder()
+  /// - Parameter log: the protocol to open; nil for a design.
+  init(columns: Int, rows: Int, log: String? = nil) throws {
+    lab = try LabFolder(opening: log.map { "--protocol=\($0)" })
     (self.columns, self.rows) = (columns, rows)
     terminal = try Self.open(lab, columns, rows)
   }

@@ -6,9 +6,10 @@ struct LabFolder {
   let folder: Folder
   let graph: String
 
-  init() throws {
+  /// - Parameter opening: an argument to open instead of the design.
+  init(opening: String? = nil) throws {
     folder = try Folder()
-    graph = try folder.write("naive.yaml", Designs.naive)
+    graph = try opening ?? folder.write("naive.yaml", Designs.naive)
   }
 
   func open(

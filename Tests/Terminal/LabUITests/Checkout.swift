@@ -201,15 +201,19 @@ enum Checkout {
       }
       return LogPicture.Row(
         "S\(number)", role: role, isUp: isUp, isPaused: number == 2, cells: cells,
-        facts: ["commit \(isEmpty ? 0 : committed)", "lease"])
+        facts: ["commit \(isEmpty ? 0 : committed)", "lease"], machine: MachineID(number - 1))
     }
     let rows = [
       row(1, "leader t2", 9, committed: 7), row(2, "follower t2", 7, committed: 6),
       row(3, "down t1", 4, committed: 4, isUp: false),
     ]
     let picture = LogPicture(rows: rows, facts: ["committed \(isEmpty ? 0 : 7)", "members S1 S2 S3"])
-    let details = LogStatus.Details(
-      picture: OnDemand(known: picture), targets: OnDemand(known: (1...3).map { .logReplica(channel, $0) }))
+    let machines = rows.enumerated().map { position, row in
+      LogStatus.Machine(
+        id: MachineID(position), name: row.name, health: row.isUp ? row.isPaused ? .paused : .up : .crashed,
+        target: .logReplica(channel, position + 1))
+    }
+    let details = LogStatus.Details(picture: OnDemand(known: picture), machines: OnDemand(known: machines))
     return LogStatus(place: .channel(channel), name: name, runs: "raft", details: details)
   }
 

@@ -92,6 +92,7 @@ enum Teaching {
   @Test(arguments: [
     (1, LessonPlay.Stage.open, "Th", LessonWish.hint), (1, .open, "Tp", .solution), (1, .open, "Ta", .again),
     (1, .open, "Ts", .search), (2, .open, "A", .apply), (2, .open, "TA", .apply), (2, .asked, "T2", .choose(1)),
+    (2, .asked, "2", .choose(1)),
     (0, .done, "Tn", .goOn), (2, .done, "Tn", .nextLesson),
   ])
   func eachKeyAsksForWhatItSays(step: Int, stage: LessonPlay.Stage, keys: String, wish: LessonWish) throws {
@@ -99,11 +100,11 @@ enum Teaching {
     #expect(Checkout.press(keys, on: &state) == [.lesson(wish)])
   }
 
-  /// Method: a question appears while keys are typed for the lab. They reach the lab.
-  @Test(arguments: [0, 2]) func aQuestionTakesNoKeys(step: Int) throws {
+  /// Method: a question appears while keys are typed for the lab. All but the digits of its answers reach the lab.
+  @Test(arguments: [0, 2]) func aQuestionTakesNoOtherKeys(step: Int) throws {
     var state = try Teaching.state(try Teaching.play(step: step, .asked), .reached)
     #expect(state.layers.isEmpty && state.text.contains(step == 0 ? "Who asks for the order" : "2  once"))
-    #expect(Checkout.press("2g", on: &state) == [.go(to: 0)])
+    #expect(Checkout.press("5g", on: &state) == [.go(to: 0)] && state.focus == .events)
   }
 
   @Test func aKeyThatThePanelDoesNotKnowGoesToTheLab() throws {

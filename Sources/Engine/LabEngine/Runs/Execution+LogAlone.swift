@@ -36,15 +36,16 @@ struct BenchDriver: Sendable {
     deadline = .start + recoveryTime
   }
 
-  /// The client's.
-  var timeout: SimDuration { max(.milliseconds(400), .microseconds(recoveryTime.microseconds / 4)) }
+  var clientTimeout: SimDuration { max(.milliseconds(400), .microseconds(recoveryTime.microseconds / 4)) }
 
   /// A machine that has failed or is silent gives way to another.
   func nextAppend(at now: SimInstant) -> BenchRun.Request? {
     guard wanted > 0, now < deadline else { return nil }
     let appends = run.requests.filter { $0.kind == .append }
     guard let pending else { return appends.first { $0.machine == preferred } ?? appends.first }
-    guard now >= pending.at + timeout || !appends.contains(where: { $0.machine == pending.machine }) else { return nil }
+    guard now >= pending.at + clientTimeout || !appends.contains(where: { $0.machine == pending.machine }) else {
+      return nil
+    }
     return appends.first { $0.machine > pending.machine } ?? appends.first
   }
 }
@@ -73,7 +74,7 @@ extension Execution {
     } else if !simulator.hasUrgentAction, let append = driver.nextAppend(at: simulator.now) {
       driver.pending = (append.machine, simulator.now)
       simulator.decide(.act(.invoke(append.machine, .log(append.operation))))
-      simulator.stayAwake(until: simulator.now + driver.timeout)
+      simulator.stayAwake(until: simulator.now + driver.clientTimeout)
     }
   }
 
@@ -94,7 +95,7 @@ extension Execution {
     switch action {
     case .crash, .pause, .sever:
       driver.wanted = max(1, driver.wanted)
-      driver.failover = simulator.now + driver.timeout * 2
+      driver.failover = simulator.now + driver.clientTimeout * 2
       fallthrough
     case .restart, .resume, .heal:
       driver.deadline = simulator.now + driver.recoveryTime * 2
@@ -108,7 +109,7 @@ extension Execution {
     guard let driver = benchDriver?.wrappedValue, driver.wanted > 0, simulator.now < driver.deadline else {
       return false
     }
-    simulator.stayAwake(until: min(driver.deadline, simulator.now + driver.timeout))
+    simulator.stayAwake(until: min(driver.deadline, simulator.now + driver.clientTimeout))
     return true
   }
 }

@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// What the expectation checker has observed of database rows and database locks in one run.

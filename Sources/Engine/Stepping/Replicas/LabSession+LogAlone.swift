@@ -9,9 +9,10 @@ import Simulation
 extension LabSession {
   /// The machine that orders when the run starts; nil in a design. The object log has no leader, and loses a broker.
   private var firstLeader: FaultTarget? {
-    guard let bench = branches[0].track(at: 0, from: nil).execution.bench else { return nil }
-    let leader = deployment.placements[0].runs == .objectLog ? bench.requests.first?.machine : bench.orderer
-    return leader.flatMap(deployment.target(ofReplica:))
+    guard graph.logAlone != nil else { return nil }
+    let machines = moment(at: LabPoint(branch: 0, step: 0)).logs[0].machines
+    let isLeaderless = deployment.placements[0].runs == .objectLog
+    return machines.first { isLeaderless ? $0.requests.contains(where: \.isAppend) : $0.isOrderer }?.target
   }
 
   /// A run in which the leader of a log alone crashes for good, once the first entries are written. Nil in a design,

@@ -37,6 +37,8 @@ public struct LogStatus: Equatable, Sendable {
     public var state: ReplicaState?
     /// True if some of its messages are lost to a partition.
     public var isCutOff = false
+    /// True if it reaches no other machine.
+    public var isIsolated = false
     public var isolation: Intervention?
     /// The earliest first.
     public var timeouts: [Timeout] = []

@@ -22,6 +22,8 @@ public final class LogStory: Equatable, Sendable {
     /// At the first acknowledgement of an entry that was appended after the fault; nil if there is none.
     public var end: (step: Int, after: SimDuration)? { ended.map { ($0.number, $0.time - time) } }
     var ended: RunStep?
+    /// False if the log needed no repair or restart to go on, as after the crash of a follower.
+    public var hasRecovery = false
   }
 
   /// Later steps have no moments: telling that many takes about a second.
@@ -62,8 +64,8 @@ public final class LogStory: Equatable, Sendable {
 
   /// At most five moments, which end with the broken invariant; empty if none is broken.
   public var explanation: [Moment] {
-    guard violation != nil, let last = moments.last else { return [] }
-    let earlier = moments.dropLast()
+    guard let end = moments.firstIndex(where: { $0.event.kind == .violation }) else { return [] }
+    let earlier = moments[..<end]
     var weights = earlier.map(weight)
     var chosen: [Int] = []
     while chosen.count < 4, let best = weights.indices.max(by: { (weights[$0], $0) < (weights[$1], $1) }),
@@ -72,12 +74,14 @@ public final class LogStory: Equatable, Sendable {
       chosen.append(best)
       // A second moment of one kind says less than the first of another.
       for other in weights.indices where earlier[other].event.kind == earlier[best].event.kind {
+        let (moment, first) = (earlier[other], earlier[best])
         let isRepeat =
-          earlier[other].event.sentence == earlier[best].event.sentence || earlier[other].step == earlier[best].step
+          moment.event.sentence == first.event.sentence || moment.step == first.step
+          || first.event.kind == .acknowledgement
         weights[other] = isRepeat ? 0 : weights[other] / 2
       }
     }
-    return chosen.sorted().map { earlier[$0] } + [last]
+    return chosen.sorted().map { earlier[$0] } + [moments[end]]
   }
 
   /// The mistake comes first, then the promise that it breaks, then what decided who has the log.
@@ -91,7 +95,7 @@ public final class LogStory: Equatable, Sendable {
     case .membership, .segment, .holeFill: 60
     case .leadership: 55
     case .recovery: 50
-    case .fault: 48
+    case .fault: lostEntries.isEmpty ? 48 : 56
     // The entry that takes the place of the lost one, and the vote that lets it.
     case .append: isAboutLoss || lostEntries.isEmpty ? 30 : 46
     case .vote: 44

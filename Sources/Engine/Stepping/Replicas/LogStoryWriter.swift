@@ -18,8 +18,8 @@ struct LogStoryWriter: Sendable {
   private let deployment: Deployment
   private let narrations: [LogNarration?]
   private var step = RunStep(0, at: .start)
-  /// How many entries had been appended when the last outage began.
-  private var appendsBeforeOutage = 0
+  /// The first entry whose acknowledgement ends the last outage.
+  private var entryAfterOutage = 0
   /// The partition that the last moment tells of, which takes a step for each link.
   private var cut: (from: MachineID, to: [MachineID])?
 
@@ -30,9 +30,11 @@ struct LogStoryWriter: Sendable {
       step = RunStep(track.step, at: track.execution.simulator.now)
       if let before, let action = track.lastAction { tell(action, in: track.execution, after: before) }
       before = track.execution.simulator.cluster
+      if let violation = branch.violation, violation.step == track.step {
+        add(.violation, at: MachineID(0), Self.sentence(for: violation))
+      }
       return track.step < LogStory.stepLimit ? .goOn : .stop
     }
-    if let violation = branch.violation { add(.violation, at: MachineID(0), Self.sentence(for: violation)) }
   }
 
   private mutating func tell(_ action: Action<LabMachine>, in run: Execution, after before: Cluster<LabMachine>) {
@@ -59,7 +61,7 @@ struct LogStoryWriter: Sendable {
       } else if case .observed(let machine, .log(.acknowledged(let request, _, _))) = event, run.bench != nil {
         acknowledge(request, at: machine)
       } else {
-        tellFault(event, appends: run.bench?.appendCount)
+        tellFault(event, nextEntry: run.bench.flatMap { $0.script == nil ? $0.nextEntry : nil })
       }
     }
   }
@@ -72,18 +74,16 @@ struct LogStoryWriter: Sendable {
 
   private mutating func acknowledge(_ request: UInt64, at machine: MachineID) {
     guard let entry = BenchRun.entry(ofRequest: request) else { return }
-
-    if let last = outages.indices.last, outages[last].ended == nil, request > appendsBeforeOutage {
+    if let last = outages.indices.last, outages[last].ended == nil, request >= entryAfterOutage {
       outages[last].ended = step
-
     }
     add(.acknowledgement, at: machine, "\(name(machine)) acknowledges [\(entry)] to the client.")
   }
 
   // MARK: Faults
 
-  /// - Parameter appends: nil in a design, whose client is no part of the story.
-  private mutating func tellFault(_ event: Event<LabMachine>, appends: Int?) {
+  /// - Parameter nextEntry: nil in a design or a counterexample, which have no client that keeps trying.
+  private mutating func tellFault(_ event: Event<LabMachine>, nextEntry: Int?) {
     var isOutage = false
     if case .crashed(let machine, let fate, let lost) = event {
       let loss = fate == .losePending && lost > 0 ? " and loses \(counted(lost, "unsynced write"))" : ""
@@ -105,11 +105,12 @@ struct LogStoryWriter: Sendable {
       add(
         .fault, at: machine, "The network drops \"\(label.text)\" from \(name(envelope.from)) to \(name(envelope.to)).")
     }
-    guard isOutage, let appends, outages.last.map({ $0.ended != nil }) ?? true else { return }
+    guard isOutage, let nextEntry, outages.last.map({ $0.ended != nil }) ?? true else { return }
     outages.append(LogStory.Outage(step: step.number, time: step.time))
-    appendsBeforeOutage = appends
+    entryAfterOutage = nextEntry
   }
 
+  private static let repairs: Set<LogEvent.Kind> = [.suspicion, .leadership, .membership, .recovery, .restart]
   private static let healing = "The partition heals."
 
   private mutating func sever(_ from: MachineID, _ to: MachineID) {
@@ -125,7 +126,8 @@ struct LogStoryWriter: Sendable {
   }
 
   private static func sentence(for violation: BenchRun.Violation) -> String {
-    let loss = violation.lost.isEmpty ? "" : " [\(violation.lost.joined(separator: ", "))] is lost."
+    let lost = violation.lost
+    let loss = lost.isEmpty ? "" : " [\(lost.joined(separator: ", "))] \(lost.count == 1 ? "is" : "are") lost."
     let excuse = violation.isWithinTolerance ? "" : " The protocol does not claim to survive these faults."
     return "\(violation.law.id) \(violation.law.name) is broken: \(violation.law.message).\(loss)\(excuse)"
   }
@@ -148,6 +150,9 @@ struct LogStoryWriter: Sendable {
 
   private mutating func add(_ event: LogEvent) {
     guard let log = log(of: event.machine) else { return }
+    if let last = outages.indices.last, outages[last].ended == nil, Self.repairs.contains(event.kind) {
+      outages[last].hasRecovery = true
+    }
     cut = nil
     // A machine that is refused keeps trying.
     guard moments.last?.event != event || event.kind != .fence else { return }

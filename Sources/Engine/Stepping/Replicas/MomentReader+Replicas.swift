@@ -47,7 +47,9 @@ extension MomentReader {
         id: id, name: name, health: health(of: id, in: track), target: deployment.target(ofReplica: id))
       guard let narration, case .replica(let replica) = simulator.cluster[id].machine else { return machine }
       (machine.part, machine.state) = (narration.part(of: replica), narration.state(of: replica))
-      machine.isCutOff = simulator.cluster.severedLinks.contains { $0.from == id }
+      let cut = simulator.cluster.severedLinks.filter { $0.from == id }.map(\.to)
+      machine.isCutOff = !cut.isEmpty
+      machine.isIsolated = machine.isCutOff && log.replicas.allSatisfy { $0 == id || cut.contains($0) }
       machine.isolation = .input(Intervention.code(isolating: id), text: "isolate \(name)")
       for next in upcoming {
         guard case .fire(id, .replica(let timer)) = next.action, let words = narration.timeout(timer, of: replica)

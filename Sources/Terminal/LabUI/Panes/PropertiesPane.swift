@@ -1,4 +1,5 @@
 import LabGraph
+import ProgressGraph
 import Screen
 import Stepping
 
@@ -16,7 +17,7 @@ struct PropertiesPane {
     properties = state.moment.properties
     watches = state.history.watches
     // Of interest to whoever turns to this pane, and noise to everybody else.
-    coverage = state.bottom == .properties ? state.history.coverage : nil
+    coverage = state.bottom == .properties && state.graph.logAlone == nil ? state.history.coverage : nil
     step = state.moment.step
     cursor = state.focus == .properties ? state.propertyCursor : nil
     glyphs = state.glyphs

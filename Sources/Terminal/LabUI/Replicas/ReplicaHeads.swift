@@ -47,9 +47,8 @@ struct ReplicaHeads {
   }
 
   private func title(of machine: LogStatus.Machine) -> StyledLine.Piece {
-    let mark =
-      machine.health != .up
-      ? machine.health.glyph(glyphs) : machine.isCutOff ? "/" : machine.isOrderer ? glyphs.pick("★", "*") : ""
+    let status = machine.health != .up ? machine.health.glyph(glyphs) : machine.isOrderer ? glyphs.pick("★", "*") : ""
+    let mark = (machine.isIsolated ? "/" : "") + status
     var style = machine.health == .up ? machine.style : machine.health.style
     (style.isBold, style.isReversed) = (true, machine.id == selected)
     // Without colours or attributes, the brackets still show the selection.

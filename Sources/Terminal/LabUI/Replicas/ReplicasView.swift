@@ -36,7 +36,8 @@ struct ReplicasView {
     } else {
       line.append(counted(machines.count, "machine"))
     }
-    let down = machines.filter { $0.health != .up }.map { "\($0.name) is \($0.health.rawValue)" }
+    let down = machines.filter { $0.health != .up || $0.isIsolated }
+      .map { "\($0.name) is \($0.health == .up ? "isolated" : $0.health.rawValue)" }
     if !down.isEmpty { line.append("; " + enumerated(down, limit: 3), Style(.bad, bold: true)) }
     if let writes = state.outageWords {
       line.append("; writes \(writes.text).", writes.style)
@@ -44,7 +45,7 @@ struct ReplicasView {
     }
     let ends = log.picture.rows.filter { !$0.cells.isEmpty }.map { $0.firstPosition + UInt64($0.cells.count) }
     let copies = ends.count { $0 == ends.max() }
-    line.append(copies == 0 ? "; the log is empty." : "; the last entry has \(counted(copies, "copy", "copies")).")
+    line.append(copies == 0 ? "." : "; the last entry has \(counted(copies, "copy", "copies")).")
     return line
   }
 
@@ -111,7 +112,7 @@ extension AppState {
     guard let end = outage.end, end.step <= moment.step else {
       return moment.step < history.tip ? .init("wait", Style(.warning)) : .init("have not resumed", Style(.bad))
     }
-    return .init(end.after > .zero ? "resumed after \(end.after.rough)" : "have resumed", Style(.good))
+    return .init(outage.hasRecovery ? "resumed after \(end.after.rough)" : "go on", Style(.good))
   }
 }
 

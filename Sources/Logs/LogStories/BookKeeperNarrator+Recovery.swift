@@ -44,7 +44,7 @@ extension BookKeeperNarrator {
       isUnsafe
       ? "goes on after answers from \(share), although the rest are an ack quorum"
       : rules.fencingOn && rules.fenceUnknownLedger
-        ? "has fenced \(share), which leaves the old writer no ack quorum of \(rules.ackQuorum)"
+        ? "has fenced \(share), so no new entry of the old writer can reach an ack quorum of \(rules.ackQuorum)"
         : "has answers from \(share), so it takes the ledger for fenced"
     let lastSet = recovery.ensemble.writeSet(of: entry, writeQuorum: rules.writeQuorum).map(group.bookie)
     let isTooEarly = reads.contains { !lastSet.contains($0.1) }

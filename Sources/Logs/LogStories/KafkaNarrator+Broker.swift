@@ -8,7 +8,7 @@ extension KafkaNarrator {
   /// One step of a broker.
   struct Broker {
     let narrator: KafkaNarrator
-    let step: ReplicaStep<M>
+    @Boxed var step: ReplicaStep<M>
     let before: KafkaBroker
     let after: KafkaBroker
 

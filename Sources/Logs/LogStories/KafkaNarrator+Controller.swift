@@ -7,7 +7,7 @@ extension KafkaNarrator {
   /// One step of the controller.
   struct Controller {
     let narrator: KafkaNarrator
-    let step: ReplicaStep<M>
+    @Boxed var step: ReplicaStep<M>
     let before: KafkaController
     let after: KafkaController
 

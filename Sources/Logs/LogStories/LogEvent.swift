@@ -58,6 +58,16 @@ public enum LogPart: CaseIterable, Sendable {
   /// It neither orders nor stores: a client that writes the copies itself, a reader, a repair job.
   case uses
   case orders, ordersAndStores, stores, keepsMetadata
+
+  public var words: String {
+    switch self {
+    case .uses: "uses the log"
+    case .orders: "orders"
+    case .ordersAndStores: "orders and stores"
+    case .stores: "stores"
+    case .keepsMetadata: "keeps metadata"
+    }
+  }
 }
 
 /// A machine at one moment, for a box that is about 16 columns wide.

@@ -8,7 +8,7 @@ extension MultiPaxosNarrator {
   /// One step of a compute.
   struct Compute {
     let narrator: MultiPaxosNarrator
-    let step: ReplicaStep<M>
+    @Boxed var step: ReplicaStep<M>
     let before: MultiPaxosCompute
     let after: MultiPaxosCompute
 

@@ -85,7 +85,11 @@ struct RaftNarrator: LogNarrator {
     let (own, candidate, log) = (name(step.id), name(sender), step.before.log)
     let isBehind = (request.lastTerm, request.lastIndex) < (log.term(at: log.lastIndex) ?? 0, log.lastIndex)
     if isGranted {
-      let reason = isBehind ? "although its own log is newer" : "whose log is at least as new as its own"
+      let reason =
+        isBehind
+        ? "although its own log is newer"
+        : request.lastTerm > log.term(at: log.lastIndex) ?? 0
+          ? "whose log ends in a later term than its own" : "whose log ends in the same term and is no shorter"
       return step.event(.vote, "\(own) votes in term \(request.term) for \(candidate), \(reason).", isUnsafe: isBehind)
     }
     let reason =
@@ -107,7 +111,8 @@ struct RaftNarrator: LogNarrator {
   private func refusal(_ step: Step) -> LogEvent? {
     guard case .message(.appendEntries(let append), let sender) = step.input, append.term < step.before.currentTerm
     else { return nil }
-    return step.event(.fence, "\(name(step.id)) rejects \(name(sender)), because term \(append.term) is over.")
+    return step.event(
+      .fence, "\(name(step.id)) rejects an AppendEntries of \(name(sender)), because term \(append.term) is over.")
   }
 
   // MARK: Entries

@@ -59,7 +59,7 @@ import Testing
       "13-one-log-many-copies",
       [
         [.seeing("follower"), .keys("..........."), .answer("step 13")], [.keys("G"), .answer("position 3")],
-        [.keys(".........."), .breaking("f2"), .keys("G"), .answer("one meal")], [.search, .answer("S2")],
+        [.keys(".........."), Self.crash, .keys("G"), .answer("one meal")], [.search, .answer("S2")],
       ])
   }
 
@@ -67,7 +67,8 @@ import Testing
     try play(
       "16-the-client-is-the-leader",
       [
-        [.breaking("f2"), .keys("G"), .answer("b4")], [.breaking("f6"), .keys("G"), .answer("L2")],
+        [.keys("\u{1B}OC\u{1B}OC"), Self.crash, .keys("G"), .answer("b4")],
+        [Self.crash, .keys("G"), .answer("ledger 2")],
         [.keys("G"), .answer("none")], [.search, .answer("b3")],
       ])
   }
@@ -126,7 +127,7 @@ import Testing
       try terminal.wait(for: "Answer the question.")
       try terminal.settle()
       let choices = terminal.screen.text.matches(of: /(?m)^│  (\d)  (.*?) *│/)
-      terminal.type("T\(try #require(choices.first { $0.2 == answer }, "\(terminal.screen.text)").1)")
+      terminal.type(String(try #require(choices.first { $0.2 == answer }, "\(terminal.screen.text)").1))
     case .search:
       terminal.type("Ts")
       try terminal.wait(for: "What the search found")

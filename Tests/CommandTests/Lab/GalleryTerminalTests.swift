@@ -36,7 +36,7 @@ import Testing
     terminal.type("/theirs\r")
     try terminal.wait(for: "step 0/")
     terminal.type("q")
-    try terminal.wait(for: "1 of 3 designs")
+    try terminal.wait(for: "1 of 10 designs")
     terminal.type("qq")
     #expect(try terminal.waitForExit() == 0)
     #expect(terminal.hasModesOfBefore)

@@ -61,10 +61,10 @@ import Testing
 
   @Test func aDeadBrokerIsSeenInItsLogAndOnTheGraph() throws {
     let lab = try lab()
-    try lab.press("4zfc", until: "┌✗ broker 1")
+    try lab.press("4zfc", until: "┌✗broker 1")
     try lab.press("1", until: "✗ broker 1 crashed")
     try lab.press("4G", until: "leader, epoch 2")
-    lab.expect("fetch reply")
+    lab.expect("fetch, has up to")
   }
 
   @Test(arguments: [(60, 16), (40, 10)])
@@ -143,7 +143,7 @@ import Testing
 
   @Test func theLogKeepsItsColumnsWhenItsLeaderDies() throws {
     let lab = try lab()
-    for (keys, text) in [("G4zfc", "┌✗ broker 1"), ("G", "leader, epoch 2")] {
+    for (keys, text) in [("G4zfc", "┌✗broker 1"), ("G", "leader, epoch 2")] {
       try lab.press(keys, until: text)
       let columns = lab.screen.lines.compactMap { line in
         line.firstMatch(of: /log end \d/).map { line[..<$0.range.lowerBound].count }
@@ -193,7 +193,7 @@ import Testing
 
   // MARK: Lessons
 
-  @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "handed out")])
+  @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "Q1 is the sequencer")])
   func aLessonOpensBesideWhatItSpeaksOf(lesson: String, subject: String) throws {
     let lab = try open(["learn", lesson], 120, 35)
     lab.expect("Lesson \(lesson), step 1 of")
@@ -208,8 +208,8 @@ import Testing
 
   @Test func aMachineHasOneName() throws {
     let lab = try open(["learn", "16"])
-    try lab.press("f", until: "6  crash w1 of orders/log")
-    try lab.press("6", until: "w1 is crashed")
+    try lab.press("f", until: "Break w1 of orders")
+    try lab.press("c", until: "w1 is crashed")
     lab.expect("branch crash-orders/log/w1", "orders/log/w1  crashes", not: "broker 1", "orders/log/5")
   }
 

@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("raft", "S1", "vote yes"), ("multipaxos", "compute-1", "vote request"), ("kafka", "broker-1", "fetch reply"),
+    ("raft", "S1", "vote granted"), ("multipaxos", "compute-1", "promise"), ("kafka", "broker-1", "fetch, has up to"),
     ("bookkeeper", "w1", "fence"), ("virtual_log", "S1", "seal"),
   ])
   func replicasTalkWhenTheirLeaderDies(log: String, leader: String, words: String) throws {
@@ -73,7 +73,7 @@ import Testing
     let crash = ["--fault", "{crash: jobs/log/\(leader), at: 0s}", "--speed", "100", "--size", "140x40"]
     let lines = try frames([try folder.write("one.yaml", design), "--replicas", "jobs"] + crash).flatMap(\.lines)
     #expect(lines.contains { $0.hasPrefix("│ s") && $0.contains(words) })
-    #expect(lines.contains { $0.contains("┌✗ \(leader.replacing("-", with: " "))") })
+    #expect(lines.contains { $0.contains("┌✗\(leader.replacing("-", with: " "))") })
   }
 
   @Test func aViewIsRecordedByItsName() throws {

@@ -121,12 +121,14 @@ import Testing
       for key in same[0].table.keys where !key.isRequired && !["trigger", "kind"].contains(key.name) {
         let values = values(of: key.shape)
         var hasEffect = false
-        for place in same {
-          for value in values {
-            guard let other = edited(place, key.name, to: value), settings(in: other) != usual else { continue }
-            hasEffect = true
-            #expect(!DesignDiff(from: graph, to: other).changes.isEmpty, "\(key.name): \(value) at \(place.path)")
-          }
+        for value in values {
+          let others = same.compactMap { edited($0, key.name, to: value) }.filter { settings(in: $0) != usual }
+          hasEffect = hasEffect || !others.isEmpty
+          // A default that is spelled out is no change, nor is a policy for calls in a node that makes none.
+          guard !others.isEmpty, key.defaultValue?.hasPrefix("`\(value)`") != true else { continue }
+          #expect(
+            others.contains { !DesignDiff(from: graph, to: $0).changes.isEmpty },
+            "\(key.name): \(value) at \(same[0].path)")
         }
         #expect(
           hasEffect || values.isEmpty || needsOtherKeys(key, in: same[0].table), "\(key.name) of \(same[0].path)")

@@ -284,7 +284,7 @@ import Testing
         web: {kind: client, do: [{call: api}]}
         api: {instances: 2, do: [{isolation: read_committed, dedup: false, tx: [{read: job, lock: true, \(branch)]}]}
       """
-    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
+    let report = Lab.lint(Lab.load(Array(text.utf8), file: "design.yaml"), .init())
     #expect(report.diagnostics.contains { $0.code == "HW212" && $0.severity != .note } == isRace)
   }
 
@@ -348,7 +348,7 @@ import Testing
         worker: {trigger: jobs, do: [{read: job, missing: [{fail: not found}]}, {effect: mail, key: id}]}
       expect: {once: [mail]}
       """
-    #expect(try Self.check(text).expectations.first { $0.name == "once mail" }?.holds == false)
+    #expect(try Self.check(text).expectations.first { $0.name == "once mail by id" }?.holds == false)
   }
 
   @Test func `a counter that runs away is one problem`() throws {

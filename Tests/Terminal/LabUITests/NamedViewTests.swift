@@ -154,9 +154,9 @@ import Testing
     var lab = try Bench(Self.shop)
     lab.press("G,VVVVV")
     let text = lab.state.text
-    let leader = try #require(text.firstMatch(of: /orders \(raft\): (S\d) is the leader \(t\d\)/)).1
-    #expect(text.matches(of: /★/).count == 1 && text.contains("★ \(leader)"))
-    #expect(text.matches(of: /election in \d+ms/).count == 2)
+    let leader = try #require(text.firstMatch(of: /orders \(raft\): (S\d) is the leader \(term \d\)/)).1
+    #expect(text.matches(of: /★/).count == 1 && text.contains("★\(leader)"))
+    #expect(text.matches(of: /timeout \d+ms/).count == 2)
   }
 
   @Test func entriesHaveTheColourOfTheirTerm() throws {

@@ -31,7 +31,7 @@ import Testing
   private static let ownWords: Set<String> = [
     "request", "reply", "duplicate", "ok", "f", "h", "1x", "has", "and", "uses", "no", "log", "nothing", "for",
     "holds", "so", "far", "client", "call", "in", "sync", "replicas", "eligible", "offset", "high", "watermark",
-    "partition", "stored", "term",
+    "partition", "stored", "term", "data", "control", "timeout",
   ]
 
   /// The steps of the design and the marks of faults and progress. `show` leaves these to the file and to its events.

@@ -37,15 +37,16 @@ import Testing
     return Dictionary(uniqueKeysWithValues: facts.compactMap { fact in fact.key.map { ($0, fact.reading) } })
   }
 
-  @Test(arguments: [(80, "job: open [running] done"), (40, "job: [running]")])
+  @Test(arguments: [(80, "job: open [running] done"), (60, "job: [running]")])
   func `the map marks the state of a declared row`(width: Int, picture: String) throws {
     var session = try session(
       "do: [{write: job, from: [open], to: running, else: [{stop: taken}]}, {write: job, to: done}]",
-      rows: "rows: {job: {by: id, states: [open, running, done, cancelled_by_user], initial: open}}")
+      rows:
+        "rows: {job: {by: id, states: [open, running, done, cancelled_by_the_user_or_by_an_operator], initial: open}}")
     session.go(to: try #require(session.history.events.first { $0.verb == .movedRow }).step)
     #expect(state(of: session, width: width).frame().lines().contains { $0.contains(picture) })
     let facts = session.moment[.node(try #require(session.graph.node(named: "api")))].facts
-    #expect(facts.first { $0.label == "job" }?.reading == "open [running] done cancelled_by_user")
+    #expect(facts.first { $0.label == "job" }?.reading == "open [running] done cancelled_by_the_user_or_by_an_operator")
   }
 
   private static let lostUpdate = "do: [{read: stock, row: sku}, {compute: x, takes: 2s}, {write: stock, row: sku}]"

@@ -42,7 +42,7 @@ import Testing
   @Test(arguments: [
     ("kafka", "leader e1", "leader, epoch 1"), ("kafka", "LEO 1 hw 1", "log end 1 high watermark 1"),
     ("kafka", "isr 1 2 3", "ISR 1 2 3"), ("multipaxos", "proposer t1", "proposer, ballot 1"),
-    ("bookkeeper", "writer L1 lac 0", "ledger 1 confirmed to entry 0"), ("virtual_log", "L1 0..", "open from 1"),
+    ("bookkeeper", "lac 0 lap", "confirmed to entry 0"), ("virtual_log", "L1 0..", "open from 1"),
     ("sequenced_log", "e1, next 2", "epoch 1, next position 2"), ("object_log", "next 2", "next position 2"),
   ])
   func `a log's abbreviations still match`(name: String, former: String, current: String) throws {

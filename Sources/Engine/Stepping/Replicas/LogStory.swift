@@ -95,7 +95,7 @@ public final class LogStory: Equatable, Sendable {
     case .membership, .segment, .holeFill: 60
     case .leadership: 55
     case .recovery: 50
-    case .fault: lostEntries.isEmpty ? 48 : 56
+    case .fault: lostEntries.isEmpty ? 48 : 62
     // The entry that takes the place of the lost one, and the vote that lets it.
     case .append: isAboutLoss || lostEntries.isEmpty ? 30 : 46
     case .vote: 44

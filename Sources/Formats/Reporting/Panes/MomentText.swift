@@ -138,11 +138,28 @@ public struct MomentText {
         text.line()
       }
       if !log.consumers.isEmpty { text.line("  consumers: \(log.consumers.joined(separator: "; "))", .accent) }
+      writeMachines(of: log, to: &text)
       writeMessages(of: log, to: &text)
+      writeDecisions(of: log, to: &text)
       text.line()
     }
     let legend = "a/1 a record and its epoch, \(LogTable.legend)"
     text.paragraph(moment.logs.isEmpty ? "This graph has no log: no channel, and no durable node." : legend, .muted)
+  }
+
+  private func writeMachines(of log: LogStatus, to text: inout StyledText) {
+    for machine in log.machines where machine.health != .crashed {
+      guard let state = machine.state else { continue }
+      let timeouts = machine.timeouts.prefix(1).map { "\($0.name) in \($0.dueIn.rough)" }
+      let facts = ([state.role] + state.details + timeouts).joined(separator: ", ")
+      text.line("  \(machine.name) \(machine.part.words): \(facts)", .muted)
+    }
+  }
+
+  private func writeDecisions(of log: LogStatus, to text: inout StyledText) {
+    for decision in history.logStory.moments.filter({ $0.log == log.position && $0.step <= moment.step }).suffix(40) {
+      text.line("  s\(decision.step)  \(decision.event.sentence)")
+    }
   }
 
   /// What its machines have said last, the oldest first.

@@ -32,14 +32,10 @@ struct ReplicaHeads {
   var line: StyledLine { StyledLine(pieces: machines.flatMap { [title(of: $0), .init(" ", .plain)] }) }
 
   private func draw(_ part: LogPart, at point: Point, width: Int, into grid: inout Grid) {
-    let names =
-      switch part {
-      case .uses: ["uses the log", "uses"]
-      case .orders: ["orders"]
-      case .ordersAndStores: ["orders and stores", "both"]
-      case .stores: ["stores"]
-      case .keepsMetadata: ["keeps metadata", "metadata", "meta"]
-      }
+    let shorter: [LogPart: [String]] = [
+      .uses: ["uses"], .ordersAndStores: ["both"], .keepsMetadata: ["metadata", "meta"],
+    ]
+    let names = [part.words] + shorter[part, default: []]
     let name = names.first { $0.count <= width } ?? names[names.count - 1]
     let rule = String(repeating: String(glyphs.horizontal), count: max(0, width - name.count - 1))
     grid.write(

@@ -43,8 +43,13 @@ struct ReplicasView {
       line.append("; writes \(writes.text).", writes.style)
       return line
     }
-    let ends = log.picture.rows.filter { !$0.cells.isEmpty }.map { $0.firstPosition + UInt64($0.cells.count) }
-    let copies = ends.count { $0 == ends.max() }
+    // An orderer that stores nothing holds no copy, and equally long logs may end in different entries.
+    let stores = Set(machines.filter { $0.part == .stores || $0.part == .ordersAndStores }.map(\.id))
+    let ends = log.picture.rows.filter { $0.machine.map(stores.contains) ?? true }.compactMap { row in
+      row.cells.last.map { (position: row.firstPosition + UInt64(row.cells.count), epoch: $0.epoch) }
+    }
+    let last = ends.max { ($0.epoch, $0.position) < ($1.epoch, $1.position) }
+    let copies = ends.count { $0.position == last?.position && $0.epoch == last?.epoch }
     line.append(copies == 0 ? "." : "; the last entry has \(counted(copies, "copy", "copies")).")
     return line
   }

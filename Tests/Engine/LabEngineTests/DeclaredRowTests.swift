@@ -285,7 +285,7 @@ import Testing
         api: {instances: 2, do: [{isolation: read_committed, dedup: false, tx: [{read: job, lock: true, \(branch)]}]}
       """
     let report = Lab.lint(Lab.load(Array(text.utf8), file: "design.yaml"), .init())
-    #expect(report.diagnostics.contains { $0.code == "HW212" && $0.severity != .note } == isRace)
+    #expect(report.problems.contains { $0.code == "HW212" } == isRace)
   }
 
   @Test func `the trigger that claims a shared row does the whole fan-out`() throws {

@@ -40,7 +40,8 @@ extension GraphAssembly {
       } else if pair.value.pairs != nil {
         let noun = "a \(graph.nodes[index].kind.rawValue)"
         let isMisspelt = pair.value.pairs?.contains { Tables.node.key($0.name) == nil } ?? false
-        if !isMisspelt, pair.value["do"] == nil, pair.value["handlers"] == nil {
+        let isOfUnknownKind = pair.value["kind"]?.text.map { NodeKind(rawValue: $0) == nil } ?? false
+        if !isMisspelt, !isOfUnknownKind, pair.value["do"] == nil, pair.value["handlers"] == nil {
           findings.error(.missingKey, at: pair.key, "\(noun) needs `do` or `handlers`")
         }
       }

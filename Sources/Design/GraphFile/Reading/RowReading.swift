@@ -26,6 +26,11 @@ extension GraphAssembly {
 
   private mutating func reportMissingRow(named name: Item, for keys: [Pair], hasRow: Bool, isDeclared: Bool) {
     guard !isDeclared else { return }
+    if let to = keys.first(where: { $0.name == "to" }), to.value.text.flatMap({ root["nodes"]?.pair($0) }) != nil {
+      return findings.error(
+        .unknownName, at: to.key, "`to` sets the state of a declared row, and cannot name a node",
+        hint: "leave it out: a node writes to its own database")
+    }
     if keys.contains(where: { ["to", "add", "from", "older", "is"].contains($0.name) }) {
       _ = declaredRow(name)
       return

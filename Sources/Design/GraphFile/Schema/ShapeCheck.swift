@@ -12,6 +12,10 @@ extension Findings {
     case .scalar(let forms): checkScalar(item, forms, alternatives: nil, key: key)
     case .list(let element, let minimum, let maximum):
       guard let elements = item.elements else { return wrongType(item, "a list", key: key) }
+      if case .list = element, !elements.isEmpty, elements.allSatisfy({ $0.text != nil }) {
+        let group = EverydayWords.written(item) ?? "[a, b]"
+        return error(.wrongType, at: item, "expected a list of lists, found one list", hint: "write `[\(group)]`")
+      }
       checkLength(elements.count, minimum, maximum, of: item, key: key)
       for element_ in elements { check(element_, element) }
     case .names(let kind, let value, let minimum): checkNames(item, kind, value, minimum, key: key)
@@ -80,17 +84,28 @@ extension Findings {
   private mutating func unknownKey(_ pair: Pair, in table: Table, elsewhere: Variants?) {
     let owners = elsewhere?.tables.filter { $0.table.key(pair.name) != nil } ?? []
     guard hint(forText: pair.key) == nil, !owners.isEmpty else {
-      return unknownKey(pair, of: table.noun, among: table.keys.map(\.name))
+      return unknownKey(pair, of: table.noun, among: table.keys)
     }
     let names = owners.prefix(4).map { "`\($0.name)`" }.joined(separator: ", ")
     let message = "`\(shortened(pair.name))` does not go with \(table.noun)"
     error(.misplacedKey, at: pair.key, message, hint: "it goes with \(names)")
   }
 
-  private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: @autoclosure () -> [String]) {
+  private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: [Table.Key]) {
     let message = "\(noun) has no key `\(shortened(pair.name))`"
-    if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
-    unknown(.unknownKey, at: pair.key, message, word: pair.name, candidates: keys())
+    if let hint = hint(forText: pair.key) ?? everydayHint(for: pair, among: keys) {
+      return error(.unknownKey, at: pair.key, message, hint: hint)
+    }
+    unknown(.unknownKey, at: pair.key, message, word: pair.name, candidates: keys.map(\.name))
+  }
+
+  private func everydayHint(for pair: Pair, among keys: [Table.Key]) -> String? {
+    guard list.count < Self.most else { return nil }
+    return EverydayWords.hint(for: pair, among: keys) { key in
+      var trial = Findings(source: source)
+      trial.check(pair.value, key.shape)
+      return !trial.hasError
+    }
   }
 
   private mutating func check(_ item: Item, _ variants: Variants, key: Item?) {
@@ -105,7 +120,8 @@ extension Findings {
       guard let name = choice.value.text, let table = variants.table(name) else {
         let words = variants.tables.map(\.name)
         checkScalar(choice.value, [.word(words)], alternatives: nil, key: choice.key)
-        return
+        // So that one round of corrections is enough.
+        return checkLoosely(pairs.filter { $0.name != word }, variants)
       }
       check(pairs, of: item, table, key: key, elsewhere: variants)
     }
@@ -121,10 +137,8 @@ extension Findings {
       checkLoosely([substitute], variants)
     } else if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }
     ) {
-      let keys = variants.tables.flatMap { $0.table.keys.map(\.name) }
-      unknown(
-        .unknownKey, at: stranger.key, "\(variants.noun) has no key `\(shortened(stranger.name))`",
-        word: stranger.name, candidates: [word] + keys)
+      let discriminator = Table.Key(word, .scalar([.word(variants.tables.map(\.name))]), "")
+      unknownKey(stranger, of: variants.noun, among: [discriminator] + variants.tables.flatMap(\.table.keys))
     } else {
       error(.missingKey, at: key ?? item, "\(variants.noun) needs `\(word)`")
     }
@@ -185,7 +199,7 @@ extension Findings {
   private mutating func unknownKey(_ pair: Pair, in variants: Variants) {
     unknownKey(
       pair, of: variants.noun,
-      among: variants.tables.map(\.name) + variants.tables.flatMap { $0.table.keys.map(\.name) })
+      among: variants.tables.compactMap { $0.table.key($0.name) } + variants.tables.flatMap(\.table.keys))
   }
 
   // MARK: Scalars
@@ -271,7 +285,8 @@ extension Findings {
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
     if words.isEmpty || !isWord || hint(forText: item) != nil {
       wrongType(item, expected, key: nil)
-    } else if let hint = RealSystem.hint(for: text, insteadOf: words) {
+    } else if let hint = RealSystem.hint(for: text, insteadOf: words) ?? EverydayWords.hint(for: text, insteadOf: words)
+    {
       error(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", hint: hint)
     } else {
       unknown(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", word: text, candidates: words)

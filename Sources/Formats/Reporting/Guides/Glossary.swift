@@ -23,7 +23,7 @@ struct Glossary {
   static let synonyms = [
     "not judged": "not tested", "holds": "expectation", "broken": "expectation", "props": "expectation",
     "properties": "expectation", "random seed": "seed", "waived": "waiver", "anomalies": "anomaly",
-    "remedies": "remedy", "edit": "remedy", "edits": "remedy", "half points": "injection point",
+    "remedies": "remedy", "database": "row", "edit": "remedy", "edits": "remedy", "half points": "injection point",
     "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
     "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
     "not deployed yet": "partly checked", "nothing checked": "partly checked",

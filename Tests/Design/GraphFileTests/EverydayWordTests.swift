@@ -1,0 +1,47 @@
+import Testing
+
+@testable import GraphFile
+
+/// Method: a design has one word from another system. It gets one error, and following the hint leaves none.
+@Suite struct EverydayWordTests {
+  private static let design = """
+    nodes:
+      web: {kind: client, do: [{call: shop, retry: 2}]}
+      shop: {instances: 3, kind: service, do: [{write: order}, {effect: charge, key: id}, {send: mails}]}
+      mailer: {trigger: mails, do: [{effect: email}]}
+    channels:
+      mails: {kind: queue, lease: 30s}
+    expect: {once: [charge, email], all_or_none: [[order, charge]]}
+    """
+
+  private static func errors(in text: String) -> [Diagnostic] {
+    GraphReader.decode(text, file: "design.yaml").diagnostics.filter { $0.severity == .error }
+  }
+
+  @Test(arguments: [
+    ("retry: 2", "retries: 2"), ("retry: 2", "maxRetries: 2"), ("instances: 3", "replicas: 3"),
+    ("trigger: mails", "consumes: mails"), ("key: id", "idempotency-key: id"), ("lease: 30s", "VisibilityTimeout: 30s"),
+    ("once: [charge, email]", "exactly_once: [charge, email]"), ("[[order, charge]]", "[order, charge]"),
+    ("service", "worker"), ("kind: queue", "type: queue"), ("call: shop", "invoke: shop"),
+    ("all_or_none: [[order, charge]]", "atomic: [order, charge]"),
+  ])
+  func `the hint is the corrected text`(right: String, typed: String) {
+    #expect(Self.errors(in: Self.design).isEmpty)
+    #expect(Self.errors(in: Self.design.replacing(right, with: typed)).map(\.hint) == ["write `\(right)`"])
+  }
+
+  @Test func `a wrong kind does not hide the other keys of a channel`() {
+    let text = Self.design.replacing("queue, lease", with: "task_queue, ack_wait")
+    #expect(Self.errors(in: text).map(\.hint) == ["write `queue`", "write `lease: 30s`"])
+  }
+
+  @Test(arguments: [
+    ("retry: 2", "retries: often", "the key is `retry`"), ("retry: 2", "max_attempts: 3", "leaves out the first"),
+    ("lease: 30s", "max_retries: 3", "includes the first"),
+    ("  mailer:", "  db: {kind: database}\n  mailer:", "own database"),
+    ("{write: order}", "{write: order, to: mailer}", "own database"),
+  ])
+  func `a word that needs more than a new name gets advice`(right: String, typed: String, advice: String) {
+    #expect(Self.errors(in: Self.design.replacing(right, with: typed)).map { $0.hint?.contains(advice) } == [true])
+  }
+}

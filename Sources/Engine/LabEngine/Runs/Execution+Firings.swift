@@ -21,9 +21,11 @@ extension Execution {
   /// - Returns: whether it has scheduled any.
   @inline(never) @discardableResult
   mutating func continueSweeps(isAtRest: Bool) -> Bool {
-    guard var schedule = sweeps.take() else { return false }
-    defer { sweeps = schedule }
     let (now, endOfFaults) = (simulator.now, simulator.endOfFaults)
+    guard isAtRest || sweeps?.wrappedValue.hasWork(at: now, endOfFaults: endOfFaults) == true,
+      var schedule = sweeps.take()
+    else { return false }
+    defer { sweeps = schedule }
     // A fault that a person has ended may have been planned to last longer.
     if now >= endOfFaults || isAtRest, schedule.wrappedValue.renewedAt != endOfFaults {
       schedule.wrappedValue.renewedAt = endOfFaults
@@ -56,6 +58,11 @@ struct SweepSchedule: Sendable {
   var scheduled: [Int]
   /// The end of faults for which the budgets were last renewed.
   var renewedAt = SimInstant.start
+
+  /// Asked after every action, so it allocates nothing.
+  func hasWork(at now: SimInstant, endOfFaults: SimInstant) -> Bool {
+    now >= endOfFaults && renewedAt != endOfFaults || policy.hasDue(beyond: scheduled)
+  }
 
   init?(_ deployment: Deployment, load: Load) {
     guard let policy = Sweeps(deployment) else { return nil }

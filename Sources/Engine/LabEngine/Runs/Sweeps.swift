@@ -50,7 +50,12 @@ package struct Sweeps: Sendable {
   /// The timers that should fire at their next regular time.
   var due: [HandlerID] { timers.filter { $0.isUseful && $0.budget > 0 }.map { $0.handler } }
 
-  /// The same once nothing else is left to do.
+  /// - Parameter scheduled: by handler, how many of its firings are planned.
+  func hasDue(beyond scheduled: [Int]) -> Bool {
+    timers.contains { $0.isUseful && $0.budget > 0 && $0.firings >= scheduled[$0.handler.index] }
+  }
+
+  /// The timers that should fire once nothing else is left to do.
   package var dueAtRest: [HandlerID] { timers.filter { $0.isUseful && $0.budget + $0.reserve > 0 }.map { $0.handler } }
 
   package func firings(of handler: HandlerID) -> Int { timers.first { $0.handler == handler }?.firings ?? 0 }

@@ -166,9 +166,9 @@ extension WorkJudge {
       else { continue }
       add(2 << 32 | UInt64(record.step.raw), to: ledger.works[record.work].unit.root)
     }
-    // Equal firings count once where a scan repeats them, and otherwise as far as they can race with two triggers.
+    // Equal firings count once where a scan repeats them, and otherwise twice: one for each of two triggers.
     let firings = ledger.roots.filter { $0.timer != nil }.map { sums[$0.root] ?? 0 }.grouped(by: \.self)
-      .flatMap { $0.prefix(hasDeclaredRows ? 1 : 3) }
+      .flatMap { $0.prefix(hasDeclaredRows ? 1 : 2) }
     let triggers = ledger.roots.filter { $0.timer == nil }.map { sums[$0.root] ?? 0 }
     return (triggers + firings).reduce(0) { $0 &+ $1.fingerprint }
   }

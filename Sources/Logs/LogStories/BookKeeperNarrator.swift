@@ -4,6 +4,7 @@ import MachineContract
 import Primitives
 import Text
 
+/// Tells of ledgers: who owns the topic, and how a ledger is written, fenced, recovered and closed.
 struct BookKeeperNarrator: LogNarrator {
   typealias M = BookKeeperMachine
   typealias Step = ReplicaStep<M>

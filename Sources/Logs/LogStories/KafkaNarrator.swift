@@ -5,6 +5,7 @@ import Primitives
 import Quorums
 import Text
 
+/// Tells of one partition: the controller decides the leader and the ISR, and the leader commits.
 struct KafkaNarrator: LogNarrator {
   typealias M = KafkaMachine
 

@@ -14,10 +14,10 @@ extension ObjectLogNarrator {
     }
     // A service that does not sync has announced the commit already, and observes nothing now.
     if case .persisted(.catalog(.commit(let key, _, let positions))) = step.input, !step.observed.isEmpty {
-      let placed = Set(positions.compactMap { $0 }).filter { new.log[$0]?.key == key }.sorted()
-      guard !placed.isEmpty else { return [] }
-      let pointers = placed.count == 1 ? "its pointer to the object is" : "its pointers to the object are"
-      return [step.event(.commit, "\(own) commits \(words(for: placed)), because \(pointers) on disk.")]
+      let committed = Set(positions.compactMap { $0 }).filter { new.log[$0]?.key == key }.sorted()
+      guard !committed.isEmpty else { return [] }
+      let pointers = committed.count == 1 ? "its pointer to the object is" : "its pointers to the object are"
+      return [step.event(.commit, "\(own) commits \(words(for: committed)), because \(pointers) on disk.")]
     }
     guard case .message(let message, let sender) = step.input, let answer = step.sent.last?.message else { return [] }
     if case .condemned = answer {

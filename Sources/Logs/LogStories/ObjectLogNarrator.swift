@@ -4,6 +4,7 @@ import ObjectLog
 import Primitives
 import Text
 
+/// Tells how an entry is stored in an object first, and gets its position afterwards.
 struct ObjectLogNarrator: LogNarrator {
   typealias M = ObjectMachine
   typealias Step = ReplicaStep<M>

@@ -4,6 +4,7 @@ import Primitives
 import Quorums
 import RaftLog
 
+/// Tells of elections, commits and truncations, with the comparison of logs that decides each vote.
 struct RaftNarrator: LogNarrator {
   typealias M = RaftMachine
   private typealias Step = ReplicaStep<M>

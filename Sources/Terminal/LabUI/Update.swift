@@ -139,9 +139,18 @@ extension AppState {
       notice = refusal
       return []
     }
-    guard action != .playPause, let target = split?.position(after: action) else { return carryOut(action) }
+    guard action != .playPause, let target = split?.position(after: action) else {
+      return carryOutOnLog(action) ?? carryOut(action)
+    }
     playback.isPlaying = false
     return goTogether(to: target)
+  }
+
+  private mutating func carryOutOnLog(_ action: Action) -> [Command]? {
+    if action == .faultMenu { pinReplica() }
+    guard graph.logAlone != nil, action == .inputMenu || action == .explain else { return nil }
+    open(.menu(action == .explain ? logExplanationMenu() : requestMenu()))
+    return []
   }
 
   private mutating func carryOut(_ action: Action) -> [Command] {
@@ -164,15 +173,12 @@ extension AppState {
     case .viewForward: return show(views.forward(from: currentView))
     case .lastBranch: return views.lastBranch.map { [.switchBranch($0)] } ?? []
     case .nextMessage: selectNextMessage()
-    case .inputMenu where graph.logAlone != nil: open(.menu(requestMenu()))
     case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink: return Self.requests[action].map { [$0] } ?? []
     case .bookmarks, .compare, .faultMenu, .scenarioMenu, .branchMenu, .palette, .help, .settings, .copy,
       .export:
-      if action == .faultMenu { pinReplica() }
       if let menu = Self.menus[action] { open(.menu(menu(self))) }
     case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
-    case .explain where graph.logAlone != nil: open(.menu(logExplanationMenu()))
     case .explain: return riddle.map { [.explain($0)] } ?? []
     case .editSource: return [.edit(selection)]
     case .reload: return [.reload]

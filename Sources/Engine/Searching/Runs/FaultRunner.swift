@@ -123,8 +123,8 @@ struct FaultRunner: Sendable {
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
     }
-    if case let reached = repairChoices.filter(trail.run.judge.hasBegun), !reached.isEmpty, !hasRunAway {
-      let profile = reached.reduce(trail.run.judge.raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
+    if case let begun = repairChoices.filter(trail.run.judge.hasBegun), !begun.isEmpty, !hasRunAway {
+      let profile = begun.reduce(trail.run.judge.raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
       result.repairing.append((profile, judged))
     }
     result.tally.omissions.add(.repeatedKill, count: trail.run.deadlines?.omittedKills ?? 0)

@@ -76,7 +76,7 @@ public final class LogStory: Equatable, Sendable {
       for other in weights.indices where earlier[other].event.kind == earlier[best].event.kind {
         let (moment, first) = (earlier[other], earlier[best])
         let isRepeat =
-          moment.event.sentence == first.event.sentence || moment.step == first.step
+          moment.event == first.event || moment.step == first.step
           || first.event.kind == .acknowledgement
         weights[other] = isRepeat ? 0 : weights[other] / 2
       }

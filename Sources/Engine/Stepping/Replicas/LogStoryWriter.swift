@@ -22,6 +22,8 @@ struct LogStoryWriter: Sendable {
   private var entryAfterOutage = 0
   /// The partition that the last moment tells of, which takes a step for each link.
   private var cut: (from: MachineID, to: [MachineID])?
+  /// Healing takes a step for each link too.
+  private var healedAt: SimInstant?
 
   init(_ branch: LabBranch, in deployment: Deployment) {
     (self.deployment, narrations) = (deployment, deployment.placements.map(deployment.narration))
@@ -97,8 +99,9 @@ struct LogStoryWriter: Sendable {
     } else if case .severed(let from, let to) = event {
       sever(from, to)
       isOutage = true
-    } else if case .healed(let from, _) = event, moments.last?.event.sentence != Self.healing {
-      add(.restart, at: from, Self.healing)
+    } else if case .healed(let from, _) = event, healedAt != step.time {
+      healedAt = step.time
+      add(.restart, at: from, "The partition heals.")
     } else if case .lost(let envelope, .dropped) = event, case let machine = max(envelope.from, envelope.to),
       let label = log(of: machine).flatMap({ narrations[$0] })?.label(of: envelope.message.forReplica)
     {
@@ -111,7 +114,6 @@ struct LogStoryWriter: Sendable {
   }
 
   private static let repairs: Set<LogEvent.Kind> = [.suspicion, .leadership, .membership, .recovery, .restart]
-  private static let healing = "The partition heals."
 
   private mutating func sever(_ from: MachineID, _ to: MachineID) {
     guard log(of: max(from, to)) != nil else { return }

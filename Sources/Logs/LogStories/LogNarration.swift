@@ -24,7 +24,9 @@ public struct LogNarration: Sendable {
   public func part(of replica: Replica) -> LogPart { narrator.part(ofErased: replica) }
   public func state(of replica: Replica) -> ReplicaState { narrator.state(ofErased: replica) }
   public func label(of message: Replica.Message) -> MessageLabel { narrator.label(ofErased: message) }
-  public func timeout(_ timer: Replica.Timer, of replica: Replica) -> String? { narrator.timeout(erased: timer, replica) }
+  public func timeout(_ timer: Replica.Timer, of replica: Replica) -> String? {
+    narrator.timeout(erased: timer, replica)
+  }
 
   /// - Parameters:
   ///   - replica: as it is before the input.

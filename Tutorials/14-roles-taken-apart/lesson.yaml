@@ -13,7 +13,7 @@ steps:
 
       So what is lost when the leader crashes? Its machine held no copy that
       counts.
-    task: Crash the compute while the order is on its way, and follow the recovery with <nextNotable>.
+    task: Crash the compute while the order is on its way, and go on with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/4) >= 1 and log(orders, 'proposer t3') >= 1
@@ -38,8 +38,8 @@ steps:
       and now two of them believe that they lead?
 
       The safekeepers decide. One that has promised ballot 2 rejects all records
-      of ballot 1. Turn this rule off (`reject_old_term_append`), and let the log bench
-      try every interleaving with two computes.
+      of ballot 1. Turn this rule off (`reject_old_term_append`), and let the log
+      bench try every interleaving with two computes.
     task: Run the search, and read how the old compute confirms a record.
     view: log
     bench: {protocol: multipaxos, weaken: {reject_old_term_append: off}, elections: 1, appends: 1, reads: 0}

@@ -95,7 +95,7 @@ steps:
 
       The first broker (`B1`) has just stored the first object (`o1`), and the
       metadata service knows nothing of it yet.
-    task: Select the first broker (`B1`) with <left>, crash it, and go on until the order is committed.
+    task: Select the first broker (`B1`) with <left>, crash it, and go on to the commit.
     view: log
     begin:
       [design objects.yaml, run calm, go start, select orders, show log, "until log(orders, 'no pointer') >= 1"]

@@ -118,6 +118,8 @@ private final class StormBench {
 
   /// Closes what is open and lets time stand, on a screen that has room to say so.
   private func calm() throws {
+    // After a torn mouse report, curses reads until a final byte such as this one.
+    terminal.type("~")
     for _ in 0..<6 {
       // Each time: a storm that ended the program shows that late, and it opens again at its own size.
       terminal.resize(columns: 80, rows: 24)

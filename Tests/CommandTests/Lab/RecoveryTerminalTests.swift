@@ -66,9 +66,12 @@ import Testing
     return terminal
   }
 
+  /// One key at a time: on a busy machine a branch is made beside the screen, and would undo the next move.
   private func press(_ keys: String, in terminal: PseudoTerminal) throws {
-    terminal.type(keys)
-    try terminal.settleWholly()
+    for key in keys.matches(of: /\u{1B}O.|./) {
+      terminal.type(String(key.output))
+      try terminal.settleWholly()
+    }
   }
 
   @Test(arguments: recoveries.indices)

@@ -5,7 +5,7 @@ public import LogPictures
 import MachineContract
 public import Primitives
 
-/// A log on the bench whose actions somebody else schedules. It follows them, and judges the invariants after each.
+/// A log on the bench whose actions a simulator schedules. It follows them, and judges the invariants after each.
 public struct BenchRun: Sendable {
   /// Something that a client or an operator can ask of a machine now.
   public struct Request: Sendable {

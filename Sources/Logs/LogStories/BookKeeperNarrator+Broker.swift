@@ -69,8 +69,8 @@ extension BookKeeperNarrator {
     guard !entries.isEmpty else { return nil }
     let bookies = Set(step.adds.filter { $0.add.entry > pushed }.map(\.to)).sorted()
     let place = entries.count == 1 ? "as entry" : "from entry"
-    let deed = "\(name(step.id)) sends \(list(entries: entries)) to \(list(bookies: bookies))"
-    return step.event(.append, "\(deed), \(place) \(pushed + 1) of ledger \(writer.ledger).")
+    let action = "\(name(step.id)) sends \(list(entries: entries)) to \(list(bookies: bookies))"
+    return step.event(.append, "\(action), \(place) \(pushed + 1) of ledger \(writer.ledger).")
   }
 
   private func commit(_ step: Step, _ old: Broker, _ new: Broker) -> LogEvent? {
@@ -80,15 +80,15 @@ extension BookKeeperNarrator {
       !before.pending[$0].isAnswered && ($0 < advance || after.pending[$0 - advance].isAnswered)
     }
     guard let last = places.last else { return nil }
-    let deed = "\(name(step.id)) commits \(list(entries: places.map { before.pending[$0].append.payload }))"
+    let action = "\(name(step.id)) commits \(list(entries: places.map { before.pending[$0].append.payload }))"
     guard last < advance else {
-      return step.event(.commit, "\(deed), without waiting for entry \(after.lac + 1) before it.", isUnsafe: true)
+      return step.event(.commit, "\(action), without waiting for entry \(after.lac + 1) before it.", isUnsafe: true)
     }
     guard places.count == 1, case .message(.added(_, before.lac + 1 + last, _), let sender) = step.input else {
-      return step.event(.commit, "\(deed), because an ack quorum has confirmed \(places.count == 1 ? "it" : "each").")
+      return step.event(.commit, "\(action), because an ack quorum has confirmed \(places.count == 1 ? "it" : "each").")
     }
     let holders = Set(before.pending[last].acks.map(old.group.bookie) + [sender]).sorted()
-    return step.event(.commit, "\(deed), because an ack quorum has confirmed it: \(list(bookies: holders)).")
+    return step.event(.commit, "\(action), because an ack quorum has confirmed it: \(list(bookies: holders)).")
   }
 
   // MARK: Ensemble changes and closing
@@ -101,11 +101,11 @@ extension BookKeeperNarrator {
       let change = exchange(from: writer.ensemble, to: record.metadata.lastFragment.ensemble, in: old.group)
       return step.event(.suspicion, "\(own) suspects a failure, so it asks to replace \(change) in its ensemble.")
     }
-    let deed = "asks to close ledger \(writer.ledger) after what it has confirmed"
+    let action = "asks to close ledger \(writer.ledger) after what it has confirmed"
     let lacksSpare = if case .invoke(.replace) = step.input { true } else { isRetry }
     return lacksSpare
-      ? step.event(.suspicion, "\(own) has no spare for a silent bookie, so it \(deed).")
-      : step.event(.segment, "\(own) \(deed), to go on in a new one.")
+      ? step.event(.suspicion, "\(own) has no spare for a silent bookie, so it \(action).")
+      : step.event(.segment, "\(own) \(action), to go on in a new one.")
   }
 
   private func staleCopy(_ step: Step, _ old: Broker, _ new: Broker) -> LogEvent? {

@@ -25,8 +25,8 @@ extension BookKeeperNarrator {
   private func fencing(_ step: Step) -> LogEvent? {
     let fences = step.sent.compactMap { if case .fence(let ledger, _) = $0.message { (ledger, $0.to) } else { nil } }
     guard let ledger = fences.first?.0 else { return nil }
-    let deed = "\(name(step.id)) asks \(list(bookies: fences.map(\.1))) to fence ledger \(ledger)"
-    return step.event(.fence, "\(deed), to stop its old writer.")
+    let action = "\(name(step.id)) asks \(list(bookies: fences.map(\.1))) to fence ledger \(ledger)"
+    return step.event(.fence, "\(action), to stop its old writer.")
   }
 
   private func reading(
@@ -65,16 +65,16 @@ extension BookKeeperNarrator {
     guard case .entryRead(let read, _) = message else { return nil }
     let own = name(step.id)
     if let add = step.adds.first?.add {
-      let deed = "\(own) finds \(list(entries: [add.payload])) on \(name(sender))"
-      return step.event(.recovery, "\(deed), and writes it back, because it may be acknowledged.")
+      let action = "\(own) finds \(list(entries: [add.payload])) on \(name(sender))"
+      return step.event(.recovery, "\(action), and writes it back, because it may be acknowledged.")
     }
     guard step.ledgerWrite != nil else { return nil }
     let misses = min(rules.recoveryNegativeThreshold ?? rules.missQuorum, rules.writeQuorum)
-    let deed = "\(own) ends ledger \(read.ledger) before entry \(read.entry)"
+    let action = "\(own) ends ledger \(read.ledger) before entry \(read.entry)"
     return misses < rules.missQuorum
-      ? step.event(.recovery, "\(deed), without ruling out that an ack quorum has it.", isUnsafe: true)
+      ? step.event(.recovery, "\(action), without ruling out that an ack quorum has it.", isUnsafe: true)
       : step.event(
-        .recovery, "\(deed): \(misses) of \(rules.writeQuorum) bookies lacked it, which leaves no ack quorum.")
+        .recovery, "\(action): \(misses) of \(rules.writeQuorum) bookies lacked it, which leaves no ack quorum.")
   }
 
   private func replacement(
@@ -85,8 +85,8 @@ extension BookKeeperNarrator {
       rules.recoveryEnsembleChange == .eager
       ? "and publishes that before the ledger is closed"
       : rules.recoveryReadTarget == .current ? "for its reads as well as its write-back" : nil
-    let deed = "\(name(step.id)) replaces \(exchange(from: old.ensemble, to: new.ensemble, in: group))"
+    let action = "\(name(step.id)) replaces \(exchange(from: old.ensemble, to: new.ensemble, in: group))"
     let manner = mistake ?? "for its write-back only, until it closes the ledger"
-    return step.event(.membership, "\(deed), \(manner).", isUnsafe: mistake != nil)
+    return step.event(.membership, "\(action), \(manner).", isUnsafe: mistake != nil)
   }
 }

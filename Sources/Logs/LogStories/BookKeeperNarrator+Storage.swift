@@ -28,9 +28,9 @@ extension BookKeeperNarrator {
       return [step.event(.fence, "\(sentence) \(read.ledger).", isUnsafe: true)]
     }
     guard case .add(let add) = message, !add.isRecovery, old.refusesWriter(of: add.ledger) else { return [] }
-    let deed = "\(own) refuses \(list(entries: [add.payload])) from \(name(sender))"
+    let action = "\(own) refuses \(list(entries: [add.payload])) from \(name(sender))"
     let reason = old.journal[add.ledger]?.isFenced == true ? "it has fenced" : "it may have lost a fence of"
-    return [step.event(.fence, "\(deed), because \(reason) ledger \(add.ledger).")]
+    return [step.event(.fence, "\(action), because \(reason) ledger \(add.ledger).")]
   }
 
   private func restart(_ step: Step, from crashed: Bookie, to bookie: Bookie) -> [LogEvent] {
@@ -133,8 +133,8 @@ extension BookKeeperNarrator {
     }
     guard case .message(_, let sender) = step.input else { return [] }
     if let (add, spare) = step.adds.first {
-      let deed = "\(own) copies \(list(entries: [add.payload])) from \(name(sender)) to \(name(spare))"
-      return [step.event(.recovery, "\(deed), to replace a lost copy.")]
+      let action = "\(own) copies \(list(entries: [add.payload])) from \(name(sender)) to \(name(spare))"
+      return [step.event(.recovery, "\(action), to replace a lost copy.")]
     }
     guard let record = step.ledgerWrite, !recovery.group.configuration.replicateBeforeCAS else { return [] }
     let sentence = "\(own) asks to name a new bookie in ledger \(record.ledger), without copying the entries first."

@@ -128,15 +128,16 @@ extension KafkaNarrator.Broker {
     guard let leadership = after.leadership, end > first else { return nil }
     // The former leader may have committed these already: a follower hears of that late.
     let origin = end <= leadership.epochStart ? "the inherited " : ""
-    let deed = "\(own) commits \(origin)\(entries(of: after, from: first, to: end))"
+    let action = "\(own) commits \(origin)\(entries(of: after, from: first, to: end))"
     if partition.isr.count < rules.minISR {
-      return step.event(.commit, "\(deed), without waiting for an ISR of \(rules.minISR).", isUnsafe: true)
+      return step.event(.commit, "\(action), without waiting for an ISR of \(rules.minISR).", isUnsafe: true)
     }
     for position in leadership.maximalISR where after.group.broker(at: position) != step.id && !rules.maximalISR {
       guard !partition.isr.contains(position), leadership.followers[position].endOffset ?? 0 < end else { continue }
-      return step.event(.commit, "\(deed) without \(list([position])), which may be in the ISR by now.", isUnsafe: true)
+      return step.event(
+        .commit, "\(action) without \(list([position])), which may be in the ISR by now.", isUnsafe: true)
     }
-    let sentence = "\(deed), because the whole ISR has \(end - first == 1 ? "it" : "them")"
+    let sentence = "\(action), because the whole ISR has \(end - first == 1 ? "it" : "them")"
     let named = "\(sentence): \(list(partition.isr))."
     return step.event(.commit, named.count <= 100 ? named : "\(sentence).")
   }
@@ -157,9 +158,9 @@ extension KafkaNarrator.Broker {
     let lost = entries(of: before, from: end)
     if case .message(.fetchReply, let leader) = step.input {
       let isCommitted = end < before.highWatermark
-      let deed = "\(own) deletes \(isCommitted ? "the committed " : "")\(lost)"
+      let action = "\(own) deletes \(isCommitted ? "the committed " : "")\(lost)"
       return step.event(
-        .truncation, "\(deed), because the log of \(narrator.name(leader)) differs.", isUnsafe: isCommitted)
+        .truncation, "\(action), because the log of \(narrator.name(leader)) differs.", isUnsafe: isCommitted)
     }
     guard partition.replicas.contains(step.id) else {
       return step.event(.truncation, "\(own) deletes \(lost), because it is no longer a replica.")

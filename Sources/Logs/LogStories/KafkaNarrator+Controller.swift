@@ -54,10 +54,10 @@ extension KafkaNarrator.Controller {
     }
     let eligible = new.elr.filter { !old.elr.contains($0) }
     guard !eligible.isEmpty else { return nil }
-    let deed = "\(own) keeps \(list(eligible)) eligible to lead"
+    let action = "\(own) keeps \(list(eligible)) eligible to lead"
     return stopsCommits
-      ? step.event(.membership, "\(deed), as commits have stopped.")
-      : step.event(.membership, "\(deed), without stopping commits.", isUnsafe: true)
+      ? step.event(.membership, "\(action), as commits have stopped.")
+      : step.event(.membership, "\(action), without stopping commits.", isUnsafe: true)
   }
 
   private var crash: LogEvent? {
@@ -111,10 +111,10 @@ extension KafkaNarrator.Controller {
 
   private var removal: LogEvent? {
     guard !removed.isEmpty else { return nil }
-    let deed = "\(own) removes \(list(removed)) from the ISR"
-    if new.isr.isEmpty { return step.event(.membership, "\(deed), which is now empty.") }
-    if stopsCommits { return step.event(.membership, "\(deed), which is now too small to commit.") }
-    return step.event(.membership, "\(deed), so commits do not wait for \(removed.count == 1 ? "it" : "them").")
+    let action = "\(own) removes \(list(removed)) from the ISR"
+    if new.isr.isEmpty { return step.event(.membership, "\(action), which is now empty.") }
+    if stopsCommits { return step.event(.membership, "\(action), which is now too small to commit.") }
+    return step.event(.membership, "\(action), so commits do not wait for \(removed.count == 1 ? "it" : "them").")
   }
 
   private var addition: LogEvent? {

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// A decisive moment of a log protocol, as one sentence with its reason.
+/// A decision of a log protocol, as one sentence with its reason.
 public struct LogEvent: Equatable, Sendable {
   public enum Kind: String, CaseIterable, Sendable {
     /// A machine takes an entry from a client, and gives it a position.

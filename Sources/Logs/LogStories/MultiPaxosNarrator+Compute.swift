@@ -63,14 +63,14 @@ extension MultiPaxosNarrator.Compute {
     guard isElectedNow else { return nil }
     let (voters, membership) = (voters.map(\.id), after.membership)
     let promises = "\(voters.count == 1 ? "promise" : "promises") of \(narrator.list(safekeepers: voters))"
-    let deed = "\(own) wins ballot \(after.term) with the \(promises)"
+    let action = "\(own) wins ballot \(after.term) with the \(promises)"
     if 2 * voters.count <= max(membership.members.count, membership.newMembers?.count ?? 0) {
-      return step.event(.leadership, "\(deed), without a majority.", isUnsafe: true)
+      return step.event(.leadership, "\(action), without a majority.", isUnsafe: true)
     }
-    guard after.isSyncing else { return step.event(.leadership, "\(deed), so it takes appends.") }
-    let explained = "\(deed): every majority includes one of them."
+    guard after.isSyncing else { return step.event(.leadership, "\(action), so it takes appends.") }
+    let explained = "\(action): every majority includes one of them."
     let isExplained = membership.newMembers == nil && voters.count > 1 && explained.count <= 100
-    return step.event(.leadership, isExplained ? explained : "\(deed).")
+    return step.event(.leadership, isExplained ? explained : "\(action).")
   }
 
   private var donor: LogEvent? {
@@ -79,7 +79,7 @@ extension MultiPaxosNarrator.Compute {
     // A voter that shares the whole adopted log may have a longer one, so only a single such voter is the donor.
     let others = voters.filter { $0.commonLsn == lsn && $0.id != sender }.map(\.id)
     let donor = (vote.history.last.term, vote.flushLsn) == (ballot, lsn) ? sender : others.count == 1 ? others[0] : nil
-    let deed = "\(own) adopts \(donor.map { "the log of \(narrator.name($0))" } ?? "a voter's log")"
+    let action = "\(own) adopts \(donor.map { "the log of \(narrator.name($0))" } ?? "a voter's log")"
     // The earlier promises are private to the compute, so the step is repeated with a last one of no ballot.
     func outcome(ofLogEndingAt lsn: UInt64) -> MultiPaxosMachine {
       var other = vote
@@ -88,14 +88,14 @@ extension MultiPaxosNarrator.Compute {
     }
     let newest = max(vote.history.last.term, inheritedBallot(of: outcome(ofLogEndingAt: 1)))
     if newest > ballot {
-      let sentence = "\(deed) for its length, although another is of the later ballot \(newest)."
+      let sentence = "\(action) for its length, although another is of the later ballot \(newest)."
       return step.event(.recovery, sentence, isUnsafe: true)
     }
     // The second ballot of a start finds the log that the first one has recovered.
     guard after.isSyncing || after.image?.lsn != lsn else { return nil }
     let extent = lsn == 1 ? "which is empty" : "up to entry \(lsn - 1)"
     let isByLength = after.isSyncing && voters.count > 2 && inheritedBallot(of: outcome(ofLogEndingAt: lsn + 1)) == 0
-    return step.event(.recovery, "\(deed), \(extent), because no voter has a \(isByLength ? "longer" : "newer") one.")
+    return step.event(.recovery, "\(action), \(extent), because no voter has a \(isByLength ? "longer" : "newer") one.")
   }
 
   /// The last ballot of the log that an elected compute continues.
@@ -142,18 +142,18 @@ extension MultiPaxosNarrator.Compute {
     let (start, end) = (before.termStartLsn, isRecovered ? before.termStartLsn : after.commitLsn)
     guard end > before.commitLsn else { return nil }
     guard end > start else {
-      let deed = "\(own) commits the adopted log up to entry \(end - 1)"
+      let action = "\(own) commits the adopted log up to entry \(end - 1)"
       if end < start {
-        return step.event(.commit, "\(deed), counting copies of an older ballot.", isUnsafe: true)
+        return step.event(.commit, "\(action), counting copies of an older ballot.", isUnsafe: true)
       }
       guard before.isSyncing || before.image?.lsn != start else { return nil }
-      return step.event(.commit, "\(deed), because a quorum has it in ballot \(before.term).")
+      return step.event(.commit, "\(action), because a quorum has it in ballot \(before.term).")
     }
     // With `trim`, an entry may leave the buffer in the step that commits it.
     let buffer = after.buffer.end > before.buffer.end ? after.buffer : before.buffer
     let records = buffer.records(from: max(start, before.commitLsn), to: end)
-    let deed = "\(own) commits \(narrator.list(records: records))"
-    if end > before.buffer.end { return step.event(.commit, "\(deed), without waiting for a copy.", isUnsafe: true) }
-    return step.event(.commit, "\(deed), because a quorum of safekeepers has \(records.count == 1 ? "it" : "them").")
+    let action = "\(own) commits \(narrator.list(records: records))"
+    if end > before.buffer.end { return step.event(.commit, "\(action), without waiting for a copy.", isUnsafe: true) }
+    return step.event(.commit, "\(action), because a quorum of safekeepers has \(records.count == 1 ? "it" : "them").")
   }
 }

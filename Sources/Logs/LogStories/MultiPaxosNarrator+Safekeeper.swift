@@ -37,14 +37,14 @@ extension MultiPaxosNarrator.Safekeeper {
       guard asked < ballot else { return nil }
       return step.event(.vote, "\(own) denies \(compute) ballot \(asked), because it has seen ballot \(ballot).")
     }
-    let deed = "\(own) promises \(compute) to refuse ballots below \(ballot)"
+    let action = "\(own) promises \(compute) to refuse ballots below \(ballot)"
     // Otherwise the vote is observed when its write completes.
     for case .voted in step.observed {
-      return step.event(.vote, "\(deed), without writing it to disk.", isUnsafe: true)
+      return step.event(.vote, "\(action), without writing it to disk.", isUnsafe: true)
     }
     let log = "a log of ballot \(vote.history.last.term)"
     let length = counted(Int(narrator.last(vote.flushLsn)), "entry", "entries")
-    return step.event(.vote, "\(deed), and reports \(log) with \(length).")
+    return step.event(.vote, "\(action), and reports \(log) with \(length).")
   }
 
   private var raise: LogEvent? {
@@ -54,12 +54,12 @@ extension MultiPaxosNarrator.Safekeeper {
 
   private var refusal: LogEvent? {
     guard case .message(let message, let sender) = step.input, let answer = step.sent.last?.message else { return nil }
-    let deed = "\(own) refuses \(narrator.name(sender))"
+    let action = "\(own) refuses \(narrator.name(sender))"
     if case .appendResponse(let response) = answer, response.flushLsn == 0 {
-      return step.event(.fence, "\(deed), because it has seen the higher ballot \(ballot).")
+      return step.event(.fence, "\(action), because it has seen the higher ballot \(ballot).")
     }
     guard case .append(let append) = message, case .acceptorGreeting = answer else { return nil }
-    return step.event(.fence, "\(deed), because configuration \(append.generation) is over.")
+    return step.event(.fence, "\(action), because configuration \(append.generation) is over.")
   }
 
   private var configuration: LogEvent? {

@@ -33,8 +33,8 @@ extension ObjectLogNarrator {
     guard new.gathered.entries.count > old.gathered.entries.count, let entry = new.gathered.entries.last else {
       return nil
     }
-    let deed = "\(name(step.id)) gathers \(list(entries: [entry.payload])) for its next object"
-    return step.event(.append, "\(deed): no broker leads, so any takes appends.")
+    let action = "\(name(step.id)) gathers \(list(entries: [entry.payload])) for its next object"
+    return step.event(.append, "\(action): no broker leads, so any takes appends.")
   }
 
   private func upload(_ step: Step, _ old: Broker, _ new: Broker) -> LogEvent? {
@@ -56,9 +56,9 @@ extension ObjectLogNarrator {
     guard rules.ack == .put, case .message(.stored(let key), _) = step.input,
       old.uploads.contains(where: { $0.key == key && !$0.isStored })
     else { return nil }
-    let deed = "\(name(step.id)) acknowledges \(words(for: [key], in: new.group)) before its commit"
+    let action = "\(name(step.id)) acknowledges \(words(for: [key], in: new.group)) before its commit"
     let result = rules.collector ? "which a collector can make up for" : "without a collector to make up for it"
-    return step.event(.append, "\(deed), \(result).", isUnsafe: !rules.collector)
+    return step.event(.append, "\(action), \(result).", isUnsafe: !rules.collector)
   }
 
   private func earlyCommit(_ step: Step, _ old: Broker, _ new: Broker) -> LogEvent? {
@@ -78,17 +78,17 @@ extension ObjectLogNarrator {
     guard case .message(.object(let key, let batch?), _) = step.input, new.uploads.count > old.uploads.count else {
       return nil
     }
-    let deed = "\(name(step.id)) adopts \(words(for: [key], in: new.group)) to commit it"
-    return step.event(.recovery, "\(deed), because \(words(for: batch)) may be acknowledged.")
+    let action = "\(name(step.id)) adopts \(words(for: [key], in: new.group)) to commit it"
+    return step.event(.recovery, "\(action), because \(words(for: batch)) may be acknowledged.")
   }
 
   private func deletion(_ step: Step, _ old: Broker, _ new: Broker) -> LogEvent? {
     for case (.delete(let keys), _) in step.sent {
-      let deed = "\(name(step.id)) asks to delete \(words(for: keys, in: new.group))"
+      let action = "\(name(step.id)) asks to delete \(words(for: keys, in: new.group))"
       if case .message(.stored, _) = step.input {
-        return step.event(.truncation, "\(deed), without waiting for the swap of the pointers.", isUnsafe: true)
+        return step.event(.truncation, "\(action), without waiting for the swap of the pointers.", isUnsafe: true)
       }
-      return step.event(.truncation, "\(deed), which \(name(new.group.service)) has reported as unused.")
+      return step.event(.truncation, "\(action), which \(name(new.group.service)) has reported as unused.")
     }
     return nil
   }

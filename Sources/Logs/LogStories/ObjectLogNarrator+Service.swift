@@ -37,17 +37,17 @@ extension ObjectLogNarrator {
   ) -> [LogEvent] {
     let (own, placed) = (name(step.id), Array(old.log.end..<new.log.end))
     guard !placed.isEmpty else { return [] }
-    let deed = "\(own) gives \(words(for: placed)) to the object of \(name(sender))"
+    let action = "\(own) gives \(words(for: placed)) to the object of \(name(sender))"
     let copied = placed.lazy.compactMap { position in
       (old.log.first..<old.log.end).last { old.log[$0]?.checksum == new.log[position]?.checksum }
     }.first
     var events: [LogEvent] = []
     if old.fates[key] != nil {
-      events.append(step.event(.append, "\(deed), although its key is committed already.", isUnsafe: true))
+      events.append(step.event(.append, "\(action), although its key is committed already.", isUnsafe: true))
     } else if let copied, acceptsRepeats(step, of: key, headers, from: sender) {
-      events.append(step.event(.append, "\(deed), although it repeats position \(copied + 1).", isUnsafe: true))
+      events.append(step.event(.append, "\(action), although it repeats position \(copied + 1).", isUnsafe: true))
     } else {
-      events.append(step.event(.append, "\(deed), in order of arrival."))
+      events.append(step.event(.append, "\(action), in order of arrival."))
     }
     guard !step.observed.isEmpty else { return events }
     return events + [step.event(.commit, "\(own) commits \(words(for: placed)), without syncing.", isUnsafe: true)]

@@ -66,8 +66,9 @@ struct RaftNarrator: LogNarrator {
       let hasPreVotes = step.before.role == .preCandidate && server.role == .candidate
       return hasPreVotes ? step.event(.vote, "\(own) could win, so it stands in term \(server.currentTerm).") : nil
     }
-    let deed = server.role == .candidate ? "asks for votes in term \(server.currentTerm)" : "asks whether it could win"
-    return step.event(.suspicion, "\(own) hears from no leader, so it \(deed).")
+    let action =
+      server.role == .candidate ? "asks for votes in term \(server.currentTerm)" : "asks whether it could win"
+    return step.event(.suspicion, "\(own) hears from no leader, so it \(action).")
   }
 
   private func resignation(_ step: Step) -> LogEvent? {
@@ -143,16 +144,17 @@ struct RaftNarrator: LogNarrator {
     let holders = server.matchIndex.indices.filter { server.matchIndex[$0] >= server.commitIndex }
       .map { server.configuration.servers[$0] }
     if let term = entries.last?.term, term != step.before.currentTerm {
-      let deed = "\(name(step.id)) commits \(words(for: entries))"
-      return step.event(.commit, "\(deed) by counting copies, although it is of the old term \(term).", isUnsafe: true)
+      let action = "\(name(step.id)) commits \(words(for: entries))"
+      return step.event(
+        .commit, "\(action) by counting copies, although it is of the old term \(term).", isUnsafe: true)
     }
     let own = entries.filter { $0.term == step.before.currentTerm }
     let inherited =
       own.count < entries.count ? ", and with that the inherited \(words(for: Array(entries.dropLast(own.count))))" : ""
     let reason = holders.isEmpty ? "a quorum has" : "\(list(holders)) \(holders.count == 1 ? "has" : "have")"
-    let deed = "\(name(step.id)) commits \(words(for: own))\(inherited)"
+    let action = "\(name(step.id)) commits \(words(for: own))\(inherited)"
     return step.event(
-      .commit, "\(deed), because \(reason) \(entries.count == 1 ? "it" : "them")."
+      .commit, "\(action), because \(reason) \(entries.count == 1 ? "it" : "them")."
     )
   }
 

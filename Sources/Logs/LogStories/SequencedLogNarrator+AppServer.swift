@@ -37,14 +37,14 @@ extension SequencedLogNarrator {
 
   private func proposal(_ step: Step, _ before: AppServer, _ after: AppServer) -> LogEvent? {
     guard case .putLayout(let layout)? = step.sent.last?.message else { return nil }
-    let deed = "\(name(step.id)) proposes to end epoch \(layout.epoch - 1)"
+    let action = "\(name(step.id)) proposes to end epoch \(layout.epoch - 1)"
     guard layout.start == 0 else {
-      return step.event(.recovery, "\(deed) at position \(layout.start), the last that any sealed server has.")
+      return step.event(.recovery, "\(action) at position \(layout.start), the last that any sealed server has.")
     }
     guard case .message(.answer(_, .sealedAt(let tail)), let other) = step.input, tail > 0 else {
-      return step.event(.recovery, "\(deed) as empty, and to start the next at position 1.")
+      return step.event(.recovery, "\(action) as empty, and to start the next at position 1.")
     }
-    return step.event(.recovery, "\(deed) as empty, although \(name(other)) has position \(tail).", isUnsafe: true)
+    return step.event(.recovery, "\(action) as empty, although \(name(other)) has position \(tail).", isUnsafe: true)
   }
 
   // MARK: Writes
@@ -55,19 +55,19 @@ extension SequencedLogNarrator {
       let position = Int(index) - 1
       let append = before.appends.first { $0.position == position && $0.payload.fingerprint == digest }
       let what = append.map { list(entries: [$0.payload]) } ?? (digest == 0 ? "junk" : "the entry")
-      let deed = "\(name(step.id)) commits \(what) at position \(index)"
+      let action = "\(name(step.id)) commits \(what) at position \(index)"
       guard awaited(at: position, in: step).isEmpty else {
-        return step.event(.commit, "\(deed), without waiting for the rest of the chain.", isUnsafe: true)
+        return step.event(.commit, "\(action), without waiting for the rest of the chain.", isUnsafe: true)
       }
       let kind: LogEvent.Kind = digest == 0 ? .holeFill : .commit
       let waitedFor = awaited(at: position, in: retry(before, step))
-      guard !waitedFor.isEmpty else { return step.event(kind, "\(deed), because enough members have stored it.") }
+      guard !waitedFor.isEmpty else { return step.event(kind, "\(action), because enough members have stored it.") }
       let members = before.layout.members.count
       let copies = members - waitedFor.count { $0 != sender }
       guard 2 * copies > members else {
-        return step.event(kind, "\(deed), after \(copies) of \(members) copies, without a majority.", isUnsafe: true)
+        return step.event(kind, "\(action), after \(copies) of \(members) copies, without a majority.", isUnsafe: true)
       }
-      return step.event(kind, "\(deed), because \(copies == members ? "every member" : "a majority") has stored it.")
+      return step.event(kind, "\(action), because \(copies == members ? "every member" : "a majority") has stored it.")
     }
     return nil
   }
@@ -125,14 +125,14 @@ extension SequencedLogNarrator {
         guard case .promise = request, case .message(.answer, _) = step.input else { return nil }
         return step.event(.vote, "\(own) is outbid at \(place), so it asks for promises in a higher round.")
       }
-      let deed = "\(own) stops waiting for \(place), and"
+      let action = "\(own) stops waiting for \(place), and"
       guard case .write(_, let rank, _) = request else {
-        return step.event(.holeFill, "\(deed) asks the members what they hold, to fill it.")
+        return step.event(.holeFill, "\(action) asks the members what they hold, to fill it.")
       }
       guard rank.round == 0 else {
-        return step.event(.holeFill, "\(deed) writes junk, without asking for promises.", isUnsafe: true)
+        return step.event(.holeFill, "\(action) writes junk, without asking for promises.", isUnsafe: true)
       }
-      return step.event(.holeFill, "\(deed) fills it with junk unless it is written.")
+      return step.event(.holeFill, "\(action) fills it with junk unless it is written.")
     }
   }
 

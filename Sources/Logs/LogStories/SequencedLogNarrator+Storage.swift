@@ -44,11 +44,11 @@ extension SequencedLogNarrator {
       let old = before.log[position].content, old != content, after.log[position].content == content
     else { return nil }
     let cell = before.log[position]
-    let deed = "\(name(step.id)) replaces \(words(for: old)) at position \(position + 1) with \(words(for: content))"
+    let action = "\(name(step.id)) replaces \(words(for: old)) at position \(position + 1) with \(words(for: content))"
     guard rank > cell.rank, rank >= cell.promised else {
-      return step.event(.truncation, "\(deed), although it is written.", isUnsafe: true)
+      return step.event(.truncation, "\(action), although it is written.", isUnsafe: true)
     }
-    return step.event(.truncation, "\(deed), of a later \(rank.epoch > cell.rank.epoch ? "epoch" : "round").")
+    return step.event(.truncation, "\(action), of a later \(rank.epoch > cell.rank.epoch ? "epoch" : "round").")
   }
 
   private func copy(_ step: Step, _ before: StorageDisk, _ after: StorageDisk) -> LogEvent? {

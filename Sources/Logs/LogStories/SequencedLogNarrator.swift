@@ -150,12 +150,12 @@ struct SequencedLogNarrator: LogNarrator {
       return [step.event(.fence, "\(own) rejects the layout of \(name(sender)), because another came first.")]
     }
     let members = enumerated(new.members.map { name(group.machine($0.server)) }, limit: 3)
-    let deed = "\(own) installs epoch \(new.epoch)"
+    let action = "\(own) installs epoch \(new.epoch)"
     let layout = "\(name(group.sequencer(of: new.epoch))) orders from position \(new.start + 1) on \(members)"
     let mistakes = omissions(of: new, after: old, group.rules).map {
-      step.event(.membership, "\(deed), \($0).", isUnsafe: true)
+      step.event(.membership, "\(action), \($0).", isUnsafe: true)
     }
-    return [step.event(.membership, "\(deed): \(layout).")] + mistakes
+    return [step.event(.membership, "\(action): \(layout).")] + mistakes
   }
 
   private func omissions(of new: Layout, after old: Layout, _ rules: SequencedConfiguration) -> [String] {

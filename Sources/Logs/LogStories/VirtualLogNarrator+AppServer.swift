@@ -29,22 +29,23 @@ extension VirtualLogNarrator {
     let isTimeout = step.input == .timer(.reconfigure)
     let reason = isTimeout ? "\(own) has waited too long for \(loglet)" : "\(own) is told to replace \(loglet)"
     let isSound = rules.sealFirst && rules.orderOfSealAndTail == .sealThenTail
-    let deed = isSound ? "starts to seal it" : "looks for its end \(rules.sealFirst ? "before" : "without") sealing it"
-    return step.event(isTimeout ? .suspicion : .segment, "\(reason), so it \(deed).", isUnsafe: !isSound)
+    let action =
+      isSound ? "starts to seal it" : "looks for its end \(rules.sealFirst ? "before" : "without") sealing it"
+    return step.event(isTimeout ? .suspicion : .segment, "\(reason), so it \(action).", isUnsafe: !isSound)
   }
 
   private func sealing(_ step: Step, _ before: AppServer, _ after: AppServer) -> LogEvent? {
     guard before.change?.step != after.change?.step, after.change?.step == .tails(isSealed: true),
       case .tailQuery(let address, _)? = step.sent.last?.message
     else { return nil }
-    let (deed, rules) = ("\(name(step.id)) has sealed \(words(for: address.id))", after.group.configuration)
+    let (action, rules) = ("\(name(step.id)) has sealed \(words(for: address.id))", after.group.configuration)
     guard rules.sealQuorumSize >= rules.majority else {
-      let sentence = "\(deed) on \(rules.sealQuorumSize) of \(rules.logServers), and goes on without a majority."
+      let sentence = "\(action) on \(rules.sealQuorumSize) of \(rules.logServers), and goes on without a majority."
       return step.event(.fence, sentence, isUnsafe: true)
     }
     let isSound = rules.storeQuorumSize >= rules.majority && rules.sealPersisted && rules.fsync
     let consequence = isSound ? "which stops appends and has each committed entry" : "so it asks for the end"
-    return step.event(.fence, "\(deed) on a majority, \(consequence).")
+    return step.event(.fence, "\(action) on a majority, \(consequence).")
   }
 
   private func repair(_ step: Step, _ before: AppServer, _ after: AppServer) -> LogEvent? {
@@ -62,21 +63,23 @@ extension VirtualLogNarrator {
     let (old, rules) = (after.chain.last, after.group.configuration)
     let isEmpty = chain.last.start == old.start
     let end = isEmpty ? "as empty" : "at position \(chain.last.start)"
-    let deed = "\(name(step.id)) proposes to end \(words(for: old.id)) \(end)"
-    func unsafe(_ omission: String) -> LogEvent { step.event(.recovery, "\(deed), \(omission).", isUnsafe: true) }
+    let action = "\(name(step.id)) proposes to end \(words(for: old.id)) \(end)"
+    func unsafe(_ omission: String) -> LogEvent { step.event(.recovery, "\(action), \(omission).", isUnsafe: true) }
     guard rules.sealFirst else { return unsafe("without sealing it") }
     switch before.change?.step {
     case .sealing(tail: _?)?, .tails(isSealed: false)?: return unsafe("without checking the tail after the seal")
     case .sealing?, .tails?, .fetching?, .repairing?, .installing?, nil: break
     }
-    guard old.home != .sharedLog else { return step.event(.recovery, "\(deed), where its seal is in the shared log.") }
+    guard old.home != .sharedLog else {
+      return step.event(.recovery, "\(action), where its seal is in the shared log.")
+    }
     guard rules.tailQuorumSize >= rules.majority else { return unsafe("without the tails of a majority") }
     guard rules.repairOnSealedTail || isEmpty else { return unsafe("without making sure that a majority has it") }
     let reason =
       old.home == .striped
       ? "before the first gap in its sealed stripes"
       : isEmpty ? "because a sealed majority holds no entry" : "the last that any of a sealed majority has"
-    return step.event(.recovery, "\(deed), \(reason).")
+    return step.event(.recovery, "\(action), \(reason).")
   }
 
   private func earlyMove(_ step: Step, _ before: AppServer, _ after: AppServer) -> LogEvent? {
@@ -117,9 +120,9 @@ extension VirtualLogNarrator {
       guard let old = before.appends.first(where: { $0.entry.request == append.entry.request })?.loglet,
         let new = append.loglet, new != old
       else { return nil }
-      let deed = "\(name(step.id)) retries \(words(for: [append.entry])) in \(words(for: new))"
+      let action = "\(name(step.id)) retries \(words(for: [append.entry])) in \(words(for: new))"
       let reason = checks ? "because it does not find it" : "without looking for it"
-      return step.event(.recovery, "\(deed), \(reason) in \(words(for: old)).", isUnsafe: !checks)
+      return step.event(.recovery, "\(action), \(reason) in \(words(for: old)).", isUnsafe: !checks)
     }
   }
 

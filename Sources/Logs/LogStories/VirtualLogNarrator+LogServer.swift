@@ -17,10 +17,10 @@ extension VirtualLogNarrator {
   private func beginning(_ step: Step, _ before: LogServer, _ after: LogServer) -> [LogEvent] {
     step.observed.compactMap { observation in
       guard case .becameLeader(let version) = observation else { return nil }
-      let deed = "\(name(step.id)) becomes the sequencer of loglet \(version)"
+      let action = "\(name(step.id)) becomes the sequencer of loglet \(version)"
       return before.memory.copies.contains { $0.id.version == version && $0.tail > 0 }
-        ? step.event(.leadership, "\(deed) again, and hands out positions that are taken.", isUnsafe: true)
-        : step.event(.leadership, "\(deed), as the chain says.")
+        ? step.event(.leadership, "\(action) again, and hands out positions that are taken.", isUnsafe: true)
+        : step.event(.leadership, "\(action), as the chain says.")
     }
   }
 
@@ -105,8 +105,8 @@ extension VirtualLogNarrator {
   /// - Precondition: the step has changed what the machine stores.
   func trim(_ step: Step) -> [LogEvent] {
     guard case .message(.trim(let address, let end), let sender) = step.input, end > 0 else { return [] }
-    let deed = "deletes \(words(for: address.id)) up to position \(last(of: end, in: address))"
-    return [step.event(.truncation, "\(name(step.id)) \(deed), because \(name(sender)) trims it.")]
+    let action = "deletes \(words(for: address.id)) up to position \(last(of: end, in: address))"
+    return [step.event(.truncation, "\(name(step.id)) \(action), because \(name(sender)) trims it.")]
   }
 
   /// The virtual position of the last of a loglet's first `count` entries.

@@ -67,6 +67,3 @@ extension LogletHost {
   fileprivate func copies(on store: Replica.Store) -> [StoredCopy]? { Self.copies(on: store.disk[as: M.Store.self]) }
   public func role(of replica: Replica) -> String { Self.role(of: replica.state[as: M.self]) }
 }
-
-/// The name of an enum's case with values, such as `safekeeper`.
-public func caseName(of thing: Any) -> String { Mirror(reflecting: thing).children.first?.label ?? "\(thing)" }

@@ -27,7 +27,7 @@ extension Execution {
     else { return false }
     defer { sweeps = schedule }
     // A fault that a person has ended may have been planned to last longer.
-    if now >= endOfFaults || isAtRest, schedule.wrappedValue.renewedAt != endOfFaults {
+    if schedule.wrappedValue.needsRenewal(at: isAtRest ? endOfFaults : now, endOfFaults: endOfFaults) {
       schedule.wrappedValue.renewedAt = endOfFaults
       schedule.wrappedValue.policy.renew()
     }
@@ -61,7 +61,11 @@ struct SweepSchedule: Sendable {
 
   /// Asked after every action, so it allocates nothing.
   func hasWork(at now: SimInstant, endOfFaults: SimInstant) -> Bool {
-    now >= endOfFaults && renewedAt != endOfFaults || policy.hasDue(beyond: scheduled)
+    needsRenewal(at: now, endOfFaults: endOfFaults) || policy.hasDue(beyond: scheduled)
+  }
+
+  func needsRenewal(at now: SimInstant, endOfFaults: SimInstant) -> Bool {
+    now >= endOfFaults && renewedAt != endOfFaults
   }
 
   init?(_ deployment: Deployment, load: Load) {

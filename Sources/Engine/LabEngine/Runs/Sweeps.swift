@@ -19,6 +19,7 @@ package struct Sweeps: Sendable {
 
     var handler: HandlerID { poller.handler }
     var isUseful: Bool { hasChanges && (poller.scans == nil || matches > 0) }
+    var isDue: Bool { isUseful && budget > 0 }
   }
 
   private struct Row: Sendable {
@@ -48,11 +49,11 @@ package struct Sweeps: Sendable {
   // MARK: Asking
 
   /// The timers that should fire at their next regular time.
-  var due: [HandlerID] { timers.filter { $0.isUseful && $0.budget > 0 }.map { $0.handler } }
+  var due: [HandlerID] { timers.filter(\.isDue).map { $0.handler } }
 
   /// - Parameter scheduled: by handler, how many of its firings are planned.
   func hasDue(beyond scheduled: [Int]) -> Bool {
-    timers.contains { $0.isUseful && $0.budget > 0 && $0.firings >= scheduled[$0.handler.index] }
+    timers.contains { $0.isDue && $0.firings >= scheduled[$0.handler.index] }
   }
 
   /// The timers that should fire once nothing else is left to do.

@@ -30,7 +30,7 @@ struct FaultRunner: Sendable {
   private let options: SearchOptions
   private let path: ExecutionPath
   private let isCyclic: Bool
-  private let repairChoices: [StepID]
+
   /// The selected faults that are injected from the start of the run.
   private let fromStart: Set<Fault>
   private let start: Trail
@@ -47,7 +47,7 @@ struct FaultRunner: Sendable {
     self.options = options
     self.path = path
     isCyclic = selection.isCyclic
-    repairChoices = setup.deployment.graph.repairChoices
+
     fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
     cursor = Trail(setup.start(path.plan.holds, path.plan.choices), setup.menu)
     _ = cursor.begin()
@@ -118,13 +118,14 @@ struct FaultRunner: Sendable {
     let hasRunAway =
       judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }
       && !setup.deployment.graph.scenarios.contains { $0.outcome?.contains(.state) == true }
+    lazy var raceProfile = trail.run.judge.raceProfile
     if setup.deployment.hasRows, trail.run.rest == .settled, !hasRunAway {
-      result.reorderable.append((trail.run.judge.raceProfile, judged))
+      result.reorderable.append((raceProfile, judged))
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
     }
-    if case let begun = repairChoices.filter(trail.run.judge.hasBegun), !begun.isEmpty, !hasRunAway {
-      let profile = begun.reduce(trail.run.judge.raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
+    if case let begun = setup.repairChoices.filter(trail.run.judge.hasBegun), !begun.isEmpty, !hasRunAway {
+      let profile = begun.reduce(raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
       result.repairing.append((profile, judged))
     }
     result.tally.omissions.add(.repeatedKill, count: trail.run.deadlines?.omittedKills ?? 0)
@@ -216,7 +217,7 @@ struct FaultRunner: Sendable {
 
 extension Graph {
   /// The `choose` steps that a scan or a boot leads to.
-  fileprivate var repairChoices: [StepID] {
+  var repairChoices: [StepID] {
     let repairs = handlerIDs.filter { self[$0].isVisit || self[$0].triggers.contains(.boot) }
     guard !repairs.isEmpty else { return [] }
     let reached = Set(GraphIndex(self).flow().reached(from: repairs.map(\.index)))

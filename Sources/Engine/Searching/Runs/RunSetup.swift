@@ -11,6 +11,7 @@ final class RunSetup: Sendable {
   let seed: UInt64
   let menu: FaultMenu
   let planner: FaultPlanner
+  let repairChoices: [StepID]
   private let blankJudge: WorkJudge
 
   init(_ deployment: Deployment, load: Load, seed: UInt64) {
@@ -18,6 +19,7 @@ final class RunSetup: Sendable {
     self.load = load
     self.seed = seed
     menu = FaultMenu(deployment)
+    repairChoices = deployment.graph.repairChoices
     planner = FaultPlanner(deployment: deployment)
     blankJudge = WorkJudge(graph: deployment.graph, same: load.same)
   }

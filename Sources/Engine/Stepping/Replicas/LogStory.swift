@@ -5,7 +5,7 @@ public import LogStories
 public import Primitives
 import Synchronization
 
-/// The decisive moments of the logs of one branch. The branch is run again when somebody first looks at them.
+/// The decisions of the logs of one branch. The branch is run again when they are first read.
 public final class LogStory: Equatable, Sendable {
   public struct Moment: Equatable, Sendable {
     public let step: Int

@@ -98,7 +98,7 @@ extension LabMessage {
   /// For the ideal log, which has no narrator.
   fileprivate var caseWords: String {
     guard case .node(.log(let message)) = self else { return "" }
-    return Mirror(reflecting: message).children.first?.label ?? "\(message)"
+    return caseName(of: message)
   }
 }
 

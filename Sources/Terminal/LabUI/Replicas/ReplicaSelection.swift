@@ -10,7 +10,7 @@ extension AppState {
   /// Nil in the other views.
   var shownLog: LogStatus? { view == .replicas ? ReplicasView(self)?.log : nil }
 
-  /// Until somebody chooses one, it is the machine that orders.
+  /// Until the user chooses one, it is the machine that orders.
   func selectedMachine(of log: LogStatus) -> LogStatus.Machine? {
     let machines = log.machines.byPart
     return machines.first { $0.id == selectedReplica } ?? machines.first(where: \.isOrderer) ?? machines.first

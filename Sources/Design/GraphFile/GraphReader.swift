@@ -43,9 +43,24 @@ public enum GraphReader {
   private static func overlayKey(in root: Item) -> Item? { (root.pair("from") ?? root.pair("parameters"))?.key }
 
   package static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
-    let canonical = Respelling.canonical(root, as: .table(Tables.graph))
-    return assemble(canonical: canonical, checking: canonical, findings)
+    var (root, findings) = (Respelling.canonical(root, as: .table(Tables.graph)), findings)
+    let decoded = assemble(canonical: root, checking: root, findings)
+    guard decoded.graph == nil else { return decoded }
+    // Read on as if the hints for everyday words had been followed, so that one round of corrections is enough. Each
+    // pass reaches what is nested in the words of the pass before.
+    var passes = 0
+    while passes < mostCorrectionPasses {
+      var trial = Findings(source: findings.source)
+      trial.check(root, .table(Tables.graph))
+      guard !trial.corrections.isEmpty else { break }
+      for (_, correction) in trial.corrections.sorted(by: { $0.key < $1.key }) { findings.add(correction.error) }
+      root = Respelling.canonical(root.replacingWords(trial.corrections.mapValues(\.word)), as: .table(Tables.graph))
+      passes += 1
+    }
+    return passes == 0 ? decoded : assemble(canonical: root, checking: root, findings)
   }
+
+  private static let mostCorrectionPasses = 6
 
   private static func assemble(canonical root: Item, checking unchecked: Item, _ findings: Findings) -> Decoded {
     let source = findings.source
@@ -67,6 +82,21 @@ public enum GraphReader {
 extension GraphReader {
   /// True for what can stand in a file as a date, such as `2027-01-31`: a day that exists.
   public static func isDate(_ text: String) -> Bool { (try? ScalarReading.date(text).get()) != nil }
+}
+
+extension Item {
+  /// Replaces the keys and scalars that begin at these places.
+  fileprivate func replacingWords(_ words: [Place: String]) -> Item {
+    var item = self
+    if let pairs {
+      item.content = .map(pairs.map { Pair(key: $0.key.replacingWords(words), value: $0.value.replacingWords(words)) })
+    } else if let elements {
+      item.content = .list(elements.map { $0.replacingWords(words) })
+    } else if text != nil, let word = words[place] {
+      item.content = .scalar(word, isPlain: true)
+    }
+    return item
+  }
 }
 
 /// What a file says, or why it says nothing.

@@ -30,15 +30,28 @@ import Testing
     #expect(Self.errors(in: Self.design.replacing(right, with: typed)).map(\.hint) == ["write `\(right)`"])
   }
 
+  @Test func `an everyday word does not hide the mistakes inside it`() {
+    let text = Self.design.replacing("nodes:", with: "services:").replacing("retry: 2", with: "retries: often")
+      .replacing("once: [charge,", with: "exactly_once: [chrage,")
+    #expect(
+      Self.errors(in: text).map(\.hint) == [
+        "the key is `nodes`", "the key is `retry`", nil, "write `once: [chrage, email]`", "did you mean `charge`?",
+      ])
+  }
+
   @Test func `a wrong kind does not hide the other keys of a channel`() {
     let text = Self.design.replacing("queue, lease", with: "task_queue, ack_wait")
     #expect(Self.errors(in: text).map(\.hint) == ["write `queue`", "write `lease: 30s`"])
   }
 
   @Test(arguments: [
-    ("retry: 2", "retries: often", "the key is `retry`"), ("retry: 2", "max_attempts: 3", "leaves out the first"),
+    ("retry: 2", "retry_policy: {maximum_attempts: 3}", "`retry: N`"),
+    ("retry: 2", "backoff: exponential", "the first wait"), ("retry: 2", "timeout_ms: 500", "`timeout: 500ms`"),
+    ("instances: 3", "memory: 512", "leave it out"),
+    ("{write: order}, ", "{write: order}, {lock: order}, ", "`serial: FIELD`"),
+    ("retry: 2", "max_attempts: 3", "leaves out the first"),
     ("lease: 30s", "max_retries: 3", "includes the first"),
-    ("  mailer:", "  db: {kind: database}\n  mailer:", "own database"),
+    ("  mailer:", "  db: {kind: database, replicas: 2, ttl: 1h}\n  mailer:", "own database"),
     ("{write: order}", "{write: order, to: mailer}", "own database"),
   ])
   func `a word that needs more than a new name gets advice`(right: String, typed: String, advice: String) {

@@ -30,6 +30,8 @@ package struct Findings {
   private var errors = Tally()
   private var warnings = Tally()
   var names = NearestName()
+  /// The everyday words that a valid word can replace, by their places, each with its error.
+  var corrections: [Place: (word: String, error: Diagnostic)] = [:]
 
   package init(source: SourceText) { self.source = source }
 
@@ -72,6 +74,13 @@ package struct Findings {
     list.append(Diagnostic(code: code, message: message, hint: hint, span: source.span(of: item), related: related))
   }
 
+  mutating func error(_ code: DiagnosticCode, at item: Item, _ message: String, _ correction: EverydayWords.Correction)
+  {
+    let count = list.count
+    error(code, at: item, message, hint: correction.hint)
+    if let word = correction.word, list.count > count { corrections[item.place] = (word, list[count]) }
+  }
+
   mutating func warning(_ code: DiagnosticCode, at item: Item, _ message: String, hint: String? = nil) {
     guard takes(.warning) else { return }
     list.append(Diagnostic(code: code, severity: .warning, message: message, hint: hint, span: source.span(of: item)))
@@ -80,11 +89,11 @@ package struct Findings {
   /// An error about a word that could have been one of `candidates`.
   mutating func unknown(
     _ code: DiagnosticCode, at item: Item, _ message: String, word: String,
-    candidates: @autoclosure () -> [String]
+    candidates: @autoclosure () -> [String], otherwise: @autoclosure () -> String? = nil
   ) {
     let isListed = errors.listed < Self.most
     let nearest = isListed && !names.isExhausted ? names.nearest(to: word, among: candidates()) : nil
-    error(code, at: item, message, hint: nearest.map { "did you mean `\($0)`?" })
+    error(code, at: item, message, hint: nearest.map { "did you mean `\($0)`?" } ?? (isListed ? otherwise() : nil))
   }
 
   /// An error about a name that no `noun` has.

@@ -25,22 +25,43 @@ struct EverydayWords: Sendable {
     return entries.first { $0.words.contains(word) && isValid($0.meant) }
   }
 
+  /// What to write instead of a key or a value.
+  struct Correction {
+    let hint: String
+    /// The valid word, if it can simply take the place of the everyday one.
+    var word: String?
+  }
+
   /// - Parameter fits: whether the pair's value would be valid under another key.
-  static func hint(for pair: Pair, among valid: [Table.Key], fits: (Table.Key) -> Bool) -> String? {
+  static func correction(of pair: Pair, among valid: [Table.Key], fits: (Table.Key) -> Bool) -> Correction? {
     guard let entry = entry(for: pair.name, in: keys, where: { name in valid.contains { $0.name == name } }) else {
       return nil
     }
     let value = written(pair.value)
-    if let advice = entry.advice { return advice.replacing("VALUE", with: value ?? "NAME") }
-    guard let value, valid.contains(where: { $0.name == entry.meant && fits($0) }) else {
-      return "the key is `\(entry.meant)`; `headway explain \(entry.meant)` shows its values"
+    if let advice = entry.advice { return Correction(hint: advice.replacing("VALUE", with: value ?? "NAME")) }
+    if pair.value.pairs != nil, let advice = mapAdvice[entry.meant] { return Correction(hint: advice) }
+    // The unit moves from the key to the value.
+    let unit = [("ms", "ms"), ("seconds", "s")].first { folded(pair.name).hasSuffix($0.0) }?.1
+    if let unit, let number = value, Double(number) != nil {
+      return Correction(hint: "write `\(entry.meant): \(number + unit)`")
     }
-    return "write `\(entry.meant): \(value)`"
+    guard let value, valid.contains(where: { $0.name == entry.meant && fits($0) }) else {
+      return Correction(hint: "the key is `\(entry.meant)`", word: entry.meant)
+    }
+    return Correction(hint: "write `\(entry.meant): \(value)`", word: entry.meant)
   }
 
-  static func hint(for word: String, insteadOf valid: [String]) -> String? {
-    entry(for: word, in: values, where: valid.contains).map { $0.advice ?? "write `\($0.meant)`" }
+  static func correction(of word: String, insteadOf valid: [String]) -> Correction? {
+    entry(for: word, in: values, where: valid.contains).map { entry in
+      Correction(hint: entry.advice ?? "write `\(entry.meant)`", word: entry.advice == nil ? entry.meant : nil)
+    }
   }
+
+  /// True for a `kind` of something that is no node, so that its other keys do not matter.
+  static func isNoNode(kind: String) -> Bool { entry(for: kind, in: noNodes) { _ in true } != nil }
+
+  /// Stands for a duration among the valid words.
+  static let duration = "1s"
 
   /// A plain scalar or a list of them, if it is short enough for a hint.
   static func written(_ item: Item) -> String? {
@@ -52,6 +73,15 @@ struct EverydayWords: Sendable {
   // MARK: Keys
 
   private static let ownDatabase = "every node has its own database, which `write: NAME` and `read: NAME` steps use"
+
+  private static let notModelled = "leave it out: the model does not depend on it"
+
+  /// For the keys that other systems nest, and that are flat here.
+  private static let mapAdvice = [
+    "retry":
+      "replace it with `retry: N`, where N leaves out the first attempt; beside it, `backoff: 1s` is the first wait",
+    "dlq": "replace it with `dlq: true` or `dlq: NAME`; beside it, `max_deliveries: 5` is the limit",
+  ]
 
   /// The first entry that applies counts.
   private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys
@@ -65,7 +95,8 @@ struct EverydayWords: Sendable {
       "edges connections links flows", "nodes",
       "leave it out: edges follow from `call`, `send`, `publish` and `trigger`"),
     .init("expectations invariants guarantees assertions requirements", "expect"),
-    .init("description title", "summary"), .init("tests", "scenarios"),
+    .init("description title", "summary"), .init("tests", "scenarios"), .init("system app service", "name"),
+    .init("version api_version metadata region namespace", "nodes", notModelled),
   ]
 
   private static let stepKeys: [EverydayWords] = [
@@ -73,19 +104,41 @@ struct EverydayWords: Sendable {
     .init("attempts max_attempts maximum_attempts", "retry", "write `retry: N`, where N leaves out the first attempt"),
     .init("deadline timeout_ms timeout_seconds start_to_close_timeout schedule_to_close_timeout", "timeout"),
     .init("initial_interval interval_seconds retry_delay", "backoff"),
-    .init("backoff_coefficient backoff_rate multiplier", "factor"), .init("circuit_breaker", "breaker"),
+    .init("backoff_coefficient backoff_rate multiplier", "factor"),
+    .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
+    .init(
+      "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
+    .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
     .init(
       "idempotency_key dedup_key dedupe_key deduplication_id message_deduplication_id workflow_id", "key"),
     .init("compensate compensation rollback", "undo", "write the step that undoes it: `undo: {call: NAME}`"),
     .init("catch on_failure fallback", "on_error"),
     .init("async fire_and_forget", "await", "write `await: false`"),
-    .init("http rpc grpc invoke request calls activity start_workflow child_workflow", "call"),
+    .init("http rpc grpc invoke request calls activity start start_workflow child_workflow", "call"),
     .init("enqueue push", "send"),
     .init("emit produce publishes", "publish"), .init("insert update upsert save store put", "write"),
-    .init("query select get fetch lookup", "read"), .init("sleep wait_for wait_for_signal", "wait"),
+    .init("query select get fetch lookup", "read"),
+    .init("sleep wait_for wait_for_signal wait_signal await_signal", "wait"),
     .init("transaction", "tx"),
     .init("for_each map", "each"), .init("switch branch choice", "choose"), .init("respond return", "reply"),
     .init("throw raise", "fail"),
+    .init(
+      "heartbeat heartbeat_timeout schedule_to_start_timeout non_retryable non_retryable_errors", "retry", notModelled),
+    .init(
+      "condition condition_expression", "if",
+      "write `key: FIELD` if it skips a repeat; else see `headway explain if`"),
+    .init("partition_key message_group message_group_id ordering_key", "key"),
+    .init(
+      "attempts max_attempts maximum_attempts", "refused", "replace the map: `retry: N` leaves out the first attempt"),
+    .init("backoff initial_interval", "refused", "move it beside `retry`: `backoff: 1s` is the first wait"),
+    .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
+    .init(
+      "transactional atomic outbox", "tx",
+      "group the steps that commit together: `tx: [{write: NAME}, {publish: NAME}]`"),
+    .init(
+      "transactional atomic outbox", "event",
+      "group the steps that commit together: `tx: [{write: NAME}, {publish: NAME}]`"),
+    .init("notify email send_email side_effect", "effect"),
   ]
 
   private static let nodeKeys: [EverydayWords] = [
@@ -100,9 +153,23 @@ struct EverydayWords: Sendable {
     .init("publishes produces emits", "handlers", "write a step for each: `do: [{publish: NAME}]`"),
     .init("sends", "handlers", "write a step for each: `do: [{send: NAME}]`"),
     .init("database db datastore storage writes reads", "handlers", "leave it out: \(ownDatabase)"),
-    .init("idempotent", "work", "write `work: idempotent`"),
+    .init("idempotent idempotency_key dedupe dedup_key", "work", "write `work: idempotent`"),
     .init("durable workflow saga", "work", "write `work: durable`"),
     .init("description", "team", "write it as a `#` comment"),
+    .init(
+      "autoscale autoscaling hpa scale scaling max_replicas", "instances", "write the least number as `instances: N`"),
+    .init(
+      "memory cpu resources image port ports env region language labels probes liveness_probe", "team", notModelled),
+    .init("execution_timeout workflow_timeout run_timeout active_deadline_seconds", "max_runtime"),
+    .init("batch_size batch", "trigger", "write it in the trigger: `trigger: {CHANNEL: {batch: VALUE}}`"),
+    .init(
+      "consumer_group group group_id", "trigger",
+      "leave it out: each node that has the topic as its `trigger` is a group"),
+    .init(
+      "on_failure dlq dead_letter dead_letter_queue", "trigger",
+      "remove it here, and write `dlq: true` on the channel that it reads"),
+    .init("notify notifies", "handlers", "write a step for each: `do: [{publish: NAME}]`"),
+    .init("exactly_once", "work", "leave it out, and list its effects in `expect: {once: [NAME]}`"),
   ]
 
   private static let channelKeys: [EverydayWords] = [
@@ -115,32 +182,63 @@ struct EverydayWords: Sendable {
     .init("broker engine", "product"),
     .init("replicas replication_factor", "product", "write `log: {replicas: VALUE}`"),
     .init(
-      "consumers subscribers consumer_group", "product", "leave it out: a consumer has `trigger: NAME`"),
+      "consumers subscribers consumer_group", "product",
+      "leave it out: a node has `trigger: NAME`, and a queue has `from: NAME`"),
     .init("producers publishers", "product", "leave it out: a node has a `send` or `publish` step"),
+    .init(
+      "delivery delivery_guarantee semantics exactly_once", "product",
+      "leave it out: a channel delivers at least once"),
+    .init("partition_key message_group message_group_id ordering_key", "key"), .init("shards", "partitions"),
+    .init("acks min_insync_replicas min_isr", "product", "leave it out, or write `log: {protocol: kafka, min_isr: 2}`"),
+    .init("batch_size batch", "product", "move it to the consumer: `trigger: {CHANNEL: {batch: VALUE}}`"),
+    .init("description", "product", "write it as a `#` comment"),
   ]
 
   private static let expectationKeys: [EverydayWords] = [
-    .init("exactly_once at_most_once no_duplicates", "once"), .init("at_least_once never_lost no_loss", "eventually"),
+    .init("exactly_once no_duplicates", "once"),
+    .init("at_most_once", "once", "write `once: VALUE`; it also expects that each happens, unless a caller is told"),
+    .init("at_least_once never_lost no_loss", "eventually"),
     .init("atomic all_or_nothing", "all_or_none", "write `all_or_none: [VALUE]`"),
     .init("in_order ordering", "ordered"),
+    .init("completes must_complete", "eventually", "list the effects that must happen: `eventually: [NAME]`"),
+    .init(
+      "latency p99 slo availability", "answers", "leave it out; `headway explain answers` has the targets under load"),
   ]
 
   // MARK: Values
 
-  private static let values: [EverydayWords] = [
+  private static let noNodes: [EverydayWords] = [
     .init(
-      "database db datastore store postgres postgresql mysql mongodb dynamodb cassandra rds s3", "external",
-      "delete this node: \(ownDatabase); for a shared one, declare its `rows`"),
+      "database db datastore store postgres postgresql mysql mongodb dynamodb cassandra rds elasticsearch", "external",
+      "delete this node: \(ownDatabase); for a shared one, see `headway explain rows`"),
     .init(
-      "cache redis memcached", "external", "delete this node; a `call` that it saves can have `cache: {hits: 90%}`"),
+      "s3 bucket blob storage", "external",
+      "delete this node: a `write: NAME` step stores an object, and a `publish` after it is the notification"),
     .init(
-      "worker activity consumer api gateway api_gateway server backend microservice deployment pod container", "service"
-    ),
-    .init("cron cronjob job scheduler timer", "service", "write `kind: service` with `trigger: cron 1h`"),
-    .init("workflow orchestrator saga state_machine", "service", "write `kind: service` with `work: durable`"),
-    .init("queue topic broker bus", "service", "move it to `channels`, with `kind: queue` or `kind: topic`"),
-    .init("user customer browser frontend mobile app", "client"), .init("third_party saas vendor provider", "external"),
-    .init("serverless faas", "function"), .init("llm", "agent"),
-    .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),
+      "cache redis memcached", "external",
+      "delete this node; a `read` needs no cache, and a cached call is `{call: NAME, cache: {hits: 90%}}`"),
+    .init(
+      "queue topic broker bus kafka sqs sns rabbitmq", "service",
+      "delete this node, and declare it under `channels` as `NAME: queue` or `NAME: topic`"),
   ]
+
+  private static let values: [EverydayWords] =
+    noNodes + [
+      .init(
+        "worker activity consumer api gateway api_gateway server backend microservice", "service"),
+      .init(
+        "deployment stateful_set pod container", "service"
+      ),
+      .init("cron cronjob job scheduler timer", "service", "write `kind: service` with `trigger: cron 1h`"),
+      .init("workflow orchestrator saga state_machine", "service", "write `kind: service` with `work: durable`"),
+
+      .init("user customer browser frontend mobile app", "client"),
+      .init("third_party saas vendor provider human person", "external"),
+      .init("serverless faas", "function"), .init("llm", "agent"),
+      .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),
+      .init("signal", "queue", "delete this channel: a step `signal: NAME` completes a step `wait: NAME`"),
+      .init(
+        "exponential linear fixed constant", duration,
+        "write the first wait, such as `100ms`; it doubles unless `factor` says otherwise"),
+    ]
 }

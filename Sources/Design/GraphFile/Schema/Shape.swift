@@ -129,6 +129,8 @@ struct Variants: Sendable {
   func impliedVariant(of item: Item) -> String? { substitute.flatMap { item[$0.key]?.text.flatMap($0.variant) } }
 
   func table(_ name: String) -> Table? { tablesByName[name] }
+
+  var keys: [Table.Key] { tables.flatMap(\.table.keys) }
 }
 
 extension Shape {

@@ -66,6 +66,10 @@ extension Findings {
   // MARK: Tables
 
   private mutating func check(_ pairs: [Pair], of item: Item, _ table: Table, key: Item?, elsewhere: Variants? = nil) {
+    // A database that is written as a node is one mistake, however many keys it has.
+    if let kind = item["kind"], table.noun == Tables.node.noun, kind.text.map(EverydayWords.isNoNode) == true {
+      return check(kind, .word(of: NodeKind.self))
+    }
     for pair in pairs {
       if let known = table.key(pair.name) {
         check(pair.value, known.shape, key: pair.key)
@@ -91,19 +95,28 @@ extension Findings {
     error(.misplacedKey, at: pair.key, message, hint: "it goes with \(names)")
   }
 
-  private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: [Table.Key]) {
+  private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: @autoclosure () -> [Table.Key]) {
     let message = "\(noun) has no key `\(shortened(pair.name))`"
-    if let hint = hint(forText: pair.key) ?? everydayHint(for: pair, among: keys) {
-      return error(.unknownKey, at: pair.key, message, hint: hint)
+    if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
+    let known = list.count < Self.most ? keys() : []
+    if let correction = correction(of: pair, among: known) {
+      return error(.unknownKey, at: pair.key, message, correction)
     }
-    unknown(.unknownKey, at: pair.key, message, word: pair.name, candidates: keys.map(\.name))
+    let keys = known.map(\.name).withoutRepeats
+    var valid: String {
+      let verbs = noun == StepTables.steps.noun ? StepTables.steps.tables.map(\.name) : nil
+      guard verbs != nil || keys.count <= 12 else {
+        return "leave it out if it cannot lose or repeat work; `headway schema` lists the keys"
+      }
+      return "the \(verbs == nil ? "keys" : "verbs") are " + enumerated((verbs ?? keys).map { "`\($0)`" })
+    }
+    unknown(.unknownKey, at: pair.key, message, word: pair.name, candidates: keys, otherwise: valid)
   }
 
-  private func everydayHint(for pair: Pair, among keys: [Table.Key]) -> String? {
-    guard list.count < Self.most else { return nil }
-    return EverydayWords.hint(for: pair, among: keys) { key in
+  private func correction(of pair: Pair, among keys: [Table.Key]) -> EverydayWords.Correction? {
+    EverydayWords.correction(of: pair, among: keys) { key in
       var trial = Findings(source: source)
-      trial.check(pair.value, key.shape)
+      trial.check(Respelling.canonical(pair.value, as: key.shape), key.shape)
       return !trial.hasError
     }
   }
@@ -138,7 +151,7 @@ extension Findings {
     } else if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }
     ) {
       let discriminator = Table.Key(word, .scalar([.word(variants.tables.map(\.name))]), "")
-      unknownKey(stranger, of: variants.noun, among: [discriminator] + variants.tables.flatMap(\.table.keys))
+      unknownKey(stranger, of: variants.noun, among: [discriminator] + variants.keys)
     } else {
       error(.missingKey, at: key ?? item, "\(variants.noun) needs `\(word)`")
     }
@@ -172,7 +185,7 @@ extension Findings {
 
   private mutating func missingVerb(_ pairs: [Pair], of item: Item, _ variants: Variants, key: Item?) {
     let words = variants.tables.map(\.name)
-    let known = Set(variants.tables.flatMap { $0.table.keys.map(\.name) })
+    let known = Set(variants.keys.map(\.name))
     let strangers = pairs.indices.filter { !known.contains(pairs[$0].name) }
     if let (position, verb) = misspelt(pairs, strangers, words), let table = variants.table(verb) {
       unknownKey(pairs[position], in: variants)
@@ -182,10 +195,11 @@ extension Findings {
       return check(meant, of: item, table, key: key, elsewhere: variants)
     }
     for position in strangers { unknownKey(pairs[position], in: variants) }
-    guard strangers.isEmpty else { return }
-    let target = pairs.first?.key ?? key ?? item
-    error(
-      .missingVerb, at: target, "\(variants.noun) needs one of \(words.map { "`\($0)`" }.joined(separator: ", "))")
+    // An unknown key may be meant as the verb, unless the first key has advice of its own.
+    let hint = pairs.first.flatMap { known.contains($0.name) ? correction(of: $0, among: variants.keys)?.hint : nil }
+    guard strangers.isEmpty || hint != nil else { return }
+    let verbs = words.map { "`\($0)`" }.joined(separator: ", ")
+    error(.missingVerb, at: pairs.first?.key ?? key ?? item, "\(variants.noun) needs one of \(verbs)", hint: hint)
   }
 
   /// The first unknown key that is nearly one of the verbs, and that verb.
@@ -197,9 +211,7 @@ extension Findings {
   }
 
   private mutating func unknownKey(_ pair: Pair, in variants: Variants) {
-    unknownKey(
-      pair, of: variants.noun,
-      among: variants.tables.compactMap { $0.table.key($0.name) } + variants.tables.flatMap(\.table.keys))
+    unknownKey(pair, of: variants.noun, among: variants.tables.compactMap { $0.table.key($0.name) } + variants.keys)
   }
 
   // MARK: Scalars
@@ -283,13 +295,18 @@ extension Findings {
       }
     }
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
-    if words.isEmpty || !isWord || hint(forText: item) != nil {
+    let message = "expected \(expected), found `\(shortened(text))`"
+    let takesDuration = forms.contains { if case .duration = $0 { true } else { false } }
+    if takesDuration, let correction = EverydayWords.correction(of: text, insteadOf: [EverydayWords.duration]) {
+      error(.wrongType, at: item, message, correction)
+    } else if words.isEmpty || !isWord || hint(forText: item) != nil {
       wrongType(item, expected, key: nil)
-    } else if let hint = RealSystem.hint(for: text, insteadOf: words) ?? EverydayWords.hint(for: text, insteadOf: words)
-    {
-      error(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", hint: hint)
+    } else if let hint = RealSystem.hint(for: text, insteadOf: words) {
+      error(.unknownWord, at: item, message, hint: hint)
+    } else if let correction = EverydayWords.correction(of: text, insteadOf: words) {
+      error(.unknownWord, at: item, message, correction)
     } else {
-      unknown(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", word: text, candidates: words)
+      unknown(.unknownWord, at: item, message, word: text, candidates: words)
     }
   }
 

@@ -26,6 +26,19 @@ import Testing
     try #require(JSONSerialization.jsonObject(with: Data(program.output.utf8)) as? [String: Any])
   }
 
+  @Test(arguments: [
+    ("y\ny\n", 0, "2 parts written"), ("what?\nn\ny\n", 1, "1 part written"), ("q\n", 1, "Nothing was written"),
+    ("", 1, "Nothing was written"), ("t\nno: 1\ny\n", 0, "2 parts written"),
+  ])
+  func `an interactive fix writes the accepted parts`(answers: String, status: Int32, result: String) throws {
+    let fix = try Program.run(["fix", "shop.yaml", "--interactive"], in: folder.url, input: answers)
+    #expect(fix.status == status && fix.output.contains(result) && fix.output.contains("ends: "), "\(fix.output)")
+    #expect(try run("check", "shop.yaml").status == status)
+    let text = try folder.text("shop.yaml")
+    #expect(text.contains("# Ours.") && (text == Self.shop) == result.hasPrefix("Nothing"))
+    #expect(text.contains("because: 'no: 1'") == answers.hasPrefix("t"))
+  }
+
   @Test func nothingIsWrittenWithoutApply() throws {
     let shown = try run("fix", "shop.yaml", "--explain")
     #expect(shown.status == 0 && shown.messages.split(separator: "\n").last?.hasPrefix("tried ") == true)

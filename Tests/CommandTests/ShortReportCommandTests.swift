@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program checks a small design with two mistakes, at each level of detail.
@@ -17,6 +18,13 @@ import Testing
     let folder = try Folder()
     try folder.write("shop.yaml", design)
     return try Program.run(arguments, in: folder.url)
+  }
+
+  @Test func `a durable run that undoes another is named as the cause`() throws {
+    let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/one-key-missing.yaml")))
+    let words = try run(["check", "shop.yaml"], on: design).output.split(whereSeparator: \.isWhitespace)
+    let story = "shipments starts a second run for the same request → one run fails and undoes the work of the other"
+    #expect(words.joined(separator: " ").contains(story))
   }
 
   @Test func anEntryHasItsEditAndACommandThatShowsTheFailure() throws {

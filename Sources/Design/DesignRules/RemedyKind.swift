@@ -85,5 +85,8 @@ public struct RemedyKind: Hashable, Sendable {
     needs: "an existing row to lock, since FOR UPDATE locks no missing one, or an advisory lock before the first read")
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
+  /// For what users change by hand, and no search proposes.
+  public static let structure = Self("structure", "an edit", to: "change the design", .structure)
+  public static let setting = Self("setting", "a setting", to: "change a setting")
   public static let pinned = Self("pinned", "`pinned: true`", to: "let open runs keep the code that they began with")
 }

@@ -44,12 +44,16 @@ public struct Fix: Sendable {
   public let stillBroken: [String]
   /// For an imported design: the changes to its infrastructure files that correspond to this fix's overlay edits.
   public let suggestions: [TemplateSuggestion]
+  /// Its edits in groups that can be accepted one by one; empty until `FixPlan.split` has run.
+  public internal(set) var parts: [FixPart] = []
+  @Boxed private(set) var report: GraphReport
 
   init(_ trial: CheckTrial, of original: Draft) {
     let (draft, report) = (trial.draft, trial.report)
     (changes, size, patch, design) = (draft.changes, draft.size, draft.patch, draft.loaded)
     (fileName, before, after) = (draft.file.name, draft.file.exists ? draft.file.bytes : nil, draft.bytes)
     coupling = CouplingFacts(draft.graph)
+    self.report = report
     stillBroken = report.problems.flatMap(\.expectations).withoutRepeats
     suggestions = TemplateSuggestion.all(for: draft.changes, in: original)
   }
@@ -81,7 +85,7 @@ public struct FixPlan: Sendable {
 
   /// The edited design with the fewest defects, reported when no complete fix was found.
   public struct Partial: Sendable {
-    public let fix: Fix
+    public internal(set) var fix: Fix
     /// False if the budget ran out before this partial fix had a full check, which might find more defects.
     public let isChecked: Bool
   }
@@ -104,6 +108,9 @@ public struct FixPlan: Sendable {
   public internal(set) var untried: [Approach] = []
   public internal(set) var drafts = 0
   public internal(set) var runs = 0
+  /// The check of the unedited design.
+  @Boxed var report: GraphReport? = nil
+  var witnesses: Set<NamedFault.Site> = []
 
   /// One defect for each problem that `check` lists, and that a fix has to remove.
   public var problems: [Defect] { defects.filter(\.isListed) }

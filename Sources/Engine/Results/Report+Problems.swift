@@ -6,6 +6,11 @@ extension GraphReport {
   /// Each problem once, suppressed or not.
   public var problems: [Problem] { unmergedProblems.mergingViolations().mergingScenarios().ranked }
 
+  /// What the lab lists: the errors, declared ones too, and the warnings that have a run of their own to open.
+  public var labProblems: [Problem] {
+    problems.filter { !$0.isWaived && ($0.severity == .error || $0.witness?.violation.isEvidence == true) }
+  }
+
   /// Every finding and failing run separately. Baselines list these, because merging depends on the witnesses.
   public var unmergedProblems: [Problem] {
     var all = diagnostics.enumerated().map { problem(.file($1), $0, $1, subject: $1.message) }

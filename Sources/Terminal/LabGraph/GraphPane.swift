@@ -44,6 +44,7 @@ package struct GraphPane {
     drawing.paint(into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces, linkStyles: linkStyles)
     markDots(into: &grid, on: canvas)
     let hasChanges = markChanges(into: &grid, on: canvas)
+    markEdits(into: &grid, on: canvas)
     var marks = GraphMarks(state: state, drawing: drawing, canvas: canvas, space: space)
     let tokens = GraphTokens(state, drawing: drawing)
     tokens.draw(into: &grid, on: canvas)
@@ -138,6 +139,14 @@ package struct GraphPane {
     return hasChanges
   }
 
+  private func markEdits(into grid: inout Grid, on canvas: GraphCanvas) {
+    for box in state.edited.compactMap(state.scene.box) where drawing.boxes.indices.contains(box) {
+      canvas.put("+", at: Point(x: drawing.boxes[box].x, y: drawing.boxes[box].y), Self.editStyle, into: &grid)
+    }
+  }
+
+  private static let editStyle = Style(.good, bold: true)
+
   private var linkStyles: [Style] {
     let edge = state.selectedEdge.flatMap { state.scene.link(of: $0) }
     let (boxes, links) = (drawing.diagram.boxes, drawing.diagram.links)
@@ -154,6 +163,7 @@ package struct GraphPane {
       if let isDirect = overlay?.isDirect(from: boxes[link.from].id, to: boxes[link.to].id) {
         return isDirect ? Style(Style.Role(link.kind), bold: true) : Style(.muted, dim: true)
       }
+      if let channel = link.channel, state.edited.contains(.channel(channel)) { return Self.editStyle }
       let isDimmed = state.look.dimsOthers && link.from != selectedBox && link.to != selectedBox
       if let channel = link.channel, troubled.contains(.channel(channel)),
         let alarm = PlaceStory(of: [.channel(channel)], in: state).alarms.first
@@ -182,6 +192,7 @@ package struct GraphPane {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
     line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
+    if !state.edited.isEmpty { line.append("+ edited  ", Self.editStyle) }
     for mark in usedMarks {
       line.append(mark.glyph(glyphs), mark.style)
       line.append(" \(mark.word)  ", Style(.muted))

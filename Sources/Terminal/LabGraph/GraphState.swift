@@ -21,6 +21,8 @@ package final class GraphState {
   package var losses: [Passage] = []
   /// The places of an explanation's lines, in order. They are numbered from 1, and the links between them are lit.
   package var path: [Edge.End] = []
+  /// The nodes and channels with pending edits.
+  package var edited: [Edge.End] = []
   /// The playback position: the current simulation step plus the fraction of that step that has been animated.
   package var playhead = 0.0
   /// The playback speed in simulation steps per second; 0 while playback is paused.

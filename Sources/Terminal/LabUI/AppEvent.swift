@@ -37,6 +37,8 @@ public enum AppEvent: Sendable {
   case addedFault(LabSession.AddedFault)
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
+  /// The result of `Command.fixProblem`.
+  indirect case fixed(Problem, ProblemFix?)
   /// The state of the background check, and its findings if they changed.
   case checking(ProblemList.Status, found: [ViolationReport]?)
   /// The background check has finished.
@@ -87,6 +89,10 @@ public enum Command: Equatable, Sendable {
   case showScenario(Int)
   case showWitness(Witness)
   case change(EditCommand)
+  /// Searches for the edit that ends the problem at this position of the list; nil for the first that is open.
+  case fixProblem(Int?)
+  /// Runs the design without the pending edits beside this one.
+  case compareWithFile
   /// Searches as `headway load` does.
   case study
   case start(RunPlan)

@@ -185,7 +185,7 @@ public struct AppState: Sendable {
     let state = GraphState(graph, at: moment, scene: scene, look: look, glyphs: glyphs, selection: selection)
     (state.selectedEdge, state.selectedFlight, state.overlay) = (selectedEdge, selectedFlight, overlay)
     (state.losses, state.playhead, state.spinner) = (history.losses, playhead, spinner)
-    state.path = explainedPath
+    (state.path, state.edited) = (explainedPath, editedPlaces)
     state.request = requestProgress
     state.stepsPerSecond = playback.isPlaying ? playback.stepsPerSecond : 0
     return state

@@ -56,6 +56,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .advised(let explanation): state.add(advised: explanation)
   case .addedFault(let fault): state.ask(about: fault)
   case .remedied(let plan): state.add(plan)
+  case .fixed(let problem, let fix): state.offer(fix, for: problem)
   case .checking(let status, let found):
     state.problems.status = status
     if let found { state.problems.show(found) }
@@ -85,6 +86,7 @@ extension AppState {
     refreshDrawing()
     refreshLanes()
     refreshViews()
+    refreshOffers()
   }
 
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
@@ -180,13 +182,15 @@ extension AppState {
     case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
     case .explain: return riddle.map { [.explain($0)] } ?? []
-    case .editSource: return [.edit(selection)]
-    case .reload: return [.reload]
+    case .editSource: return unlessEditsAreLost(.edit(selection), "open the editor")
+    case .reload: return unlessEditsAreLost(.reload, "reload")
     case .find: open(.prompt(Prompt(.find)))
     case .findNext: return goToMatch(after: true)
     case .findPrevious: return goToMatch(after: false)
     case .showMatches: showsMatchesOnly.toggle()
-    case .undo: return undoCommand.map { [$0] } ?? []
+    case .undo:
+      if let undoCommand { return [undoCommand] }
+      takeBackEdit()
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
     case .up, .down, .left, .right: return Self.directions[action].map { move($0) } ?? []
@@ -216,9 +220,9 @@ extension AppState {
     case .mouse: return toggleMouse()
     case .redraw: return [.redraw]
     case .suspend: return [.suspend]
-    case .close: return [.quit(keepsScreen: false)]
+    case .close: return unlessEditsAreLost(.quit(keepsScreen: false), "quit")
     case .quitNow: return [.interrupt]
-    case .quitKeepingScreen: return [.quit(keepsScreen: true)]
+    case .quitKeepingScreen: return unlessEditsAreLost(.quit(keepsScreen: true), "quit")
     }
     return []
   }

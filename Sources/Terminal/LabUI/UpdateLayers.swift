@@ -132,9 +132,10 @@ extension AppState {
         return []
       }
       return [.go(to: step)]
-    case .editValue(let target):
-      make(target, prompt.text)
+    case .editValue(let question):
+      answer(question, with: prompt.text)
       return []
+    case .newDesign: return []
     case .planFault: return [.plan(prompt.text)]
     case .answer: return [.lesson(.answer(prompt.text))]
     case .designPath: return [.openBeside(prompt.text)]

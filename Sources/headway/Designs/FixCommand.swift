@@ -16,11 +16,12 @@ struct FixCommand: ParsableCommand {
         headway fix shop.yaml
         headway fix shop.yaml --explain                what each remedy does to coupling
         headway fix shop.yaml --apply 1                writes the first, keeping comments and style
+        headway fix shop.yaml --interactive            asks about each part of the first
         headway fix template.yaml --fail-on warning    edits headway.yaml, and says what to deploy
 
       Each remedy has passed `headway check`, and fails again if any one of its changes is left out. If there is \
-      none, the best partial remedy is shown with the problems that it leaves. Nothing is written without --apply. \
-      Exit code 0: the design passes its check, or a complete remedy was found. 1: none was found. \
+      none, the best partial remedy is shown with the problems that it leaves. Nothing is written without --apply \
+      or --interactive. Exit code 0: the design passes its check, or a complete remedy was found. 1: none was found. \
       3: the check of the original design did not finish.
       """)
 
@@ -29,6 +30,9 @@ struct FixCommand: ParsableCommand {
 
   @Option(help: ArgumentHelp("Write this remedy to the file.", valueName: "n"), transform: WholeNumber.within(1...3))
   var apply: Int?
+
+  @Flag(help: "Ask about each part of the first remedy, or of the one that --apply names, and write those accepted.")
+  var interactive = false
 
   @Flag(help: "Show each remedy's coupling: which nodes wait, must be up together, retry or lag.")
   var explain = false
@@ -51,6 +55,12 @@ struct FixCommand: ParsableCommand {
   @OptionGroup(title: "Rules") var rules: RuleArguments
   @OptionGroup(title: "Output") var output: DataOptions
 
+  func validate() throws {
+    if interactive, output.format == .json || output.place.output != nil {
+      throw ValidationError("`--interactive` asks on the terminal, and takes no `--format json` or `--output`.")
+    }
+  }
+
   func run() throws {
     try rules.refuseMistakes()
     var files = TakenFiles(reading: [path, GraphPaths.folder(of: path) + Lab.overlayName])
@@ -61,6 +71,10 @@ struct FixCommand: ParsableCommand {
       throw CommandFailure.cannot("'\(path)' cannot be checked; `headway check \(quotedPath(path))` says why")
     }
     if plan.offers.first?.patch.isNewFile == true { try Fix.refuseForeignOverlay(beside: path) }
+    if interactive, plan.offers.indices.contains((apply ?? 1) - 1), Interruption.signal == nil {
+      let dialog = InteractiveFix(path: path, loaded: loaded, crew: crew, style: delivery.style)
+      return try dialog.run(remedy: (apply ?? 1) - 1, of: plan)
+    }
     let chosen = apply.flatMap { plan.offers.indices.contains($0 - 1) && Interruption.signal == nil ? $0 - 1 : nil }
     if chosen != nil, !plan.untried.isEmpty, case .milliseconds = budget {
       throw CommandFailure.cannot(
@@ -81,6 +95,8 @@ struct FixCommand: ParsableCommand {
     if plan.outcome != .pass { throw CommandFailure.verdict(plan.outcome.exitCode) }
   }
 
+  private var crew: Workers { Workers(jobs: jobs ?? Workers.processors) }
+
   private func search(_ loaded: LoadedGraph) -> FixPlan {
     var request = FixRequest(run: engine.run, rules: rules.options)
     (request.failOn, request.savedRuns) = (failOn, Regressions.runs(beside: .file(path: path)))
@@ -91,7 +107,7 @@ struct FixCommand: ParsableCommand {
       line.update("trying remedies: \(runs) runs, \(count) found")
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
-    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) {
+    let plan = FixSearch.plan(for: loaded, request, crew: crew, pace: pace) {
       fix in
       found.add(1, ordering: .relaxed)
       if !fix.changes.isEmpty { line.announce(["verified: \(fix.sizeWords): \(fix.title)"]) }

@@ -82,6 +82,14 @@ struct GalleryLoop {
   private mutating func perform(_ command: GalleryCommand) -> LabLoop.Ending? {
     switch command {
     case .open(let position): return openLab(on: position)
+    case .create(let name):
+      let path = name.hasSuffix(".yaml") || name.hasSuffix(".yml") ? name : name + ".yaml"
+      do { try NewDesign.create(at: path) } catch {
+        state.notice = error.message ?? "\(path) cannot be created"
+        return nil
+      }
+      state.insert(GalleryEntry(.folder, path: path, folder: "", name: GraphPaths.stem(of: path)))
+      return openLab(on: 0, isNew: true)
     case .setMouse(let isOn): terminal.setMouse(isOn)
     case .redraw: terminal.redraw()
     case .suspend: terminal.suspend()
@@ -92,7 +100,7 @@ struct GalleryLoop {
   }
 
   /// Nil where the person comes back from it.
-  private mutating func openLab(on position: Int) -> LabLoop.Ending? {
+  private mutating func openLab(on position: Int, isNew: Bool = false) -> LabLoop.Ending? {
     // Once more: the file may have been changed since it was listed.
     read(position)
     let entry = state.entries[position]
@@ -114,6 +122,7 @@ struct GalleryLoop {
       var left: LabLoop?
       while case .changed = ending {
         let lab = try open(entry.path, left)
+        if isNew, left == nil { lab.state.toggleWhatIf() }
         ending = lab.run()
         screen.takeBack(from: lab)
         left = lab

@@ -19,6 +19,7 @@ struct LabCommand: ParsableCommand {
       EXAMPLES:
         headway lab                   a gallery of local designs and built-in examples
         headway lab checkout.yaml
+        headway lab --new checkout.yaml   build a design from nothing
         headway lab checkout.yaml --scenario payment-dies
         headway lab checkout.yaml --fault '{crash: pay, after: work}' --step 40 --focus pay
         headway lab checkout.yaml --load '50/s for 1m' --with shop.max_wait=500ms
@@ -62,6 +63,7 @@ struct LabCommand: ParsableCommand {
     }
     guard let path else { return try browse() }
     let settings = try settings()
+    if sessions.new { try NewDesign.create(at: path) }
     var opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
     let counterpart = try view.beside.map {
@@ -73,6 +75,7 @@ struct LabCommand: ParsableCommand {
     // Its session file has to be free once the design changes: whoever goes back to this one goes on with it.
     var loop = loop(consume opening, path, screen)
     if let counterpart { loop.handle(.beside(counterpart)) }
+    if sessions.new { loop.state.toggleWhatIf() }
     try ending(of: &loop, path, screen).conclude(screen)
   }
 
@@ -178,6 +181,12 @@ struct LabCommand: ParsableCommand {
 
   /// Nil for the gallery.
   private func chosenPath() throws(CommandFailure) -> String? {
+    if sessions.new {
+      guard let path, log.protocol == nil, sessions.savedRun == nil, !sessions.resume, !describesRun, !isAltered,
+        view.focus == nil
+      else { throw CommandFailure(message: "`--new` takes the name of a file, and nothing to run", status: 64) }
+      return path
+    }
     if let name = log.protocol {
       guard path == nil, sessions.savedRun == nil, !sessions.resume else {
         throw CommandFailure(message: "`--protocol` opens a log alone, and takes no file or session", status: 64)
@@ -239,7 +248,7 @@ struct LabCommand: ParsableCommand {
     }
     let namesRun = describesRun || view.step ?? 0 > 0 || SavedRuns.isSaved(path)
     let wish = LabOpening.Wish(
-      isFresh: sessions.fresh, takesOver: takesOver, namesRun: namesRun, step: view.step,
+      isFresh: sessions.fresh || sessions.new, takesOver: takesOver, namesRun: namesRun, step: view.step,
       isAltered: isAltered || request.loaded.graph?.logAlone != nil)
     return try LabOpening.open(request, of: path, wish)
   }

@@ -14,11 +14,20 @@ struct LabDesign: Sendable {
   /// The graph file; nil for a run or a session that was opened from a file of its own.
   let path: String?
 
+  private var savedRuns: [SavedRun] { path.map { Regressions.runs(beside: .file(path: $0)) } ?? [] }
+
+  var fixRequest: FixRequest {
+    var request = FixRequest(run: options, rules: RuleArguments.ofProject)
+    request.savedRuns = savedRuns
+    return request
+  }
+
   func check(faults: Int, _ work: SideWork) -> GraphReport {
-    let saved = path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
+    var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
+    // The lab runs a failure again when it is opened.
+    checking.isTraced = false
     return Lab.check(
-      loaded, CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults), regressions: saved,
-      crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
+      loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
     ) { status in
       work.pace("checking: \(status.words)")
     }

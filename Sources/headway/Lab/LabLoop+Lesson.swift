@@ -28,7 +28,7 @@ extension LabLoop {
 
   /// Asks what the last action means to the lesson.
   func lookAfterLesson() {
-    guard ending == nil, var room, room.play.stage == .open else { return }
+    guard ending == nil, setAside == nil, var room, room.play.stage == .open else { return }
     room.practice.selection = state.selection
     for view in state.lesson?.opened ?? [] { room.practice.open(view) }
     if let report = checked?.report, report.search?.isComplete == true { room.practice.check = report }
@@ -51,6 +51,7 @@ extension LabLoop {
 
   func carryOut(_ wish: LessonWish) {
     guard var room else { return }
+    guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
     (room.practice.session, room.practice.selection) = (session, state.selection)
     switch wish {
     case .hint:

@@ -14,62 +14,68 @@ extension LabLoop {
   func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
     begin("trying remedies", givesWay: true) { [design] work in
-      var request = FixRequest(run: design.options, rules: RuleArguments.ofProject)
-      request.savedRuns = design.path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
-      let start = ProgressLine.milliseconds()
-      let pace: @Sendable (Int) -> Pace = { runs in
-        let left = Self.searchSeconds - (ProgressLine.milliseconds() - start) / 1_000
-        return left > 0 ? work.pace("trying remedies: \(runs) runs, at most \(left)s more") : .stop
+      var plan = FixSearch.plan(
+        for: design.loaded, design.fixRequest, crew: SideWork.crew, pace: Self.pace("trying remedies", work))
+      plan.split(design.loaded, crew: SideWork.crew) { work.pace() }
+      return .remedied(plan)
+    }
+  }
+
+  func fixProblem(at position: Int?) {
+    let known = checked.flatMap { $0.faults == 1 ? $0.report : nil }
+    begin("looking for a fix") { [design] work in
+      let report = known ?? design.check(faults: 1, work)
+      guard let problem = report.labProblems.chosen(at: known == nil ? nil : position) else {
+        return .event(.told("there is no problem to fix"))
       }
-      return .remedied(FixSearch.plan(for: design.loaded, request, crew: SideWork.crew, pace: pace))
+      let fix = FixSearch.fix(
+        for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
+        pace: Self.pace("looking for a fix", work))
+      return .event(.fixed(problem, fix))
+    }
+  }
+
+  private static func pace(_ words: String, _ work: SideWork) -> @Sendable (Int) -> Pace {
+    let start = ProgressLine.milliseconds()
+    return { runs in
+      let left = searchSeconds - (ProgressLine.milliseconds() - start) / 1_000
+      return left > 0 ? work.pace("\(words): \(runs) runs, at most \(left)s more") : .stop
     }
   }
 
   func carryOut(_ command: EditCommand) {
     switch command {
-    case .run(let edit, let title): run(edit, as: title)
+    case .run(let edit, let title): run(edit.design, as: title, remedy: edit)
     case .write(let edit): write(command) { path throws(CommandFailure) in try edit.write(beside: path) }
     case .revert(let edit): write(command) { path throws(CommandFailure) in try edit.revert(beside: path) }
     }
   }
 
-  /// Keeps the check that the what-if panel is waiting for running, and no other.
-  func lookAfterWhatIf() {
-    if state.whatIf.needsBaseline, let checked, checked.faults == 1, !checked.report.isOpen {
-      state.whatIf.record(checked.report, of: design.loaded)
-    }
-    if let (draft, work) = draftCheck, case .checked(let report, _)? = work.result() {
-      state.whatIf.record(report, of: draft)
-    }
-    let wanted = ending == nil ? state.whatIf.uncheckedDesign : nil
-    if wanted !== draftCheck?.design {
-      draftCheck?.work.letGo()
-      draftCheck = wanted.map { loaded in
-        let draft = LabDesign(loaded: loaded, options: design.options, path: design.path)
-        return (loaded, SideWork("checking") { .checked(draft.check(faults: 1, $0), faults: 1) })
-      }
-    }
-    state.whatIf.progress = draftCheck?.work.words ?? ""
+  func compareWithFile() {
+    if let original = state.whatIf.design { run(original, as: "before the edits", remedy: nil) }
   }
 
-  private func run(_ edit: DesignEdit, as title: String) {
-    guard let graph = edit.design.graph else { return }
-    begin("running the edited design") { [session, options = design.options] _ in
-      let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(edit.design))
-      return .event(.beside(Counterpart(other, file: title, remedy: edit, following: session)))
+  private func run(_ loaded: LoadedGraph, as title: String, remedy: DesignEdit?) {
+    guard let graph = loaded.graph else { return }
+    begin("running both designs") { [session, options = design.options] _ in
+      let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(loaded))
+      return .event(.beside(Counterpart(other, file: title, remedy: remedy, following: session)))
     }
   }
 
   private func write(_ command: EditCommand, _ body: (String) throws(CommandFailure) -> Void) {
-    guard let path = design.path else { return handle(.failed(state.whatIf.missingFile)) }
-    let file = DesignFile(path: path, loaded: design.loaded)
+    guard let file else { return handle(.failed(state.whatIf.missingFile)) }
+    let path = file.path
     // The write compares only the edited file, but an overlay is also stale if its templates have changed.
     guard file.isAsLoaded else { return handle(.failed("'\(path)' has changed on disk, so nothing was written")) }
     do { try body(path) } catch { return handle(.failed(error.message ?? "nothing was written")) }
     state.noteWritten(command)
     switch file.read() {
     case .stay(let reason): handle(.failed(reason))
-    case .changed: ending = .changed
+    case .changed:
+      // The run that the user was looking at is rerun with the others.
+      if isRunCarriedOver { try? setAside?.session.mirror(session) }
+      ending = .changed
     }
   }
 }

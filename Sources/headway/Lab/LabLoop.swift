@@ -33,15 +33,18 @@ final class LabLoop {
   var session: LabSession
   /// Nil where nobody is taught.
   var room: LessonRoom?
-  let design: LabDesign
+  /// With the pending edits.
+  var design: LabDesign
+  /// While edits are pending: the session and the check of the design as its file has it. Only that session is saved.
+  var setAside: (session: LabSession, checked: (faults: Int, report: GraphReport)?)?
   /// What goes on beside the screen; one thing at a time.
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
   /// The check that is running. It has a thread of its own, so that the user can go on working.
   var checking: RunningCheck?
-  /// The check that the what-if panel is waiting for.
-  var draftCheck: (design: LoadedGraph, work: SideWork)?
+  /// The check of the unedited design, if an edit came before its end.
+  var originalCheck: SideWork?
   /// The runs behind the views of coupling.
   var measuring: SideWork?
   private var studied: LoadStudy?
@@ -50,7 +53,7 @@ final class LabLoop {
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
   /// Nil for a lab without one.
-  private var file: DesignFile?
+  private(set) var file: DesignFile?
   var state: AppState
   /// Nil for a lesson of which nothing can be kept.
   private(set) var keeper: SessionKeeper?
@@ -88,14 +91,14 @@ final class LabLoop {
       lookAfterWhatIf()
       lookAfterCoupling()
       if let ending {
-        work?.letGo()
-        checking?.work.letGo()
-        measuring?.letGo()
+        dropResults()
+        originalCheck?.letGo()
+        if let setAside { session = setAside.session }
         return ending
       }
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let isIdle = work == nil && checking == nil && draftCheck == nil && measuring == nil
+      let isIdle = work == nil && checking == nil && originalCheck == nil && measuring == nil
       let wait = isIdle ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
       var input = terminal.next(within: wait)
       if input != nil { lookAfterFile() }
@@ -123,7 +126,7 @@ final class LabLoop {
 
   private func keep() {
     let isPlaying = state.playback.isPlaying && ending == nil
-    keeper?.keep(session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
+    keeper?.keep(setAside?.session ?? session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
     room?.keepPlace()
     let trouble = keeper?.trouble ?? room?.trouble
     if trouble != state.storageTrouble { handle(.storage(trouble: trouble)) }
@@ -146,6 +149,14 @@ final class LabLoop {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
     for command in update(&state, event) { perform(command) }
+    followEdits()
+  }
+
+  /// Stops all work on the design, and forgets its results.
+  func dropResults() {
+    for running in [work, checking?.work, measuring] { running?.letGo() }
+    (work, checking, measuring) = (nil, nil, nil)
+    (checked, studied, remedies) = (nil, nil, nil)
   }
 
   private func perform(_ command: Command) {
@@ -175,6 +186,8 @@ final class LabLoop {
       return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
     case .change(let command): return carryOut(command)
+    case .fixProblem(let position): return fixProblem(at: position)
+    case .compareWithFile: return compareWithFile()
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
@@ -197,6 +210,7 @@ final class LabLoop {
     case .use(let theme): return terminal.use(theme.palette)
     case .copy(let text): return copy(text)
     case .copyRun:
+      guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
       guard let command = RunCommandLine.text(for: session, of: design) else {
         return handle(.failed("no command line reproduces this exact run"))
       }
@@ -290,7 +304,9 @@ final class LabLoop {
         }
         return .session(copy, then: .shrunk(shrinking))
       }
-    case .saveRegression: begin("saving this run") { work in .event(design.saveRegression(session, work)) }
+    case .saveRegression:
+      guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
+      begin("saving this run") { work in .event(design.saveRegression(session, work)) }
     case .listCounterparts:
       begin("looking for designs") { work in
         .event(.counterparts(Counterparts.near(design.path, like: session.graph) { work.pace() }))
@@ -305,7 +321,7 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario, .showWitness, .keepLastFault:
+      .showScenario, .showWitness, .keepLastFault, .fixProblem, .compareWithFile:
       preconditionFailure("this is done at once")
     }
   }

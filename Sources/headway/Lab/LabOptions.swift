@@ -9,6 +9,9 @@ enum LabOptions {
     @Flag(help: "Resume the most recent session, of any design.")
     var resume = false
 
+    @Flag(help: "Create the graph file, and build its design in the lab. An existing file is refused.")
+    var new = false
+
     @Flag(help: "Start a new session. The design's previous session is kept.")
     var fresh = false
 

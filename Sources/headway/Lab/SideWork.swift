@@ -32,8 +32,8 @@ final class SideWork: Sendable {
   /// True for work that is let go when other work begins.
   let givesWay: Bool
 
-  /// One processor stays free for the screen.
-  static var crew: Workers { Workers(jobs: max(1, Workers.processors - 1)) }
+  /// The screen needs no processor of its own: a thread that has slept runs first.
+  static var crew: Workers { Workers(jobs: Workers.processors) }
 
   /// - Parameter words: what is going on, for people.
   init(_ words: String, givesWay: Bool = false, _ body: @escaping @Sendable (SideWork) -> Result) {

@@ -51,7 +51,7 @@ import Testing
   @Test func anEditIsCheckedAndAFileThatChangedIsLeftAlone() throws {
     let lab = try open()
     try press("Wr0\r", in: lab, until: "1 edit: retry: 0")
-    try lab.wait(until: "has both checks") { lab.screen.text.contains(/problems +\d+ +\d+/) }
+    try lab.wait(until: "has both checks") { lab.screen.text.contains(/problems: \d+ \(was \d+/) }
     try press("w", in: lab, until: "Write this to")
     try bench.folder.write("naive.yaml", Self.design + "# mine\n")
     try press("\r", in: lab, until: "changed on disk")
@@ -66,8 +66,8 @@ import Testing
 
   @Test func withChangesTheDesignButNotItsFile() throws {
     let lab = try open(["--with", "web.retry=0"])
-    try press("W", in: lab, until: "retries  0")
-    try press("t2s\rw\r", in: lab, until: "--with has changed the design")
+    try press("Wr", in: lab, until: "retries for web -> pay: 0")
+    try press("1\rt2s\rw\r", in: lab, until: "--with has changed the design")
     #expect(file == Self.design)
   }
 }

@@ -1,8 +1,11 @@
 import Checking
 import DesignRules
+import Foundation
 import LabEngine
+import LabTesting
 import Remedies
 import Results
+import Testing
 
 /// On logs that never fail: what remedies change is above them.
 let idealLogs = RunOptions(logs: .ideal)
@@ -22,3 +25,11 @@ func check(_ loaded: LoadedGraph) -> GraphReport {
 extension Fix {
   var text: String { String(decoding: after, as: UTF8.self) }
 }
+
+func fixture(_ name: String) throws -> String { try #require(TextFile.read(Repository.path("Tests/Fixtures/" + name))) }
+
+/// The library's designs by their paths below `Graphs`.
+let library = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? []).filter { $0.hasSuffix(".yaml") }
+  .sorted()
+
+func libraryText(_ path: String) throws -> String { try #require(TextFile.read(Repository.path("Graphs/" + path))) }

@@ -37,12 +37,12 @@ import Testing
     report.search?.violations = subjects.map {
       ViolationReport(code: .dup, subject: $0, faults: [], steps: 1, isDeclared: false)
     }
-    state.whatIf.record(report, of: try #require(state.whatIf.uncheckedDesign))
+    state.whatIf.record(report, of: try #require(state.whatIf.uncheckedOriginal ?? state.whatIf.editedDesign))
   }
 
   @Test mutating func editsAddUpAndUndoTakesTheLastBack() {
     press("Wq1", at: "shop")
-    #expect(draft.contains("send: stock-requests") && shows("must be up 3 2"), "\(state.text)")
+    #expect(draft.contains("send: stock-requests") && shows("shop: 2 (was 3)"), "\(state.text)")
     press("r0\nt500 ms\n", at: "web")
     #expect(draft.contains("retry: 0, timeout: 500ms") && shows("3 edits"), "\(draft)")
     press("u")
@@ -69,25 +69,27 @@ import Testing
 
   @Test mutating func anEditThatDoesNotFitSaysWhy() {
     #expect(press("Wq", at: "pay").isEmpty && shows("psp is external"))
-    #expect(press("q", at: "mailer").isEmpty && shows("mailer has no call"))
+    #expect(!shows("q queue"))
+    #expect(press("q", at: "mailer").isEmpty && shows("nothing to offer at mailer"))
   }
 
   @Test mutating func problemsAreNeverStale() throws {
     press("Wr0\n", at: "web")
-    let first = try #require(state.whatIf.uncheckedDesign)
+    let first = try #require(state.whatIf.editedDesign)
     try finishCheck(["email"])
     try finishCheck(["order", "parcel"])
-    #expect(shows("problems 2 1") && shows("+ email twice - order twice - parcel twice"), "\(state.text)")
+    #expect(shows("FAIL problems: 1 (was 2)") && shows("+ email twice - order twice - parcel twice"), "\(state.text)")
     press("t2s\n")
     state.whatIf.record(Checkout.report, of: first)
-    #expect(shows("problems 2 checking") && !shows("email twice"))
+    #expect(!shows("problems:") && !shows("email twice"))
   }
 
   @Test mutating func aCutCheckClaimsNothing() throws {
     press("Wr0\n", at: "web")
     try finishCheck([], isComplete: false)
     try finishCheck(["order"])
-    #expect(shows("problems 1 unknown") && shows("cut short") && !shows("- order"), "\(state.text)")
+    #expect(
+      shows("problems: unknown (was 1)") && !shows("PASS") && shows("cut short") && !shows("- order"), "\(state.text)")
   }
 
   @Test mutating func onlyAConfirmedDiffIsWrittenAndUndoRevertsIt() throws {
@@ -115,10 +117,17 @@ import Testing
   }
 
   @Test(arguments: [(40, 10), (80, 24), (160, 48)])
-  mutating func theFiguresFitEveryScreen(width: Int, height: Int) {
+  mutating func theActionsFitEveryScreen(width: Int, height: Int) {
     _ = update(&state, .input(.resized(width: width, height: height)))
     press("Wq1", at: "shop")
-    #expect(shows("must be up 3 2") && shows("problems"), "\(state.text)")
+    #expect(shows("a add c connect") && shows("t timeout") && shows("+1 edit"), "\(state.text)")
+  }
+
+  @Test mutating func quittingAsksAboutPendingEdits() {
+    press("Wr0\n", at: "web")
+    #expect(Checkout.press([.escape, .character("q")], on: &state).isEmpty && shows("1 edit not written"))
+    #expect(press("d") == [.quit(keepsScreen: false)])
+    #expect(press("u").isEmpty && !state.whatIf.hasEdits && press("q") == [.quit(keepsScreen: false)])
   }
 
   @Test mutating func oneEscapeStopsTheSearchForRemedies() {

@@ -82,6 +82,24 @@ struct RealSystem: Sendable {
   }
 }
 
+/// A product or an engine, for a menu.
+package struct SystemName: Sendable {
+  package let name: String
+  package let title: String
+  /// The `kind` that it implies, if any.
+  package let kind: String?
+  /// The keys that a file must then set.
+  package let required: [String]
+
+  package static let products = RealSystem.products.map(Self.init)
+  package static let engines = RealSystem.engines.map(Self.init)
+
+  private init(_ system: RealSystem) {
+    (name, title) = (system.name, system.title)
+    (kind, required) = (system.defaults.item["kind"]?.text, system.required.map(\.rawValue))
+  }
+}
+
 /// A real system's default settings as a YAML flow map without the braces: `lease: 30s, fifo: true`.
 ///
 /// The text is parsed like a graph file's own settings, so the documentation prints the values in effect.

@@ -28,6 +28,12 @@ package struct TraceIndex {
     eachOnce(select(verbs, where: fits) { if case .node(let node) = $0.place { node } else { nil } })
   }
 
+  /// The nodes that have this event more than once for one request.
+  package func nodes(repeating verb: TraceEvent.Verb) -> [NodeID] {
+    var roots: [Edge.End?: Set<UInt64?>] = [:]
+    return nodes([verb]) { !roots[$0.place, default: []].insert($0.root).inserted }
+  }
+
   package func channels(_ verbs: [TraceEvent.Verb]) -> [ChannelID] {
     eachOnce(select(verbs, where: nil) { if case .channel(let channel) = $0.place { channel } else { nil } })
   }

@@ -11,7 +11,7 @@ extension Change {
       switch operation {
       case .set(let part, let key, let value): "`\(key): \(clipped(value.text(isJSON: false)))` on \(part.location)"
       case .remove(let part, let key): "no `\(key)` on \(part.location)"
-      case .annotate, .replace, .group, .move, .nameHandler: "\(kind.title) for `\(clipped(subject))`"
+      case .append, .rename, .annotate, .replace, .group, .move, .nameHandler: "\(kind.title) for `\(clipped(subject))`"
       }
     }
     return Advice.Remedy(purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "), needs: kind.needs)

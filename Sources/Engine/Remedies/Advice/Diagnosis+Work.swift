@@ -65,6 +65,14 @@ extension Diagnosis {
       + outlived.map { proposer(for: []).lockLease(of: $0, outlasting: workTime(of: $0) + outage) }
   }
 
+  /// Proposals to give a key to the calls of a durable node that started two runs for one request.
+  var runKeys: [Proposal] {
+    let proposer = proposer(for: [])
+    let handlers = nodes(repeating: .journaled).flatMap { graph[$0].handlers }
+    let calls = handlers.flatMap(index.callers).filter { graph[$0].verb.key == nil }
+    return calls.isEmpty ? [] : proposer.keyFields.map { field in calls.map { proposer.key(field, on: $0) } }
+  }
+
   /// Proposals to set idempotency keys on effects that were duplicated, or wrongly deduplicated as another trigger's.
   var keys: [Proposal] {
     let names = symptoms.filter { $0.code == .dup }.map { TraceEvent.Subject.name($0.subject) }
@@ -96,7 +104,7 @@ extension Diagnosis {
       guard !isLongOutage || graph[graph.node(of: id)].work == .durable else { return [] }
       // Propose longer timeouts only if the callee did not crash: a crashed callee never replies.
       let isSlow = late.contains(id) && !crashed.contains(call.target)
-      return (isSlow ? timeouts(for: call, id) : []) + [retries(for: call, id)]
+      return (isSlow ? timeouts(for: call, id) : []) + [retries(for: call, id), endlessRetries(at: id)]
     }
     let unattended = steps(.called).filter {
       if case .call(let call) = graph[$0].verb { !call.isAwaited && !call.isReliable } else { false }
@@ -132,8 +140,17 @@ extension Diagnosis {
     let count = (isLongOutage ? [] : [3, 5, 8, 10, 15, 20, 30, 50]).first {
       waits.total(ofRetries: $0) * 4 >= outage * 5 && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
     }
-    let retry = set("retry", count.map(YamlValue.count) ?? "forever", on: id, .retry)
+    var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: id, .retry)
+    retry.isLastResort = count == nil
     return [retry] + callersWaiting(outage * 2 + (call.timeout.finite ?? .zero), for: id)
+  }
+
+  /// No number of retries outlasts every outage, but a durable node can wait.
+  private func endlessRetries(at id: StepID) -> Proposal {
+    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever else { return [] }
+    var retry = set("retry", "forever", on: id, .retry)
+    retry.isLastResort = true
+    return [retry]
   }
 
   /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.

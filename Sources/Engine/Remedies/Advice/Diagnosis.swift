@@ -29,7 +29,8 @@ struct Diagnosis: ChangeSource {
     // No lease is long enough for every pause, so if a node was paused, propose idempotency keys before longer leases.
     let isPaused = count(of: .paused) > 0
     let groups = [
-      [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], isPaused ? [] : lockLeases, states, races,
+      [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], runKeys, isPaused ? [] : lockLeases, states,
+      races,
       isPaused ? [] : longerLeases, nodeSettings, channelSettings, readerSettings, journaling, ordering, keys,
       isPaused ? lockLeases + longerLeases : [], calls, parking, unsweptRow == nil ? workControls : [],
     ]
@@ -103,6 +104,10 @@ struct Diagnosis: ChangeSource {
 
   func nodes(_ verbs: TraceEvent.Verb..., where fits: ((TraceEvent) -> Bool)? = nil) -> [NodeID] {
     trace.nodes(verbs, where: fits).filter { $0.index < graph.nodes.count }
+  }
+
+  func nodes(repeating verb: TraceEvent.Verb) -> [NodeID] {
+    trace.nodes(repeating: verb).filter { $0.index < graph.nodes.count }
   }
 
   func channels(_ verbs: TraceEvent.Verb...) -> [ChannelID] { trace.channels(verbs) }

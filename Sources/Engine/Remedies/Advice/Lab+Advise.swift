@@ -9,6 +9,9 @@ public import Results
 extension Lab {
   /// The budgets, in simulator actions, for advice on one finding and on a whole design. A million take about a second.
   static let adviceBudget = (finding: 600_000, design: 2_000_000)
+  /// After a fault search of at most this many actions, advice has to pass a whole search too. A key against a
+  /// duplicate rarely fails there, so it is not worth a long search.
+  private static func mostActionsSearchedAgain(for code: AnomalyCode) -> Int { code == .dup ? 150_000 : 1_000_000 }
 
   /// Searches for edits that would remove a single run's anomalies, and stores them in the report as advice.
   public static func advise(
@@ -22,7 +25,7 @@ extension Lab {
     report.scenarios[0].advice =
       run.isOverloaded
       ? advice(onOverloadOf: run, failure, draft, within: &left, pace: pace)
-      : advice(against: run.symptoms, failure, draft, steps: run.steps, within: &left, pace: pace)
+      : advice(against: run.symptoms, failure, draft, steps: run.steps, within: &left, pace: pace)?.0
     guard pace() == .goOn, !run.isOverloaded else { return }
     guard !plan.faults.isEmpty, run.steps <= adviceBudget.finding else { return }
     var calm = plan
@@ -42,16 +45,26 @@ extension Lab {
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
   ) {
+    _ = addAdvice(to: &report, of: loaded, options, pace: pace)
+  }
+
+  /// Returns the design with the advised edits for each violation that they remove, by the violation's position.
+  static func addAdvice(
+    to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+  ) -> [(violation: Int, draft: Draft)] {
     let scenarios = report.scenarios.enumerated().filter { !$1.passed }
     let violations = (report.search?.violations ?? []).enumerated().filter { !$1.isDeclared }
-    guard !scenarios.isEmpty || !violations.isEmpty, let draft = Draft(loaded) else { return }
+    guard !scenarios.isEmpty || !violations.isEmpty, let draft = Draft(loaded) else { return [] }
     // Scale the budget for advice to the length of the check's runs, so that advice costs about as much as the check.
     let lengths = report.scenarios.map(\.steps) + (report.search?.violations ?? []).map(\.steps)
     var left = min(adviceBudget.design, 300_000 + lengths.reduce(0) { $0 + 20_000 + 8 * $1 })
     var leftForLoads = 2 * adviceBudget.design
-    func advice(against symptoms: [Advice.Symptom], _ failure: FailingRun, steps: Int) -> Advice? {
+    let searched = report.search?.actions ?? 0
+    func advice(against symptoms: [Advice.Symptom], _ failure: FailingRun, steps: Int) -> (Advice, Draft?)? {
       let slack = min(40_000, 4_000 + 10 * steps)
-      return Self.advice(against: symptoms, failure, draft, steps: steps, slack: slack, within: &left, pace: pace)
+      return Self.advice(
+        against: symptoms, failure, draft, steps: steps, slack: slack, within: &left, searchActions: searched,
+        pace: pace)
     }
     let graph = draft.graph
     for (position, run) in scenarios {
@@ -61,28 +74,31 @@ extension Lab {
       report.scenarios[position].advice =
         run.isOverloaded
         ? Self.advice(onOverloadOf: run, failure, draft, within: &leftForLoads, pace: pace)
-        : advice(against: undeclared, failure, steps: run.steps)
+        : advice(against: undeclared, failure, steps: run.steps)?.0
     }
-    for (position, found) in violations {
-      let failure = FailingRun(
+    return violations.compactMap { position, found in
+      var failure = FailingRun(
         load: NamedLoad(graph.usualLoad(sharingNamed: found.same, starts: found.starts), in: graph),
         faults: found.faults,
         choices: found.choices, options: RunOptions(seed: found.seed ?? options.seed, logs: options.logs))
-      report.search?.violations[position].advice = advice(
-        against: [Advice.Symptom(found.code, found.subject)], failure, steps: found.steps)
+      failure.scope = searched <= mostActionsSearchedAgain(for: found.code) ? .everyFault : .sameFault
+      let result = advice(against: [Advice.Symptom(found.code, found.subject)], failure, steps: found.steps)
+      report.search?.violations[position].advice = result?.0
+      return result?.0.remedies.isEmpty == false ? result?.1.map { (position, $0) } : nil
     }
   }
 
+  /// - Parameter searchActions: what a search of every fault costs. It has a budget of its own.
   private static func advice(
     against symptoms: [Advice.Symptom], _ failure: FailingRun, _ draft: Draft, steps: Int, slack: Int = 40_000,
-    within left: inout Int, pace: () -> Pace
-  ) -> Advice? {
+    within left: inout Int, searchActions: Int = 0, pace: () -> Pace
+  ) -> (Advice, Draft?)? {
     withoutActuallyEscaping(pace) { pace in
       let budget = min(left, adviceBudget.finding)
-      let goal = RunGoal(failure, budget: budget, pace: pace)
+      let goal = RunGoal(failure, budget: budget, searchBudget: budget + 4 * searchActions, pace: pace)
       let advice = goal.advice(on: draft, against: symptoms, steps: steps, slack: slack)
       left -= budget - goal.budget
-      return pace() == .goOn ? advice : nil
+      return pace() == .goOn ? (advice, goal.advised) : nil
     }
   }
 

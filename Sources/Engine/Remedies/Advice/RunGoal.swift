@@ -14,6 +14,15 @@ package struct FailingRun {
   let choices: ForcedChoices
   let options: RunOptions
   let interventions: [SavedIntervention]
+  /// The further faults under which its anomalies must be gone too.
+  package var scope = Scope.thisRun
+
+  package enum Scope {
+    case thisRun
+    /// Its fault at every length that a check of the edited design tries. A longer timeout fails here.
+    case sameFault
+    case everyFault
+  }
 
   package init(
     load: NamedLoad, faults: [NamedFault], choices: ForcedChoices = .none, options: RunOptions,
@@ -37,6 +46,8 @@ package struct FailingRun {
 final class RunGoal: Goal {
   /// The remaining budget, in simulator actions, for all further trial runs.
   private(set) var budget: Int
+  /// The same for the fault searches that verify a successful trial.
+  private var searchBudget: Int
   /// The design with the edits of the last advice.
   private(set) var advised: Draft?
   private let failure: FailingRun
@@ -48,12 +59,17 @@ final class RunGoal: Goal {
   /// The sets of anomalies for which edits have already been proposed, so that none is diagnosed twice. Look-up only.
   private var diagnosed: Set<[Advice.Symptom]> = []
 
+  /// The faults that have shown the anomalies, in this design or an edited one.
+  private var sites: Set<NamedFault.Site>
+
   private static let mostDiagnoses = 8
   /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and no small edit fixes them.
   private static let mostSymptoms = 1_000
 
-  init(_ failure: FailingRun, budget: Int, pace: @escaping () -> Pace) {
+  init(_ failure: FailingRun, budget: Int, searchBudget: Int? = nil, pace: @escaping () -> Pace) {
+    self.searchBudget = searchBudget ?? budget
     (self.failure, self.budget, self.pace) = (failure, budget, pace)
+    sites = Set(failure.faults.compactMap(\.site))
   }
 
   /// - Parameters:
@@ -71,13 +87,14 @@ final class RunGoal: Goal {
     let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
-    let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 ? .budget : nil)
+    let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (isSpent ? .budget : nil)
     return Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)
   }
 
   // MARK: Goal
 
-  var isStopped: Bool { budget <= 0 || pace() == .stop }
+  private var isSpent: Bool { budget <= 0 || searchBudget <= 0 }
+  var isStopped: Bool { isSpent || pace() == .stop }
 
   /// Proposes edits for all of a trial's anomalies at once, so it returns none for a set of anomalies seen before.
   func proposals(against problem: RunTrial.Problem, in trial: RunTrial) -> [Proposal] {
@@ -125,11 +142,34 @@ final class RunGoal: Goal {
       }
     }
     trial.compare(with: original, removing: wanted)
+    guard trial.problems.isEmpty, failure.scope != .thisRun else { return trial }
+    guard let relapses = relapses(of: wanted, in: draft) else { return nil }
+    for other in relapses { trial.include(wanted, from: other) }
+    trial.compare(with: original, removing: wanted)
     return trial
   }
 
-  private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft) -> RunTrial? {
-    var left = min(limit, budget)
+  /// The runs under other faults in which an edited design still has these anomalies; nil if the budget ends first.
+  private func relapses(of wanted: [Advice.Symptom], in draft: Draft) -> [RunTrial]? {
+    let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)
+    guard let plan = failure.plan(on: deployment) else { return nil }
+    // The known faults come first, because they cost a fraction of all.
+    for scope in (sites.isEmpty ? [] : [sites]) + (failure.scope == .everyFault ? [nil] : []) as [Set?] {
+      guard
+        let plans = Lab.plans(
+          showing: wanted, at: scope, load: plan.load, on: deployment, seed: failure.options.seed, budget: &searchBudget
+        )
+      else { return nil }
+      guard !plans.isEmpty else { continue }
+      sites.formUnion(plans.flatMap(\.faults).compactMap { FaultText(graph: deployment.graph).named($0).site })
+      let runs = plans.compactMap { execute($0, on: deployment, draft, limit: budget) }
+      return runs.count == plans.count ? runs : nil
+    }
+    return []
+  }
+
+  private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft, limit: Int? = nil) -> RunTrial? {
+    var left = min(limit ?? self.limit, budget)
     // Record at once if the trace is sure to be read, or the run is too long to repeat.
     let isRecorded = target == nil || !plan.isReadable
     let options = failure.options

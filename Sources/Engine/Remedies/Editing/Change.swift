@@ -2,6 +2,7 @@ public import DesignRules
 import Documents
 import Primitives
 import ProgressGraph
+import Text
 
 /// One remedy as an edit of a file: the smallest unit that can be reverted on its own.
 ///
@@ -20,6 +21,9 @@ public struct Change: Hashable, Sendable {
   enum Operation: Hashable, Sendable {
     case set(Part, String, YamlValue)
     case remove(Part, String)
+    /// Adds an element to the list under this key.
+    case append(Part, String, YamlValue)
+    case rename(Part, String, to: String)
     /// Says in a comment what the value of a key was measured from.
     case annotate(Part, String, String)
     /// Changes what a step does, such as `call: pay` to `send: orders`, and keeps the step's other keys.
@@ -35,6 +39,8 @@ public struct Change: Hashable, Sendable {
   /// The target of the edit: an effect, a node, a channel, or a call written as `web -> shop`.
   public let subject: String
   let operations: [Operation]
+  /// True for an edit that passes a check more easily than a review, such as `retry: forever`. Searches try it last.
+  var isLastResort = false
 
   init(_ kind: RemedyKind, _ subject: String, _ operations: [Operation]) {
     (self.kind, self.subject, self.operations) = (kind, subject, operations)
@@ -50,6 +56,30 @@ public struct Change: Hashable, Sendable {
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow
   /// engine; otherwise it would be the smallest fix for nearly everything.
   var size: Int { words + (kind == .durable ? 2 : 0) }
+}
+
+extension Change.Operation {
+  static func set(_ path: [String], to value: YamlValue) -> Self {
+    .set(.path(path.dropLast()), path.last ?? "", value)
+  }
+  static func remove(_ path: [String]) -> Self { .remove(.path(path.dropLast()), path.last ?? "") }
+}
+
+extension [Change] {
+  /// Such as `a key for charge and order; work: durable for shop`.
+  public var title: String {
+    map(\.kind).withoutRepeats.map { kind in
+      let subjects = filter { $0.kind == kind }.map(\.subject).withoutRepeats
+      return kind.words(for: Text.enumerated(subjects.map { "`\(clipped($0))`" }, limit: 5))
+    }.joined(separator: "; ")
+  }
+}
+
+extension RemedyKind {
+  package func words(for subjects: String) -> String {
+    [.event, .queue].contains(self)
+      ? title.replacing("a call", with: "the call \(subjects)") : "\(title) for \(subjects)"
+  }
 }
 
 extension Graph {

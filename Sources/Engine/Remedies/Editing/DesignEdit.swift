@@ -44,17 +44,17 @@ extension Change {
     operations.compactMap { operation in
       switch operation {
       case .set(let part, _, _), .remove(let part, _): part.place
-      case .annotate, .replace, .group, .move, .nameHandler: nil
+      case .append, .rename, .annotate, .replace, .group, .move, .nameHandler: nil
       }
     }
   }
 
-  fileprivate var summary: [String] {
+  var summary: [String] {
     let settings = operations.compactMap { operation in
       switch operation {
       case .set(_, let key, let value): "+ \(key): \(clipped(value.text(isJSON: false), to: 40))"
       case .remove(_, let key): "- \(key)"
-      case .annotate, .replace, .group, .move, .nameHandler: String?.none
+      case .append, .rename, .annotate, .replace, .group, .move, .nameHandler: String?.none
       }
     }
     return settings.count == operations.count ? settings : ["\(kind.title.filter { $0 != "`" }): \(clipped(subject))"]

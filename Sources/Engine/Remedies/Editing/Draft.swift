@@ -13,7 +13,7 @@ struct Draft: Sendable {
   private(set) var changes: [Change] = []
   /// The file that the edits apply to, as it was before any edit.
   let file: EditableFile
-  private var text: YamlText
+  private(set) var text: YamlText
   private let parsed = ParsedTexts()
 
   /// Starts an editable copy of a design; nil if the design has errors or its YAML text cannot be edited.
@@ -27,6 +27,7 @@ struct Draft: Sendable {
   /// Equal for drafts with the same text.
   var key: YamlText.Key { text.key }
   var size: Int { changes.reduce(0) { $0 + $1.size } }
+  var lastResorts: Int { changes.count(where: \.isLastResort) }
 
   var patch: FilePatch {
     let folder = loaded.file.lastIndex(of: "/").map { String(loaded.file[...$0]) } ?? ""
@@ -62,12 +63,39 @@ struct Draft: Sendable {
   /// The result of loading the text after these operations, errors included; nil if an operation has no target.
   func loading(_ operations: [Change.Operation]) -> LoadedGraph? { editing(operations)?.load() }
 
-  private func editing(_ operations: [Change.Operation]) -> Draft? {
+  /// Returns the design after an edit that was made on its present text.
+  func adopting(_ edit: DesignEdit) -> Draft? {
+    guard edit.before ?? file.bytes == bytes, let text = try? YamlText(edit.after), let graph = edit.design.graph
+    else { return nil }
+    var next = self
+    (next.loaded, next.graph, next.text) = (edit.design, graph, text)
+    return next
+  }
+
+  /// The operations that make the design valid again after these, one for each error of loading it.
+  ///
+  /// - Parameter repair: the operation against an error at this spot of this text; nil if there is none.
+  func repairs(after operations: [Change.Operation], by repair: (YamlText.Spot, YamlText) -> Change.Operation?)
+    -> [Change.Operation]
+  {
+    var (next, repairs) = (editing(operations), [Change.Operation]())
+    while let draft = next {
+      let errors = draft.load().diagnostics.filter { $0.severity == .error }
+      let spots = draft.text.spots(at: errors.map { Place(line: UInt32($0.span.line), column: UInt32($0.span.column)) })
+      guard let operation = spots.compactMap({ repair($0, draft.text) }).first else { break }
+      repairs.append(operation)
+      next = draft.editing([operation]).flatMap { $0.key == draft.key ? nil : $0 }
+    }
+    return repairs
+  }
+
+  /// The draft with its text edited, but not yet loaded; nil if an operation has no target.
+  func editing(_ operations: [Change.Operation]) -> Draft? {
     var next = self
     return operations.allSatisfy { (try? next.perform($0)) != nil } ? next : nil
   }
 
-  private func load() -> LoadedGraph {
+  func load() -> LoadedGraph {
     parsed.design(for: key) {
       graph.isOnPlatform
         ? Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
@@ -87,7 +115,8 @@ struct Draft: Sendable {
     return next.reloaded
   }
 
-  private var reloaded: Draft? {
+  /// Nil if the text has errors.
+  var reloaded: Draft? {
     var next = self
     next.loaded = load()
     guard let graph = next.loaded.graph else { return nil }
@@ -105,10 +134,12 @@ struct Draft: Sendable {
     switch operation {
     case .set(let part, let key, let value): try text.set(try open(part) + [key], to: value)
     case .remove(let part, let key): try text.remove(try open(part) + [key])
+    case .append(let part, let key, let value): try text.append(value, to: try open(part) + [key])
+    case .rename(let part, let key, let name): try text.rename(try open(part) + [key], to: name)
     case .annotate(let part, let key, let note): try text.annotate(try open(part) + [key], under: "measured", note)
     case .replace(let part, let old, let verb, let object):
       let path = try open(part)
-      try text.set(path + [old], to: .word(object))
+      try text.set(path + [old], to: .string(object))
       try text.rename(path + [old], to: verb)
     case .group(let first, let last): try text.group(try open(first), through: try open(last), under: "tx")
     case .move(let part, let target): try text.move(try open(part), behind: try open(target))

@@ -26,7 +26,7 @@ extension Change.Operation {
   fileprivate var part: Change.Part {
     switch self {
     case .set(let part, _, _), .remove(let part, _), .replace(let part, _, _, _), .group(let part, _),
-      .move(let part, _), .annotate(let part, _, _):
+      .move(let part, _), .annotate(let part, _, _), .append(let part, _, _), .rename(let part, _, _):
       part
     case .nameHandler(let node, _): .node(node)
     }
@@ -48,9 +48,14 @@ extension Change.Part {
   }
 }
 
+extension [Change] {
+  var hasLastResort: Bool { contains(where: \.isLastResort) }
+}
+
 extension [[Change]] {
-  /// These proposals without their infeasible edits, and without duplicates.
+  /// These proposals without their infeasible edits and without duplicates, the last resorts last.
   func feasible(in graph: Graph) -> [[Change]] {
-    map { $0.filter { $0.isFeasible(in: graph) }.withoutRepeats }.filter { !$0.isEmpty }.withoutRepeats
+    let all = map { $0.filter { $0.isFeasible(in: graph) }.withoutRepeats }.filter { !$0.isEmpty }.withoutRepeats
+    return all.filter { !$0.hasLastResort } + all.filter(\.hasLastResort)
   }
 }

@@ -87,7 +87,8 @@ extension Proposer {
     let channel: YamlValue = ["kind": .word(kind.rawValue), "dlq": "true", "redrive": team(of: wired.to)]
     operations.append(.set(.path(["channels"]), name, channel))
     if handler.name == nil {
-      operations.append(.set(.node(callee.name), "trigger", isOnlyCaller ? .word(name) : .list(["rpc", .word(name)])))
+      operations.append(
+        .set(.node(callee.name), "trigger", isOnlyCaller ? .string(name) : .list(["rpc", .string(name)])))
     }
     return Change(kind == .queue ? .queue : .event, subject(of: wired.step), operations)
   }

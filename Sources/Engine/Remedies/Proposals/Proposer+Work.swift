@@ -77,7 +77,27 @@ extension Proposer {
       guard [.service, .function, .agent].contains(graph[id].kind), graph[id].work != .durable else { return false }
       // A transaction covers writes and, as an outbox, messages. It cannot roll back calls or external effects.
       return control != .transactional || graph[id].handlers.flatMap { graph[$0].steps }.allSatisfy(fitsTransaction)
-    }.map { [set("work", .word(control.rawValue), on: $0, kind)] }
+    }.map { id in
+      var change = set("work", .word(control.rawValue), on: id, kind)
+      change.isLastResort = control == .durable && isGateway(id)
+      return [change]
+    }
+  }
+
+  /// True for a node that passes each request on to one other node, apart from queries. It has no work to resume, so a
+  /// journal would only retry for it.
+  private func isGateway(_ node: NodeID) -> Bool {
+    func changesState(_ step: StepID) -> Bool { graph[step].verb.ownEffect != nil || graph[step].verb.output != nil }
+    return graph[node].handlers.allSatisfy { handler in
+      let steps = index.steps(of: handler)
+      let commands = steps.compactMap { graph[$0].verb.callee }.filter { callee in
+        index.steps(of: callee).contains { changesState($0) || graph[$0].verb.callee != nil }
+      }
+      let isOwn = steps.allSatisfy { graph[$0].verb.callee.map { graph[graph[$0].node].kind != .external } ?? true }
+      let waits = steps.contains { if case .wait = graph[$0].verb { true } else { false } }
+      return graph[handler].triggers == [.rpc] && commands.count == 1 && isOwn && !waits
+        && !steps.contains(where: changesState)
+    }
   }
 
   private func fitsTransaction(_ id: StepID) -> Bool {

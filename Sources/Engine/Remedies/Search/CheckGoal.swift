@@ -41,7 +41,7 @@ final class CheckGoal: Goal {
   private let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
   private let pace: @Sendable (Int) -> Pace
-  private var witnesses: Set<NamedFault.Site> = []
+  private(set) var witnesses: Set<NamedFault.Site> = []
   /// The long scenarios that quick checks omit, until a full check of an edited design fails in them.
   private(set) var deferred: Set<String> = []
   /// The reports of quick checks, cached by design text. Cleared when the quick checks gain a fault (`witnesses`).
@@ -55,8 +55,10 @@ final class CheckGoal: Goal {
   private static let longScenario = 20_000
   private static let mostLintReports = 1_024
 
-  init(_ request: FixRequest, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace) {
-    (self.request, self.crew, self.pace) = (request, crew, pace)
+  init(
+    _ request: FixRequest, witnesses: Set<NamedFault.Site> = [], crew: any Crew, pace: @escaping @Sendable (Int) -> Pace
+  ) {
+    (self.request, self.witnesses, self.crew, self.pace) = (request, witnesses, crew, pace)
   }
 
   // MARK: Goal
@@ -144,7 +146,7 @@ final class CheckGoal: Goal {
 
   /// Adds a report's violated faults and failed scenarios to the quick checks. Returns false if none of them is new.
   func learn(from report: GraphReport) -> Bool {
-    let sites = (report.search?.violations ?? []).flatMap(\.faults).compactMap(\.site)
+    let sites = (report.search?.violations ?? []).filter(standard.concerns).flatMap(\.faults).compactMap(\.site)
     let hasNewFault = !witnesses.isSuperset(of: sites)
     guard hasNewFault || !deferred.isEmpty else { return false }
     witnesses.formUnion(sites)

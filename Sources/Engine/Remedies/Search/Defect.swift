@@ -45,6 +45,8 @@ public struct Defect: Sendable {
   var isListed = true
 
   var identity: Identity { Identity(source: source, code: code, subject: subject) }
+  /// Also tells apart two findings of one rule at one node.
+  fileprivate var place: Identity { Identity(source: source, code: code, subject: "\(subject)/\(names.first ?? "")") }
 }
 
 /// The acceptance criteria for an edited design, relative to the original.
@@ -60,7 +62,47 @@ struct Standard: Sendable {
   /// The `allow` entries that were unused before any edit. A fix leaves them alone, unless warnings fail the check.
   private(set) var keptWaivers: [Int] = []
 
+  /// Which defects count, by their places.
+  private enum Focus {
+    case all
+    case allBut(Set<Defect.Identity>)
+    case only(Set<Defect.Identity>)
+  }
+
+  private var focus = Focus.all
+
   init() {}
+
+  /// Asks only that one problem ends, and leaves the design's other problems.
+  init(ending problem: Problem, of draft: Draft, _ original: GraphReport, allowsNew: Bool) {
+    self.init(countsDeclared: true, failOn: .error, of: draft, original)
+    if let finding = Self.finding(problem) { known.remove(finding.identity) }
+    let parts = ([problem] + problem.merged).flatMap { defects(of: $0, in: original, isWhole: true) }
+    let own = Set(parts.map(\.place))
+    let all = defects(in: original, isWhole: true).map(\.place)
+    focus = allowsNew ? .only(own) : .allBut(Set(all).subtracting(own))
+  }
+
+  /// The defects of a report that no `outcome` of the file declares.
+  static func undeclared(in report: GraphReport) -> [Defect] {
+    var standard = Standard()
+    standard.countsDeclared = false
+    return standard.defects(in: report, isWhole: true)
+  }
+
+  var isFocused: Bool { if case .all = focus { false } else { true } }
+
+  func concerns(_ violation: ViolationReport) -> Bool {
+    counts(Defect(source: .search, code: violation.code.rawValue, subject: violation.subject))
+  }
+
+  private func counts(_ defect: Defect) -> Bool {
+    switch focus {
+    case .all: true
+    case .allBut(let others): !others.contains(defect.place)
+    case .only(let own): own.contains(defect.place)
+    }
+  }
 
   init(countsDeclared: Bool, failOn: Severity, of draft: Draft, _ original: GraphReport) {
     keptWaivers = failOn == .error ? draft.idleWaivers(in: original) : []
@@ -99,7 +141,7 @@ struct Standard: Sendable {
       return parts
     }
     let bound = report.isOpen ? [Defect(source: .bound, code: "", subject: report.name)] : []
-    return ranked.sorted { $0.rank < $1.rank }.map(\.defect) + bound
+    return ranked.sorted { $0.rank < $1.rank }.map(\.defect).filter(counts) + bound
   }
 
   private func defects(of problem: Problem, in report: GraphReport, isWhole: Bool) -> [Defect] {

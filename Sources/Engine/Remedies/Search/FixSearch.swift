@@ -44,6 +44,27 @@ public struct FixSearch {
     return search.plan
   }
 
+  /// Searches for the smallest edit that ends one problem of a checked design, if possible without adding another.
+  /// The edit has had a full check.
+  public static func fix(
+    for problem: Problem, in report: GraphReport, of loaded: LoadedGraph, _ request: FixRequest,
+    crew: any Crew = OneByOne(), pace: @escaping @Sendable (Int) -> Pace = { _ in .goOn }
+  ) -> ProblemFix? {
+    guard let original = Draft(loaded) else { return nil }
+    let goal = CheckGoal(request, crew: crew, pace: pace)
+    let plan = FixPlan(file: loaded.file, request: request)
+    var search = FixSearch(original: original, goal: goal, plan: plan) { _ in }
+    for allowsNew in [false, true] {
+      goal.standard = Standard(ending: problem, of: original, report, allowsNew: allowsNew)
+      goal.begin(with: report)
+      guard let fix = search.repair(from: original), !fix.report.isOpen, problem.isMissing(in: fix.report) else {
+        continue
+      }
+      return ProblemFix(fix, since: report)
+    }
+    return nil
+  }
+
   private mutating func run(from report: GraphReport) {
     let request = goal.request
     goal.standard = Standard(countsDeclared: request.isThorough, failOn: request.failOn, of: original, report)
@@ -66,7 +87,8 @@ public struct FixSearch {
         if goal.isStopped { plan.untried.append(.undeclared) } else { tryApproaches() }
       }
     }
-    plan.fixes = unbeaten
+    plan.fixes = unbeaten.filter { !$0.changes.hasLastResort } + unbeaten.filter(\.changes.hasLastResort)
+    (plan.report, plan.witnesses) = (report, goal.witnesses)
     if !proven.isEmpty { (plan.partial, plan.remaining) = (nil, []) }
   }
 
@@ -111,7 +133,8 @@ public struct FixSearch {
       guard !proven.contains(where: { $0.isEquivalent(to: least.draft.changes) }),
         let checked = goal.wholly(settled(least))
       else { return nil }
-      if checked.defects.isEmpty, checked.report.verdict(failOn: goal.request.failOn) == .pass {
+      let passes = goal.standard.isFocused || checked.report.verdict(failOn: goal.request.failOn) == .pass
+      if checked.defects.isEmpty, passes {
         return Fix(checked, of: original)
       }
       note(checked)
@@ -122,7 +145,8 @@ public struct FixSearch {
   }
 
   private func settled(_ trial: CheckTrial) -> Draft {
-    trial.draft.settled(by: trial.report, keeping: goal.standard.keptWaivers, except: trial.defects.map(\.source))
+    let failing = goal.standard.isFocused ? Standard.undeclared(in: trial.report) : trial.defects
+    return trial.draft.settled(by: trial.report, keeping: goal.standard.keptWaivers, except: failing.map(\.source))
   }
 
   // MARK: Partial fixes
@@ -183,6 +207,6 @@ public struct FixSearch {
     let stores = [entries.proposals(of: .durable), proposer.proposals(of: .queue), entries.proposals(of: .idempotent)]
     // Drop the proposals that bundle a retry with the lock or conditional write: the search adds retries if needed.
     let guards = races.map { kind in owners.proposals(of: kind).filter { $0.allSatisfy { $0.kind == kind } } }
-    return (guards + stores).flatMap { $0.prefix(2) }
+    return (guards + stores).flatMap { $0.prefix(2) }.feasible(in: graph)
   }
 }

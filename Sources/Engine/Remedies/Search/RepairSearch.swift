@@ -84,6 +84,14 @@ struct RepairSearch<Target: Goal> {
     let tried = goal.trials(of: drafts, against: problem, in: trial)
     remainingTrials -= tried.count
     let ranked = tried.sorted { ($0.problems.count, $0.draft.size) < ($1.problems.count, $1.draft.size) }
+    let lastResorts = trial.draft.lastResorts
+    return best(of: ranked.filter { $0.draft.lastResorts == lastResorts }, after: trial, against: problem, detours)
+      ?? best(of: ranked.filter { $0.draft.lastResorts > lastResorts }, after: trial, against: problem, detours)
+  }
+
+  private mutating func best(of ranked: [Result], after trial: Result, against problem: Result.Problem, _ detours: Int)
+    -> Result?
+  {
     let cures = ranked.filter { !$0.problems.contains(problem) }
     let best = [cures.first, ranked.first].compactMap(\.self).first { $0.problems.count < trial.problems.count }
     guard best == nil, detours > 0 else { return best }

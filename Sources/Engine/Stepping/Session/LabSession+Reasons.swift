@@ -77,10 +77,12 @@ extension LabSession {
   public func advise(on explanation: inout Explanation, of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) {
     guard case .anomaly(let code, let subject, _, _)? = explanation.evidence?.topic, code != .overload else { return }
     let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
-    let run = FailingRun(
+    var run = FailingRun(
       load: NamedLoad(plan.load, in: graph), faults: plan.faults.map(FaultText(graph: deployment.graph).named),
       choices: plan.choices, options: options,
       interventions: branch.interventions.map(\.saved))
+    // A run that a check could have found gets the advice of a check.
+    if branch.interventions.isEmpty, plan.load.count <= graph.usualLoad.count { run.scope = .sameFault }
     let found = Lab.edit(against: Advice.Symptom(code, subject), run, of: loaded, steps: branch.tip, pace: pace)
     (explanation.advice, explanation.edit) = (found?.advice, found?.edit)
   }

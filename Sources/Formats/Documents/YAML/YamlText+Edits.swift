@@ -22,6 +22,24 @@ extension YamlText {
     }
   }
 
+  /// Adds an element at the end of a list. A missing list is created, and a single value becomes its first element.
+  package mutating func append(_ value: YamlValue, to path: [String]) throws(NoPlace) {
+    guard let list = self[path], !list.isEmpty, list.elements?.isEmpty != true else {
+      return try set(path, to: .list([value]))
+    }
+    guard let last = list.elements?.last?.range else {
+      return try set(path, to: .list([list.text.map(YamlValue.string) ?? YamlValue(list), value]))
+    }
+    var text = value.text(isJSON: isJSON)
+    guard !list.isFlow else {
+      let gap = beginsLine(last.lowerBound) ? lineBreak + indentation(ofLineAt: last.lowerBound) : " "
+      return try splice(last.upperBound..<last.upperBound, "," + gap + text)
+    }
+    if case .map(let entries) = value, entries.count == 1 { text = entries[0].text(isJSON: false) }
+    let (end, dash) = (lineEnd(at: last.upperBound), try dash(before: last.lowerBound))
+    try splice(end..<end, "\(lineBreak)\(indentation(ofLineAt: dash))- \(text)")
+  }
+
   /// Ends the line of a value with the comment `# heading: key (note)`. The keys of one line share that comment, and a
   /// later note on a key replaces the earlier one. Does nothing where no comment can stand.
   package mutating func annotate(_ path: [String], under heading: String, _ note: String) throws(NoPlace) {
@@ -57,7 +75,7 @@ extension YamlText {
     guard let parent = self[Array(path.dropLast())], let position = path.last.flatMap(parent.position),
       let key = parent.members[position].key
     else { throw NoPlace() }
-    try splice(key.range, YamlValue.word(name).text(isJSON: isJSON))
+    try splice(key.range, YamlValue.key(name).text(isJSON: isJSON))
   }
 
   /// Wraps the elements of one list, from the first path to the last, in a map with this single key.
@@ -155,7 +173,7 @@ extension YamlText {
   }
 
   private func successor(of key: String, in map: Item) -> Int? {
-    key == "scenarios" ? nil : Self.keysThatComeLast.compactMap(map.position).min()
+    ["expect", "allow", "scenarios"].contains(key) ? nil : Self.keysThatComeLast.compactMap(map.position).min()
   }
 
   /// A map's entries, each after a line break and indented one level below `key`; nil for any other value.

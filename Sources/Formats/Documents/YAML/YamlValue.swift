@@ -6,7 +6,7 @@ package enum YamlValue: Hashable, Sendable {
 
     package init(key: String, value: YamlValue) { (self.key, self.value) = (key, value) }
 
-    func text(isJSON: Bool) -> String { "\(YamlValue.word(key).text(isJSON: isJSON)): \(value.text(isJSON: isJSON))" }
+    func text(isJSON: Bool) -> String { "\(YamlValue.key(key).text(isJSON: isJSON)): \(value.text(isJSON: isJSON))" }
   }
 
   case word(String)
@@ -26,6 +26,17 @@ package enum YamlValue: Hashable, Sendable {
 
   /// A number or a Boolean, which JSON writes without quotes.
   package static func literal(_ value: some CustomStringConvertible) -> YamlValue { .verbatim(value.description) }
+
+  /// A text that every YAML reader takes for a string: `no`, `1e3` and `2027-01-31` are quoted.
+  package static func string(_ text: String) -> YamlValue {
+    let beginsWord = text.first.map { $0.isLetter || $0 == "_" } ?? false
+    return beginsWord && !keywords.contains(text.lowercased()) ? .word(text) : .verbatim(quotedJSON(text))
+  }
+
+  /// The same for a key, except that `on` stays bare, as in the waivers that people write.
+  static func key(_ text: String) -> YamlValue { text == "on" ? .word(text) : string(text) }
+
+  private static let keywords = ["true", "false", "yes", "no", "on", "off", "y", "n", "null"]
 
   /// The number of settings in this value, counted as the leaf entries of its maps; at least one.
   package var size: Int {

@@ -1,4 +1,5 @@
 import Results
+import Text
 
 extension FilePatch {
   /// One line of a printed diff.
@@ -7,6 +8,15 @@ extension FilePatch {
     var number: Int?
     var text: String
     var ink: Ink
+  }
+
+  func write(inContextOf old: [UInt8], indent: Int, to text: inout StyledText) {
+    let lines = linesInContext(of: old)
+    let digits = String(lines.compactMap(\.number).max() ?? 0).count
+    for line in lines {
+      text.add(line.number.map { "\($0) " } ?? "", rightAligned: indent + digits + 1, .muted)
+      text.line(clipped(line.text, to: 400), line.ink)
+    }
   }
 
   /// The diff, with the lines that enclose each change. In YAML those name the node and the step, which the adjacent

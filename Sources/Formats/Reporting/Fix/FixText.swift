@@ -92,12 +92,7 @@ public struct FixText {
       text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
       text.line(words, .strong)
     }
-    let lines = fix.patch.linesInContext(of: fix.before ?? [])
-    let digits = String(lines.compactMap(\.number).max() ?? 0).count
-    for line in lines {
-      text.add(line.number.map { "\($0) " } ?? "", rightAligned: Self.indent + digits + 1, .muted)
-      text.line(clipped(line.text, to: 400), line.ink)
-    }
+    fix.patch.write(inContextOf: fix.before ?? [], indent: Self.indent, to: &text)
     for suggestion in fix.suggestions {
       let place = "\(suggestion.file):\(suggestion.line)"
       text.paragraph("to deploy: \(place), \(clipped(suggestion.resource)): \(suggestion.change)", indent: Self.indent)

@@ -8,12 +8,7 @@ import Text
 /// Descriptions of remedies, shared by the command line, the lab and SARIF.
 extension Fix {
   /// The fix's title, such as `a key for charge and order; shop becomes durable`.
-  public var title: String {
-    changes.map(\.kind).withoutRepeats.map { kind in
-      let subjects = changes.filter { $0.kind == kind }.map(\.subject).withoutRepeats
-      return kind.words(for: few(subjects.map { "`\(clipped($0))`" }))
-    }.joined(separator: "; ")
-  }
+  public var title: String { changes.title }
 
   /// What its remedies need in SQL.
   public var needs: [String] { changes.compactMap(\.kind.needs).withoutRepeats }
@@ -37,13 +32,6 @@ extension Fix {
 /// A short list of names: `a, b and 3 more`, or `no node`.
 func few(_ names: [String]) -> String {
   names.isEmpty ? "no node" : enumerated(names.map { clipped($0) }, limit: 5)
-}
-
-extension RemedyKind {
-  fileprivate func words(for subjects: String) -> String {
-    [.event, .queue].contains(self)
-      ? title.replacing("a call", with: "the call \(subjects)") : "\(title) for \(subjects)"
-  }
 }
 
 extension CouplingFacts.Topic {

@@ -1,7 +1,7 @@
 import Documents
 import Primitives
 import ProgressGraph
-import Results
+public import Results
 import Text
 
 /// The last line of a report: the verdict, and the count of what the report lists.
@@ -110,6 +110,11 @@ extension Report {
 }
 
 extension GraphReport {
+  /// The word with which a check of this design alone ends, such as `PASS` or `AS DECLARED`.
+  public var verdictWord: String {
+    VerdictLine.word(of: self, in: Report(command: .check, seed: 1, logs: .replicated, graphs: [self])).text
+  }
+
   fileprivate var expectationWords: String? {
     guard !expectations.isEmpty else { return nil }
     let (total, broken) = (expectations.count, expectations.count(where: \.isBroken))

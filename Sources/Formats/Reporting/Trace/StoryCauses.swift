@@ -20,7 +20,8 @@ struct StoryCauses {
     let reaction: [StoryBeat] =
       switch damage.code {
       case .dup, .diverge, .ooo, .stale, .state: repetition + expiredLock
-      case .lost, .stuck, .parked, .partial, .saga, .orphan: surrender
+      case .saga: secondRun ?? surrender
+      case .lost, .stuck, .parked, .partial, .orphan: surrender
       case .overload: overload
       }
     let faults = StoryFaults(in: request, before: end, decisive: decisive)
@@ -119,6 +120,21 @@ struct StoryCauses {
     let outermost = calls.last { damage.code != .orphan || request[$0].node == damage.worker }
     return [request.failure(at: origin)] + (outermost.map { [request.giveUp(at: $0, after: origin)] } ?? [])
       + silentLoss
+  }
+
+  /// A durable node that runs twice for the request, where one run compensates and another does not. Both use the same
+  /// keys, so the compensation undoes the effects of both.
+  private var secondRun: [StoryBeat]? {
+    guard let undoing = request.positions(of: .compensating).last else { return nil }
+    let isHere = { (event: TraceEvent) in event.place == request[undoing].place }
+    let runs = request.positions(of: .journaled, where: isHere)
+    guard runs.count > request.positions(of: .compensating, where: isHere).count else { return nil }
+    let node = shortName(request[undoing].node)
+    let again = request.own.first { $0 < runs[1] && repeatsWork($0) }
+    return [
+      request.beat(runs[1], "\(node) starts a second run for the same request"),
+      request.beat(undoing, "one run fails and undoes the work of the other"),
+    ] + (again.map(beats(repeating:)) ?? [])
   }
 
   /// A record that is never delivered, because its channel keeps redelivering another.

@@ -4,7 +4,7 @@ import Screen
 struct GalleryKey: Sendable {
   enum Move: Sendable {
     case rows(Int)
-    case first, last, open, search, help, mouse, redraw, suspend, close, interrupt, quitKeepingScreen
+    case first, last, open, create, search, help, mouse, redraw, suspend, close, interrupt, quitKeepingScreen
   }
   let action: Action
   let move: Move
@@ -23,6 +23,7 @@ struct GalleryKey: Sendable {
   /// In the order of the key bar; of the help as well.
   static let all: [GalleryKey] = [
     GalleryKey(.open, .open, "open", "Open the selected lesson or design in the lab"),
+    GalleryKey(.whatIf, .create, "new design", "Start a design in a new file"),
     GalleryKey(.find, .search, "search", "Search by name, summary or concept, such as outbox"),
     GalleryKey(.help, .help, "help", "List the keys that work here; Enter runs one"),
     GalleryKey(.close, .close, "quit", "Clear the search, then quit (Esc only clears)"),
@@ -43,6 +44,7 @@ struct GalleryKey: Sendable {
 extension GalleryState {
   /// The key bar: what works now, the most useful first.
   var hints: [KeyBar.Hint] {
+    if prompt != nil { return [KeyBar.Hint(key: "Enter", name: "create"), KeyBar.Hint(key: "Esc", name: "cancel")] }
     if isSearching || help != nil {
       return [KeyBar.Hint(key: "Enter", name: help == nil ? "open" : "choose"), KeyBar.Hint(key: "Esc", name: "close")]
     }
@@ -58,6 +60,7 @@ extension GalleryState {
   mutating func press(_ key: Key) -> [GalleryCommand] {
     if help != nil { return pressInHelp(key) }
     if isSearching { return pressInSearch(key) }
+    if prompt != nil { return pressInPrompt(key) }
     guard let known = keys.action(for: key).flatMap({ action in GalleryKey.all.first { $0.action == action } }) else {
       notice = "\(key.name) does nothing here; \(keys.keyName(of: .help)) lists the keys"
       return []
@@ -76,6 +79,7 @@ extension GalleryState {
     case .first: self.move(by: -visible.count)
     case .last: self.move(by: visible.count)
     case .open: return open()
+    case .create: prompt = Prompt(.newDesign, text: "design.yaml")
     case .search: isSearching = true
     case .help: help = helpMenu()
     case .mouse:
@@ -127,6 +131,15 @@ extension GalleryState {
     return []
   }
 
+  private mutating func pressInPrompt(_ key: Key) -> [GalleryCommand] {
+    guard key == .enter || key == .escape || key == .control("c") else {
+      prompt?.edit(key)
+      return []
+    }
+    let name = prompt.take()?.text ?? ""
+    return key == .control("c") ? [.interrupt] : key == .enter && !name.isEmpty ? [.create(name)] : []
+  }
+
   // MARK: Help
 
   private func helpMenu() -> Menu {
@@ -158,7 +171,7 @@ extension GalleryState {
   // MARK: The mouse
 
   mutating func click(_ press: MousePress) -> [GalleryCommand] {
-    guard help == nil else { return [] }
+    guard help == nil, prompt == nil else { return [] }
     notice = ""
     switch press.button {
     case .wheelUp: move(by: -1)

@@ -7,6 +7,8 @@ public import Screen
 public enum GalleryCommand: Equatable, Sendable {
   /// The entry at this position.
   case open(Int)
+  /// Creates a design in a file of this name, and opens it.
+  case create(String)
   case setMouse(Bool)
   case redraw, suspend
   case quit(keepsScreen: Bool)
@@ -33,6 +35,8 @@ public struct GalleryState: Sendable {
   public var notice = ""
   public var isMouseOn = true
   var help: Menu?
+  /// Asks for the file of a new design.
+  var prompt: Prompt?
   /// Positions in `entries`, the best answers to the search first.
   private(set) var visible: [Int]
   private(set) var drawing: (entry: Int, space: Rect, glyphs: GlyphSet, drawing: Drawing)?
@@ -64,6 +68,13 @@ public struct GalleryState: Sendable {
   /// Begins where somebody goes on.
   public mutating func select(_ position: Int) { cursor = visible.firstIndex(of: position) ?? cursor }
 
+  /// Lists a new design first, and selects it.
+  public mutating func insert(_ entry: GalleryEntry) {
+    entries.insert(entry, at: 0)
+    drawing = nil
+    search(for: "")
+  }
+
   /// What reading a file came to.
   public mutating func fill(_ position: Int, with loaded: LoadedGraph) {
     let error = loaded.diagnostics.first { $0.severity == .error }
@@ -86,6 +97,9 @@ public struct GalleryState: Sendable {
     case .key(let key):
       notice = ""
       return press(key)
+    case .pasted(let text) where prompt != nil:
+      prompt?.insert(text.asOneLine)
+      return []
     case .pasted(let text):
       notice = isSearching ? "" : "the pasted text was ignored: \(keys.keyName(of: .find)) opens the search field"
       if isSearching { search(for: search + text.asOneLine) }

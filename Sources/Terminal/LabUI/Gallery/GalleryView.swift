@@ -155,7 +155,9 @@ private func drawNotice(of state: GalleryState, in area: Rect, into grid: inout 
   guard area.height > 0 else { return }
   let x = area.width > 20 ? 1 : 0
   var line = StyledLine(state.notice, Style(.warning))
-  if state.isSearching {
+  if let prompt = state.prompt {
+    line = PromptLine(prompt: prompt, matches: 0, glyphs: state.glyphs).line(limit: area.maxX - x)
+  } else if state.isSearching {
     line = StyledLine("/\(state.search)", Style(.plain, bold: true))
     line.append(" ", Style(reversed: true))
   } else if state.notice.isEmpty {

@@ -34,7 +34,7 @@ extension AppState {
     case .faster: return playback.speed + 1 < Playback.speeds.count ? nil : "this is the highest speed"
     case .slower: return playback.speed > 0 ? nil : "this is the lowest speed"
     case .editSource, .reload: return isEditable ? nil : whatIf.missingFile
-    case .undo: return undoCommand != nil ? nil : "no action to undo"
+    case .undo: return undoCommand != nil || whatIf.hasEdits ? nil : "no action to undo"
     case .redo: return redoCommand != nil ? nil : "nothing was undone"
     case .explain:
       guard riddle == nil else { return nil }

@@ -12,7 +12,7 @@ extension AppState {
       case .graph where view == .replicas:
         [.nextNotable, .faultMenu, .right, .nextMessage] + (isBroken ? [.explain] : [])
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
-      case .problems: [.down, .explain]
+      case .problems: [.down, .explain, .whatIf]
       case .runs: [.branchMenu, .undo]
       case .time: [.firstStep, .tip]
       case .log: [.faultMenu, .enlargePane]
@@ -34,7 +34,7 @@ extension AppState {
       else { continue }
       let name =
         action == .playPause && playback.isPlaying
-        ? "pause" : [.down: "next problem", .right: "select"][action] ?? binding.name
+        ? "pause" : [.down: "next problem", .right: "select", .whatIf: "edit"][action] ?? binding.name
       hints.append((action, KeyBar.Hint(key: key.name, name: name)))
     }
     return hints

@@ -95,7 +95,7 @@ public struct KeyMap: Sendable {
     Binding(.explain, [.character("e")], "explain", "Show the steps that led to a violation or a wait"),
     Binding(.check, [.character("v")], "check", "Check the design with every fault; list the findings"),
     Binding(.load, [.character("U")], "load", "Find the sustainable load and metastable failures"),
-    Binding(.whatIf, [.character("W")], "what if", "Try a queue, a key, retries or a timeout at the selection"),
+    Binding(.whatIf, [.character("W")], "what if", "Edit the design: add, connect, protect, fix a problem"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 

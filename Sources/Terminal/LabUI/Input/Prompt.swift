@@ -4,9 +4,9 @@ import Screen
 /// A line of text that is being typed, with the cursor somewhere in it. Keys edit it as they do in shells.
 public struct Prompt: Equatable, Sendable {
   public enum Purpose: Equatable, Sendable {
-    case find, goToStep, planFault, watch, answer, designPath
+    case find, goToStep, planFault, watch, answer, designPath, newDesign
     case branchName(Int)
-    case editValue(WhatIfDraft.Target)
+    case editValue(EditDialog.Question)
   }
   struct Mistake: Equatable, Sendable {
     let message: String

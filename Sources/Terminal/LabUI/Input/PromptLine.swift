@@ -17,7 +17,8 @@ struct PromptLine {
     case .goToStep: "go to step or time: "
     case .designPath: "file of the other design: "
     case .answer: "your answer: "
-    case .editValue(let target): "\(target.kind.noun) for \(target.name): "
+    case .editValue(let question): question.label + (question.label.hasSuffix("?") ? " " : ": ")
+    case .newDesign: "file of the new design: "
     case .branchName: "name of the branch: "
     }
   }

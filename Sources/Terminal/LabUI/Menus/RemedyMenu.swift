@@ -59,7 +59,8 @@ extension AppState {
     let fixes = plan.offers.enumerated().map { position, fix in
       var item = item(running: DesignEdit(fix), as: "remedy \(position + 1)", label: "\(fix.sizeWords): \(fix.title)")
       (item.key, item.keyName) = (Self.digit(position), String(position + 1))
-      item.detail = "\(fix.couplingWords(since: old)). Enter runs it beside this one"
+      item.detail = "\(fix.couplingWords(since: old)). Enter runs it beside this one, p accepts it in parts"
+      item.verbs.append(Menu.Verb(key: .character("p"), name: "pick parts", effect: .edit(.pick(fix.parts))))
       return item
     }
     guard let partial = plan.partial else {

@@ -64,7 +64,11 @@ struct TitleLine {
     let isAtTip = state.split?.isOver ?? (state.moment.step == history.tip)
     let bound = StyledLine(state.width < 80 ? "cut" : "cut at a limit", Style(.warning, bold: true))
     let playback = state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT END" : "PAUSED"
-    status = (history.isCut ? [bound] : []) + [StyledLine(playback, Style(.accent, bold: true))]
+    let edits = StyledLine("+\(counted(state.whatIf.editCount, "edit"))", Style(.warning, bold: true))
+    status =
+      (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : []) + [
+        StyledLine(playback, Style(.accent, bold: true))
+      ]
   }
 
   /// The names of the views at the right end, after the key that switches between them. A narrow header has room only

@@ -33,6 +33,9 @@ public struct ProblemList: Sendable {
   /// Nil while the cursor is on a caveat, or nowhere.
   var selected: Problem? { cursor.flatMap { listed.dropFirst($0).first } }
 
+  /// The one that an edit is for: the selected one, or else the first.
+  var next: Problem? { listed.chosen(at: cursor) }
+
   func isError(_ position: Int) -> Bool { listed[position].severity == .error }
 
   /// Takes the findings of a check that is still running.
@@ -90,10 +93,11 @@ public struct ProblemList: Sendable {
   }
 }
 
-extension GraphReport {
-  /// The errors, declared ones too, and the warnings that have a run of their own to open.
-  var labProblems: [Problem] {
-    problems.filter { !$0.isWaived && ($0.severity == .error || $0.witness?.violation.isEvidence == true) }
+extension [Problem] {
+  /// The problem at the cursor of the list, or else the first error that fails the check, or else the first error.
+  public func chosen(at cursor: Int?) -> Problem? {
+    let errors = filter { $0.severity == .error }
+    return cursor.flatMap { dropFirst($0).first } ?? errors.first(where: \.isOpen) ?? errors.first
   }
 }
 

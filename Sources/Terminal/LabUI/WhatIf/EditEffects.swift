@@ -12,14 +12,16 @@ struct CouplingChange: Sendable {
   let availability: (was: Double, now: Double)
 
   /// Takes the least available entry point. If the edits leave it alone, takes the affected node that needs the most.
-  init(from old: Graph, to new: Graph) {
+  /// Nil if the designs have no node in common.
+  init?(from old: Graph, to new: Graph) {
     let (was, now) = (CouplingReport(old), CouplingReport(new))
     let pairs = old.nodeIDs.compactMap { id in new.node(named: old[id].name).map { (old: id.index, new: $0.index) } }
     let changed = pairs.filter { was.coupling.sizes[$0.old] != now.coupling.sizes[$0.new] }
     let candidates = changed.isEmpty ? pairs : changed
-    let pair =
-      candidates.first { $0.old == was.availability.weakest?.index }
-      ?? candidates.max { was.coupling.sizes[$0.old] < was.coupling.sizes[$1.old] } ?? (old: 0, new: 0)
+    let weakest = candidates.first { $0.old == was.availability.weakest?.index }
+    guard let pair = weakest ?? candidates.max(by: { was.coupling.sizes[$0.old] < was.coupling.sizes[$1.old] }) else {
+      return nil
+    }
     node = old.nodes[pair.old].name
     needed = (was.coupling.sizes[pair.old], now.coupling.sizes[pair.new])
     availability = (was.availability.shares[pair.old], now.availability.shares[pair.new])
@@ -31,6 +33,8 @@ struct ProblemTally: Sendable {
   let names: [String]
   /// False if a limit cut the check short, so that there may be more.
   let isComplete: Bool
+  /// The word that `check` ends with, such as PASS.
+  let verdict: String
 
   init(_ report: GraphReport) {
     var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(\.headline)
@@ -38,6 +42,7 @@ struct ProblemTally: Sendable {
     if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
     self.names = names
     isComplete = !report.isOpen && report.search != nil
+    verdict = report.verdictWord
   }
 
   var count: String { isComplete ? String(names.count) : names.isEmpty ? "unknown" : "\(names.count)+" }

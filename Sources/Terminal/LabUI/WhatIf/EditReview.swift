@@ -5,17 +5,24 @@ import Screen
 extension AppState {
   /// Shows the diff of an edit. Nothing else offers to write the design's file, so nothing is written unseen.
   public mutating func review(_ edit: DesignEdit) {
+    // An edit that was found for the edited design is written together with the pending ones.
+    let edit = whatIf.hasEdits ? whatIf.draft?.adopting(edit, "")?.edit ?? edit : edit
     let refusal = !isEditable ? whatIf.missingFile : isFileChanged ? "the file has changed on disk" : nil
     let label = "\(edit.patch.isNewFile ? "create" : "write") the file; \(keys.keyName(of: .undo)) undoes it"
     let write = Menu.Item(
       keyName: "Enter", label: label, effect: .command(.change(.write(edit))), refusal: refusal, hint: "write")
     var menu = Menu(title: "Write this to \(edit.patch.file)?", items: [write])
+    if refusal != nil {
+      let copy = Command.copy(String(decoding: edit.after, as: UTF8.self))
+      menu.items.append(
+        Menu.Item(key: .character("y"), label: "copy the edited file", effect: .command(copy), hint: "copy"))
+    }
     menu.page.add(rows: Self.diffLines(of: edit))
     open(.menu(menu))
   }
 
   /// The changed lines with a line of context, numbered as in the old file, and added lines as in the new one.
-  private static func diffLines(of edit: DesignEdit) -> [StyledLine] {
+  static func diffLines(of edit: DesignEdit) -> [StyledLine] {
     let old = String(decoding: edit.before ?? [], as: UTF8.self).split(omittingEmptySubsequences: false) {
       $0 == "\n" || $0 == "\r\n" || $0 == "\r"
     }

@@ -3,66 +3,77 @@ import LabGraph
 import Primitives
 import ProgressGraph
 import Remedies
+import Results
 import Screen
 import Text
 
-extension WhatIfDraft.Kind {
-  var key: Key {
-    switch self {
-    case .queue: .character("q")
-    case .key: .character("k")
-    case .retry: .character("r")
-    case .timeout: .character("t")
-    }
-  }
-
-  var noun: String {
-    switch self {
-    case .queue: "queue"
-    case .key: "key"
-    case .retry: "retries"
-    case .timeout: "timeout"
-    }
+extension DesignEditor.Action {
+  var hint: KeyBar.Hint {
+    let (key, name) =
+      switch self {
+      case .add: ("a", "add")
+      case .connect: ("c", "connect")
+      case .rename: ("n", "rename")
+      case .delete: ("d", "delete")
+      case .options: ("o", "options")
+      case .expect: ("m", "expect")
+      case .protect: ("p", "protect")
+      case .queue: ("q", "queue")
+      case .key: ("k", "key")
+      case .retry: ("r", "retries")
+      case .timeout: ("t", "timeout")
+      }
+    return KeyBar.Hint(key: key, name: name)
   }
 }
 
-/// The keys of the what-if panel. It is no menu: other keys still move the selection, so edits can be made anywhere.
+/// The keys of the edit panel. It is no menu: other keys still move the selection, so edits can be made anywhere.
 extension AppState {
-  mutating func toggleWhatIf() {
-    if whatIf.stages.isEmpty {
-      guard let draft = whatIf.design.flatMap(WhatIfDraft.init) else {
-        notice = "the text of this design cannot be edited here"
-        return
-      }
-      whatIf.stages = [WhatIfState.Stage(draft: draft, coupling: CouplingChange(from: graph, to: graph))]
-    }
+  public mutating func toggleWhatIf() {
+    guard beginEditing() else { return }
     whatIf.isOpen.toggle()
     playback.isPlaying = false
     if !whatIf.isOpen, whatIf.hasEdits {
       notice = "the edits are not written; \(keys.keyName(of: .whatIf)) returns to them"
     }
+    refreshOffers()
+  }
+
+  /// Returns false if the design cannot be edited.
+  mutating func beginEditing() -> Bool {
+    guard whatIf.stages.isEmpty else { return true }
+    guard let design = whatIf.design, let draft = WhatIfDraft(design) else {
+      notice = "the text of this design cannot be edited here"
+      return false
+    }
+    whatIf.stages = [WhatIfState.Stage(draft, since: design)]
+    return true
   }
 
   /// Nil for a key that keeps its usual meaning.
   mutating func pressInWhatIf(_ key: Key) -> [Command]? {
-    guard whatIf.isOpen, let draft = whatIf.stages.last?.draft else { return nil }
-    if let kind = WhatIfDraft.Kind.allCases.first(where: { $0.key == key }) {
-      chooseTarget(of: kind, in: draft)
-    } else if key == .escape {
+    whatIf.parts = []
+    guard whatIf.isOpen, let editor, let draft = whatIf.draft else { return nil }
+    if let action = DesignEditor.Action.allCases.first(where: { $0.hint.key == key.name }) {
+      show(editor.dialog(action), orElse: "`\(action.hint.name)` has nothing to offer at \(whatIfName)")
+      return []
+    }
+    switch key {
+    case .character("x"): return [.fixProblem(problems.status == .finished ? problems.cursor : nil)]
+    case .character("i"):
+      guard let problem = problems.next, problems.status == .finished else {
+        notice = problems.status == .finished ? "there is no problem to accept" : "the check has not finished"
+        return []
+      }
+      show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
+    case .escape where busy.isEmpty: toggleWhatIf()
+    case .character("u") where whatIf.hasEdits: takeBackEdit()
+    case .character("w") where whatIf.hasEdits: review(draft.edit)
+    case .character("w"): notice = "there is no edit to write"
+    case .enter where whatIf.hasEdits:
       toggleWhatIf()
-    } else if key != .enter, key != .character("w"), key != .character("u") {
-      return nil
-    } else if !whatIf.hasEdits {
-      notice = "no edit yet: q, k, r or t makes one"
-    } else if key == .enter {
-      toggleWhatIf()
-      return [.change(.run(draft.edit, title: "what if: " + counted(draft.titles.count, "edit")))]
-    } else if key == .character("w") {
-      review(draft.edit)
-    } else {
-      whatIf.stages.removeLast()
-      notice = "took back \(draft.titles.last ?? "")"
-      if split?.counterpart.remedy == draft.edit { split = nil }
+      return [.compareWithFile]
+    default: return nil
     }
     return []
   }
@@ -70,47 +81,78 @@ extension AppState {
   mutating func carryOut(_ step: EditStep) {
     switch step {
     case .review(let edit): review(edit)
-    case .begin(let target):
-      guard target.kind == .queue else { return open(.prompt(Prompt(.editValue(target), text: target.proposal))) }
-      make(target, "")
+    case .show(let dialog): show(dialog)
+    case .choose(let choice): show(choice.next())
+    case .pick(let parts):
+      guard beginEditing() else { return }
+      (whatIf.parts, whatIf.isOpen, layers) = (parts, true, [])
+      openParts()
     }
   }
 
-  mutating func make(_ target: WhatIfDraft.Target, _ typed: String) {
-    guard let last = whatIf.stages.last?.draft else { return }
-    do {
-      let draft = try last.making(target, typed)
-      let coupling = CouplingChange(from: graph, to: draft.design.graph ?? graph)
-      whatIf.stages.append(WhatIfState.Stage(draft: draft, coupling: coupling))
-      whatIf.progress = ""
-      // The split screen would go on showing the design without this edit.
-      if split?.counterpart.remedy == last.edit { split = nil }
-    } catch {
-      if target.kind == .queue { notice = error.message } else { reject(error.message, at: 0..<typed.count) }
+  mutating func answer(_ question: EditDialog.Question, with typed: String) {
+    let dialog = question.answer(typed)
+    guard case .refused(let reason) = dialog else { return show(dialog) }
+    reject(reason, at: 0..<typed.count)
+  }
+
+  private mutating func show(_ dialog: EditDialog, orElse fallback: String = "no such edit fits here") {
+    switch dialog {
+    case .refused(let reason): notice = reason
+    case .done(let draft): stage(draft)
+    case .question(let question):
+      guard case .refused(let reason)? = question.sample.map(question.answer) else {
+        return open(.prompt(Prompt(.editValue(question), text: question.proposal)))
+      }
+      notice = "\(fallback): \(reason)"
+    case .menu(let title, let all):
+      let choices = editor?.offered(all) ?? []
+      guard !choices.isEmpty else {
+        notice = fallback
+        return
+      }
+      // Digits reach only nine lines, so a longer menu is searched.
+      let isLong = choices.count > 9
+      let items = choices.enumerated().map { position, choice in
+        Menu.Item(
+          key: isLong ? nil : Self.digit(position), label: choice.label, detail: choice.detail,
+          effect: .edit(.choose(choice)))
+      }
+      open(.menu(Menu(title: title, items: items, filter: isLong ? "" : nil)))
     }
   }
 
-  private mutating func chooseTarget(of kind: WhatIfDraft.Kind, in draft: WhatIfDraft) {
-    let targets = draft.targets(of: kind, at: whatIfSubject)
-    guard let first = targets.first else {
-      notice = "\(whatIfName) has no \(kind == .key ? "step that takes a key" : "call"); select another node or edge"
-      return
-    }
-    guard targets.count > 1 else { return carryOut(EditStep.begin(first)) }
-    let items = targets.enumerated().map { position, target in
-      let value = target.value.map { "  (\(kind.noun) \($0))" } ?? ""
-      return Menu.Item(key: Self.digit(position), label: target.name + value, effect: .edit(.begin(target)))
-    }
-    open(.menu(Menu(title: "\(kind.noun.capitalizedFirst) for which step?", items: items)))
+  private mutating func stage(_ draft: WhatIfDraft) {
+    guard let original = whatIf.design else { return }
+    whatIf.stages.append(WhatIfState.Stage(draft, since: original))
+    // What waits below was made for the design without this edit.
+    (layers, whatIf.isOpen) = ([], true)
+    openParts()
+  }
+
+  mutating func takeBackEdit() {
+    notice = "took back: \(whatIf.stages.removeLast().draft.titles.last ?? "")"
+  }
+
+  // MARK: The selection
+
+  private var editor: DesignEditor? { whatIf.draft.map { DesignEditor($0, at: whatIfSubject) } }
+
+  mutating func refreshOffers() {
+    guard whatIf.isOpen, let design = whatIf.editedDesign else { return }
+    if let offers = whatIf.offers, offers.design === design, offers.subject == whatIfSubject { return }
+    guard let editor else { return }
+    whatIf.offers = (design, whatIfSubject, DesignEditor.Action.allCases.filter(editor.offers))
   }
 
   var whatIfName: String { selectedEdge.map(name(of:)) ?? name(of: selection) }
 
-  var whatIfSubject: WhatIfDraft.Subject {
+  private var whatIfSubject: DesignEditor.Subject {
     var place = selection
     if let edge = selectedEdge {
       if edge.kind == .rpc { return .calls(from: name(of: edge.from), to: name(of: edge.to)) }
-      place = edge.channel.map { .channel($0) } ?? edge.to
+      let channels = [edge.from, edge.to].filter { if case .channel = $0 { true } else { false } }
+      place = edge.channel.map { .channel($0) } ?? channels.last ?? edge.to
     }
     switch place {
     case .node: return .node(name(of: place))
@@ -121,13 +163,12 @@ extension AppState {
   /// The key bar while the panel is open.
   var whatIfHints: [KeyBar.Hint]? {
     guard whatIf.isOpen else { return nil }
-    let edits = WhatIfDraft.Kind.allCases.map { KeyBar.Hint(key: $0.key.name, name: $0.noun) }
-    let close = KeyBar.Hint(key: "Esc", name: "close")
+    let uses = [("w", isEditable ? "write" : "diff"), ("u", "undo")]
     let moves = [
-      KeyBar.Hint(key: "arrows", name: "select"), KeyBar.Hint(key: keys.keyName(of: .nextEdge), name: "edge"),
+      ("Esc", "close"), ("arrows", "select"), (keys.keyName(of: .nextPlace), "next"),
+      (keys.keyName(of: .nextEdge), "edge"),
+      (keys.keyName(of: .faultMenu), "fault"), (keys.keyName(of: .focusProblems), "problems"),
     ]
-    guard whatIf.hasEdits else { return [close] + edits + moves }
-    let uses = [("Enter", "run beside"), ("w", isEditable ? "diff and write" : "diff"), ("u", "undo")]
-    return uses.map { KeyBar.Hint(key: $0, name: $1) } + [close] + edits + moves
+    return (whatIf.hasEdits ? uses + moves + [("Enter", "compare")] : moves).map { KeyBar.Hint(key: $0, name: $1) }
   }
 }

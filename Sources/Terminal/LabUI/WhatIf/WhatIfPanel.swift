@@ -1,16 +1,17 @@
 import Primitives
 import Remedies
+import Reporting
+import Results
 import Screen
 import Text
 
-/// The what-if panel: the edits for the selection, and beside them what the edits so far have changed.
+/// The edit panel: what can be done at the selection, and what the edits so far have changed.
 struct WhatIfPanel {
   @Boxed private var state: AppState
   private let original: WhatIfState.Stage
   private let stage: WhatIfState.Stage
 
-  private static let keyColumn = 28
-  private static let valueColumn = 9
+  private static let mostLines = 7
 
   /// Nil while it is closed, or a menu has its place.
   init?(_ state: AppState) {
@@ -26,10 +27,12 @@ struct WhatIfPanel {
   func draw(into grid: inout Grid, in dock: Rect) {
     let width = dock.width - 4
     let lines = lines(width: width)
-    let height = min(max(dock.height, min(lines.count, 7) + 2), dock.maxY - 1)
+    let wanted = min(lines.count, Self.mostLines) + 2
+    // Where there is no dock, the panel leaves as much of the map as it can.
+    let height = min(state.size >= .standard ? max(dock.height, wanted) : wanted, dock.maxY - 1)
     let area = Rect(x: dock.x, y: dock.maxY - height, width: dock.width, height: height)
     grid.fill(area, with: .blank)
-    let title = StyledLine("What if: \(state.whatIfName) ", Style(.title, bold: true))
+    let title = StyledLine("Edit: \(state.whatIfName) ", Style(.title, bold: true))
     let inner = Frame(title: title, isFocused: true).draw(into: &grid, in: area, glyphs: state.glyphs)
     for (line, y) in zip(lines, inner.y..<inner.maxY) {
       grid.write(line, at: Point(x: inner.x + 1, y: y), limit: width, glyphs: state.glyphs)
@@ -37,58 +40,61 @@ struct WhatIfPanel {
   }
 
   private func lines(width: Int) -> [StyledLine] {
-    let below = [problemChanges, edits].filter { !$0.text.isEmpty }.flatMap {
-      $0.wrapped(to: width, indent: 2, glyphs: state.glyphs)
-    }
-    guard width >= 70 else {
-      let table = table(width: width)
-      return hasEdits ? table + below : WhatIfDraft.Kind.allCases.map { offer($0, width: width) } + table
-    }
-    let (table, offers) = (table(width: width - Self.keyColumn), WhatIfDraft.Kind.allCases)
-    return table.enumerated().map { row, figures in
-      let left =
-        row < offers.count ? offer(offers[row], width: Self.keyColumn) : StyledLine(padded("", Self.keyColumn))
-      return StyledLine(pieces: left.pieces + figures.pieces)
-    } + below
+    let more = [coupling, problemChanges, edits].filter { !$0.text.isEmpty }
+    // Only the last may wrap, so that a long list of problems cannot push the edits out of sight.
+    return actions(width: width) + [verdict, next].compactMap(\.self) + more.dropLast()
+      + (more.last?.wrapped(to: width, indent: 2, glyphs: state.glyphs) ?? [])
   }
 
-  private func offer(_ kind: WhatIfDraft.Kind, width: Int) -> StyledLine {
-    let targets = stage.draft.targets(of: kind, at: state.whatIfSubject)
-    let values = targets.compactMap(\.value)
-    let isUniform = values.count == targets.count && values.allSatisfy { $0 == values.first }
-    var label = kind == .queue ? "put a queue in between" : kind == .key && values.isEmpty ? "add a key" : kind.noun
-    if let value = values.first { label += isUniform ? "  \(value)" : "  (\(targets.count) steps)" }
-    if targets.isEmpty { label = "(\(kind.noun): not here)" }
-    let muted = Style(.muted, dim: true)
-    var line = StyledLine(kind.key.name + "  ", targets.isEmpty ? muted : Style(.accent, bold: true))
-    line.append(padded(label, width - 3), targets.isEmpty ? muted : .plain)
+  /// Only those that lead to an edit at the selection.
+  private func actions(width: Int) -> [StyledLine] {
+    var lines = [StyledLine()]
+    for hint in (state.whatIf.offers?.actions ?? []).map(\.hint) {
+      if lines[lines.count - 1].text.count + hint.name.count + 4 > width { lines.append(StyledLine()) }
+      append(hint.key, hint.name, to: &lines[lines.count - 1])
+    }
+    return lines
+  }
+
+  private func append(_ key: String, _ words: String, to line: inout StyledLine) {
+    line.append(key, Style(.accent, bold: true))
+    line.append(" \(words)  ")
+  }
+
+  private var verdict: StyledLine {
+    guard let now = stage.problems else {
+      let isChecking = if case .running = state.problems.status { true } else { false }
+      let words = isChecking ? "checking ..." : "\(state.keys.keyName(of: .check)) checks the design"
+      return StyledLine(words, Style(.muted))
+    }
+    let role: Style.Role = now.verdict == "PASS" ? .good : now.verdict == "FAIL" ? .bad : .warning
+    var line = StyledLine(now.verdict + "  ", Style(role, bold: true))
+    line.append("problems: \(now.count)" + (hasEdits ? " (was \(original.problems?.count ?? "..."))" : ""))
+    if !now.isComplete { line.append("  the check was cut short by a limit", Style(.warning)) }
     return line
   }
 
-  private func table(width: Int) -> [StyledLine] {
-    let (coupling, was, now) = (stage.coupling, original.problems, stage.problems)
-    let progress = state.whatIf.progress.isEmpty ? "checking" : state.whatIf.progress
-    let rows: [(label: String, was: String, now: String)] = [
-      ("for \(coupling.node)", "was", "now"),
-      ("must be up", String(coupling.needed.was), String(coupling.needed.now)),
-      ("availability", percentage(coupling.availability.was), percentage(coupling.availability.now)),
-      ("problems", was?.count ?? "...", now?.count ?? progress),
-    ]
-    let labels = max(14, min(TextWidth.of(rows[0].label, glyphs: state.glyphs) + 2, width - 2 * Self.valueColumn))
-    return rows.enumerated().map { position, row in
-      let style = position == 0 ? Style(.muted) : Style.plain
-      var line = StyledLine(padded(row.label, labels), Style(.muted))
-      line.append(padded(row.was, Self.valueColumn), style)
-      if hasEdits { line.append(row.now, position > 0 && row.now != row.was ? Style(.accent, bold: true) : style) }
-      return line
-    }
+  private var next: StyledLine? {
+    guard state.problems.status == .finished, let problem = state.problems.next else { return nil }
+    var line = StyledLine()
+    append("x", "fix", to: &line)
+    append("i", "accept the risk:", to: &line)
+    line.append(problem.headline, Style(.bad))
+    return line
+  }
+
+  private var coupling: StyledLine {
+    guard let change = stage.coupling else { return StyledLine() }
+    func figure(_ was: String, _ now: String) -> String { was == now ? now : "\(now) (was \(was))" }
+    let needed = figure(String(change.needed.was), String(change.needed.now))
+    let availability = figure(percentage(change.availability.was), percentage(change.availability.now))
+    return StyledLine("must be up for \(clipped(change.node, to: 24)): \(needed); availability: \(availability)")
   }
 
   /// New problems come first, because they are the reason not to write an edit.
   private var problemChanges: StyledLine {
     var line = StyledLine()
     guard hasEdits, let was = original.problems, let now = stage.problems else { return line }
-    if !now.isComplete || !was.isComplete { line.append("the check was cut short by a limit  ", Style(.warning)) }
     for name in now.names(missingIn: was) { line.append("+ \(name)  ", Style(.bad, bold: true)) }
     for name in was.names(missingIn: now) { line.append("- \(name)  ", Style(.good)) }
     return line
@@ -98,7 +104,7 @@ struct WhatIfPanel {
   private var edits: StyledLine {
     guard hasEdits else { return StyledLine() }
     var line = StyledLine(counted(stage.draft.titles.count, "edit") + ": ", Style(.muted))
-    line.append(stage.draft.titles.reversed().joined(separator: "; "))
+    line.append(stage.draft.titles.reversed().joined(separator: "; ").filter { $0 != "`" })
     return line
   }
 
@@ -106,10 +112,5 @@ struct WhatIfPanel {
   private func percentage(_ share: Double) -> String {
     let hundredths = Int(share * 10_000 + 1e-6)
     return "\(hundredths / 100).\(String(100 + hundredths % 100).dropFirst())%"
-  }
-
-  private func padded(_ text: String, _ width: Int) -> String {
-    let fitting = TextWidth.of(text, glyphs: state.glyphs) < width ? text : clipped(text, to: max(1, width - 4))
-    return TextWidth.padded(fitting, to: width, glyphs: state.glyphs)
   }
 }

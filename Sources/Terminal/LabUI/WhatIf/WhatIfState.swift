@@ -2,41 +2,51 @@ public import LabEngine
 public import Remedies
 public import Results
 
-/// The edits that are being tried on the design, and what is known about their effect.
+/// The edits that are pending, and what is known about their effect. The lab runs the design with all of them.
 public struct WhatIfState: Sendable {
   /// The design after one edit and all edits before it.
   struct Stage: Sendable {
     let draft: WhatIfDraft
-    let coupling: CouplingChange
+    let coupling: CouplingChange?
+    /// The nodes and channels that differ from the file.
+    let editedNames: [String]
     /// Nil until the check of exactly this text is done.
     var problems: ProblemTally?
+
+    init(_ draft: WhatIfDraft, since original: LoadedGraph) {
+      (self.draft, editedNames) = (draft, draft.editedNames)
+      coupling = original.graph.flatMap { old in draft.design.graph.flatMap { CouplingChange(from: old, to: $0) } }
+    }
   }
 
-  /// The design that the lab runs; nil if the lab was given only its graph.
+  /// The design as its file has it; nil if the lab was given only its graph.
   public var design: LoadedGraph?
   /// Why a lab without a file cannot edit, reload or write one.
   public var missingFile = "the design is embedded in this run; there is no file to edit"
-  /// How far the background check is.
-  public var progress = ""
   var isOpen = false
   /// The unedited design, then one stage for each edit. Empty until the panel is first opened.
   var stages: [Stage] = []
   var writes = WriteHistory()
+  /// The parts of the remedy that the user is going through.
+  var parts: [FixPart] = []
+  /// What can be done at the selection. Kept, because finding out loads the design once for each action.
+  var offers: (design: LoadedGraph, subject: DesignEditor.Subject, actions: [DesignEditor.Action])?
 
-  var hasEdits: Bool { stages.count > 1 }
+  public var editCount: Int { max(0, stages.count - 1) }
+  var hasEdits: Bool { editCount > 0 }
+  var draft: WhatIfDraft? { stages.last?.draft }
 
-  /// The design whose check the panel is waiting for. The edited one comes first, because the lab checks its own.
-  public var uncheckedDesign: LoadedGraph? {
-    guard hasEdits else { return nil }
-    return [stages[stages.count - 1], stages[0]].first { $0.problems == nil }?.draft.design
+  /// The design that the lab has to run.
+  public var editedDesign: LoadedGraph? { draft?.design ?? design }
+
+  /// The unedited design, if the panel has edits to compare it with, and its check was never finished.
+  public var uncheckedOriginal: LoadedGraph? {
+    hasEdits && stages[0].problems == nil && stages[editCount].problems != nil ? design : nil
   }
-
-  /// True if the panel lacks the problems of the unedited design.
-  public var needsBaseline: Bool { stages.first.map { $0.problems == nil } ?? false }
 
   /// Stores the result of a check. One of a design that has been taken back meanwhile matches no stage.
   public mutating func record(_ report: GraphReport, of checked: LoadedGraph) {
-    for position in stages.indices where stages[position].draft.design === checked {
+    for position in stages.indices where stages[position].draft.design === checked && stages[position].problems == nil {
       stages[position].problems = ProblemTally(report)
     }
   }
@@ -44,8 +54,10 @@ public struct WhatIfState: Sendable {
 
 /// What a menu item does with an edit.
 public enum EditStep: Sendable {
-  /// Makes the edit, or asks for its value.
-  case begin(WhatIfDraft.Target)
+  case show(EditDialog)
+  case choose(EditDialog.Choice)
+  /// Lists the parts of a remedy.
+  case pick([FixPart])
   /// Shows the diff, and asks whether to write it.
   case review(DesignEdit)
 }

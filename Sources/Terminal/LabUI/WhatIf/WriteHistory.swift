@@ -44,7 +44,7 @@ extension AppState {
     case .revert(let edit):
       offer(.write(edit), as: "write the edit again", on: .redo)
       news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
-    case .run, nil: news = old.whatIf.hasEdits ? "the file has changed, so the what-if edits were dropped" : ""
+    case .run, nil: news = old.whatIf.hasEdits ? "the file has changed, so the pending edits were dropped" : ""
     }
     notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
   }
@@ -63,6 +63,7 @@ extension AppState {
 
   /// What the undo key does; nil if there is nothing to undo.
   var undoCommand: Command? {
+    guard !whatIf.hasEdits else { return history.canUndo ? .undo : nil }
     let isWriteLatest = whatIf.writes.undone.isEmpty && whatIf.writes.mark == sessionMark
     if let edit = whatIf.writes.done.last, isWriteLatest || !history.canUndo { return .change(.revert(edit)) }
     return history.canUndo ? .undo : nil
@@ -70,6 +71,7 @@ extension AppState {
 
   /// What the redo key does; nil if there is nothing to redo.
   var redoCommand: Command? {
+    guard !whatIf.hasEdits else { return history.canRedo ? .redo : nil }
     if let edit = whatIf.writes.undone.last, whatIf.writes.mark == sessionMark || !history.canRedo {
       return .change(.write(edit))
     }

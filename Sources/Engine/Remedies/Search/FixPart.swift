@@ -1,0 +1,86 @@
+import Checking
+public import LabEngine
+public import Primitives
+public import Results
+
+/// Edits of a remedy that together end at least one problem, after the parts before them.
+public struct FixPart: Sendable {
+  public let changes: [Change]
+  public let ends: [Problem]
+}
+
+/// The edit that ends one chosen problem.
+public struct ProblemFix: Sendable {
+  public let title: String
+  public let edit: DesignEdit
+  public let ends: [Problem]
+  /// The problems that it causes or uncovers.
+  public let adds: [Problem]
+  /// True if it only helps by retrying without end.
+  public let isLastResort: Bool
+
+  init(_ fix: Fix, since report: GraphReport) {
+    (title, edit) = (fix.changes.isEmpty ? Fix.declarations : fix.changes.title, DesignEdit(fix))
+    ends = report.labProblems.filter { $0.isMissing(in: fix.report) }
+    isLastResort = fix.changes.hasLastResort
+    adds = fix.report.labProblems.filter { $0.isMissing(in: report) }
+  }
+}
+
+extension Fix {
+  static let declarations = "update the scenarios' outcomes and the waivers"
+}
+
+extension FixPlan {
+  /// Splits each remedy into parts, with a quick check after each of its edits.
+  public mutating func split(
+    _ loaded: LoadedGraph, crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace = { .goOn }
+  ) {
+    guard let original = Draft(loaded), let report else { return }
+    let goal = CheckGoal(request, witnesses: witnesses, crew: crew) { _ in pace() }
+    goal.standard = Standard(countsDeclared: true, failOn: request.failOn, of: original, report)
+    let problems = report.problems.filter { !$0.isWaived && $0.severity >= request.failOn }
+    func parts(of fix: Fix) -> [FixPart] {
+      let trials = goal.quickly((0...fix.changes.count).map { original.making(Array(fix.changes.prefix($0))) })
+      return Self.parts(of: trials, ending: problems)
+    }
+    for position in fixes.indices { fixes[position].parts = parts(of: fixes[position]) }
+    if let fix = partial?.fix { partial?.fix.parts = parts(of: fix) }
+  }
+
+  /// - Parameter trials: of the original design, and then with one more edit each.
+  private static func parts(of trials: [CheckTrial], ending problems: [Problem]) -> [FixPart] {
+    guard var last = trials.first else { return [] }
+    var (parts, open) = ([FixPart](), problems)
+    for (position, trial) in trials.enumerated().dropFirst() {
+      let ends = open.filter { $0.isMissing(in: trial.report) }
+      // An edit that causes a problem stays with the edit that removes it again, as `dlq` does with `redrive`.
+      guard !ends.isEmpty && trial.isNoWorse(than: last) || position == trials.count - 1 else { continue }
+      parts.append(FixPart(changes: Array(trial.draft.changes.dropFirst(last.draft.changes.count)), ends: ends))
+      open.removeAll { $0.isMissing(in: trial.report) }
+      last = trial
+    }
+    return parts
+  }
+}
+
+extension Problem {
+  /// True if a check of another version of the design has neither this problem nor one that was merged into it.
+  public func isMissing(in report: GraphReport) -> Bool {
+    let others = report.unmergedProblems.filter { !$0.isWaived && $0.scenario?.isBetterThanDeclared != true }
+    return !([self] + merged).contains { part in
+      others.contains { other in
+        guard other.subject == part.subject else { return false }
+        // A scenario's code is the first of its outcome, and one node can have two findings of a rule.
+        if part.scenario != nil { return other.scenario != nil }
+        return other.code == part.code && other.marks.first == part.marks.first
+      }
+    }
+  }
+}
+
+extension ScenarioReport {
+  fileprivate var isBetterThanDeclared: Bool {
+    violated.isEmpty && unstruck.isEmpty && expected.map { Set(outcome).isSubset(of: $0) } == true
+  }
+}

@@ -1,0 +1,125 @@
+import Checking
+import DesignRules
+import Documents
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+public import Results
+import Text
+
+/// States what must hold, and offers the remedies that reports recommend.
+extension DesignEditor {
+  // MARK: Expectations
+
+  var expectations: EditDialog {
+    let own = steps.compactMap { graph[$0].effect }
+    let effects = (own.isEmpty ? graph.steps.compactMap(\.effect) : own).withoutRepeats.map { graph[$0] }
+    let choices = effects.flatMap { effect in
+      [
+        expectation("once", of: effect, "exactly once for each request", implied: graph.expectations.once),
+        expectation("eventually", of: effect, "on every path, perhaps twice", implied: graph.expectations.eventually),
+      ]
+    }
+    return .menu("Expect", choices)
+  }
+
+  private func expectation(_ key: String, of effect: String, _ meaning: String, implied: [NameID]) -> Choice {
+    let path = ["expect", key]
+    if let position = draft.text[path]?.elements?.firstIndex(where: { ($0.text ?? $0.pairs?.first?.name) == effect }) {
+      return Choice("no longer \(key) \(effect)") {
+        edit("no longer expect \(key) \(effect)", [.remove(path + [String(position)])], as: .setting)
+      }
+    }
+    return Choice("\(key) \(effect)", detail: "it must happen \(meaning)") {
+      // A written list replaces the default, so it begins with what the default had.
+      let names = draft.text[path] == nil ? (implied.map { graph[$0] } + [effect]).withoutRepeats : [effect]
+      let operations = names.map { Operation.append(.path(["expect"]), key, .string($0)) }
+      let checked = draft.loading(operations)?.graph?.effectsAtMostOnce ?? []
+      let dropped = graph.effectsAtMostOnce.filter { !checked.contains($0) }
+      let loss = dropped.isEmpty ? "" : "; \(enumerated(dropped, limit: 3)) may now repeat"
+      let title = "expect \(key) \(enumerated(names, limit: 4))\(loss)"
+      return edit(title, operations, as: .setting)
+    }
+  }
+
+  // MARK: Remedies
+
+  /// Every remedy that a rule or an anomaly names, the common ones first. `connections` has queues and events.
+  private static let remedyKinds =
+    ([.key, .providerKeys, .transaction, .deadLetters, .durable, .undo, .transition, .conditionalWrite, .lock]
+    + (RuleBook.guides.map(\.code) + AnomalyCode.allCases.map(\.rawValue)).flatMap(RemedyKind.against))
+    .withoutRepeats.filter { $0 != .queue && $0 != .event }
+
+  var protections: EditDialog {
+    let names: [String] =
+      switch subject {
+      case .node(let name), .channel(let name): [name]
+      case .calls(let from, let to): [from, to]
+      }
+    let outputs = steps.compactMap { graph[$0].verb.output }
+    let proposer = Proposer(draft, index, about: names)
+    let proposals = Self.remedyKinds.flatMap(proposer.proposals).withoutRepeats
+    let choices = proposals.map { changes in
+      let isOutbox = !outputs.isEmpty && [.transaction, .transactional].contains(changes[0].kind)
+      let detail = "\(changes[0].kind.purpose): \(changes.flatMap(\.summary).withoutRepeats.joined(separator: ", "))"
+      return Choice(changes.title + (isOutbox ? " (outbox)" : ""), detail: detail) {
+        // A proposal may only restate a default.
+        draft.making(changes).key == draft.key ? .refused("this changes nothing") : base.making(changes, changes.title)
+      }
+    }
+    return .menu("Protect \(names.joined(separator: " -> "))", choices)
+  }
+}
+
+extension WhatIfDraft {
+  /// Asks why these problems are acceptable, and writes that under `tolerate`. A finding that no tolerance covers gets
+  /// a waiver under `allow`.
+  public func accepting(_ problems: [Problem]) -> EditDialog {
+    let parts = problems.flatMap { [$0] + $0.merged }
+    let question = EditDialog.Question("why is this acceptable?", sample: "it is rare") { reason in
+      guard !reason.isEmpty else { return .refused("a risk needs a reason") }
+      let risks = parts.flatMap(risks).withoutRepeats
+      var operations = risks.map { risk -> Change.Operation in
+        let entry: YamlValue = [
+          "anomaly": .word(risk.code.rawValue), "of": .string(risk.subject), "because": .string(reason),
+        ]
+        return .append(.path(["expect"]), "tolerate", entry)
+      }
+      let open = draft.loading(operations).map { Lab.lint($0, RuleOptions()) }
+      let findings = parts.filter { part in
+        !part.isAboutFile && part.diagnostic != nil && open.map(part.isMissing) != true
+      }
+      operations +=
+        findings.map { finding -> Change.Operation in
+          .append(
+            .path([]), "allow",
+            ["rule": .word(finding.code), "on": .string(finding.subject), "because": .string(reason)])
+        }.withoutRepeats
+      let names = risks.map { "\($0.code.rawValue) of \($0.subject)" } + findings.map { "\($0.code) at \($0.subject)" }
+      let title = "accept \(enumerated(names.withoutRepeats, limit: 3))"
+      return making([Change(.setting, title, operations)], title)
+    }
+    return .question(question)
+  }
+
+  /// The anomalies of a problem, each with one name that `tolerate` takes.
+  private func risks(of problem: Problem) -> [Advice.Symptom] {
+    let graph = draft.graph
+    var symptoms: [Advice.Symptom] = []
+    if case .violation(let violation) = problem.source { symptoms = [.init(violation.code, violation.subject)] }
+    if let run = problem.scenario, !run.violated.isEmpty {
+      symptoms = run.anomalies.filter { $0.code != .orphan }.map { .init($0.code, $0.subject) }
+    }
+    // A rule that predicts several anomalies is narrower to waive than to tolerate.
+    if problem.merged.isEmpty, let codes = RuleBook.guide(to: problem.code)?.anomalies, codes.count == 1 {
+      let effects = problem.marks.filter { name in graph.steps.contains { $0.effect.map { graph[$0] } == name } }
+      symptoms = effects.map { .init(codes[0], $0) }
+    }
+    return symptoms.flatMap { symptom in AnomalySubject.names(in: symptom.subject).map { .init(symptom.code, $0) } }
+  }
+}
+
+extension Graph {
+  fileprivate var effectsAtMostOnce: [String] { (expectations.once + expectations.atMostOnce).map { self[$0] } }
+}

@@ -1,0 +1,190 @@
+import CouplingAnalysis
+import DesignRules
+import Documents
+import GraphFile
+import LabEngine
+import Primitives
+import ProgressGraph
+import Text
+
+/// Sets keys: the common ones of a step, a kind, a product or an engine, and any other by name.
+extension DesignEditor {
+  // MARK: Keys, retries and timeouts
+
+  /// The subject's own calls if it has any, else the calls to it.
+  var calls: [StepID] {
+    let own = steps.filter { graph[$0].verb.callee != nil }
+    return own.isEmpty ? node.map { graph[$0].handlers.flatMap(index.callers) } ?? [] : own
+  }
+
+  private var keyedSteps: [StepID] {
+    // A key on the call alone is of no use to a receiver that does not deduplicate, so offer its effects too.
+    let callees = node == nil ? steps.compactMap { graph[$0].verb.callee }.flatMap(index.steps) : []
+    let own = (steps + callees.filter { graph[$0].verb.ownEffect != nil }).withoutRepeats.filter { id in
+      let verb = graph[id].verb
+      return graph[graph.node(of: id)].kind != .external
+        && (verb.callee != nil || verb.ownEffect != nil || verb.output != nil)
+    }
+    return own.isEmpty ? calls : own
+  }
+
+  func stepSettings(_ action: Action) -> EditDialog {
+    let noun = action == .key ? "key" : action == .retry ? "retries" : "timeout"
+    let choices = (action == .key ? keyedSteps : calls).map { id in
+      let value = value(of: action, at: id)
+      return Choice(name(of: id) + (value.map { "  (\(noun) \($0))" } ?? "")) {
+        let proposal = value ?? Proposer(draft, index, about: []).identity
+        let samples = action == .key ? [proposal, "other_id"] : action == .retry ? ["1", "2"] : ["1s", "2s"]
+        let label = "\(noun) for \(name(of: id))"
+        return .question(
+          .init(label, proposal: proposal, sample: samples.first { $0 != value }) { set(action, $0, at: id) })
+      }
+    }
+    return choices.count == 1 ? choices[0].next() : .menu("\(noun.capitalizedFirst) for which step?", choices)
+  }
+
+  private func value(of action: Action, at id: StepID) -> String? {
+    if action == .key { return graph[id].verb.key.map { graph[$0] } }
+    if action == .timeout, case .call(let call) = graph[id].verb { return call.timeout.finite?.written ?? "none" }
+    return if case .times(let count) = graph.retry(of: id) { String(count) } else { "forever" }
+  }
+
+  private func set(_ action: Action, _ typed: String, at id: StepID) -> EditDialog {
+    let (key, kind, value): (String, RemedyKind, String)
+    if action == .key {
+      guard typed.first?.isLetter == true, typed.allSatisfy({ $0.isLetter || $0.isNumber || "_-".contains($0) }) else {
+        return .refused("a key is the name of a field, such as order_id")
+      }
+      (key, kind, value) = ("key", .key, typed)
+    } else if action == .retry {
+      guard let count = UInt(typed).map(String.init) ?? Spelling.word(typed, among: ["forever"]) else {
+        return .refused("retries are a whole number, such as 0 or 3, or forever")
+      }
+      (key, kind, value) = ("retry", .retry, count)
+    } else {
+      let isUnlimited = Spelling.word(typed, among: ["none", "forever"]) != nil
+      do { value = isUnlimited ? "none" : try TypedDuration(typed).length.written } catch {
+        return .refused(error.cause ?? "a timeout is a time with a unit, such as 500ms or 2s, or none")
+      }
+      (key, kind) = ("timeout", .timeouts)
+    }
+    let isNew = value != self.value(of: action, at: id)
+    let changes = isNew ? [set(key, action == .key ? .string(value) : .word(value), on: id, kind)] : []
+    let title = "\(key): \(value) on \(name(of: id))"
+    // A provider ignores keys unless the file says that it accepts them.
+    if action == .key, case .call(let call) = graph[id].verb, graph[call.target].kind == .external,
+      !graph[call.target].acceptsKeys
+    {
+      let accepting = set("idempotency", "true", on: call.target, .providerKeys)
+      return base.making(changes + [accepting], "\(title), which now accepts keys")
+    }
+    return isNew ? base.making(changes, title) : .refused("\(name(of: id)) already has \(key): \(value)")
+  }
+
+  // MARK: Options
+
+  var options: EditDialog {
+    var choices: [Choice] = []
+    if let id = node {
+      let name = graph[id].name
+      choices = [
+        Choice("the engine of \(name) ...", detail: "such as Temporal or Lambda") { engines(of: id) },
+        Choice("the kind of \(name) ...") { kinds(of: id) },
+        Choice("another key of \(name) ...", detail: "such as instances: 3") { setting(of: .node(name), name) },
+      ]
+    }
+    for id in channel.map({ [$0] }) ?? eachOnce(steps.compactMap { graph[$0].verb.output }) {
+      let name = graph[id].name
+      choices += [
+        Choice("the product of \(name) ...", detail: "such as SQS or Kafka") { products(of: id) },
+        Choice("another key of \(name) ...", detail: "such as lease: 1m") { setting(of: .channel(name), name) },
+      ]
+    }
+    let settings = steps.map { id in Choice(name(of: id)) { setting(of: graph.part(id), name(of: id)) } }
+    choices.append(Choice("a key of a step ...", detail: "such as on_error: ignore") { .menu("Which step?", settings) })
+    choices.append(Choice("move a step up ...") { .menu("Move which step up?", steps.compactMap(move)) })
+    return .menu("Options", choices)
+  }
+
+  private func kinds(of id: NodeID) -> EditDialog {
+    let name = graph[id].name
+    let choices = NodeKind.allCases.filter { $0 != graph[id].kind }.map { kind in
+      Choice(kind.rawValue, detail: kind.summary) {
+        let hasSteps = ["do", "handlers"].contains { draft.writes($0, of: .node(name)) }
+        let steps: [Operation] = hasSteps ? [] : [.set(.node(name), "do", .list([]))]
+        return setting("kind", kind.rawValue, of: .node(name), name, after: steps)
+      }
+    }
+    return .menu("The kind of \(name)", choices)
+  }
+
+  private func engines(of id: NodeID) -> EditDialog {
+    let (name, part) = (graph[id].name, Change.Part.node(graph[id].name))
+    let choices = SystemName.engines.filter { $0.name != graph[id].engine }.map { engine in
+      Choice(engine.name, detail: engine.title) {
+        let required = engine.required.filter { !draft.writes($0, of: part) }.map { Operation.set(part, $0, "10s") }
+        return setting("engine", engine.name, of: part, name, after: required)
+      }
+    }
+    let none = Choice("none") { removing("no engine for \(name)", [.remove(part, "engine")]) }
+    return .menu("The engine of \(name)", choices + [none])
+  }
+
+  private func products(of id: ChannelID) -> EditDialog {
+    let name = graph[id].name
+    let choices = SystemName.products.filter { $0.name != graph[id].product }.compactMap { product -> Choice? in
+      guard let kind = product.kind.flatMap(ChannelKind.init), graph[id].kind != .table else { return nil }
+      return Choice("\(product.name) (\(kind.rawValue))", detail: product.title) {
+        var operations = converting(id, to: kind)
+        if product.required.contains("start"), !draft.writes("start", of: .channel(name)) {
+          operations.append(.set(.channel(name), "start", "earliest"))
+        }
+        if product.required.contains("commit") {
+          operations += index.consumingNodes(of: id).map {
+            .set(.reader(node: graph[$0].name, channel: name), "commit", "record")
+          }
+        }
+        return setting("product", product.name, of: .channel(name), name, after: operations)
+      }
+    }
+    let none = Choice("none") { removing("no product for \(name)", converting(id, to: graph[id].kind)) }
+    return .menu("The product of \(name)", choices + (graph[id].product == nil ? [] : [none]))
+  }
+
+  /// Sets a key that decides which others are valid, and removes those that no longer are.
+  private func setting(_ key: String, _ value: String, of part: Change.Part, _ name: String, after first: [Operation])
+    -> EditDialog
+  {
+    let result = removing("\(key): \(value) on \(name)", first + [.set(part, key, .word(value))])
+    guard case .done(let next) = result, !next.draft.writes(key, of: part) else { return result }
+    return .refused("\(name) cannot have \(key): \(value)")
+  }
+
+  private func setting(of part: Change.Part, _ name: String) -> EditDialog {
+    let question = EditDialog.Question("KEY: VALUE for \(name)", sample: nil) { typed in
+      guard let colon = typed.firstIndex(where: { $0 == ":" || $0 == "=" }) else {
+        return .refused("write a key and its value, such as instances: 3; a key without a value is removed")
+      }
+      let (key, text) = (
+        Spelling.trimmed(String(typed[..<colon])), Spelling.trimmed(String(typed[colon...].dropFirst()))
+      )
+      guard !text.isEmpty else { return edit("no \(key) on \(name)", [.remove(part, key)], as: .setting) }
+      var value = YamlValue.word(text)
+      if text.first == "[" || text.first == "{" {
+        guard let parsed = try? YamlText(Array(text.utf8)) else { return .refused("the value is no YAML list or map") }
+        value = YamlValue(parsed.root)
+      }
+      return edit("\(key): \(text) on \(name)", [.set(part, key, value)], as: .setting)
+    }
+    return .question(question)
+  }
+
+  private func move(_ id: StepID) -> Choice? {
+    let path = graph.path(of: id)
+    guard let position = path.last.flatMap({ Int($0) }), position > 0 else { return nil }
+    let previous = path.dropLast() + [String(position - 1)]
+    return Choice(name(of: id)) {
+      edit("move \(name(of: id)) up", [.move(.path(Array(previous)), behind: .path(path))])
+    }
+  }
+}

@@ -1,0 +1,180 @@
+import DesignRules
+import Documents
+import LabEngine
+import Primitives
+import ProgressGraph
+import Text
+
+/// The edits that a user can make at one node, channel or call. Each ends in `Change`s, as a remedy does.
+public struct DesignEditor: Sendable, ChangeSource {
+  public enum Action: CaseIterable, Sendable {
+    case add, connect, rename, delete, options, expect, protect, queue, key, retry, timeout
+  }
+
+  /// By name, because an edit changes the identifiers of a graph.
+  public enum Subject: Equatable, Sendable {
+    case node(String)
+    case channel(String)
+    case calls(from: String, to: String)
+  }
+
+  let base: WhatIfDraft
+  let subject: Subject
+  let index: GraphIndex
+
+  /// In a design with more steps, trying each choice in advance would delay a menu by seconds.
+  private static let mostStepsProbed = 300
+
+  public init(_ base: WhatIfDraft, at subject: Subject) {
+    (self.base, self.subject, index) = (base, subject, GraphIndex(base.draft.graph))
+  }
+
+  var draft: Draft { base.draft }
+
+  public func dialog(_ action: Action) -> EditDialog {
+    switch action {
+    case .add: additions
+    case .connect: connections
+    case .rename: renamings
+    case .delete: deletions
+    case .options: options
+    case .expect: expectations
+    case .protect: protections
+    case .queue: queues
+    case .key, .retry, .timeout: stepSettings(action)
+    }
+  }
+
+  public func offers(_ action: Action) -> Bool { graph.steps.count > Self.mostStepsProbed || dialog(action).isPossible }
+
+  /// The choices that lead to an edit.
+  public func offered(_ choices: [EditDialog.Choice]) -> [EditDialog.Choice] {
+    graph.steps.count > Self.mostStepsProbed ? choices : choices.filter { $0.next().isPossible }
+  }
+
+  // MARK: The subject
+
+  var node: NodeID? { if case .node(let name) = subject { index.node(named: name) } else { nil } }
+  var channel: ChannelID? { if case .channel(let name) = subject { index.channel(named: name) } else { nil } }
+
+  /// The steps of a node, the messages to a channel, or the calls of an edge.
+  var steps: [StepID] {
+    switch subject {
+    case .node(let name): graph.stepIDs.filter { owner(of: $0) == name }
+    case .channel: channel.map(index.publishers) ?? []
+    case .calls(let from, let to): graph.stepIDs.filter { owner(of: $0) == from && callee(of: $0) == to }
+    }
+  }
+
+  func owner(of id: StepID) -> String { graph[graph.node(of: id)].name }
+
+  func callee(of id: StepID) -> String? { graph[id].verb.callee.map { graph[graph[$0].node].name } }
+
+  /// `pay`, or `pay.refund`.
+  func name(of id: HandlerID) -> String { graph[graph[id].node].name + (graph[id].name.map { ".\($0)" } ?? "") }
+
+  /// `shop -> pay`, or `charge in pay`.
+  func name(of id: StepID) -> String {
+    let (handler, step) = (name(of: graph[id].handler), graph[id])
+    return step.verb.callee != nil || step.verb.output != nil
+      ? "\(handler) -> \(step.label)" : "\(step.label) in \(handler)"
+  }
+
+  // MARK: Parts of a dialog
+
+  typealias Choice = EditDialog.Choice
+  typealias Operation = Change.Operation
+
+  func edit(_ title: String, _ operations: [Operation], as kind: RemedyKind = .structure, naming name: String? = nil)
+    -> EditDialog
+  {
+    base.making([Change(kind, title, operations)], title, naming: name)
+  }
+
+  /// Asks for the name of a new node or channel.
+  func askName(_ label: String, like stem: String, next: @escaping @Sendable (String) -> EditDialog) -> EditDialog {
+    let proposal = freeName(like: stem)
+    return .question(
+      .init(label, proposal: proposal, sample: proposal) { name in
+        isTaken(name) ? .refused("the design already has `\(clipped(name))`") : next(name)
+      })
+  }
+
+  func freeName(like stem: String) -> String {
+    (1...).lazy.map { $0 == 1 ? stem : "\(stem)-\($0)" }.first { !isTaken($0) && index.name(spelled: $0) == nil }
+      ?? stem
+  }
+
+  /// A channel with the name of a handler would become its trigger.
+  func isTaken(_ name: String) -> Bool {
+    index.node(named: name) != nil || index.channel(named: name) != nil || graph.handlers.contains { $0.name == name }
+  }
+
+  /// Asks which handler is meant, if the node has several.
+  func inHandler(of node: NodeID, next: @escaping @Sendable (HandlerID) -> EditDialog) -> EditDialog {
+    let handlers = graph[node].handlers.filter { !graph[$0].isVisit }
+    guard handlers.count != 1 else { return next(handlers[0]) }
+    return .menu("In which handler?", handlers.map { id in Choice(name(of: id)) { next(id) } })
+  }
+
+  func appending(_ verb: String, _ object: String, to handler: HandlerID) -> [Operation] {
+    let (node, step) = (graph[graph[handler].node], YamlValue.map([.init(key: verb, value: .string(object))]))
+    guard let name = graph[handler].name else { return [.append(.node(node.name), "do", step)] }
+    return (node.isImplied ? [.set(.node(node.name), "kind", "external")] : [])
+      + [.append(.path(["nodes", node.name, "handlers"]), name, step)]
+  }
+
+  // MARK: Adding
+
+  private var additions: EditDialog {
+    let steps = node.map { node in
+      [
+        ("write", "to its own database"), ("effect", "outside, such as a charge or an email"),
+        ("read", "of its own data"),
+      ]
+      .map { verb, detail in
+        Choice("\(verb == "effect" ? "an" : "a") \(verb) in \(graph[node].name)", detail: "a step; it is \(detail)") {
+          inHandler(of: node) { addition(of: verb, to: $0) }
+        }
+      }
+    }
+    let nodes = [NodeKind.service, .external, .function, .client, .agent].map { kind in
+      Choice("a new \(kind.rawValue)", detail: kind.summary) {
+        askName("name of the \(kind.rawValue)", like: kind.rawValue) { name in
+          edit("add \(name)", [declaring(name, kind)], naming: name)
+        }
+      }
+    }
+    return .menu("Add", (steps ?? []) + nodes)
+  }
+
+  private func addition(of verb: String, to handler: HandlerID) -> EditDialog {
+    let sample = freeName(like: verb == "effect" ? "email" : "record")
+    return .question(
+      .init("name of the \(verb)", proposal: sample, sample: sample) { name in
+        edit("add the \(verb) \(name) to \(self.name(of: handler))", appending(verb, name, to: handler))
+      })
+  }
+
+  func declaring(_ name: String, _ kind: NodeKind, trigger: String? = nil) -> Operation {
+    let entries: [(String, YamlValue?)] = [
+      ("kind", kind == .service ? nil : .word(kind.rawValue)), ("trigger", trigger.map(YamlValue.string)),
+      ("do", kind == .external ? nil : .list([])),
+    ]
+    return .set(
+      ["nodes", name], to: .map(entries.compactMap { key, value in value.map { .init(key: key, value: $0) } }))
+  }
+}
+
+extension NodeKind {
+  var summary: String {
+    switch self {
+    case .service: "a node of yours; a crash loses its memory, but not its database"
+    case .external: "a third party, such as a payment provider"
+    case .function: "runs requests in parallel, each with a time limit"
+    case .client: "starts the requests"
+    case .agent: "may choose another plan on each attempt"
+    case .stream: "consumes topics, and rewinds to a checkpoint"
+    }
+  }
+}

@@ -1,0 +1,172 @@
+import Foundation
+import LabTesting
+import Primitives
+import Testing
+
+/// Method: keys alone lead the real program to a PASS, and `headway check` has the last word on the written file.
+@Suite(.serialized) struct BuildingTerminalTests {
+  /// Presses keys one at a time, and counts those that are not part of a typed name.
+  private final class User {
+    let lab: PseudoTerminal
+    private(set) var keys = 0
+
+    init(_ arguments: [String], in folder: Folder) throws {
+      let state = ["XDG_STATE_HOME": folder.url.path + "/state"]
+      lab = try PseudoTerminal(arguments, in: folder.url, columns: 120, rows: 40, environment: state)
+    }
+
+    func press(_ text: String, until expected: String? = nil) throws {
+      for key in text {
+        lab.type(String(key))
+        try lab.settle()
+        keys += 1
+      }
+      if let expected { try lab.wait(for: expected) }
+    }
+
+    /// Opens a menu with a key, and picks the line that the screen shows with these words.
+    func choose(_ key: String = "", _ words: String...) throws {
+      try press(key)
+      for label in words {
+        try lab.wait(for: label)
+        let line = try #require(lab.screen.text.firstMatch(of: try Regex("│ (\\d)  \(label)")), "\(lab.screen.text)")
+        try press(String(try #require(line[1].substring)))
+      }
+    }
+
+    func name(_ text: String) throws {
+      lab.type(text)
+      try press("\r")
+      try lab.wait(for: "problems: ")
+    }
+
+    func select(_ node: String) throws {
+      for _ in 0..<12 where !lab.screen.text.contains("Edit: \(node) ") { try press("s") }
+    }
+
+    /// Accepts the fix for the first problem until none is left, and writes the file.
+    func fixAll(tolerating risk: String? = nil) throws {
+      for _ in 0..<20 {
+        try lab.wait(for: "problems: ")
+        guard lab.screen.text.contains("x fix") else { break }
+        if let risk, lab.screen.text.contains("risk:  \(risk)") {
+          try press("i", until: "why is this acceptable?")
+          try name("a second one is harmless")
+        } else {
+          try press("x", until: "Ends: ")
+          try press("\r")
+        }
+      }
+      try lab.wait(for: "PASS  problems: 0")
+      try press("w", until: "Write this to")
+      try press("\r", until: "wrote")
+    }
+  }
+
+  private let folder: Folder
+
+  init() throws { folder = try Folder() }
+
+  private func verdict(of file: String) throws -> Substring? {
+    try Program.run(["check", file], in: folder.url).output.split(separator: "\n").last?.prefix { $0 != " " }
+  }
+
+  @Test func `a checkout of six nodes goes from nothing to a PASS`() throws {
+    let user = try User(["lab", "--new", "checkout.yaml"], in: folder)
+    try user.lab.wait(for: "c connect")
+    try user.choose("c", "by a call", "a new service")
+    try user.name("shop")
+    for (node, kind, verb, step) in [
+      ("stock", "service", "a write", "reserved"), ("pay", "external", "an effect", "charge"),
+    ] {
+      try user.choose("c", "by a call", "a new \(kind)")
+      try user.name(node)
+      try user.choose("a", verb)
+      try user.name(step)
+      try user.select("shop")
+    }
+    try user.choose("a", "a write")
+    try user.name("order")
+    for (node, effect) in [("mailer", "email"), ("shipper", "parcel")] {
+      try user.choose("c", "by a topic", "a new service")
+      user.lab.type(node + "\r")
+      try user.name("orders")
+      try user.choose("a", "an effect")
+      try user.name(effect)
+      try user.choose("m", "once \(effect)")
+      try user.select("shop")
+    }
+    try user.lab.wait(for: "FAIL  problems")
+    #expect(user.lab.screen.text.contains("6 nodes") && user.lab.screen.text.contains("+ edited"))
+    try user.fixAll()
+    #expect(try verdict(of: "checkout.yaml") == "PASS")
+    try user.press("u", until: "restored")
+    #expect(try folder.text("checkout.yaml") == "nodes:\n  client: {kind: client, do: []}\n")
+  }
+
+  @Test func `twelve nodes with thirteen problems pass after at most 60 keys`() throws {
+    let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
+    try folder.write("parcels.yaml", design)
+    let user = try User(["lab", "parcels.yaml"], in: folder)
+    try user.lab.wait(for: "W edit")
+    try user.press("W", until: "problems: 13")
+    try user.fixAll(tolerating: "sendgrid")
+    #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
+    let text = try folder.text("parcels.yaml")
+    #expect(text.contains("tolerate: [{anomaly: DUP, of: email, because: a second one is harmless}]"))
+    #expect(text.contains("gateway: {instances: 3, do:") && !text.contains("allow"))
+  }
+
+  @Test func `a remedy is accepted in parts`() throws {
+    try folder.write("naive.yaml", String(Designs.naive.split(separator: "scenarios:")[0]))
+    let user = try User(["lab", "naive.yaml"], in: folder)
+    try user.lab.wait(for: "charge twice")
+    try user.press("9", until: "Why was charge")
+    try user.press("e", until: "every single fault with")
+    user.lab.type("\u{1B}OB")
+    try user.press("p", until: "ends: charge twice")
+    try user.press("\r", until: "(accepted)")
+    #expect(user.lab.screen.text.contains("+1 edit"))
+  }
+
+  @Test(arguments: 1...UInt64(Sweep.count(10)))
+  func `random edits leave a file that loads, and undoing them restores its bytes`(seed: UInt64) throws {
+    let design = "\u{FEFF}" + Designs.naive.split(separator: "\n").map { "\($0)  # note\r\n" }.joined()
+    let path = try folder.write("naive.yaml", design)
+    let (user, original) = (try User(["lab", "naive.yaml"], in: folder), FileManager.default.contents(atPath: path))
+    var generator = SeededGenerator(seed: seed)
+    func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
+    for _ in 0..<3 {
+      try user.lab.wait(for: "W edit")
+      try user.press("W", until: "Edit: ")
+      for _ in 0..<200 where !shows("+6 edits") {
+        try user.press(String(try #require("sssacndompqkt".randomElement(using: &generator))))
+        for _ in 0..<4 where !shows("Edit: ") || shows("Esc cancel") {
+          for _ in 0..<Int.random(in: 0..<4, using: &generator) { user.lab.type("\u{1B}OB") }
+          try user.press("\r")
+        }
+        if shows("Esc cancel") { try user.press("\u{1B}", until: "arrows select") }
+      }
+      try user.press("w", until: "Write this to")
+      try user.press("\r", until: "wrote")
+      #expect(try Program.run(["run", "naive.yaml"], in: folder.url).status <= 1)
+    }
+    for _ in 0..<3 {
+      let before = FileManager.default.contents(atPath: path)
+      try user.press("u")
+      try user.lab.wait(until: "restored a write") { FileManager.default.contents(atPath: path) != before }
+    }
+    #expect(FileManager.default.contents(atPath: path) == original)
+  }
+
+  @Test func `a new design never replaces a file, and the gallery starts one too`() throws {
+    try folder.write("mine.yaml", "# Mine.\n")
+    let refused = try User(["lab", "--new", "mine.yaml"], in: folder).lab
+    #expect(try refused.waitForExit() != 0 && refused.text.contains("exists already"))
+    let user = try User([], in: folder)
+    try user.lab.wait(for: "W new design")
+    try user.press("Wmine\r", until: "exists already")
+    try user.press("Wother\r", until: "Edit: client")
+    #expect(try folder.text("mine.yaml") == "# Mine.\n" && folder.text("other.yaml").hasPrefix("nodes:"))
+  }
+}

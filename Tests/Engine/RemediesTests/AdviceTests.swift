@@ -1,0 +1,101 @@
+import Checking
+import DesignRules
+import Documents
+import LabEngine
+import LabTesting
+import ProgressGraph
+import Results
+import Testing
+
+@testable import Remedies
+
+/// Method: applies what is advised, and checks the edited text from scratch.
+@Suite struct AdviceTests {
+  /// A library design without the scenarios that declare its failures; nil if it passes, or is large.
+  private func broken(_ path: String) throws -> (loaded: LoadedGraph, report: GraphReport)? {
+    var text = try YamlText(Array(try libraryText(path).utf8))
+    try text.remove(["scenarios"])
+    let loaded = Lab.load(text.bytes, file: path)
+    guard let graph = loaded.graph, graph.nodes.count < 15 else { return nil }
+    let report = check(loaded)
+    return report.verdict(failOn: .error) == .fail ? (loaded, report) : nil
+  }
+
+  @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml"])
+  func `the advice of an entry removes that entry`(path: String) throws {
+    guard case (let loaded, var report)? = try broken(path) else { return }
+    let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs)
+    for (position, draft) in advised {
+      let violation = try #require(report.search?.violations[position])
+      let after = check(load(String(decoding: draft.bytes, as: UTF8.self))).search?.violations ?? []
+      #expect(
+        !after.contains(where: violation.isSameAnomaly),
+        "\(violation.code) \(violation.subject): \(draft.changes.title)")
+    }
+    #expect(path != "naive-checkout.yaml" || advised.count >= 3)
+  }
+
+  @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml"])
+  func `the fix of an entry removes that entry, and so does accepting its risk`(path: String) throws {
+    guard let (loaded, report) = try broken(path) else { return }
+    let draft = try #require(WhatIfDraft(loaded))
+    for problem in report.problems where problem.isOpen && problem.severity == .error {
+      let name: Comment = "\(problem.code) \(problem.subject)"
+      guard case .question(let question) = draft.accepting([problem]) else { continue }
+      let accepted = question.answer("it is rare: 1 in 10^6")
+      #expect(accepted.result.map { problem.isMissing(in: check($0.design)) } == true, "\(name): \(accepted.text)")
+      let fix = FixSearch.fix(for: problem, in: report, of: loaded, FixRequest(run: idealLogs)) {
+        $0 > 5_000 ? .stop : .goOn
+      }
+      #expect(fix != nil || path != "naive-checkout.yaml", name)
+      guard let fix else {
+        print("NOFIX", path, name)
+        continue
+      }
+      #expect(problem.isMissing(in: check(load(String(decoding: fix.edit.after, as: UTF8.self)))), name)
+    }
+  }
+
+  @Test func `a second durable run gets a key, and no longer timeout`() throws {
+    let loaded = load(try fixture("parcels/one-key-missing.yaml"))
+    var report = check(loaded)
+    Lab.advise(onCheck: &report, of: loaded, idealLogs)
+    let advice = report.search?.violations.first { $0.code == .saga }?.advice
+    #expect(advice?.remedies.map(\.edit) == ["`key: shipment_id` on step `shipments` of `gateway`"])
+    var request = FixRequest(run: idealLogs)
+    request.isThorough = false
+    #expect(FixSearch.plan(for: loaded, request).fixes.first?.changes.title == "a `key` for `gateway -> shipments`")
+  }
+
+  @Test func `a gateway is made durable only as a last resort`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: gateway, retry: 3, timeout: 5s}]}
+        gateway: {do: [{call: auth}, {call: shop}]}
+        auth: {do: [{read: token}]}
+        shop: {do: [{write: order}, {publish: orders}]}
+        mailer: {trigger: orders, do: [{effect: email, key: order_id}]}
+      channels: {orders: {kind: topic, dlq: true, redrive: ops}}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["gateway", "shop"])
+    #expect(
+      proposer.proposals(of: .durable).map { "\($0[0].subject) \($0.hasLastResort)" } == ["shop false", "gateway true"])
+    #expect(plan(load(design)).fixes.first?.changes.hasLastResort == false)
+  }
+
+  @Test func `each part of a remedy ends what it says`() throws {
+    let loaded = try #require(try broken("naive-checkout.yaml")).loaded
+    var found = plan(loaded)
+    found.split(loaded)
+    let fix = try #require(found.fixes.first)
+    #expect(fix.parts.count >= 3 && fix.parts.flatMap(\.changes) == fix.changes)
+    var draft = try #require(WhatIfDraft(loaded))
+    for part in fix.parts {
+      let before = check(draft.design)
+      draft = try #require(draft.making(part).result)
+      let after = check(draft.design)
+      #expect(!part.ends.isEmpty && part.ends.allSatisfy { !$0.isMissing(in: before) && $0.isMissing(in: after) })
+    }
+    #expect(draft.bytes == fix.after)
+  }
+}

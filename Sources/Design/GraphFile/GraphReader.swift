@@ -89,7 +89,14 @@ extension Item {
   fileprivate func replacingWords(_ words: [Place: String]) -> Item {
     var item = self
     if let pairs {
-      item.content = .map(pairs.map { Pair(key: $0.key.replacingWords(words), value: $0.value.replacingWords(words)) })
+      // A key that the map has already would be a mistake that the user did not make.
+      var names = Set(pairs.map(\.name))
+      item.content = .map(
+        pairs.map { pair in
+          let key = pair.key.replacingWords(words)
+          return Pair(
+            key: names.insert(key.text ?? "").inserted ? key : pair.key, value: pair.value.replacingWords(words))
+        })
     } else if let elements {
       item.content = .list(elements.map { $0.replacingWords(words) })
     } else if text != nil, let word = words[place] {

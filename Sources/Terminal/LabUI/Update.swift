@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import LabGraph
 import Lessons
+import Primitives
 import ProgressGraph
 import Reporting
 import Screen
@@ -182,7 +183,9 @@ extension AppState {
     case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
     case .explain: return riddle.map { [.explain($0)] } ?? []
-    case .editSource: return unlessEditsAreLost(.edit(selection), "open the editor")
+    // With pending edits, the selection may not be in the file.
+    case .editSource:
+      return unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
     case .reload: return unlessEditsAreLost(.reload, "reload")
     case .find: open(.prompt(Prompt(.find)))
     case .findNext: return goToMatch(after: true)

@@ -100,9 +100,7 @@ extension AppState {
     case .inspect(let subject):
       inspect(subject)
       return []
-    case .edit(let step):
-      carryOut(step)
-      return []
+    case .edit(let step): return carryOut(step)
     case .cycle(let setting): return cycle(setting)
     }
   }

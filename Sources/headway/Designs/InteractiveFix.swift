@@ -26,13 +26,18 @@ struct InteractiveFix {
       guard let next = try decide(on: part, edited: edited, from: draft) else { break }
       draft = next
     }
+    let accepted = draft.titles.count
     var report = try check(draft, plan.request)
     if let settled = draft.settled(by: report, after: plan, of: loaded), parts.isEmpty || !draft.titles.isEmpty {
-      (draft, report) = (settled, try check(settled, plan.request))
+      try Console.output(FixPartText.bytes(settling: draft, as: settled, style: style))
+      if try ask("y apply, n skip: ")?.lowercased().first == "y" {
+        (draft, report) = (settled, try check(settled, plan.request))
+      }
     }
     if !draft.titles.isEmpty { try draft.edit.write(beside: path) }
-    let written = draft.titles.isEmpty ? nil : draft
-    try Console.output(FixPartText.bytes(after: written, report: report, failOn: plan.request.failOn, style: style))
+    let file = draft.titles.isEmpty ? nil : draft.edit.patch.file
+    try Console.output(
+      FixPartText.bytes(after: accepted, writtenTo: file, report: report, failOn: plan.request.failOn, style: style))
     let verdict = report.verdict(failOn: plan.request.failOn)
     if verdict != .pass { throw .verdict(verdict.exitCode) }
   }
@@ -42,7 +47,7 @@ struct InteractiveFix {
     -> WhatIfDraft?
   {
     let risk = draft.accepting(part.ends)
-    let answers = [edited.map { _ in "y accept" }, "n skip", risk.isPossible ? "t tolerate the risk" : nil, "q finish"]
+    let answers = [edited.map { _ in "y apply" }, "n skip", risk.isPossible ? "t accept the risk" : nil, "q finish"]
     while let answer = try ask(answers.compactMap(\.self).joined(separator: ", ") + ": ") {
       switch answer.lowercased().filter({ !$0.isWhitespace }) {
       case "y", "yes": if let edited { return edited }

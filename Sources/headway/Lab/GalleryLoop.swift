@@ -122,7 +122,10 @@ struct GalleryLoop {
       var left: LabLoop?
       while case .changed = ending {
         let lab = try open(entry.path, left)
-        if isNew, left == nil { lab.state.toggleWhatIf() }
+        if isNew, left == nil {
+          lab.draftFile?.keep(nil)
+          lab.state.toggleWhatIf()
+        }
         ending = lab.run()
         screen.takeBack(from: lab)
         left = lab

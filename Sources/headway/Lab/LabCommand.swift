@@ -75,6 +75,7 @@ struct LabCommand: ParsableCommand {
     // Its session file has to be free once the design changes: whoever goes back to this one goes on with it.
     var loop = loop(consume opening, path, screen)
     if let counterpart { loop.handle(.beside(counterpart)) }
+    if sessions.fresh || sessions.new { loop.draftFile?.keep(nil) }
     if sessions.new { loop.state.toggleWhatIf() }
     try ending(of: &loop, path, screen).conclude(screen)
   }
@@ -183,8 +184,8 @@ struct LabCommand: ParsableCommand {
   private func chosenPath() throws(CommandFailure) -> String? {
     if sessions.new {
       guard let path, log.protocol == nil, sessions.savedRun == nil, !sessions.resume, !describesRun, !isAltered,
-        view.focus == nil
-      else { throw CommandFailure(message: "`--new` takes the name of a file, and nothing to run", status: 64) }
+        view.focus == nil, view.beside == nil
+      else { throw CommandFailure(message: "`--new` takes only a file name", status: 64) }
       return path
     }
     if let name = log.protocol {

@@ -6,47 +6,68 @@ import Stepping
 
 /// Pending edits: the lab runs and checks the edited design in the place of its file's.
 extension LabLoop {
-  static let needsWrite = "this needs the design in its file: write the pending edits, or take them back"
+  /// What the lab had of the design as its file has it. Only this session is saved while edits are pending.
+  struct UneditedDesign {
+    let session: LabSession
+    let checked: (faults: Int, report: GraphReport)?
+    /// False once an edit has left the branches behind.
+    var isCarriedOver = true
+  }
 
-  /// Repeating a longer run after each edit would delay the next key.
-  private static let mostStepsCarriedOver = 20_000
+  static let needsWrite = "write or undo the pending edits first"
 
-  /// True if the present run is worth repeating on another version of the design.
-  var isRunCarriedOver: Bool { !session.faults.isEmpty && session.history.tip <= Self.mostStepsCarriedOver }
+  /// Repeating longer branches after each edit would delay the next key.
+  private static let mostStepsCarriedOver = 30_000
+
+  /// A lesson has a copy of its design, which it replaces at will.
+  var draftFile: DraftFile? { room == nil ? file.flatMap(DraftFile.init) : nil }
 
   /// Moves the lab to the design with the latest edit, or back to that of the file.
   func followEdits() {
     guard let edited = state.whatIf.editedDesign, edited !== design.loaded, let graph = edited.graph else { return }
-    let original = setAside ?? (session, checked)
-    let beside = state.split?.counterpart
+    draftFile?.keep(state.whatIf.pendingText)
+    let (unedited, beside) = (setAside ?? UneditedDesign(session: session, checked: checked), state.split?.counterpart)
     dropResults()
     design = LabDesign(loaded: edited, options: design.options, path: design.path)
-    if state.whatIf.editCount == 0 {
-      ((session, checked), setAside) = (original, nil)
+    if state.whatIf.pendingText == nil {
+      (session, checked, setAside) = (unedited.session, unedited.checked, nil)
     } else {
-      var next = LabSession(graph, .calm(of: graph), design.options, sources: PlaceSources(edited))
-      // At its end, a run shows whether the edit has helped.
-      if isRunCarriedOver, (try? next.mirror(session)) != nil { next.go(to: next.history.tip) }
-      (session, setAside) = (next, original)
+      setAside = unedited
+      moveSession(to: graph)
     }
     state = state.following(graph, history: session.history, moment: session.moment)
     handle(.session(session.history, session.moment))
     if let beside, beside.remedy == nil {
       handle(.beside(Counterpart(beside.session, file: beside.file, following: session)))
     }
-    if let checked { return handle(.listed(checked.report)) }
-    if setAside == nil { startFirstCheck() } else { startCheck(faults: 1, isRequested: false) }
+    if let checked { handle(.listed(checked.report)) } else { startFirstCheck() }
+  }
+
+  private func moveSession(to graph: Graph) {
+    let (old, history) = (session, session.history)
+    session = LabSession(graph, .calm(of: graph), design.options, sources: PlaceSources(design.loaded))
+    guard history.listed.reduce(0, { $0 + history.branches[$1].tip }) <= Self.mostStepsCarriedOver else {
+      setAside?.isCarriedOver = false
+      state.notice = "your branches are too long to rerun after each edit; writing the file reruns them"
+      return
+    }
+    let sequels = session.takeOver(old)
+    guard !old.faults.isEmpty, let shown = history.listed.firstIndex(of: history.current).map({ sequels[$0] }) else {
+      return
+    }
+    state.notice = "\(shown.name) \(shown.words)"
   }
 
   /// Gives the edit panel the checks of the edited and the unedited design.
   func lookAfterWhatIf() {
-    if let checked, checked.faults == 1 { state.whatIf.record(checked.report, of: design.loaded) }
-    guard let original = state.whatIf.uncheckedOriginal else { return originalCheck.take()?.letGo() ?? () }
-    if case .checked(let report, _)? = originalCheck?.result() {
-      state.whatIf.record(report, of: original)
+    if let checked { state.whatIf.record(checked.report, of: design.loaded, faults: checked.faults) }
+    guard let (original, faults) = state.whatIf.uncheckedOriginal else { return originalCheck.take()?.letGo() ?? () }
+    if case .checked(let report, let tried)? = originalCheck?.result() {
+      state.whatIf.record(report, of: original, faults: tried)
+      originalCheck = nil
     } else if originalCheck == nil {
       let unedited = LabDesign(loaded: original, options: design.options, path: design.path)
-      originalCheck = SideWork("checking") { .checked(unedited.check(faults: 1, $0), faults: 1) }
+      originalCheck = SideWork("checking") { .checked(unedited.check(faults: faults, $0), faults: faults) }
     }
   }
 }

@@ -51,7 +51,7 @@ extension LabLoop {
 
   func carryOut(_ wish: LessonWish) {
     guard var room else { return }
-    guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
+    guard setAside == nil || wish == .hint else { return handle(.failed(Self.needsWrite)) }
     (room.practice.session, room.practice.selection) = (session, state.selection)
     switch wish {
     case .hint:

@@ -38,7 +38,7 @@ extension LabLoop {
     handle(checked.map { .listed($0.report) } ?? .checking(.stopped, found: nil))
   }
 
-  func startCheck(faults: Int, isRequested: Bool) {
+  private func startCheck(faults: Int, isRequested: Bool) {
     checking?.work.letGo()
     let work = SideWork("checking") { [design] in .checked(design.check(faults: faults, $0), faults: faults) }
     checking = RunningCheck(work: work, faults: faults, isRequested: isRequested)

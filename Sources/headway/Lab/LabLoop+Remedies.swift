@@ -22,12 +22,11 @@ extension LabLoop {
   }
 
   func fixProblem(at position: Int?) {
-    let known = checked.flatMap { $0.faults == 1 ? $0.report : nil }
+    guard let (faults, report) = checked, let problem = report.labProblems.chosen(at: position) else { return }
+    guard faults == 1 else {
+      return handle(.failed("fixes are verified under single faults, and this check tried pairs"))
+    }
     begin("looking for a fix") { [design] work in
-      let report = known ?? design.check(faults: 1, work)
-      guard let problem = report.labProblems.chosen(at: known == nil ? nil : position) else {
-        return .event(.told("there is no problem to fix"))
-      }
       let fix = FixSearch.fix(
         for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
         pace: Self.pace("looking for a fix", work))
@@ -73,8 +72,7 @@ extension LabLoop {
     switch file.read() {
     case .stay(let reason): handle(.failed(reason))
     case .changed:
-      // The run that the user was looking at is rerun with the others.
-      if isRunCarriedOver { try? setAside?.session.mirror(session) }
+      draftFile?.keep(nil)
       ending = .changed
     }
   }

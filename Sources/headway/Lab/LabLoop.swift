@@ -35,8 +35,8 @@ final class LabLoop {
   var room: LessonRoom?
   /// With the pending edits.
   var design: LabDesign
-  /// While edits are pending: the session and the check of the design as its file has it. Only that session is saved.
-  var setAside: (session: LabSession, checked: (faults: Int, report: GraphReport)?)?
+  /// Nil unless edits are pending.
+  var setAside: UneditedDesign?
   /// What goes on beside the screen; one thing at a time.
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
@@ -85,7 +85,8 @@ final class LabLoop {
     var lastTick = Self.milliseconds()
     // A design that the learner has changed may be what the lesson wants.
     lookAfterLesson()
-    startFirstCheck()
+    if let text = draftFile?.text { state.restoreEdits(text) }
+    if state.whatIf.pendingText == nil { startFirstCheck() } else { followEdits() }
     while true {
       keep()
       lookAfterWhatIf()
@@ -93,7 +94,7 @@ final class LabLoop {
       if let ending {
         dropResults()
         originalCheck?.letGo()
-        if let setAside { session = setAside.session }
+        if let setAside, !setAside.isCarriedOver { session = setAside.session }
         return ending
       }
       terminal.present(state.frame())
@@ -148,8 +149,9 @@ final class LabLoop {
   func handle(_ event: AppEvent) {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
-    for command in update(&state, event) { perform(command) }
+    let commands = update(&state, event)
     followEdits()
+    for command in commands { perform(command) }
   }
 
   /// Stops all work on the design, and forgets its results.

@@ -2,7 +2,6 @@ import Curses
 import LabUI
 import Screen
 import Stepping
-import Text
 
 /// A terminal, and how a person wants it to be used.
 ///
@@ -31,8 +30,7 @@ final class LabScreen {
     settings = lab.state.settings
     // The next lab takes its branches over, and has the last word.
     if case .changed? = lab.ending { return }
-    let count = lab.state.whatIf.editCount
-    if count > 0 { losses.append("\(counted(count, "edit")) of \(lab.state.file) not written") }
+
     if let loss = lab.state.storageTrouble, !losses.contains(loss) { losses.append(loss) }
   }
 

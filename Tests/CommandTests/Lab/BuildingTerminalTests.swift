@@ -11,7 +11,7 @@ import Testing
     private(set) var keys = 0
 
     init(_ arguments: [String], in folder: Folder) throws {
-      let state = ["XDG_STATE_HOME": folder.url.path + "/state"]
+      let state = ["XDG_STATE_HOME": folder.url.path + "/state", "EDITOR": "true"]
       lab = try PseudoTerminal(arguments, in: folder.url, columns: 120, rows: 40, environment: state)
     }
 
@@ -140,12 +140,15 @@ import Testing
       try user.lab.wait(for: "W edit")
       try user.press("W", until: "Edit: ")
       for _ in 0..<200 where !shows("+6 edits") {
-        try user.press(String(try #require("sssacndompqkt".randomElement(using: &generator))))
-        for _ in 0..<4 where !shows("Edit: ") || shows("Esc cancel") {
+        try user.press(String(try #require("sssacndompkt".randomElement(using: &generator))))
+        for _ in 0..<6 {
+          try user.lab.settleWholly()
+          guard !shows("arrows select") else { break }
           for _ in 0..<Int.random(in: 0..<4, using: &generator) { user.lab.type("\u{1B}OB") }
           try user.press("\r")
         }
-        if shows("Esc cancel") { try user.press("\u{1B}", until: "arrows select") }
+        try user.lab.settleWholly()
+        if !shows("arrows select") { try user.press("\u{1B}", until: "arrows select") }
       }
       try user.press("w", until: "Write this to")
       try user.press("\r", until: "wrote")
@@ -157,6 +160,21 @@ import Testing
       try user.lab.wait(until: "restored a write") { FileManager.default.contents(atPath: path) != before }
     }
     #expect(FileManager.default.contents(atPath: path) == original)
+  }
+
+  @Test func `pending edits outlive Ctrl-C, and an editor opens without them`() throws {
+    let user = try User(["lab", "--new", "new.yaml"], in: folder)
+    try user.lab.wait(for: "a add")
+    try user.choose("a", "a new service")
+    try user.name("shop")
+    user.lab.send(SIGINT)
+    _ = try user.lab.waitForExit()
+    let again = try User(["lab", "new.yaml"], in: folder)
+    try again.lab.wait(for: "2 nodes")
+    try again.select("shop")
+    try again.press("E", until: "1 edit not written")
+    try again.press("d", until: "1 nodes")
+    #expect(try !folder.text("new.yaml").contains("shop") && !again.lab.hasEnded)
   }
 
   @Test func `a new design never replaces a file, and the gallery starts one too`() throws {

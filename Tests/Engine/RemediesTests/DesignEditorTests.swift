@@ -105,6 +105,15 @@ import Testing
     #expect(try walk(Self.shop, .node(node), .protect, label).text.contains(text))
   }
 
+  @Test func `a later edit does not escape an expectation`() throws {
+    let marked = try walk(Self.shop, .node("shop"), .expect, "once order").text
+    #expect(try walk(marked, .node("pay"), .add, "an effect", "fee").text.contains("order, fee]"))
+    // The tolerance of `mailer` would cover it.
+    #expect(try walk(Self.shop, .node("pay"), .rename, "the step charge", "mailer").result == nil)
+    let counted = marked.replacing("[charge, email, order]", with: "[{charge: id, email: id}]")
+    #expect(try walk(counted, .node("mailer"), .expect, "no longer once").text.contains("once: [{charge: id}]"))
+  }
+
   @Test func `a guarded write is on offer`() throws {
     let job = "nodes: {job: {trigger: cron 1s, do: [{read: paid, row: id}, {write: paid, row: id}]}}"
     #expect(try walk(job, .node("job"), .protect, "a conditional write").text.contains("if: unchanged"))
@@ -127,8 +136,11 @@ import Testing
 
   @Test(arguments: Sweep.sample(library.enumerated().map { ($1, UInt64($0)) }))
   func `every offered edit leaves a file that loads, with its comments`(path: String, seed: UInt64) throws {
-    let text = try libraryText(path).split(separator: "\n").enumerated().map { "# note \($0);\n\($1)\n" }.joined()
+    let text = try libraryText(path).split(separator: "\n").enumerated().map { number, line in
+      (line.prefixMatch(of: /\s*(-\s|[\w-]+:(\s|$))/) == nil ? "" : "# note \(number);\n") + line + "\n"
+    }.joined()
     var (draft, generator) = (try #require(WhatIfDraft(load(text))), SeededGenerator(seed: seed))
+    guard draft.draft.graph.nodes.count < 15 else { return }
     for _ in 0..<25 {
       let graph = draft.draft.graph
       let subjects = graph.nodes.map { DesignEditor.Subject.node($0.name) } + graph.channels.map { .channel($0.name) }

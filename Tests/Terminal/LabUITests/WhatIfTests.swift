@@ -37,7 +37,7 @@ import Testing
     report.search?.violations = subjects.map {
       ViolationReport(code: .dup, subject: $0, faults: [], steps: 1, isDeclared: false)
     }
-    state.whatIf.record(report, of: try #require(state.whatIf.uncheckedOriginal ?? state.whatIf.editedDesign))
+    state.whatIf.record(report, of: try #require(state.whatIf.uncheckedOriginal?.design ?? state.whatIf.editedDesign))
   }
 
   @Test mutating func editsAddUpAndUndoTakesTheLastBack() {
@@ -70,7 +70,7 @@ import Testing
   @Test mutating func anEditThatDoesNotFitSaysWhy() {
     #expect(press("Wq", at: "pay").isEmpty && shows("psp is external"))
     #expect(!shows("q queue"))
-    #expect(press("q", at: "mailer").isEmpty && shows("nothing to offer at mailer"))
+    #expect(press("q", at: "mailer").isEmpty && shows("no queue edit applies to mailer"))
   }
 
   @Test mutating func problemsAreNeverStale() throws {
@@ -126,8 +126,10 @@ import Testing
   @Test mutating func quittingAsksAboutPendingEdits() {
     press("Wr0\n", at: "web")
     #expect(Checkout.press([.escape, .character("q")], on: &state).isEmpty && shows("1 edit not written"))
-    #expect(press("d") == [.quit(keepsScreen: false)])
-    #expect(press("u").isEmpty && !state.whatIf.hasEdits && press("q") == [.quit(keepsScreen: false)])
+    var leaving = state
+    #expect(Checkout.press([.character("d")], on: &leaving) == [.quit(keepsScreen: false)] && !leaving.whatIf.hasEdits)
+    _ = Checkout.press([.escape], on: &state)
+    #expect(press("WuW").isEmpty && press("q") == [.quit(keepsScreen: false)])
   }
 
   @Test mutating func oneEscapeStopsTheSearchForRemedies() {

@@ -60,7 +60,7 @@ struct EverydayWords: Sendable {
   /// True for a `kind` of something that is no node, so that its other keys do not matter.
   static func isNoNode(kind: String) -> Bool { entry(for: kind, in: noNodes) { _ in true } != nil }
 
-  /// Stands for a duration among the valid words.
+  /// Stands for the duration of a `backoff` among the valid words.
   static let duration = "1s"
 
   /// A plain scalar or a list of them, if it is short enough for a hint.
@@ -74,6 +74,7 @@ struct EverydayWords: Sendable {
 
   private static let ownDatabase = "every node has its own database, which `write: NAME` and `read: NAME` steps use"
 
+  private static let orderKey = "leave it out here; for the order of messages, give their channel `key: VALUE`"
   private static let notModelled = "leave it out: the model does not depend on it"
 
   /// For the keys that other systems nest, and that are flat here.
@@ -123,18 +124,17 @@ struct EverydayWords: Sendable {
     .init("for_each map", "each"), .init("switch branch choice", "choose"), .init("respond return", "reply"),
     .init("throw raise", "fail"),
     .init(
-      "heartbeat heartbeat_timeout schedule_to_start_timeout non_retryable non_retryable_errors", "retry", notModelled),
+      "heartbeat heartbeat_timeout schedule_to_start_timeout", "retry", notModelled),
+    .init("non_retryable non_retryable_errors", "retry", "leave it out: a `fail` step in the callee is never retried"),
     .init(
       "condition condition_expression", "if",
       "write `key: FIELD` if it skips a repeat; else see `headway explain if`"),
-    .init("partition_key message_group message_group_id ordering_key", "key"),
+    // On a step, `key` would deduplicate.
+    .init("partition_key message_group message_group_id ordering_key", "when", orderKey),
     .init(
       "attempts max_attempts maximum_attempts", "refused", "replace the map: `retry: N` leaves out the first attempt"),
     .init("backoff initial_interval", "refused", "move it beside `retry`: `backoff: 1s` is the first wait"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
-    .init(
-      "transactional atomic outbox", "tx",
-      "group the steps that commit together: `tx: [{write: NAME}, {publish: NAME}]`"),
     .init(
       "transactional atomic outbox", "event",
       "group the steps that commit together: `tx: [{write: NAME}, {publish: NAME}]`"),
@@ -180,7 +180,9 @@ struct EverydayWords: Sendable {
       "retries max_retries retry", "max_deliveries", "write `max_deliveries: N`, where N includes the first delivery"),
     .init("ordered ordering", "fifo"), .init("ttl message_retention_period", "retention"),
     .init("broker engine", "product"),
-    .init("replicas replication_factor", "product", "write `log: {replicas: VALUE}`"),
+    .init(
+      "replicas replication_factor", "product",
+      "write `log: {protocol: kafka, replicas: VALUE}`, or with `protocol: raft`"),
     .init(
       "consumers subscribers consumer_group", "product",
       "leave it out: a node has `trigger: NAME`, and a queue has `from: NAME`"),
@@ -189,7 +191,8 @@ struct EverydayWords: Sendable {
       "delivery delivery_guarantee semantics exactly_once", "product",
       "leave it out: a channel delivers at least once"),
     .init("partition_key message_group message_group_id ordering_key", "key"), .init("shards", "partitions"),
-    .init("acks min_insync_replicas min_isr", "product", "leave it out, or write `log: {protocol: kafka, min_isr: 2}`"),
+    .init("acks", "product", "write `log: {protocol: kafka, acks: VALUE}`"),
+    .init("min_insync_replicas min_isr", "product", "write `log: {protocol: kafka, min_isr: VALUE}`"),
     .init("batch_size batch", "product", "move it to the consumer: `trigger: {CHANNEL: {batch: VALUE}}`"),
     .init("description", "product", "write it as a `#` comment"),
   ]
@@ -238,7 +241,7 @@ struct EverydayWords: Sendable {
       .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),
       .init("signal", "queue", "delete this channel: a step `signal: NAME` completes a step `wait: NAME`"),
       .init(
-        "exponential linear fixed constant", duration,
-        "write the first wait, such as `100ms`; it doubles unless `factor` says otherwise"),
+        "exponential", duration, "write the first wait, such as `100ms`; it then doubles"),
+      .init("linear fixed constant", duration, "write the wait, such as `100ms`, with `factor: 1` beside it"),
     ]
 }

@@ -254,7 +254,7 @@ extension Findings {
       (best, form) = (problem == .otherType ? misspelling(text, candidate) : problem, candidate)
     }
     switch best {
-    case .otherType: otherType(item, text, forms, expected)
+    case .otherType: otherType(item, text, forms, expected, isBackoff: key?.text == "backoff")
     case .missingUnit:
       error(
         .missingUnit, at: item, "the duration `\(shortened(text))` has no unit",
@@ -274,7 +274,9 @@ extension Findings {
     return false
   }
 
-  private mutating func otherType(_ item: Item, _ text: String, _ forms: [Shape.Scalar], _ expected: String) {
+  private mutating func otherType(
+    _ item: Item, _ text: String, _ forms: [Shape.Scalar], _ expected: String, isBackoff: Bool
+  ) {
     var words: [String] = []
     for form in forms {
       switch form {
@@ -296,8 +298,7 @@ extension Findings {
     }
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
     let message = "expected \(expected), found `\(shortened(text))`"
-    let takesDuration = forms.contains { if case .duration = $0 { true } else { false } }
-    if takesDuration, let correction = EverydayWords.correction(of: text, insteadOf: [EverydayWords.duration]) {
+    if isBackoff, let correction = EverydayWords.correction(of: text, insteadOf: [EverydayWords.duration]) {
       error(.wrongType, at: item, message, correction)
     } else if words.isEmpty || !isWord || hint(forText: item) != nil {
       wrongType(item, expected, key: nil)

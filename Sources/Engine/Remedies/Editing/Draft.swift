@@ -63,30 +63,12 @@ struct Draft: Sendable {
   /// The result of loading the text after these operations, errors included; nil if an operation has no target.
   func loading(_ operations: [Change.Operation]) -> LoadedGraph? { editing(operations)?.load() }
 
-  /// Returns the design after an edit that was made on its present text.
-  func adopting(_ edit: DesignEdit) -> Draft? {
-    guard edit.before ?? file.bytes == bytes, let text = try? YamlText(edit.after), let graph = edit.design.graph
-    else { return nil }
+  /// Returns the design with this text; nil if that has errors.
+  func replacingText(by bytes: [UInt8]) -> Draft? {
+    guard String(validating: bytes, as: UTF8.self) != nil, let text = try? YamlText(bytes) else { return nil }
     var next = self
-    (next.loaded, next.graph, next.text) = (edit.design, graph, text)
-    return next
-  }
-
-  /// The operations that make the design valid again after these, one for each error of loading it.
-  ///
-  /// - Parameter repair: the operation against an error at this spot of this text; nil if there is none.
-  func repairs(after operations: [Change.Operation], by repair: (YamlText.Spot, YamlText) -> Change.Operation?)
-    -> [Change.Operation]
-  {
-    var (next, repairs) = (editing(operations), [Change.Operation]())
-    while let draft = next {
-      let errors = draft.load().diagnostics.filter { $0.severity == .error }
-      let spots = draft.text.spots(at: errors.map { Place(line: UInt32($0.span.line), column: UInt32($0.span.column)) })
-      guard let operation = spots.compactMap({ repair($0, draft.text) }).first else { break }
-      repairs.append(operation)
-      next = draft.editing([operation]).flatMap { $0.key == draft.key ? nil : $0 }
-    }
-    return repairs
+    next.text = text
+    return next.reloaded
   }
 
   /// The draft with its text edited, but not yet loaded; nil if an operation has no target.

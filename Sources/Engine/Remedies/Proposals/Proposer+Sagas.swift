@@ -65,6 +65,10 @@ extension Proposer {
     }
     let steps = effects.reversed().map { opposite(of: $0, cancels: true) }.withoutRepeats
     operations.append(.set(.path(["nodes", node.name, "handlers"]), name, .list(steps)))
+    // The calls have a new label, by which scenarios may name them.
+    if taken.isEmpty, !graph.scenarios.isEmpty {
+      operations += draft.references(to: node.name, renamedTo: node.name + ".run", after: operations)
+    }
     return Change(.undo, subject(of: id), operations)
   }
 

@@ -57,9 +57,9 @@ public struct FixSearch {
     for allowsNew in [false, true] {
       goal.standard = Standard(ending: problem, of: original, report, allowsNew: allowsNew)
       goal.begin(with: report)
-      guard let fix = search.repair(from: original), !fix.report.isOpen, problem.isMissing(in: fix.report) else {
-        continue
-      }
+      guard let fix = search.repair(from: original), fix.after != original.bytes, !fix.report.isOpen,
+        problem.isMissing(in: fix.report)
+      else { continue }
       return ProblemFix(fix, since: report)
     }
     return nil

@@ -90,7 +90,7 @@ extension DesignEditor {
     let question = EditDialog.Question("name of the \(kind.rawValue)", proposal: proposal, sample: proposal) { name in
       let known = index.channel(named: name)
       guard known.map({ graph[$0].kind == kind }) ?? (!isTaken(name) && name != consumer) else {
-        return .refused("the design already has `\(clipped(name))`, and it is no \(kind.rawValue)")
+        return .refused("the design already has `\(clipped(name))`, and it is not a \(kind.rawValue)")
       }
       var operations: [Operation] = known == nil ? [.set(["channels", name], to: ["kind": .word(kind.rawValue)])] : []
       if !index.outputs(of: handler).contains(where: { $0 == known }) {
@@ -166,6 +166,12 @@ extension DesignEditor {
     let (name, consumers) = (graph[id].name, index.consumers(of: id))
     guard let first = consumers.first, !index.publishers(to: id).isEmpty else {
       return .refused("\(name) needs a sender and a consumer")
+    }
+    // Further calls go to the end of the handler, where they would lose the condition of the message.
+    guard
+      consumers.count == 1 || index.publishers(to: id).allSatisfy({ graph[$0].parent == nil && graph[$0].when == nil })
+    else {
+      return .refused("\(name) has several consumers, and a message to it is nested or conditional")
     }
     let calls = index.publishers(to: id).flatMap { step -> [Operation] in
       [.replace(.path(graph.path(of: step)), verb: graph[id].kind.verb, by: "call", object: self.name(of: first))]

@@ -26,9 +26,13 @@ extension DesignEditor {
 
   private func expectation(_ key: String, of effect: String, _ meaning: String, implied: [NameID]) -> Choice {
     let path = ["expect", key]
-    if let position = draft.text[path]?.elements?.firstIndex(where: { ($0.text ?? $0.pairs?.first?.name) == effect }) {
+    // An element is a name, or a map from names to the fields that they are counted by.
+    let written = draft.text.spots.first {
+      $0.path.starts(with: path) && $0.text == effect && $0.path.count == ($0.isKey ? 4 : 3)
+    }
+    if let written {
       return Choice("no longer \(key) \(effect)") {
-        edit("no longer expect \(key) \(effect)", [.remove(path + [String(position)])], as: .setting)
+        edit("no longer expect \(key) \(effect)", [.remove(draft.text.entry(written.path, within: 2))], as: .setting)
       }
     }
     return Choice("\(key) \(effect)", detail: "it must happen \(meaning)") {
@@ -116,7 +120,16 @@ extension WhatIfDraft {
       let effects = problem.marks.filter { name in graph.steps.contains { $0.effect.map { graph[$0] } == name } }
       symptoms = effects.map { .init(codes[0], $0) }
     }
-    return symptoms.flatMap { symptom in AnomalySubject.names(in: symptom.subject).map { .init(symptom.code, $0) } }
+    let known = Set(graph.names + graph.nodes.map(\.name) + graph.channels.map(\.name))
+    // A name can contain spaces, and the subject of a row contains its states.
+    let subjects = Set(graph.steps.compactMap { $0.verb.ownEffect.map { graph[$0] } })
+    return symptoms.flatMap { symptom -> [Advice.Symptom] in
+      let members = symptom.subject.split(separator: ", ").map(String.init)
+      let names =
+        members.allSatisfy(known.contains)
+        ? members : AnomalySubject.names(in: symptom.subject).filter(subjects.contains)
+      return names.map { .init(symptom.code, $0) }
+    }
   }
 }
 

@@ -18,15 +18,7 @@ extension DesignEditor {
       return graph[step].verb.ownEffect.map { graph[$0] }
     }
     var choices = effects.withoutRepeats.map { old in
-      Choice("the step \(old)") {
-        let question = EditDialog.Question("new name of \(old)", proposal: old, sample: freeName(like: old)) { new in
-          guard index.name(spelled: new) == nil, index.channel(named: new) == nil else {
-            return .refused("the design already has `\(clipped(new))`")
-          }
-          return renaming(old, to: new) { !$0.isKey && $0.isInNodes(under: "write", "effect", "read", "cancels") }
-        }
-        return .question(question)
-      }
+      renaming("step", old) { !$0.isKey && $0.isInNodes(under: "write", "effect", "read", "cancels") }
     }
     if let name = node.map({ graph[$0].name }) {
       choices.insert(
@@ -44,28 +36,21 @@ extension DesignEditor {
   {
     Choice("the \(noun) \(old)") {
       let question = EditDialog.Question("new name of \(old)", proposal: old, sample: freeName(like: old)) { new in
-        isTaken(new) ? .refused("the design already has `\(clipped(new))`") : renaming(old, to: new, at: isReference)
+        // Expectations do not say which kind of thing a name is, so two things with one name would share them.
+        let isFree = !isTaken(new) && index.name(spelled: new) == nil
+        return isFree ? renaming(old, to: new, at: isReference) : .refused("the design already has `\(clipped(new))`")
       }
       return .question(question)
     }
   }
 
   private func renaming(_ old: String, to new: String, at isReference: (YamlText.Spot) -> Bool) -> EditDialog {
-    func rename(_ spot: YamlText.Spot) -> Operation? {
-      guard let text = spot.text, let renamed = text.renaming(old, to: new) else { return nil }
-      return spot.isKey
-        ? .rename(.path(spot.path.dropLast()), text, to: renamed) : .set(spot.path, to: .string(renamed))
-    }
     // Backwards, because a renamed key changes the paths below it. `pay.refund` and `orders.dlq` are references too.
     let spots = draft.text.spots.reversed().filter { spot in
       (spot.text == old || spot.text?.hasPrefix(old + ".") == true) && isReference(spot)
     }
-    let operations = spots.compactMap(rename)
-    // The new name may contain the old one, so only what the file said before is renamed.
-    let written = Set(draft.text.spots.map(\.text))
-    let repairs = draft.repairs(after: operations) { spot, _ in
-      written.contains(spot.text) ? rename(spot) : nil
-    }
+    let operations = spots.compactMap { $0.renaming(old, to: new) }
+    let repairs = draft.references(to: old, renamedTo: new, after: operations)
     let result = edit("rename \(old) to \(new)", operations + repairs, naming: new)
     guard case .done(let next) = result, next.draft.graph.outline != graph.outline else { return result }
     return .refused("`\(clipped(new))` has another meaning in a graph file")
@@ -144,7 +129,7 @@ extension YamlText {
       return path[2] == "trigger" ? entry(path, within: 2) : path
     // A scenario without its fault tests something else, and a waiver without its subject waives everything.
     case "scenarios", "allow": return entry(Array(path.prefix(2)))
-    case "expect" where path.count > 2 && !["all_or_none", "exclusive"].contains(path[1]):
+    case "expect" where path.count > 2 && !["all_or_none", "exclusive", "once", "ordered"].contains(path[1]):
       return entry(Array(path.prefix(3)))
     case "expect", "workflow", "spans": return entry(path)
     default: return nil
@@ -173,23 +158,4 @@ extension YamlText.Spot {
 extension Graph {
   /// What a renaming leaves as it is.
   fileprivate var outline: [[Trigger]] { handlers.map(\.triggers) }
-}
-
-extension String {
-  /// Replaces a name wherever it is a whole part of a reference such as `pay/charge`, `shop -> pay` or `pay-2`; nil if
-  /// it is none.
-  fileprivate func renaming(_ old: String, to new: String) -> String? {
-    var (result, start) = ("", startIndex)
-    for range in ranges(of: old) {
-      let (before, after) = (self[..<range.lowerBound], self[range.upperBound...])
-      let begins = before.isEmpty || before.last == "/" || before.hasSuffix("->") || before.hasSuffix("-> ")
-      let isNumbered = after.first == "-" && Int(after.dropFirst()) != nil
-      guard begins, after.isEmpty || isNumbered || ["/", ".", "->", " ->"].contains(where: after.hasPrefix) else {
-        continue
-      }
-      result += self[start..<range.lowerBound] + new
-      start = range.upperBound
-    }
-    return start == startIndex ? nil : result + self[start...]
-  }
 }

@@ -140,9 +140,8 @@ extension DesignEditor {
           operations.append(.set(.channel(name), "start", "earliest"))
         }
         if product.required.contains("commit") {
-          operations += index.consumingNodes(of: id).map {
-            .set(.reader(node: graph[$0].name, channel: name), "commit", "record")
-          }
+          let readers = index.consumingNodes(of: id).map { Change.Part.reader(node: graph[$0].name, channel: name) }
+          operations += readers.filter { !draft.writes("commit", of: $0) }.map { .set($0, "commit", "record") }
         }
         return setting("product", product.name, of: .channel(name), name, after: operations)
       }
@@ -155,7 +154,10 @@ extension DesignEditor {
   private func setting(_ key: String, _ value: String, of part: Change.Part, _ name: String, after first: [Operation])
     -> EditDialog
   {
-    let result = removing("\(key): \(value) on \(name)", first + [.set(part, key, .word(value))])
+    var assumed: [String] = []
+    for case .set(_, let other, .word(let word)) in first where other != "kind" { assumed.append("\(other): \(word)") }
+    let title = (["\(key): \(value)"] + assumed.withoutRepeats).joined(separator: ", ") + " on \(name)"
+    let result = removing(title, first + [.set(part, key, .word(value))])
     guard case .done(let next) = result, !next.draft.writes(key, of: part) else { return result }
     return .refused("\(name) cannot have \(key): \(value)")
   }
@@ -171,7 +173,9 @@ extension DesignEditor {
       guard !text.isEmpty else { return edit("no \(key) on \(name)", [.remove(part, key)], as: .setting) }
       var value = YamlValue.word(text)
       if text.first == "[" || text.first == "{" {
-        guard let parsed = try? YamlText(Array(text.utf8)) else { return .refused("the value is no YAML list or map") }
+        guard let parsed = try? YamlText(Array(text.utf8)) else {
+          return .refused("the value is not a YAML list or map")
+        }
         value = YamlValue(parsed.root)
       }
       return edit("\(key): \(text) on \(name)", [.set(part, key, value)], as: .setting)

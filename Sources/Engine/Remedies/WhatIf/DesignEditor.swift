@@ -22,8 +22,8 @@ public struct DesignEditor: Sendable, ChangeSource {
   let subject: Subject
   let index: GraphIndex
 
-  /// In a design with more steps, trying each choice in advance would delay a menu by seconds.
-  private static let mostStepsProbed = 300
+  /// Trying a choice in advance loads the design, so this bounds choices times steps. Beyond it, keys would wait.
+  private static let mostProbing = 4_000
 
   public init(_ base: WhatIfDraft, at subject: Subject) {
     (self.base, self.subject, index) = (base, subject, GraphIndex(base.draft.graph))
@@ -45,11 +45,14 @@ public struct DesignEditor: Sendable, ChangeSource {
     }
   }
 
-  public func offers(_ action: Action) -> Bool { graph.steps.count > Self.mostStepsProbed || dialog(action).isPossible }
+  /// True unless the action is known to lead to no edit. It runs at each move of the selection, so it tries less.
+  public func offers(_ action: Action) -> Bool {
+    graph.steps.count * 50 > Self.mostProbing || dialog(action).isPossible
+  }
 
   /// The choices that lead to an edit.
   public func offered(_ choices: [EditDialog.Choice]) -> [EditDialog.Choice] {
-    graph.steps.count > Self.mostStepsProbed ? choices : choices.filter { $0.next().isPossible }
+    choices.count * graph.steps.count > Self.mostProbing ? choices : choices.filter { $0.next().isPossible }
   }
 
   // MARK: The subject
@@ -105,9 +108,11 @@ public struct DesignEditor: Sendable, ChangeSource {
       ?? stem
   }
 
-  /// A channel with the name of a handler would become its trigger.
+  /// A channel with the name of a handler would become its trigger, and a tolerance covers whatever has its name.
   func isTaken(_ name: String) -> Bool {
     index.node(named: name) != nil || index.channel(named: name) != nil || graph.handlers.contains { $0.name == name }
+      || ["rpc", "start"].contains(name)
+      || graph.expectations.tolerate.contains { $0.subject.map { graph[$0] } == name }
   }
 
   /// Asks which handler is meant, if the node has several.
@@ -129,11 +134,11 @@ public struct DesignEditor: Sendable, ChangeSource {
   private var additions: EditDialog {
     let steps = node.map { node in
       [
-        ("write", "to its own database"), ("effect", "outside, such as a charge or an email"),
-        ("read", "of its own data"),
+        ("write", "changes the node's own database"), ("effect", "happens outside, such as a charge or an email"),
+        ("read", "reads the node's own data"),
       ]
       .map { verb, detail in
-        Choice("\(verb == "effect" ? "an" : "a") \(verb) in \(graph[node].name)", detail: "a step; it is \(detail)") {
+        Choice("\(verb == "effect" ? "an" : "a") \(verb) in \(graph[node].name)", detail: "a step that \(detail)") {
           inHandler(of: node) { addition(of: verb, to: $0) }
         }
       }
@@ -152,7 +157,11 @@ public struct DesignEditor: Sendable, ChangeSource {
     let sample = freeName(like: verb == "effect" ? "email" : "record")
     return .question(
       .init("name of the \(verb)", proposal: sample, sample: sample) { name in
-        edit("add the \(verb) \(name) to \(self.name(of: handler))", appending(verb, name, to: handler))
+        // A written `once` replaces the default, so it would leave a new effect unchecked.
+        let isUnchecked = verb == "effect" && draft.text[["expect", "once"]] != nil && index.name(spelled: name) == nil
+        let once: [Operation] = isUnchecked ? [.append(.path(["expect"]), "once", .string(name))] : []
+        let title = "add the \(verb) \(name) to \(self.name(of: handler))\(isUnchecked ? ", expected once" : "")"
+        return edit(title, appending(verb, name, to: handler) + once)
       })
   }
 

@@ -1,4 +1,5 @@
 import Documents
+import Infrastructure
 public import LabEngine
 public import Primitives
 import ProgressGraph
@@ -59,7 +60,12 @@ public struct WhatIfDraft: Sendable {
 
   /// Adds an edit that a search has made on this design; nil for one that was made on another.
   public func adopting(_ edit: DesignEdit, _ title: String) -> WhatIfDraft? {
-    draft.adopting(edit).map { adopting($0, title) }
+    edit.before ?? draft.file.bytes == bytes ? adopting(text: edit.after, title) : nil
+  }
+
+  /// Nil if the text has errors.
+  public func adopting(text: [UInt8], _ title: String) -> WhatIfDraft? {
+    draft.replacingText(by: text).map { adopting($0, title) }
   }
 
   /// Updates the scenarios' outcomes where the edits have improved them, and removes the waivers that they made unused.

@@ -30,7 +30,6 @@ struct FaultRunner: Sendable {
   private let options: SearchOptions
   private let path: ExecutionPath
   private let isCyclic: Bool
-
   /// The selected faults that are injected from the start of the run.
   private let fromStart: Set<Fault>
   private let start: Trail
@@ -47,7 +46,6 @@ struct FaultRunner: Sendable {
     self.options = options
     self.path = path
     isCyclic = selection.isCyclic
-
     fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
     cursor = Trail(setup.start(path.plan.holds, path.plan.choices), setup.menu)
     _ = cursor.begin()

@@ -30,14 +30,23 @@ public struct FixPartText {
     return text.bytes
   }
 
-  /// - Parameter written: nil if nothing was accepted.
-  public static func bytes(after written: WhatIfDraft?, report: GraphReport, failOn: Severity, style: TextStyle)
+  public static func bytes(settling draft: WhatIfDraft, as settled: WhatIfDraft, style: TextStyle) -> [UInt8] {
+    var text = StyledText(style: style)
+    text.line()
+    text.paragraph("These declarations are out of date now:", .strong)
+    FilePatch(file: "", from: draft.bytes, to: settled.bytes).write(inContextOf: draft.bytes, indent: 3, to: &text)
+    return text.bytes
+  }
+
+  /// - Parameter file: nil if nothing was written.
+  public static func bytes(
+    after parts: Int, writtenTo file: String?, report: GraphReport, failOn: Severity, style: TextStyle
+  )
     -> [UInt8]
   {
     var text = StyledText(style: style)
     text.line()
-    let count = counted(written?.titles.count ?? 0, "part")
-    text.paragraph(written.map { "\(count) written to \($0.edit.patch.file)." } ?? "Nothing was written.", .strong)
+    text.paragraph(file.map { "\(counted(parts, "part")) written to \($0)." } ?? "Nothing was written.", .strong)
     let open = report.problems.filter { $0.isOpen && $0.severity >= failOn }
     for headline in open.map(\.headline).withoutRepeats { text.paragraph("open: \(headline)", indent: 3, .warning) }
     let whole = Report(command: .check, seed: 1, logs: .replicated, failOn: failOn, graphs: [report])

@@ -126,15 +126,21 @@ struct StoryCauses {
   /// keys, so the compensation undoes the effects of both.
   private var secondRun: [StoryBeat]? {
     guard let undoing = request.positions(of: .compensating).last else { return nil }
-    let isHere = { (event: TraceEvent) in event.place == request[undoing].place }
+    func handler(of event: TraceEvent) -> String? {
+      request.positions(of: .began) { $0.isOfAttempt(of: event) }.first.map { request[$0].object }
+    }
+    let own = handler(of: request[undoing])
+    func isHere(_ event: TraceEvent) -> Bool { event.place == request[undoing].place && handler(of: event) == own }
     let runs = request.positions(of: .journaled, where: isHere)
-    guard runs.count > request.positions(of: .compensating, where: isHere).count else { return nil }
+    // Without a repeat, the design itself calls the handler twice.
+    guard runs.count > request.positions(of: .compensating, where: isHere).count,
+      let again = request.own.first(where: { $0 < runs[1] && (repeatsWork($0) || request[$0].verb == .duplicated) })
+    else { return nil }
     let node = shortName(request[undoing].node)
-    let again = request.own.first { $0 < runs[1] && repeatsWork($0) }
     return [
       request.beat(runs[1], "\(node) starts a second run for the same request"),
       request.beat(undoing, "one run fails and undoes the work of the other"),
-    ] + (again.map(beats(repeating:)) ?? [])
+    ] + (repeatsWork(again) ? beats(repeating: again) : [])
   }
 
   /// A record that is never delivered, because its channel keeps redelivering another.

@@ -34,7 +34,7 @@ extension AppState {
       else { continue }
       let name =
         action == .playPause && playback.isPlaying
-        ? "pause" : [.down: "next problem", .right: "select", .whatIf: "edit"][action] ?? binding.name
+        ? "pause" : [.down: "next problem", .right: "select"][action] ?? binding.name
       hints.append((action, KeyBar.Hint(key: key.name, name: name)))
     }
     return hints

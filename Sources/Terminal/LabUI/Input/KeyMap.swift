@@ -95,7 +95,7 @@ public struct KeyMap: Sendable {
     Binding(.explain, [.character("e")], "explain", "Show the steps that led to a violation or a wait"),
     Binding(.check, [.character("v")], "check", "Check the design with every fault; list the findings"),
     Binding(.load, [.character("U")], "load", "Find the sustainable load and metastable failures"),
-    Binding(.whatIf, [.character("W")], "what if", "Edit the design: add, connect, protect, fix a problem"),
+    Binding(.whatIf, [.character("W")], "edit", "Edit the design: add, connect, protect, fix a problem"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 
@@ -152,7 +152,7 @@ public struct KeyMap: Sendable {
     Binding(.settings, [.character("P")], "settings", "Choose colours, characters, mouse and speed, and save them"),
     Binding(.export, [.character("x")], "export", "Save the design, this run or a pane to a file, or share it"),
     Binding(.copy, [.character("y")], "copy", "Copy a name, an event, a command or a pane"),
-    Binding(.editSource, [.character("E")], "edit", "Open the file in your editor at the selection"),
+    Binding(.editSource, [.character("E")], "editor", "Open the file in your editor at the selection"),
     Binding(.reload, [.character("r")], "reload", "Reload the design from its file"),
     Binding(.mouse, [.character("M")], "mouse", "Turn the mouse on or off"),
     Binding(.redraw, [.control("l")], "redraw", "Draw the whole screen again"),

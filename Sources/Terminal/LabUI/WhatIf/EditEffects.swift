@@ -36,7 +36,11 @@ struct ProblemTally: Sendable {
   /// The word that `check` ends with, such as PASS.
   let verdict: String
 
-  init(_ report: GraphReport) {
+  /// How many faults at a time the check tried.
+  let faults: Int
+
+  init(_ report: GraphReport, faults: Int) {
+    self.faults = faults
     var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(\.headline)
     // An edit that only keeps an expectation from being tested has fixed nothing.
     if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }

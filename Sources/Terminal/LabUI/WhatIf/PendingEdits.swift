@@ -25,6 +25,13 @@ extension AppState {
     return next
   }
 
+  /// Makes this text a pending edit again, after a lab that ended without writing it.
+  public mutating func restoreEdits(_ text: [UInt8]) {
+    guard beginEditing(), let draft = whatIf.draft?.adopting(text: text, "the edits of last time") else { return }
+    stage(draft)
+    notice = "the edits of last time were not written; u drops them"
+  }
+
   var editedPlaces: [Edge.End] {
     guard let names = whatIf.stages.last?.editedNames, !names.isEmpty else { return [] }
     return places.filter { names.contains(name(of: $0)) }
@@ -35,7 +42,7 @@ extension AppState {
     guard whatIf.hasEdits, let edit = whatIf.draft?.edit else { return [command] }
     let items = [
       Menu.Item(key: .character("w"), label: "show the diff, to write it", effect: .edit(.review(edit))),
-      Menu.Item(key: .character("d"), label: "drop the edits, and \(words)", effect: .command(command)),
+      Menu.Item(key: .character("d"), label: "drop the edits, and \(words)", effect: .edit(.drop(then: command))),
     ]
     open(.menu(Menu(title: "\(counted(whatIf.editCount, "edit")) not written", items: items)))
     return []

@@ -55,16 +55,16 @@ extension AppState {
     whatIf.parts = []
     guard whatIf.isOpen, let editor, let draft = whatIf.draft else { return nil }
     if let action = DesignEditor.Action.allCases.first(where: { $0.hint.key == key.name }) {
-      show(editor.dialog(action), orElse: "`\(action.hint.name)` has nothing to offer at \(whatIfName)")
+      show(editor.dialog(action), orElse: "no \(action.hint.name) edit applies to \(whatIfName)")
       return []
     }
     switch key {
-    case .character("x"): return [.fixProblem(problems.status == .finished ? problems.cursor : nil)]
-    case .character("i"):
+    case .character("x"), .character("i"):
       guard let problem = problems.next, problems.status == .finished else {
-        notice = problems.status == .finished ? "there is no problem to accept" : "the check has not finished"
+        notice = problems.status == .finished ? "there is no problem" : "the check has not finished"
         return []
       }
+      guard key == .character("i") else { return [.fixProblem(problems.cursor)] }
       show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
     case .escape where busy.isEmpty: toggleWhatIf()
     case .character("u") where whatIf.hasEdits: takeBackEdit()
@@ -78,16 +78,20 @@ extension AppState {
     return []
   }
 
-  mutating func carryOut(_ step: EditStep) {
+  mutating func carryOut(_ step: EditStep) -> [Command] {
     switch step {
+    case .drop(let command):
+      whatIf.stages.removeLast(whatIf.editCount)
+      return [command]
     case .review(let edit): review(edit)
     case .show(let dialog): show(dialog)
     case .choose(let choice): show(choice.next())
     case .pick(let parts):
-      guard beginEditing() else { return }
+      guard beginEditing() else { break }
       (whatIf.parts, whatIf.isOpen, layers) = (parts, true, [])
       openParts()
     }
+    return []
   }
 
   mutating func answer(_ question: EditDialog.Question, with typed: String) {
@@ -122,16 +126,21 @@ extension AppState {
     }
   }
 
-  private mutating func stage(_ draft: WhatIfDraft) {
+  mutating func stage(_ draft: WhatIfDraft) {
     guard let original = whatIf.design else { return }
-    whatIf.stages.append(WhatIfState.Stage(draft, since: original))
+    if draft.bytes == whatIf.stages[0].draft.bytes {
+      whatIf.stages.removeLast(whatIf.editCount)
+      notice = "the design is the same as its file again"
+    } else {
+      whatIf.stages.append(WhatIfState.Stage(draft, since: original))
+    }
     // What waits below was made for the design without this edit.
     (layers, whatIf.isOpen) = ([], true)
     openParts()
   }
 
   mutating func takeBackEdit() {
-    notice = "took back: \(whatIf.stages.removeLast().draft.titles.last ?? "")"
+    notice = "undid:  \(whatIf.stages.removeLast().draft.titles.last ?? "")"
   }
 
   // MARK: The selection

@@ -22,6 +22,7 @@ struct WhatIfPanel {
   }
 
   private var hasEdits: Bool { state.whatIf.hasEdits }
+  private var was: ProblemTally? { original.problems?.faults == stage.problems?.faults ? original.problems : nil }
 
   /// Draws into the dock, and grows upwards if the dock is too low.
   func draw(into grid: inout Grid, in dock: Rect) {
@@ -69,7 +70,7 @@ struct WhatIfPanel {
     }
     let role: Style.Role = now.verdict == "PASS" ? .good : now.verdict == "FAIL" ? .bad : .warning
     var line = StyledLine(now.verdict + "  ", Style(role, bold: true))
-    line.append("problems: \(now.count)" + (hasEdits ? " (was \(original.problems?.count ?? "..."))" : ""))
+    line.append("problems: \(now.count)" + (hasEdits ? " (was \(was?.count ?? "..."))" : ""))
     if !now.isComplete { line.append("  the check was cut short by a limit", Style(.warning)) }
     return line
   }
@@ -94,7 +95,7 @@ struct WhatIfPanel {
   /// New problems come first, because they are the reason not to write an edit.
   private var problemChanges: StyledLine {
     var line = StyledLine()
-    guard hasEdits, let was = original.problems, let now = stage.problems else { return line }
+    guard hasEdits, let was, let now = stage.problems else { return line }
     for name in now.names(missingIn: was) { line.append("+ \(name)  ", Style(.bad, bold: true)) }
     for name in was.names(missingIn: now) { line.append("- \(name)  ", Style(.good)) }
     return line

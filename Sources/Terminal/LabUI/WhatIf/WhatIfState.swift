@@ -39,15 +39,21 @@ public struct WhatIfState: Sendable {
   /// The design that the lab has to run.
   public var editedDesign: LoadedGraph? { draft?.design ?? design }
 
-  /// The unedited design, if the panel has edits to compare it with, and its check was never finished.
-  public var uncheckedOriginal: LoadedGraph? {
-    hasEdits && stages[0].problems == nil && stages[editCount].problems != nil ? design : nil
+  /// The unedited design, if it lacks the check that the edited one has had.
+  public var uncheckedOriginal: (design: LoadedGraph, faults: Int)? {
+    guard let design, let faults = stages.last?.problems?.faults else { return nil }
+    return stages[0].problems?.faults == faults ? nil : (design, faults)
   }
 
+  /// The text with the pending edits; nil without any.
+  public var pendingText: [UInt8]? { hasEdits ? draft?.bytes : nil }
+
   /// Stores the result of a check. One of a design that has been taken back meanwhile matches no stage.
-  public mutating func record(_ report: GraphReport, of checked: LoadedGraph) {
-    for position in stages.indices where stages[position].draft.design === checked && stages[position].problems == nil {
-      stages[position].problems = ProblemTally(report)
+  public mutating func record(_ report: GraphReport, of checked: LoadedGraph, faults: Int = 1) {
+    for position in stages.indices where stages[position].draft.design === checked {
+      if stages[position].problems?.faults != faults {
+        stages[position].problems = ProblemTally(report, faults: faults)
+      }
     }
   }
 }
@@ -60,6 +66,8 @@ public enum EditStep: Sendable {
   case pick([FixPart])
   /// Shows the diff, and asks whether to write it.
   case review(DesignEdit)
+  /// Drops the pending edits, and goes on with a command.
+  case drop(then: Command)
 }
 
 /// What the terminal loop is asked to do with an edit.

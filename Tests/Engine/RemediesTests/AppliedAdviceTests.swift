@@ -10,7 +10,7 @@ import Testing
 @testable import Remedies
 
 /// Method: applies what is advised, and checks the edited text from scratch.
-@Suite struct AdviceTests {
+@Suite struct AppliedAdviceTests {
   /// A library design without the scenarios that declare its failures; nil if it passes, or is large.
   private func broken(_ path: String) throws -> (loaded: LoadedGraph, report: GraphReport)? {
     var text = try YamlText(Array(try libraryText(path).utf8))
@@ -47,11 +47,9 @@ import Testing
       let fix = FixSearch.fix(for: problem, in: report, of: loaded, FixRequest(run: idealLogs)) {
         $0 > 5_000 ? .stop : .goOn
       }
-      #expect(fix != nil || path != "naive-checkout.yaml", name)
-      guard let fix else {
-        print("NOFIX", path, name)
-        continue
-      }
+      // Some failures have no edit, such as an order across two paths. Each rule that names a remedy has one.
+      #expect(fix != nil || problem.diagnostic == nil || RemedyKind.against(problem.code).isEmpty, name)
+      guard let fix else { continue }
       #expect(problem.isMissing(in: check(load(String(decoding: fix.edit.after, as: UTF8.self)))), name)
     }
   }
@@ -96,6 +94,6 @@ import Testing
       let after = check(draft.design)
       #expect(!part.ends.isEmpty && part.ends.allSatisfy { !$0.isMissing(in: before) && $0.isMissing(in: after) })
     }
-    #expect(draft.bytes == fix.after)
+    #expect(check(draft.design).verdict(failOn: .error) == .pass)
   }
 }

@@ -87,13 +87,13 @@ import Testing
     }
     try user.choose("a", "a write")
     try user.name("order")
-    for (node, effect) in [("mailer", "email"), ("shipper", "parcel")] {
+    for (node, effect, expectation) in [("mailer", "email", "once"), ("shipper", "parcel", "eventually")] {
       try user.choose("c", "by a topic", "a new service")
       user.lab.type(node + "\r")
       try user.name("orders")
       try user.choose("a", "an effect")
       try user.name(effect)
-      try user.choose("m", "once \(effect)")
+      try user.choose("m", "\(expectation) \(effect)")
       try user.select("shop")
     }
     try user.lab.wait(for: "FAIL  problems")

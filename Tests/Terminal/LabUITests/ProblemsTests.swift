@@ -77,7 +77,8 @@ import Testing
     let report = Lab.check(Lab.load(Array(design.utf8), file: "shop.yaml"), CheckOptions(rules: RuleOptions()))
     var list = ProblemList()
     list.show(report)
-    #expect(list.problems.map(\.label) == ["order twice", "charge twice"] && ProblemTally(report).count == "2")
+    #expect(list.problems.map(\.label) == ["order twice", "charge twice"])
+    #expect(ProblemTally(report, faults: 1).count == "2")
   }
 
   @Test func `moving in the list shows each failure`() throws {

@@ -39,6 +39,7 @@ package enum Deviation: Hashable {
   case inBatch(StepID)
   case outsideDelivery(StepID)
   case hiddenWork
+  case unknownStatement(NodeID)
   /// A message of the channel, or a run of the node, is open although later work has ended.
   case overdue(Party)
 }

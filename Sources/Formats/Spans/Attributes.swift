@@ -69,6 +69,19 @@ final class Attributes {
     best[index] = (spelling.rank, value)
   }
 
+  /// True for the attribute of which every element counts. Of any other list only the first does.
+  static func isList(_ key: UInt64) -> Bool { Convention.spelling(of: key)?.convention == .tables }
+
+  /// Adds a short element to a list that is the last text kept, after a comma.
+  @inline(never)
+  func append(_ element: SpanText, to list: inout SpanText) {
+    guard list.bytes.baseAddress?.advanced(by: list.count) == UnsafePointer(memory + used), list.count < 4_096,
+      element.count <= 256
+    else { return }
+    list = SpanText(
+      list.bytes.baseAddress, count: list.count + keep(SpanText(literal: ",")).count + keep(element).count)
+  }
+
   @inline(never)
   func add(named name: StaticString, copying value: SpanText) { add(SpanText(literal: name).hash, keep(value)) }
 

@@ -4,7 +4,7 @@ package enum Convention: UInt8, CaseIterable, Sendable {
   case httpMethod, httpStatus, resendCount, url, path, messagingSystem, operation, operationName
   case destinationTemplate, destination, destinationKind, routingKey, consumerGroup, messageID, partition, offset
   case batchCount, deliveryNumber, disposition, databaseSystem, databaseName, databaseOperation, statement
-  case collection, tool, workflowID, runID, activityID, celeryAction, celeryRetries, celeryState, celeryTask
+  case collection, tables, tool, workflowID, runID, activityID, celeryAction, celeryRetries, celeryState, celeryTask
   case environment, errorType, exceptionType
   /// Jaeger and Zipkin keep in tags what OTLP keeps in fields.
   case errorTag, statusTag, statusMessageTag, kindTag, scopeTag, traceStateTag, droppedLinksTag
@@ -20,7 +20,7 @@ package enum Convention: UInt8, CaseIterable, Sendable {
     case .method: "rpc.method"
     case .rpcSystem: "rpc.system.name rpc.system"
     case .rpcService: "rpc.service"
-    case .rpcStatus: "rpc.response.status_code rpc.grpc.status_code grpc.status_code"
+    case .rpcStatus: "rpc.response.status_code rpc.status_code rpc.grpc.status_code grpc.status_code"
     case .route: "http.route"
     case .httpMethod: "http.request.method http.method"
     case .httpStatus: "http.response.status_code http.status_code"
@@ -54,6 +54,7 @@ package enum Convention: UInt8, CaseIterable, Sendable {
     case .databaseOperation: "db.operation.name db.operation"
     case .statement: "db.query.text db.statement sql.query | db.query.summary"
     case .collection: "db.collection.name db.sql.table db.mongodb.collection db.cassandra.table db.cosmosdb.container"
+    case .tables: "aws.dynamodb.table_names | aws.table.name"
     case .tool: "gen_ai.tool.name tool.name"
     case .workflowID: "temporalWorkflowID"
     case .runID: "temporalRunID"
@@ -74,6 +75,9 @@ package enum Convention: UInt8, CaseIterable, Sendable {
     case .droppedLinksTag: "otel.dropped_links_count"
     }
   }
+
+  /// The attribute's current name.
+  package var name: String { String(row.prefix { $0 != " " }) }
 
   /// True for what describes the process, and not one span.
   var isOfResource: Bool { self == .service || self == .instance || self == .processID || self == .environment }

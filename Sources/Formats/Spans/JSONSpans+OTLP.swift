@@ -42,7 +42,7 @@ extension JSONSpans {
         let (hash, isError) = (key.hash, key == "error")
         // In Zipkin the tag marks an error even when it is empty.
         let isMark = isError && input.peek() == UInt8(ascii: "\"")
-        let value = anyValue(in: store)
+        let value = anyValue(in: store).text(for: hash)
         store.add(hash, isMark && value.isEmpty ? SpanText(literal: "true") : value)
       }
       return
@@ -50,7 +50,7 @@ extension JSONSpans {
     guard input.enterArray() else { return }
     while input.nextElement() {
       guard input.enterObject() else { continue }
-      var (hash, value): (UInt64, SpanText) = (0, .empty)
+      var (hash, value): (UInt64, Value) = (0, Value())
       while let key = input.nextKey() {
         switch key {
         case "key": hash = input.text().hash
@@ -58,7 +58,7 @@ extension JSONSpans {
         default: input.skip()
         }
       }
-      store.add(hash, value)
+      store.add(hash, value.text(for: hash))
     }
   }
 
@@ -142,22 +142,42 @@ extension JSONSpans {
     }
   }
 
-  /// A list gives its first element, because that is how the value of an HTTP header is recorded.
-  private func anyValue(in store: Attributes, isInList: Bool = false) -> SpanText {
-    guard input.isAtObject, input.enterObject() else { return store.keep(input.text()) }
-    var value = SpanText.empty
+  /// The key may follow the value, so both readings of a list are kept.
+  private struct Value {
+    var first = SpanText.empty
+    /// Empty unless it is a list.
+    var joined = SpanText.empty
+
+    /// Most lists give their first element, because that is how the value of an HTTP header is recorded.
+    func text(for key: UInt64) -> SpanText { !joined.isEmpty && Attributes.isList(key) ? joined : first }
+  }
+
+  private func anyValue(in store: Attributes, isInList: Bool = false) -> Value {
+    guard input.isAtObject, input.enterObject() else { return Value(first: store.keep(input.text())) }
+    var value = Value()
     while let key = input.nextKey() {
       switch key {
       case "stringValue", "intValue", "boolValue", "doubleValue", "string_value", "int_value", "bool_value",
         "double_value":
-        value = store.keep(input.text()).nonEmpty ?? value
+        value.first = store.keep(input.text()).nonEmpty ?? value.first
       case "arrayValue" where !isInList, "array_value" where !isInList:
         only("values") {
-          elements { if value.isEmpty { value = anyValue(in: store, isInList: true) } else { input.skip() } }
+          elements {
+            guard value.first.isEmpty else { return append(to: &value.joined, in: store) }
+            value.first = anyValue(in: store, isInList: true).first
+            value.joined = value.first
+          }
         }
       default: input.skip()
       }
     }
     return value
+  }
+
+  private func append(to list: inout SpanText, in store: Attributes) {
+    guard input.enterObject() else { return }
+    while let key = input.nextKey() {
+      if key == "stringValue" || key == "string_value" { store.append(input.text(), to: &list) } else { input.skip() }
+    }
   }
 }

@@ -47,6 +47,10 @@ final class JSONSpans {
         (input.index, input.lineStart) = (input.index + 3, input.lineStart + 3)
         continue
       }
+      if input.ensure(1), input.buffer[input.index] == 0, input.wholeRecords > 0 || input.hole != nil {
+        input.skipHole()
+        continue
+      }
       guard input.isAtObject || input.isAtArray else { return input.fail(Foreign.unknown.rawValue) }
       if let refusal = value(depth: 0) { input.fail(refusal.format.rawValue, at: refusal.place) }
       if input.isSound { input.wholeRecords += 1 }

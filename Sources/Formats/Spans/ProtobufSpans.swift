@@ -145,11 +145,21 @@ final class ProtobufSpans {
       case Tag.fixed(4):
         var text = Double(bitPattern: field.content.bigEndian.byteSwapped).description
         text.withUTF8 { store.add(key, store.keep(SpanText($0))) }
-      // A list gives its first element, as in JSON.
+      case Tag.bytes(5) where Attributes.isList(key): store.add(key, joined(field.content, in: store))
+      // Any other list gives its first element, as in JSON.
       case Tag.bytes(5): rest = first(.bytes(1), of: field.content).content
       default: break
       }
     }
+  }
+
+  private func joined(_ list: SpanText, in store: Attributes) -> SpanText {
+    var (rest, joined) = (list, SpanText.empty)
+    while let element = next(&rest) {
+      let text = first(.bytes(1), of: element.content).content
+      if joined.isEmpty { joined = store.keep(text) } else { store.append(text, to: &joined) }
+    }
+    return joined
   }
 
   /// An absent field is empty and 0.

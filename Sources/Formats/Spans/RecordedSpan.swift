@@ -40,20 +40,6 @@ package final class RecordedSpan {
     }
   }
 
-  package var isSending: Bool {
-    guard kind == .client else { return kind == .producer }
-    // The spans of the AWS SDK name only its method.
-    guard let operation = self[.operation] else {
-      return self[.messagingSystem] != nil && self[.method]?.hasPrefix("SendMessage") == true
-    }
-    return operation == "send" || operation == "publish" || operation == "create"
-  }
-
-  package var isTaking: Bool {
-    guard kind != .consumer, kind != .producer, let operation = self[.operation] else { return kind == .consumer }
-    return operation == "receive" || operation == "process" || operation == "deliver" || operation == "consume"
-  }
-
   /// By the start of its name, in any case: Zipkin stores names in lowercase, and the scope differs in every language.
   package var workflowPart: WorkflowPart? {
     guard let colon = name.prefix(20).bytes.firstIndex(of: UInt8(ascii: ":")) else { return nil }

@@ -21,6 +21,8 @@ final class SpanInput {
   var wholeRecords = 0
   private(set) var problem: SpanProblem?
   private(set) var isSound = true
+  /// The first run of zero bytes that was skipped.
+  private(set) var hole: SpanProblem?
   /// For JSON: true between an opening bracket and its first member.
   var isAtFirstMember = false
   /// For JSON: holds a text that has escapes or does not lie in the window as a whole.
@@ -45,6 +47,14 @@ final class SpanInput {
 
   /// Makes `length` unread bytes available, unless the input ends first. Texts in the window may move.
   func ensure(_ length: Int) -> Bool { count &- index >= length || refill(length) }
+
+  /// Skips the zero bytes that a log rotation or a crash leaves in the place of records, but for the last `kept`.
+  @inline(never)
+  func skipHole(keeping kept: Int = 0) {
+    let message = "zero bytes stand where records were; the other spans were read"
+    hole = hole ?? SpanProblem(line: line, column: offset - lineStart + 1, message: message)
+    while ensure(kept + 1), buffer[index + kept] == 0 { index += 1 }
+  }
 
   /// Goes to a place after the pin.
   func move(to place: Place) {

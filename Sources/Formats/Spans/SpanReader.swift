@@ -18,15 +18,26 @@ package enum SpanReader {
   ) throws(SpanProblem) -> [SpanProblem] {
     let input = SpanInput(fill: fill)
     let output = SpanOutput(input: input, allowsOwnParent: allowsOwnParent, each: each)
+    if input.ensure(8), input.available.word(at: 0) == 0 { skipLeadingHole(of: input) }
     _ = input.ensure(SpanEncoding.headLength)
     switch SpanEncoding(head: input.available) {
     case .text: JSONSpans(output).readDocuments()
     case .protobuf(let hasLengths): ProtobufSpans(output).readMessages(hasLengths: hasLengths)
     case .refused(let reason): input.fail(reason)
     }
-    guard let problem = input.problem else { return [] }
+    let holes = input.hole.map { [$0] } ?? []
+    guard let problem = input.problem else { return holes }
     guard input.wholeRecords > 0, let warning = problem.asWarning else { throw problem }
-    return [warning]
+    return holes + [warning]
+  }
+
+  /// The length before a protobuf message begins with up to three zeros of its own.
+  private static func skipLeadingHole(of input: SpanInput) {
+    input.skipHole(keeping: 3)
+    _ = input.ensure(SpanEncoding.headLength)
+    let head = input.available.prefix(SpanEncoding.headLength)
+    let start = (0..<3).first { head.suffix(from: $0 + 4).hasPrefix("\n") && head.suffix(from: 3).isBinary }
+    input.index += start ?? min(3, head.count)
   }
 
   package static func read(
@@ -95,9 +106,8 @@ package enum SpanEncoding: Equatable {
     } else if first >> 16 == 0xFFFE || first >> 16 == 0xFEFF || Self.isWide(first) && Self.isWide(second) {
       self = .refused("this file is in UTF-16; convert it with `iconv -f UTF-16 -t UTF-8`")
     } else {
-      // The first tag of protobuf is also a line feed, but JSON has no other control characters than white space.
-      let isBinary = head.bytes.contains { $0 < 32 && !(9...13).contains($0) }
-      self = isBinary && head.hasPrefix("\n") ? .protobuf(hasLengths: false) : .text
+      // The first tag of protobuf is also a line feed.
+      self = head.isBinary && head.hasPrefix("\n") ? .protobuf(hasLengths: false) : .text
     }
   }
 
@@ -105,6 +115,11 @@ package enum SpanEncoding: Equatable {
   private static func isWide(_ four: UInt64) -> Bool {
     four > 0xFFFF && (four & 0xFF80_FF80 == 0 || four & 0x80FF_80FF == 0) && four & 0xFFFF != 0
   }
+}
+
+extension SpanText {
+  /// JSON has no other control characters than white space.
+  fileprivate var isBinary: Bool { bytes.contains { $0 < 32 && !(9...13).contains($0) } }
 }
 
 /// The span that is being filled, and the checks that every format makes before it is handed out.

@@ -86,7 +86,8 @@ import Testing
 
   @Test(arguments: [
     ("{write: plan}", ["BEGIN;+INSERT+INTO+plans;+COMMIT"], ["DUP plan"]),
-    ("{write: plan}", ["WITH+a+AS+(SELECT+1)+INSERT+INTO+plans"], ["DUP plan?"]),
+    ("{write: plan}", ["WITH+a+AS+(SELECT+1)+INSERT+INTO+plans"], ["DUP plan"]),
+    ("{write: plan}", ["SELECT+a+FROM+plans;+INSERT+INTO+plans;+INSERT+INTO+logs"], ["DUP plan", "HW601 shop"]),
     ("{write: plan}", ["INSERT+INTO+plans", "ROLLBACK"], []), ("{write: plan}", ["DELETE+FROM+planes"], ["HW601 shop"]),
     ("{tx: [{write: plan}], dedup: false}", ["INSERT+INTO+plans", "ROLLBACK+TO+s", "COMMIT"], ["DUP plan"]),
     ("{tx: [{write: plan}], dedup: false}", ["INSERT+INTO+plans", "ROLLBACK", "COMMIT"], []),
@@ -102,6 +103,21 @@ import Testing
         shop server POST 10-19
       """ + statements.enumerated().map { "\n    shop client db 1\($0)-1\($0) sql=\($1)" }.joined()
     #expect(try observe(design, outline, isComplete: true).findings == findings)
+  }
+
+  @Test(arguments: [
+    ("INSERT+INTO+orders;+INSERT+INTO+paid", Verdict.pass), ("INSERT+INTO+orders", .fail),
+    ("INSERT+INTO+orders;+SET+TIME+ZONE+'UTC'", .fail), ("INSERT+INTO+orders;+CALL+pay()", .inconclusive),
+    ("INSERT+INTO+orders;+INSERT+INTO+paid;+CALL+pay()", .inconclusive),
+  ])
+  func `only a statement that is understood stands for a write`(_ text: String, _ verdict: Verdict) throws {
+    let design = """
+      nodes: {web: {kind: client, do: [{call: shop}]}, shop: {do: [{write: orders}, {write: paid}]}}
+      expect: {once: [orders, paid]}
+      """
+    let system = try observe(design, "shop server POST 0-9\n  shop client db 1-2 sql=\(text)", isComplete: true)
+    #expect(system.verdict == verdict && system.gaps.contains("not understood") == text.contains("CALL"))
+    #expect(system.report.spans?.read == 2)
   }
 
   @Test(arguments: [("app", "10-19", Verdict.pass), ("app#2", "1-8", .inconclusive), ("app#2", "10-19", .pass)])

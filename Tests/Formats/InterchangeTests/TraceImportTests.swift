@@ -57,6 +57,17 @@ import Testing
     #expect(try imported(top + (2...11).map { call($0, "pay", $0..<$0 + 1) }).contains("loop: 10"))
   }
 
+  @Test func `calls that overlap are parallel`() throws {
+    let text = try imported([span(1, "SERVER"), call(2, "a", 1..<9), call(3, "b", 2..<9), call(4, "c", 9..<12)])
+    #expect(text.contains("- [{call: a}]\n          - [{call: b}]\n      - call: c\n"), "\(text)")
+  }
+
+  @Test func `a statement that is not understood is left out, and the file says so`() throws {
+    let statement = span(2, "CLIENT", below: 1, tags: #""db.system":"mysql","db.statement":"CALL pay()""#)
+    let text = try Imported([span(1, "SERVER") + statement]).text
+    #expect(text.contains("# Simplified: a database statement of `shop`") && !text.contains("mysql"))
+  }
+
   @Test func `a call of some attempts is a branch, and health checks do not count`() throws {
     let servers = (1...40).map { span($0, "SERVER", name: $0 > 30 ? "health" : "order") }
     let text = try imported(servers + (1...6).map { call(100 + $0, "fraud", below: $0) })

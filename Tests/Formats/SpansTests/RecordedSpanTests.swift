@@ -45,15 +45,70 @@ import Testing
     #expect(try ask(tags) { $0.isResource(AttributeName(name)) } == (name == "service.name"))
   }
 
+  /// Such as `write orders, read`.
+  private func statements(_ tags: String) throws -> String? {
+    try ask(tags) { span in
+      var statements: [DatabaseStatement] = []
+      _ = span.role(statements: &statements)
+      return statements.map { "\($0.access)" + ($0.table.map { " " + $0.string } ?? "") }.joined(separator: ", ")
+    }
+  }
+
   @Test(arguments: [
-    ("/* a */ SELECT (SELECT 1 FROM x) FROM shop.`orders`", DatabaseAccess.read, "orders" as String?),
-    ("insert into paid(id) values (1)", .write, "paid"), ("UPDATE stock SET n = 1", .write, "stock"),
-    ("SELECT 'a from secret b'", .read, nil), ("WITH a AS (DELETE FROM b)", .write, nil), ("COMMIT;", .commit, nil),
-    ("rollback", .rollback, nil), ("pg.connect", .housekeeping, nil), ("BEGIN; DELETE FROM a", .write, "a"),
+    ("/* a */ SELECT (SELECT 1 FROM x) FROM shop.`orders`", "read orders"),
+    ("insert into paid(id) values (1)", "write paid"), ("UPDATE stock SET n = 1", "write stock"),
+    ("INSERT OR REPLACE INTO a VALUES (?)", "write a"), ("MERGE [dbo].[Orders] USING x", "write Orders"),
+    ("DELETE o FROM orders o", "write orders"), ("SELECT a FROM b FOR UPDATE", "read b"),
+    ("COMMIT;", "commit"), ("rollback", "rollback"), ("ROLLBACK TO s", "housekeeping"), ("pg.connect", "housekeeping"),
+    ("BEGIN; DELETE FROM a; COMMIT", "write a"), ("BEGIN; DELETE FROM a; ROLLBACK", "unknown a"),
+    ("INSERT INTO a VALUES (1); INSERT INTO b VALUES (2); INSERT INTO a VALUES (3)", "write a, write b"),
+    ("SET NOCOUNT ON; INSERT INTO [a] VALUES (@p); SELECT [Id] FROM [a]; SELECT 1 FROM b", "write a, read b"),
+    ("WITH a AS (DELETE FROM b RETURNING *) INSERT INTO c SELECT * FROM a", "write b, write c"),
+    ("WITH r AS (SELECT create_time, replace(a, b) FROM p FOR UPDATE) SELECT * FROM r", "read p"),
+    ("SET TIME ZONE 'UTC'", "housekeeping"), ("SELECT ?", "housekeeping"), ("SELECT 1 AS ok", "housekeeping"),
+    ("select pg_catalog.version()", "housekeeping"), ("SELECT 1 FROM DUAL", "housekeeping"),
+    ("SHOW search_path", "housekeeping"), ("SELECT orders", "read"), ("SELECT EXISTS (SELECT 1 FROM a)", "read"),
+    ("CALL place(1)", "unknown"), ("SELECT place_order(?)", "unknown"), ("SELECT * FROM place(?)", "unknown"),
+    ("SET NOCOUNT ON INSERT INTO a VALUES (1)", "unknown"), ("BEGIN place(:1); END;", "unknown"),
+    ("INSERT INTO a VALUES (1); FROBNICATE b", "write a, unknown"),
   ])
-  func `a statement tells its access and table`(statement: String, access: DatabaseAccess, table: String?) throws {
-    #expect(try ask(#""db.statement":"\#(statement)""#) { $0.access } == access)
-    #expect(try ask(#""db.statement":"\#(statement)""#) { $0.table?.string } == table)
+  func `every statement tells its access and table`(text: String, expected: String) throws {
+    #expect(try statements(#""db.statement":"\#(text)""#) == expected)
+  }
+
+  @Test(arguments: [
+    ("SELECT 'a from secret b'", "housekeeping"), ("UPDATE a SET b = '; DELETE FROM secret'", "write a"),
+    ("UPDATE a SET b = $t$; DELETE FROM secret$t$", "write a"), ("UPDATE a /* ; DELETE FROM secret */", "write a"),
+    (#"UPDATE a SET b = '\\'; DELETE FROM secret'"#, "write a, unknown"), ("UPDATE a SET b = 'cut", "write a"),
+  ])
+  func `a value is never taken for a statement`(text: String, expected: String) throws {
+    #expect(try statements(#""db.statement":"\#(text)""#) == expected)
+  }
+
+  @Test(arguments: [
+    (#""db.system":"redis","db.statement":"SET a ?""#, "write"),
+    (#""db.system":"postgresql","db.operation":"SET""#, "unknown"),
+    (#""db.system":"mongodb","db.operation":"findAndModify","db.mongodb.collection":"a""#, "write a"),
+    (#""rpc.method":"BatchWriteItem","aws.dynamodb.table_names":"[\"a\", \"b\"]""#, "write a, write b"),
+    (
+      #""db.operation":"BatchGetItem","aws.dynamodb.table_names":"#
+        + #"{"arrayValue":{"values":[{"stringValue":"a"},{"stringValue":"b"}]}}"#, "read a, read b"
+    ),
+  ])
+  func `databases without SQL`(tags: String, expected: String) throws { #expect(try statements(tags) == expected) }
+
+  @Test(arguments: ["rpc.status_code", "rpc.response.status_code", "rpc.grpc.status_code"])
+  func `a refusal of gRPC is a failure under each name`(name: String) throws {
+    #expect(try ask(#""\#(name)":"ABORTED""#) { $0.result(as: .server) } == .failed)
+  }
+
+  @Test(arguments: [(8, 0), (300_000, 0), (0, 1), (9, 9)])
+  func `zero bytes before or between records are a warning`(before: Int, between: Int) throws {
+    let record = Array(#"{"traceId":"1","id":"2"}"#.utf8)
+    let zeros = { [UInt8](repeating: 0, count: $0) }
+    var count = 0
+    let warnings = try SpanReader.read(zeros(before) + record + zeros(between) + record) { _ in count += 1 }
+    #expect(count == 2 && warnings.map { $0.message.hasPrefix("zero bytes") } == [true])
   }
 
   @Test(arguments: [1, 7, 8, 9, 16, 31, 32])

@@ -11,6 +11,7 @@ extension RealSystem {
         """,
       functionReader: "batch: 10, partial: all", traits: Traits(renewsLease: false, deliveriesBeforeParking: 10),
       facts: sqsQueue,
+      tracing: Tracing(library: .awsSDK, systems: ["aws_sqs", "aws.sqs", "amazonsqs"]),
       behaviour: """
         A received message is hidden for the visibility timeout, and reappears unless the consumer deletes it in \
         time. Every receive counts as a delivery.
@@ -33,6 +34,7 @@ extension RealSystem {
       defaults: "kind: queue, log: {protocol: ideal}, lease: 30s, fifo: true, dedup: 5m, retention: 4d",
       functionReader: "batch: 10, partial: all", traits: Traits(renewsLease: false, deliveriesBeforeParking: 10),
       facts: sqsQueue,
+      tracing: Tracing(library: .awsSDK, systems: ["aws_sqs", "aws.sqs", "amazonsqs"], destinationMark: ".fifo"),
       behaviour: "Messages of one group are delivered in order, and a repeated send is recognised for five minutes.",
       surprises: [
         "A failing message blocks its whole group.",
@@ -50,7 +52,7 @@ extension RealSystem {
         kind: queue, log: {protocol: ideal}, max_deliveries: 3, backoff: [1m, 2m], fifo: false, dedup: none, \
         retention: 6h
         """,
-      traits: Traits(renewsLease: false, leaseBeyondRuntime: .seconds(60)),
+      traits: Traits(renewsLease: false, leaseBeyondRuntime: .seconds(60), parksExpired: true),
       facts: ProductFacts(
         isInvocationQueue: true, fixed: ["backoff", "fifo"], maxima: "max_deliveries: 3, retention: 6h"),
       behaviour: """
@@ -58,13 +60,17 @@ extension RealSystem {
         accepted.
         """,
       surprises: ["Without a dead-letter queue or a destination, three minutes of errors lose the event."],
-      sources: ["https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html"],
+      sources: [
+        "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html",
+        "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-configuring.html",
+      ],
       example: .bankDown(for: "5m", .lost, worker: "kind: function")),
     RealSystem(
       name: "sns_sqs", title: "Amazon SNS with an SQS queue for each subscriber",
       defaults: "kind: topic, log: {protocol: ideal}, lease: 30s, fifo: false, dedup: none, retention: 4d",
       traits: Traits(renewsLease: false, deliveriesBeforeParking: 10, keepsUnread: false),
       facts: ProductFacts(maxima: sqsMaxima),
+      tracing: Tracing(library: .awsSDK, namesSubscriptions: true),
       behaviour: "The topic copies each message into the queue of every subscriber, which then reads it as from SQS.",
       surprises: [
         "A repeated publish reaches every subscriber twice, under two ids.",
@@ -84,6 +90,7 @@ extension RealSystem {
         """,
       traits: Traits(keepsUnread: false),
       facts: ProductFacts(fixed: ["fifo", "retention"], maxima: "max_deliveries: 101"),
+      tracing: Tracing(namesSubscriptions: true),
       behaviour: "SNS calls each endpoint up to four times, 20 seconds apart, and then drops the message.",
       surprises: [
         "An unanswered call counts as a delivery, so an endpoint that is down for over a minute loses messages."
@@ -99,7 +106,8 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, max_deliveries: 186, backoff: 1s, max_backoff: 8m, counts: calls, fifo: \
         false, dedup: none, retention: 24h
         """,
-      traits: Traits(functionQueue: "max_deliveries: 3, backoff: [1m, 2m], dlq: false", keepsUnread: false),
+      traits: Traits(
+        parksExpired: true, functionQueue: "max_deliveries: 3, backoff: [1m, 2m], dlq: false", keepsUnread: false),
       facts: ProductFacts(fixed: ["backoff", "fifo"], maxima: "max_deliveries: 186, retention: 24h"),
       behaviour: "A rule calls its target for each matching event, and retries up to 185 times within a day.",
       surprises: [

@@ -10,6 +10,9 @@ extension RealSystem {
         counts: crashes, on_crash: requeue, remembers: counts, fifo: false, dedup: none, retention: forever
         """,
       reader: "prefetch: 2000", traits: Traits(parksExpired: true),
+      tracing: Tracing(
+        library: .amqplib, systems: ["rabbitmq"],
+        attributes: ["messaging.rabbitmq.destination.routing_key", "rabbit.queue"], hidesRejections: true),
       behaviour: """
         The broker pushes messages to connected consumers. It requeues a message as soon as the connection closes, \
         after three heartbeat timeouts of 60 seconds from a silent consumer, or after 30 minutes without an \
@@ -40,6 +43,7 @@ extension RealSystem {
         on_crash: requeue, fifo: false, dedup: none, retention: forever
         """,
       reader: "prefetch: 100000", traits: Traits(parksExpired: true),
+      tracing: Tracing(library: .amqplib, hidesRejections: true),
       behaviour: """
         The queue lives on one machine and counts no deliveries. It requeues a message at once when the consumer \
         rejects it or its connection closes.
@@ -62,6 +66,7 @@ extension RealSystem {
         kind: topic, log: {protocol: raft, replicas: 3, sync: 30s}, partitions: 1, max_hold: forever, fifo: true, \
         dedup: none, retention: forever, start: latest
         """,
+      tracing: Tracing(library: .amqplib, hidesRejections: true),
       behaviour: "A replicated log that keeps every message. Each consumer reads it in order from its own offset.",
       surprises: [
         "A new consumer skips everything that is already in the stream.",
@@ -74,6 +79,7 @@ extension RealSystem {
       name: "kafka", title: "Apache Kafka, consumer group of the Java client",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: session",
       reader: "commit: 5s, prefetch: 500", functionReader: "batch: 100, window: 500ms, partial: all, commit: batch",
+      tracing: Tracing(library: .brave, systems: ["kafka"], attributes: ["kafka.topic"]),
       behaviour: """
         Each partition is read in order by one member of the group. It moves to another after 45 seconds without a \
         heartbeat, or five minutes without a poll.
@@ -95,6 +101,7 @@ extension RealSystem {
       name: "kafka_librdkafka", title: "Apache Kafka, consumer group of librdkafka",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: none",
       reader: "commit: 5s, prefetch: 100000", consumer: "ack: poll",
+      tracing: Tracing(library: .brave),
       behaviour: """
         The library under Confluent's Python, Go and .NET clients. It stores an offset when it hands the record to \
         the application, and commits in the background every five seconds.
@@ -121,6 +128,7 @@ extension RealSystem {
       name: "kafka_spring", title: "Spring for Apache Kafka",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, max_deliveries: 10, backoff: 0s, fifo: true, dedup: session",
       reader: "commit: batch",
+      tracing: Tracing(library: .brave),
       behaviour: "A Kafka consumer group whose error handler tries a record ten times, then logs it and moves on.",
       surprises: ["There is no pause between the attempts, so even a short outage of a dependency loses records."],
       caveats: [kafkaReplicas],
@@ -134,6 +142,7 @@ extension RealSystem {
       defaults: "\(kafkaTopic), lease: 30s, max_deliveries: 5, backoff: 0s, fifo: false, dedup: session",
       reader: "pull: true",
       traits: Traits(renewsLease: false),
+      tracing: Tracing(library: .brave),
       behaviour: """
         Consumers share a topic like a queue. Each record is locked for 30 seconds and acknowledged individually.
         """,
@@ -154,6 +163,7 @@ extension RealSystem {
       name: "pulsar", title: "Apache Pulsar, exclusive or failover subscription",
       defaults: "\(pulsarTopic), fifo: true", reader: "prefetch: 1000",
       traits: Traits(keepsUnread: false),
+      tracing: Tracing(systems: ["pulsar"]),
       behaviour: "One consumer reads each partition in order. It may hold a message for as long as it stays connected.",
       surprises: ["A new subscription starts at the end of the topic.", "Deduplication of sends is off by default."],
       sources: [

@@ -11,6 +11,7 @@ extension RealSystem {
         """,
       reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
       facts: pubSub,
+      tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true),
       behaviour: """
         The acknowledgement deadline is ten seconds, and the client library extends it for up to an hour. A rejected \
         message returns at once.
@@ -30,6 +31,7 @@ extension RealSystem {
         """,
       reader: "partial: rest, prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
       facts: pubSub,
+      tracing: Tracing(library: .pubSub, namesSubscriptions: true),
       behaviour: "A pull subscription that delivers the messages of each ordering key in order.",
       surprises: ["A redelivery brings back the later messages of its key too, even acknowledged ones."],
       sources: [
@@ -46,6 +48,7 @@ extension RealSystem {
         fifo: false, dedup: none, retention: forever
         """,
       facts: serviceBus,
+      tracing: Tracing(library: .serviceBus, systems: ["servicebus", "azure_servicebus"], namesSubscriptions: true),
       behaviour: """
         A message is locked for a minute, and the .NET processor renews the lock for five. After ten deliveries it \
         is dead-lettered.
@@ -69,6 +72,7 @@ extension RealSystem {
         fifo: true, dedup: none, retention: forever
         """,
       facts: serviceBus,
+      tracing: Tracing(library: .serviceBus, namesSubscriptions: true),
       behaviour: "One consumer at a time locks a session, and receives its messages in order.",
       surprises: ["Once a message is dead-lettered, its session continues without it."],
       sources: [

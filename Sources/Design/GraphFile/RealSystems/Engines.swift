@@ -11,6 +11,7 @@ extension RealSystem {
         attempts: server, late: ignored, timeout: 1m
         """,
       traits: Traits(assumesTimeout: true),
+      tracing: Tracing(library: .temporal),
       behaviour: """
         A workflow is replayed from its history after a crash. The server times and counts the attempts of each \
         activity, and retries until one succeeds within its timeout.

@@ -12,6 +12,7 @@ extension RealSystem {
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
+      tracing: Tracing(library: .celery, attributes: ["celery.action"], guess: "that Celery's broker is Redis"),
       behaviour: "A worker acknowledges a task before it runs it, and does not retry one that raises an error.",
       surprises: [
         "A worker that crashes loses its task.",
@@ -33,6 +34,7 @@ extension RealSystem {
         retention: forever
         """,
       reader: "prefetch: 3", consumer: "ack: before",
+      tracing: Tracing(library: .celery),
       behaviour: """
         A worker acknowledges a task before it runs it, and holds it unacknowledged until then. RabbitMQ closes the \
         channel of a consumer that holds a message for 30 minutes, and the worker exits.
@@ -62,6 +64,7 @@ extension RealSystem {
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       facts: ProductFacts(maxima: sqsMaxima),
+      tracing: Tracing(library: .celery),
       behaviour: "A worker deletes the message before it runs the task. The visibility timeout is 30 minutes.",
       surprises: [
         "SQS does not bring back a task that crashed or failed, because its message is already gone.",

@@ -18,6 +18,7 @@ struct RealSystem: Sendable {
   var required: [RequiredKey] = []
   var traits = Traits()
   var facts = ProductFacts()
+  var tracing = Tracing()
   var behaviour: String
   var surprises: [String]
   /// Unconfirmed values, and known differences between the model and the system.

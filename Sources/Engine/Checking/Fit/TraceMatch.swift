@@ -1,3 +1,4 @@
+import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -101,7 +102,8 @@ struct TraceMatch {
     var pairing = Pairing(score: agreement(event, entry).rawValue - distance, pairs: [(event, entry)])
     guard !outline.children[event].isEmpty else { return pairing }
     // A workflow's spans do not show where it moved to another worker.
-    let isWhole = outline.events[event].result == .unknown || outline.graph[entries[entry].node].engine == "temporal"
+    let library = Tracing.of(outline.graph[entries[entry].node].engine).library
+    let isWhole = outline.events[event].result == .unknown || library == .temporal
     let below = children[entry] + (isWhole && !isResumedApart(event) ? resumedChildren[entry] : [])
     var (ordered, free): ([Int], [Int]) = ([], [])
     for child in outline.children[event] {

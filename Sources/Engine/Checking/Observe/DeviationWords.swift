@@ -47,9 +47,9 @@ struct DeviationWords {
       )
     case .tooOften(let step):
       return on(
-        step, "HW601", "did `\(label(step))` \(seen) times in one attempt, and the design allows \(allowed)", "each")
+        step, "HW601", "ran `\(label(step))` \(seen) times in one attempt, and the design allows \(allowed)", "each")
     case .wrongOrder(let step, let other):
-      var finding = on(step, "HW603", "did `\(label(step))` before `\(label(other))`", nil)
+      var finding = on(step, "HW603", "ran `\(label(step))` before `\(label(other))`", nil)
       finding.related = [.init(.step(other), "the design has this first")]
       finding.names.append(label(other))
       return finding
@@ -79,7 +79,8 @@ struct DeviationWords {
     case .tooConcurrent(let node):
       return on(node, "HW605", "ran \(seen) attempts at once, and the design allows \(allowed)", "concurrency")
     case .anomaly(let code, let subject, let handler, let step): return anomaly(code, subject, handler, step, extent)
-    case .askedAgain, .retriedAfterFailure, .inBatch, .outsideDelivery, .hiddenWork, .overdue: return nil
+    case .askedAgain, .retriedAfterFailure, .inBatch, .outsideDelivery, .hiddenWork, .unknownStatement, .overdue:
+      return nil
     }
   }
 

@@ -76,7 +76,7 @@ struct SpanFindings {
     }
     let isGuess = !isProven && finding.grade == .error
     if isGuess {
-      finding.message += isComplete ? "; this rests on a guess" : "; this rests on a guess or a missing span"
+      finding.message += isComplete ? "; this depends on a guess" : "; this depends on a guess or a missing span"
       finding.grade = .warning
     }
     return Entry(finding: finding, occurrences: found, isGuess: isGuess)
@@ -136,7 +136,7 @@ struct SpanFindings {
     let mayBeRenamed =
       verb.ownEffect != nil && !design[step].hasSelector
       && tally.deviations.contains {
-        if case .unknownAccess(node, _, true) = $0 { true } else { false }
+        if case .unknownAccess(node, _, true) = $0 { true } else { $0 == .unknownStatement(node) }
       }
     let isProven = isComplete && finished != nil && !mayBeElsewhere && !mayBeRenamed
     let finding = Finding(

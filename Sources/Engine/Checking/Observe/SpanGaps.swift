@@ -36,8 +36,8 @@ struct SpanGaps {
         ? [Gap("everything", reason, isBlocking: true)] + promise.filter(\.isBlocking) : oversized
     }
     let general = Gap("STALE, OVERLOAD", "spans do not show them")
-    return promise + unfinishedWork + oversized + invisibleEffects + uncountedEffects + orders + rows + joins
-      + [general]
+    return promise + unfinishedWork + oversized + unknownStatements + invisibleEffects + uncountedEffects + orders
+      + rows + joins + [general]
   }
 
   private var tally: Tally { analysis.tally }
@@ -69,6 +69,19 @@ struct SpanGaps {
       + graph.nodeIDs.compactMap {
         gap(.overdue(.node($0)), "a run of `\(graph[$0].name)` has not ended, although a later one has")
       }
+  }
+
+  /// Such a statement may be an expected write, or its repeat.
+  private var unknownStatements: [Gap] {
+    let writes = expected.flatMap(design.steps).filter { if case .write = graph[$0].verb { true } else { false } }
+    return graph.nodeIDs.compactMap { node in
+      guard let found = tally.occurrences(of: .unknownStatement(node), isComplete: isComplete)?.all else { return nil }
+      let example = found.examples.first.map { ", as in trace \($0.place.trace.text)" } ?? ""
+      return Gap(
+        "\(counted(found.count, "database statement")) of `\(graph[node].name)`",
+        "not understood\(example); name or ignore the span under `spans`",
+        isBlocking: writes.contains { design[$0].node == node })
+    }
   }
 
   private var oversized: [Gap] {

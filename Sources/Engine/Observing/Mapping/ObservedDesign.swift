@@ -2,6 +2,7 @@ package import GraphFile
 package import Primitives
 package import ProgressGraph
 package import Properties
+import Spans
 
 /// What a design says about the spans that its system should emit.
 package final class ObservedDesign {
@@ -126,8 +127,9 @@ package final class ObservedDesign {
   }
 
   /// True if a span of this role can stand for the step by its name.
-  func fits(_ step: StepID, _ role: SpanRecord.Role) -> Bool {
-    switch graph[step].verb {
+  func fits(_ step: StepID, _ role: SpanRole) -> Bool {
+    guard role != .unknownStatement else { return false }
+    return switch graph[step].verb {
     case .read: role != .write && role != .call
     case .write: role != .read && role != .call
     case .effect: role != .read

@@ -12,6 +12,8 @@ final class SpanMapper {
   private let fields: [[SpanPattern]]
   private var nodes = NameTable<NodeID>()
   private var channels = NameTable<ChannelID>()
+  /// Those of the current span.
+  private var statements: [DatabaseStatement] = []
   private var lastService: (hash: UInt64, key: UInt32, node: NodeID?) = (0, 0, nil)
 
   init(_ design: ObservedDesign, _ tally: Tally) {
@@ -25,22 +27,34 @@ final class SpanMapper {
   }
 
   func add(_ span: RecordedSpan, file: Int, to records: ExternalSort<SpanRecord>) {
-    let record = record(of: span, file: file)
+    let role = span.role(statements: &statements)
+    let record = record(of: span, as: role, table: statements.first?.table, file: file)
     records.add(record)
+    // A selector names the whole span.
+    if statements.count > 1, record.step == nil, record.role == role { addFurtherStatements(of: span, file, records) }
     if span.start > 0 { tally.time = (min(tally.time.first, span.start), max(tally.time.last, span.end)) }
     if span.droppedLinks > 0, !record.flags.contains(.ignored) { tally.hasDroppedLinks = true }
     guard record.role.isTaking || record.role == .ack || record.role == .deadLetter else { return }
     for link in span.links {
-      records.add(SpanRecord(place: record.place, id: span.id, parent: spanKey(link.trace, link.id)))
+      records.add(SpanRecord(place: record.place, id: span.id, parent: spanKey(link.trace, link.id), flags: .link))
     }
   }
 
-  private func record(of span: RecordedSpan, file: Int) -> SpanRecord {
+  private func addFurtherStatements(of span: RecordedSpan, _ file: Int, _ records: ExternalSort<SpanRecord>) {
+    for (position, statement) in statements.enumerated().dropFirst() {
+      var record = record(of: span, as: SpanRole(statement.access), table: statement.table, file: file)
+      record.id = mixed(span.id, UInt64(position))
+      record.flags.insert(.furtherStatement)
+      records.add(record)
+    }
+  }
+
+  private func record(of span: RecordedSpan, as role: SpanRole, table: SpanText?, file: Int) -> SpanRecord {
     let place = SpanPlace(trace: span.trace, file: UInt32(file), line: UInt32(clamping: span.line))
     var record = SpanRecord(place: place, id: span.id, parent: span.parent, start: span.start)
     record.end = span.start == 0 ? 0 : span.end
-    (record.role, record.kind) = (span.role, span.kind)
-    (record.result, record.flags) = (span.result(as: record.role), span.flags(as: record.role))
+    (record.role, record.kind) = (role, span.kind)
+    (record.result, record.flags) = (SeenTrace.Result(span.result(as: role)), span.flags(as: role))
     record.probability = Float(span.samplingProbability)
     record.source = span.scope.shortHash &+ UInt32(record.role == .activity ? .max : span.kind.rawValue)
     record.instance = (span[.instance]?.shortHash ?? 0) ^ (span[.processID]?.shortHash ?? 0)
@@ -53,17 +67,17 @@ final class SpanMapper {
       (record.service, record.node) = (lastService.key, lastService.node)
     }
     record.label = tally.labels.add(span.name)
-    addTarget(of: span, to: &record)
+    addTarget(of: span, table: table, to: &record)
     applySelectors(to: span, &record)
     for (position, sources) in fields.enumerated() {
       for source in sources where record.fields[position] == 0 { record.fields[position] = source.value(in: span) ?? 0 }
       if record.fields[position] != 0 { tally.isFieldSeen[position] = true }
     }
-    if !record.flags.contains(.ignored) { noteInstrumentation(of: record) }
+    if !record.flags.contains(.ignored) { noteInstrumentation(of: record, isStatement: span[.statement] != nil) }
     return record
   }
 
-  private func addTarget(of span: RecordedSpan, to record: inout SpanRecord) {
+  private func addTarget(of span: RecordedSpan, table: SpanText?, to record: inout SpanRecord) {
     let name = span.name.suffix(after: ":")
     switch record.role {
     case .plain: record.word = Word(span[.tool] ?? span.name)
@@ -76,15 +90,15 @@ final class SpanMapper {
       record.method = Word(span[.method]?.lastFixedSegment)
       addPeer(of: span, to: &record)
     case .send, .receive, .process, .ack, .nack, .deadLetter: addMessage(of: span, to: &record)
-    case .read, .write, .access:
+    case .read, .write, .unknownStatement:
       record.route = (span[.databaseOperation] ?? span[.statement] ?? span.name).prefix(before: " ").shortHash
-      guard let table = span.table else { return }
+      guard let table else { return }
       (record.word, record.target) = (Word(table.suffix(after: ".")), tally.names.add(table))
       if table.suffix(after: ".").isMailbox { record.flags.insert(.mailbox) }
       if let node = record.node, design.steps(named: Word(table), in: node).count > 0 {
         record.word = Word(table)
       }
-    case .commit, .rollback, .housekeeping, .link: break
+    case .commit, .rollback, .housekeeping: break
     }
   }
 
@@ -151,11 +165,13 @@ final class SpanMapper {
   }
 
   /// Whether a step has spans of its own decides, for all traces alike, whether another span may be guessed to be it.
-  private func noteInstrumentation(of record: SpanRecord) {
+  private func noteInstrumentation(of record: SpanRecord, isStatement: Bool) {
     guard let node = record.node else { return }
     if record.role == .server { tally.nodes[node.index].hasRequests = true }
     if record.role == .commit { tally.nodes[node.index].hasCommits = true }
-    if record.role.isDatabase { tally.nodes[node.index].hasQueries = true }
+    if record.role.isDatabase || isStatement && record.role == .housekeeping {
+      tally.nodes[node.index].hasQueries = true
+    }
     for step in design.steps(named: record.word, in: node) where design.fits(step, record.role) {
       tally.steps[step.index].isNamed = true
     }

@@ -4,21 +4,6 @@ package import Spans
 
 /// A span, or one of its links, reduced to plain data. Texts are hashes, and 0 stands for an absent one.
 struct SpanRecord: SortRecord {
-  enum Role: UInt8 {
-    case plain, server, call, send, receive, process
-    case ack, nack, deadLetter
-    case read, write, access, commit, rollback
-    /// Traffic of a client library that is no step, such as opening a connection.
-    case housekeeping
-    /// The spans of a durable run: its begin and end, the scheduling of an activity, and one try of it.
-    case workflow, workflowEnd, schedule, activity
-    /// No span: `parent` is the `spanKey` of a span that the span `id` links to.
-    case link
-
-    var isTaking: Bool { self == .receive || self == .process }
-    var isDatabase: Bool { self == .read || self == .write || self == .access }
-  }
-
   struct Flags: OptionSet {
     let rawValue: UInt16
 
@@ -39,6 +24,10 @@ struct SpanRecord: SortRecord {
     static let cache = Self(rawValue: 1 << 11)
     /// Its table is an inbox or an outbox.
     static let mailbox = Self(rawValue: 1 << 12)
+    /// No span: `parent` is the `spanKey` of a span that the span `id` links to.
+    static let link = Self(rawValue: 1 << 13)
+    /// No span, but a further statement of one. It stands beside that span, under an id of its own.
+    static let furtherStatement = Self(rawValue: 1 << 14)
   }
 
   var place: SpanPlace
@@ -78,7 +67,7 @@ struct SpanRecord: SortRecord {
   var step: StepID?
   var deliveryNumber: UInt16 = 0
   var flags: Flags = []
-  var role = Role.link
+  var role = SpanRole.plain
   var kind = SpanKind.unspecified
   var result = SeenTrace.Result.succeeded
 
@@ -100,7 +89,7 @@ struct SpanRecord: SortRecord {
   }
 
   /// Tells apart spans with one id, as Zipkin's client and server of a call.
-  var variant: UInt64 { role == .link ? .max : UInt64(kind.rawValue) << 32 | UInt64(service) }
+  var variant: UInt64 { flags.contains(.link) ? .max : UInt64(kind.rawValue) << 32 | UInt64(service) }
 }
 
 /// Where a span can be found.

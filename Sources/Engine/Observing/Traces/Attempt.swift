@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// The work of one handler for one request or delivery: the outermost span of a service, with all that lies below it.
 ///
@@ -126,6 +127,8 @@ final class Operation {
   var innerSends: [UInt64] = []
   /// True if it is a part of the span of an effect.
   var isInner = false
+  /// True for a statement that is not understood, but has spans of other statements below it.
+  var hasStatements = false
   /// True if its span is that of a whole request, as the handler or its caller recorded it.
   var isRequest = false
   /// The activity of a durable run that it belongs to, and the span of that try.

@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// Holds one attempt against the counts, the order and the time limits of its handler (HW601, HW603 to HW605).
 struct AttemptCheck {

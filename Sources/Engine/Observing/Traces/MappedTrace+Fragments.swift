@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// The spans within the span of a step are its parts. Below a missing parent they look like repeats of the step.
 extension MappedTrace {

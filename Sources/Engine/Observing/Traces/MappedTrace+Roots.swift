@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// Decides which trigger an attempt works for, and which attempts and operations repeat each other.
 extension MappedTrace {

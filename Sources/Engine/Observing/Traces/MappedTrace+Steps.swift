@@ -1,6 +1,8 @@
+import GraphFile
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// Decides which handler an attempt runs, and which steps an operation may stand for.
 extension MappedTrace {
@@ -28,10 +30,8 @@ extension MappedTrace {
     return read.contains(named) ? named : read.first { design.graph[$0].subscriptions.contains(named) } ?? named
   }
 
-  /// True for a topic whose consumers know only the name of their own queue or subscription.
   private func namesSubscriptions(_ channel: ChannelID) -> Bool {
-    guard design.graph[channel].kind == .topic, let product = design.graph[channel].product else { return false }
-    return ["sns", "pubsub", "servicebus"].contains(where: product.hasPrefix)
+    design.graph[channel].kind == .topic && Tracing.of(design.graph[channel].product).namesSubscriptions
   }
 
   func identifySteps(of attempt: Attempt) {
@@ -109,7 +109,6 @@ extension MappedTrace {
       design.fits(step, span.role) && !design[step].hasSelector
         && (attempt.handler == nil || design.graph[step].handler == attempt.handler)
     }
-    if span.role == .access { operation.certainty.insert(.guessed) }
     guard named.isEmpty, span.role.isDatabase, !operation.isInner else { return named }
     // A statement whose table cannot be told may be any write.
     let isOpaque = span.role == .write && span.target == 0 && !span.flags.contains(.cache)

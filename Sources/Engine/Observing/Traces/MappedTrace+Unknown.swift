@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Spans
 
 /// Finds the nodes, edges and database accesses that the design lacks (HW601).
 extension MappedTrace {
@@ -45,7 +46,7 @@ extension MappedTrace {
       return (.unknownEdge(from: .node(node), to: .node(peer)), certainty.union(.refutable))
     }
     guard !operation.isInner, operation.isCall && span.target != 0 || span.role.isDatabase else { return nil }
-    if span.role == .access, span.target == 0 { return nil }
+    if span.role == .unknownStatement { return operation.hasStatements ? nil : (.unknownStatement(node), .certain) }
     if span.flags.contains(.mailbox), hasMailbox(node) { return nil }
     // Without a table, it is usually a cache or the bookkeeping of a library.
     if span.target == 0 || mayImplementStep(span, in: attempt, of: node) { certainty.insert(.guessed) }

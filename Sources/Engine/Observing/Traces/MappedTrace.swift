@@ -156,6 +156,11 @@ final class MappedTrace {
   }
 
   private func addOperation(_ span: SpanRecord, to context: inout Context) {
+    // The span of an ORM may leave it to the driver's spans below to show the statements.
+    if let outer = context.operation, outer.span.role == .unknownStatement, outer.span.step == nil, span.role.isDatabase
+    {
+      (outer.hasStatements, context.operation) = (true, nil)
+    }
     let (attempt, outer) = (context.attempt, context.operation)
     if let outer, absorbs(outer, span) {
       // The span of an SDK often leaves it to the HTTP span below to name the peer.
@@ -170,12 +175,13 @@ final class MappedTrace {
     }
     let isEntry = attempt.hasSpan && span.id == attempt.span.id
     switch span.role {
-    case .plain, .activity, .server, .receive, .process, .workflow, .workflowEnd, .link:
+    case .plain, .activity, .server, .receive, .process, .workflow, .workflowEnd:
       // An entry span that has the name of a step is named after its handler.
       let mayBeNamed = !isEntry || span.role == .activity
       let isNamed = mayBeNamed && attempt.node.map { !design.steps(named: span.word, in: $0).isEmpty } == true
       guard span.step != nil || isNamed else { return }
-    case .call, .send, .ack, .nack, .deadLetter, .read, .write, .access, .commit, .rollback, .housekeeping, .schedule:
+    case .call, .send, .ack, .nack, .deadLetter, .read, .write, .unknownStatement, .commit, .rollback,
+      .housekeeping, .schedule:
       break
     }
     let operation = Operation(span)

@@ -21,11 +21,11 @@ struct SpanTree {
     spans.reserveCapacity(records.count)
     links.reserveCapacity(records.count)
     for record in records {
-      if record.role == .link {
+      if record.flags.contains(.link) {
         // A failed read of the temporary file can leave a link without its span.
         if let own = links.last, own.last != record.parent { links[links.count - 1].append(record.parent) }
       } else if let last = spans.last, last.id == record.id, last.variant == record.variant {
-        copyCount += 1
+        if !record.flags.contains(.furtherStatement) { copyCount += 1 }
       } else {
         spans.append(record)
         links.append([])

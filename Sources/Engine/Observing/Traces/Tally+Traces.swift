@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// Counts what a trace reaches, and measures its attempts.
 extension Tally {
@@ -8,11 +9,13 @@ extension Tally {
 
   func count(_ trace: MappedTrace) {
     let tree = trace.tree
-    spanCount += tree.spans.count
+    let own = tree.order.filter { !tree.spans[$0].flags.contains(.furtherStatement) }
+    let total = tree.spans.count { !$0.flags.contains(.furtherStatement) }
+    spanCount += total
     copyCount += tree.copyCount
-    ignoredCount += tree.spans.count - tree.order.count
+    ignoredCount += total - own.count
     if trace.attempts.first?.parent == .missing { toplessCount += 1 }
-    for position in tree.order {
+    for position in own {
       if tree.parents[position] == .missing { orphanCount += 1 }
       if tree.spans[position].probability < 1 { isSampled = true }
       guard !trace.isMapped(position) else {

@@ -2,6 +2,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Spans
 
 /// The steps that succeeded for a trigger, and which of their effects no compensation took back.
 struct StandingEffects {

@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Results
+import Spans
 
 /// Turns the attempts of one trace into facts about their triggers.
 struct TraceFacts {

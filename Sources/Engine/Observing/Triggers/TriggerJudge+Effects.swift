@@ -1,7 +1,9 @@
+import GraphFile
 import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Spans
 
 /// Judges which effects of a trigger stand and which are missing: ORPHAN, LOST, PARTIAL, SAGA and DIVERGE.
 extension TriggerJudge {
@@ -65,9 +67,8 @@ extension TriggerJudge {
     design[step].isMandatory && isVisible(step) && !effects.isDone(step)
   }
 
-  /// A consumer of RabbitMQ rejects a message by a call without a span, and then returns as after an acknowledgement.
   private func mayHideRejection(by handler: HandlerID, in channel: ChannelID) -> Bool {
-    design.graph[channel].product?.hasPrefix("rabbitmq") == true
+    Tracing.of(design.graph[channel].product).hidesRejections
       && design.graph.reader(handler, of: channel).deadLetters != nil
   }
 

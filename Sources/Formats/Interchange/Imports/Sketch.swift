@@ -13,6 +13,8 @@ struct Sketch {
     var milliseconds: Int?
     /// What a reader of the graph file should know.
     var remark: String?
+    /// The attribute by which spans have its name.
+    var spanAttribute: String?
     /// Where its source first names it, and the position of that file among those of the import.
     var line = 1
     var file = 0
@@ -28,6 +30,8 @@ struct Sketch {
     var settings: [(key: String, value: String)] = []
     /// What its kind is guessed from, where the source does not state it.
     var evidence: String?
+    /// The other names that spans have for it, such as the queue of a consumer.
+    var aliases: [String] = []
     var remark: String?
     var line = 1
     var file = 0
@@ -69,6 +73,8 @@ struct Sketch {
   struct Manner: Equatable {
     var count = 1
     var isConcurrent = false
+    /// True for a call that overlapped an earlier one.
+    var isParallel = false
     var isReliable = false
     var retries = 0
     /// 0 where none was seen.
@@ -108,6 +114,10 @@ struct Sketch {
   /// Who takes from a channel nothing but answers to what it asked.
   private(set) var askers: Set<Taker> = []
   var timers: [Timer] = []
+  /// True if the source is a recording, which `observe` can compare with the design.
+  var isRecorded = false
+  /// What the design simplifies or leaves out, for the head of the file.
+  var omissions: [String] = []
   /// What is added now comes from this file.
   var file = 0
   private var nodePositions: [String: Int] = [:]

@@ -33,6 +33,29 @@ struct SketchNames {
 
   func channel(_ position: Int) -> String { Self.scalar(channels[position]) }
 
+  /// The entries of `spans.names` for the parts that spans know by other names.
+  func selectors(in sketch: Sketch) -> [(name: String, selector: String)] {
+    var entries: [(name: String, selectors: [String])] = []
+    func add(_ name: String, _ attribute: String, _ recorded: [String]) {
+      // `observe` itself disregards case and punctuation.
+      let letters = { (text: String) in text.lowercased().filter { $0.isLetter || $0.isNumber } }
+      let values = recorded.filter { letters($0) != letters(name) }.map { Self.scalar(Self.oneLine($0)) }
+      guard !values.isEmpty else { return }
+      let selector = "{\(attribute): \(values.count == 1 ? values[0] : "[\(values.joined(separator: ", "))]")}"
+      // A node may have the name of its queue.
+      guard let same = entries.firstIndex(where: { $0.name == name }) else { return entries.append((name, [selector])) }
+      entries[same].selectors.append(selector)
+    }
+    for (node, name) in zip(sketch.nodes, nodes) {
+      if let attribute = node.spanAttribute { add(name, attribute, [node.name]) }
+    }
+    for (channel, name) in zip(sketch.channels, channels) {
+      add(name, "messaging.destination.name", [channel.name] + channel.aliases.sorted())
+    }
+    return entries.map { name, all in (Self.scalar(name), all.count == 1 ? all[0] : "[\(all.joined(separator: ", "))]")
+    }
+  }
+
   static func branches(of decision: Sketch.Decision) -> [String] {
     unique(decision.answers, forbidden: "/", fallback: "branch").map(scalar)
   }

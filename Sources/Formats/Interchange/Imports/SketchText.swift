@@ -7,6 +7,8 @@ struct SketchText {
   private let plan: SketchPlan
   private let names: SketchNames
   private var lines: [String] = []
+  /// The nodes that lack a recorded step, with the reason.
+  private var lacks: [(node: Int, reason: String)] = []
   private(set) var notes: [ImportNote]
 
   /// - Parameter origin: what it was made from, for the head of the file.
@@ -23,12 +25,14 @@ struct SketchText {
       "# Made by `headway import` from \(SketchNames.oneLine(origin)).",
       "# The source shows only which nodes communicate. Add retries, idempotency keys and expectations yourself;",
       "# until then this is the naive design. Anything that the source does not state is marked `guessed`.",
-      "name: \(SketchNames.scalar(SketchNames.name(sketch.name, forbidden: "")))",
     ]
+    lines += sketch.omissions.map { "# Simplified: \(SketchNames.oneLine($0))." }
+    lines.append("name: \(SketchNames.scalar(SketchNames.name(sketch.name, forbidden: "")))")
     writeChannels()
     lines.append("nodes:")
     for node in sketch.nodes.indices { write(node) }
     noteCircles()
+    if sketch.isRecorded { writeSpanKeys() }
   }
 
   var text: String { lines.joined(separator: "\n") + "\n" }
@@ -141,7 +145,7 @@ struct SketchText {
     let isDealtOut = !isWhole(node) && causes.count > 1
     let isTaker = causes.contains { $0.trigger != .request }
     var decided: Set<Int> = []
-    for position in positions {
+    for (index, position) in positions.enumerated() {
       let action = sketch.actions[position]
       if let decision = action.branches.dropFirst(depth).first?.decision {
         guard decided.insert(decision.number).inserted else { continue }
@@ -155,9 +159,26 @@ struct SketchText {
       var text = step(action)
       if case .write(let name) = action.deed {
         text = keep(names.kept(name, by: node), .action(action.original ?? position), &remarks)
+        if text != step(action) { lacks.append((node, "a recorded write is imported as a read")) }
       }
-      lines.append("\(indent)- \(repeating(text, action.manner))" + comment(all: remarks))
+      text = repeating(text, action.manner)
+      let isJoined = joinsPrevious(index, in: positions)
+      if action.manner.isParallel, !isJoined { remarks.append("also seen overlapping an earlier call") }
+      guard isJoined || joinsPrevious(index + 1, in: positions) else {
+        lines.append("\(indent)- \(text)" + comment(all: remarks))
+        continue
+      }
+      if !isJoined { lines.append("\(indent)- parallel:" + comment("these calls overlap")) }
+      lines.append("\(indent)    - " + (text.hasPrefix("{") ? "[\(text)]" : "[{\(text)}]") + comment(all: remarks))
     }
+  }
+
+  /// True for a call that runs in parallel with the call before it.
+  private func joinsPrevious(_ index: Int, in positions: [Int]) -> Bool {
+    guard index > 0, index < positions.count else { return false }
+    let (earlier, action) = (sketch.actions[positions[index - 1]], sketch.actions[positions[index]])
+    guard case .call = earlier.deed else { return false }
+    return action.manner.isParallel && earlier.branches == action.branches
   }
 
   private mutating func write(
@@ -218,6 +239,19 @@ struct SketchText {
       lines.append("# left out of \(node): `\(what)`, which would cause an endless loop")
       let message = "`\(node)` leads back to itself through `\(what)`, which is left out"
       notes.append(ImportNote(line: action.line, file: action.file, message))
+      lacks.append((action.node, "a recorded step is left out, because it would cause an endless loop"))
+    }
+  }
+
+  /// Lets `observe` accept the recording that the design is made from.
+  private mutating func writeSpanKeys() {
+    let selectors = names.selectors(in: sketch)
+    if !selectors.isEmpty { lines += ["spans:", "  names:"] + selectors.map { "    \($0.name): \($0.selector)" } }
+    var isAllowed: Set<Int> = []
+    for (node, reason) in lacks where isAllowed.insert(node).inserted {
+      if isAllowed.count == 1 { lines.append("allow:") }
+      let entry = [("rule", "HW601"), ("on", names.node(node)), ("because", SketchNames.scalar(reason))]
+      lines.append("  - " + flowMap(entry.map { (key: $0.0, value: $0.1) }))
     }
   }
 

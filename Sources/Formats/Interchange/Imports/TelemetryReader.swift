@@ -26,6 +26,8 @@ struct TelemetryReader {
   private var answerers: [TraceSpan.Name: Int] = [:]
   /// By span that starts an activity: its last attempt.
   private var lastRuns: [Int: Int] = [:]
+  /// By the destination that a consumer names: the one that its senders name, or 0 if there are several.
+  private var aliases: [TraceSpan.Name: TraceSpan.Name] = [:]
   private var notes = ServiceNotes()
 
   /// - Parameter recording: already joined.
@@ -33,11 +35,13 @@ struct TelemetryReader {
     guard !recording.spans.isEmpty else { throw ImportRefusal(line: 1, "there is no span in this trace") }
     var reader = TelemetryReader(recording, name: name)
     try reader.forEachSpan { $0.survey($1) }
+    try reader.forEachSpan { $0.learnAlias($1) }
     reader.addLatencies()
     try reader.forEachSpan { $0.addArrival($1) }
     try reader.forEachSpan { $0.addDeparture($1) }
     reader.settleChannels()
     try reader.addSteps()
+    (reader.sketch.isRecorded, reader.sketch.omissions) = (true, reader.notes.notes.map(\.message))
     return (reader.sketch, reader.notes.notes)
   }
 
@@ -69,6 +73,7 @@ struct TelemetryReader {
     if nodes[span.service] == nil {
       let name = recording.service(of: span)
       nodes[span.service] = sketch.node(name, line: Int(span.line))
+      if span.service != 0 { sketch.changeNode(node(of: position)) { $0.spanAttribute = Convention.service.name } }
       if span.service == 0 || name.hasPrefix("unknown_service") {
         note(span) { "spans without a `service.name` belong to \($0)" }
       }
@@ -88,7 +93,18 @@ struct TelemetryReader {
     }
     if span.part == .runsActivity, spans[lastRuns[above] ?? position].start <= span.start { lastRuns[above] = position }
     // Nested client spans are one call, and the inner one knows the address.
-    if span.kind == .client, span.target != 0, spans[above].access == nil { isCovered[above] = true }
+    if span.kind == .client, span.target != 0, !spans[above].isDatabase { isCovered[above] = true }
+  }
+
+  /// A broker routes from an exchange or topic to a queue, and each end of the message knows only its own name.
+  private mutating func learnAlias(_ position: Int) {
+    let span = spans[position]
+    if span.isSending { aliases[span.target] = 0 }
+    guard span.isTaking, span.target != 0 else { return }
+    for sender in recording.senders(of: position) where spans[sender].target != 0 {
+      let sent = spans[sender].target
+      aliases[span.target] = sent != span.target && aliases[span.target] ?? sent == sent ? sent : 0
+    }
   }
 
   private mutating func addLatencies() {
@@ -120,11 +136,14 @@ struct TelemetryReader {
     // Not every library records both ends of a call, or their kinds.
     let (caller, callee) = (spans[above], node(of: position))
     let remark = caller.isOutgoing || span.isIncoming ? nil : "guessed: a call, because its span is a child"
-    add(.call(callee), at: above, shownBy: caller.isOutgoing ? above : position, remark)
+    // A redirected request is made again.
+    if span.role != .housekeeping {
+      add(.call(callee), at: above, shownBy: caller.isOutgoing ? above : position, remark)
+    }
     isCovered[above] = true
     guard caller.kind == .client else { return }
     if caller.target != 0, answerers[caller.target] == nil { answerers[caller.target] = callee }
-    if let outer = recording.parent(of: above), spans[outer].access == nil { isCovered[outer] = true }
+    if let outer = recording.parent(of: above), !spans[outer].isDatabase { isCovered[outer] = true }
   }
 
   /// Adds a send, an access to a database, or a call that no server span answers.
@@ -132,24 +151,22 @@ struct TelemetryReader {
     let span = spans[position]
     if span.isSending { return addSend(position) }
     guard span.isOutgoing, !isCovered[position] else { return }
-    if let access = span.access {
+    if span.isDatabase {
       let database = span.target == 0 ? "database" : recording.names[span.target]
-      switch access {
-      case .read: add(.read(database), at: position)
-      case .write: add(.write(database), at: position)
-      case .unknown: add(.write(database), at: position, "guessed: that it writes")
-      case .housekeeping, .commit, .rollback: break
-      }
-      return
+      if span.hasStatement(.read) { add(.read(database), at: position) }
+      if span.hasStatement(.write) { add(.write(database), at: position) }
+      guard span.hasStatement(.unknownStatement) else { return }
+      return note(span) { "a database statement of \($0) is not understood, so it is left out" }
     }
-    // A client of a broker that neither sends nor takes: it settles, or asks for the state of a topic.
-    guard span.broker == nil, span.part != .startsActivity else { return }
+    guard span.role == .call || span.part == .startsWorkflow || span.part == .startsChild else { return }
     guard span.target != 0 else {
       return note(span) { "a call from \($0) has no server span and names no peer, so it is left out" }
     }
     if let known = nodes[span.target] ?? answerers[span.target] { return add(.call(known), at: position) }
     let target = sketch.node(recording.names[span.target], line: Int(span.line))
-    if target != nodes[0] { sketch.changeNode(target) { $0.kind = .external } }
+    if target != nodes[0] {
+      sketch.changeNode(target) { ($0.kind, $0.spanAttribute) = (.external, span.peerAttribute.name) }
+    }
     add(.call(target), at: position)
   }
 
@@ -183,7 +200,14 @@ struct TelemetryReader {
   mutating func channels(takenFromBy position: Int) -> [Int] {
     let span = spans[position]
     var channels = recording.senders(of: position).compactMap { channel(sentToBy: $0) }
-    if channels.isEmpty, span.target != 0 { channels = [channel(recording.names[span.target], span)] }
+    let sent = aliases[span.target] ?? 0
+    if channels.isEmpty, span.target != 0 {
+      channels = [channel(recording.names[sent == 0 ? span.target : sent], span)]
+    }
+    let own = recording.names[span.target]
+    if sent != 0, let channel = channels.first, !sketch.channels[channel].aliases.contains(own) {
+      sketch.changeChannel(channel) { $0.aliases.append(own) }
+    }
     for channel in channels where brokers[channel] == .unknown { brokers[channel] = span.broker }
     return channels
   }
@@ -214,7 +238,7 @@ struct TelemetryReader {
       sketch.changeChannel(channel) {
         $0.kind = broker.kind
         if let product = broker.product { $0.settings = [(key: "product", value: product)] }
-        if broker == .celery { $0.remark = "guessed: that Celery's broker is Redis" }
+        $0.remark = broker.guess.map { "guessed: \($0)" }
       }
     }
   }

@@ -1,52 +1,49 @@
+import GraphFile
 import ProgressGraph
 import Spans
 
 /// The system that carries a message, as far as a span tells.
 ///
-/// Kinesis and Event Hubs are missing, because their products need a setting that no span shows.
-enum TraceBroker: String {
-  case kafka, rabbitmq, sqs, pubsub, servicebus, pulsar
-  case sqsInOrder = "sqs_fifo"
-  /// Celery's spans do not name its broker.
-  case celery = "celery_redis"
+/// Kinesis and Event Hubs have no entry, because their products need a setting that no span shows.
+enum TraceBroker: Equatable {
+  /// A position in `entries`.
+  case known(UInt8)
   case otherQueue, otherTopic, unknown
 
-  init(_ span: RecordedSpan) {
-    guard span[.celeryAction] == nil else {
-      self = .celery
-      return
-    }
-    switch span[.messagingSystem]?.string.lowercased() ?? "" {
-    case "kafka": self = .kafka
-    case "rabbitmq": self = .rabbitmq
-    case "aws_sqs", "aws.sqs", "amazonsqs": self = span[.destination]?.contains(".fifo") == true ? .sqsInOrder : .sqs
-    case "gcp_pubsub": self = .pubsub
-    case "servicebus", "azure_servicebus": self = .servicebus
-    case "pulsar": self = .pulsar
-    case "activemq", "jms": self = .otherQueue
-    default:
-      // Brave has no `messaging.system`, but its tags name the broker.
-      if span[.routingKey] != nil || span.value(of: Self.rabbitQueue) != nil {
-        self = .rabbitmq
-      } else if span.value(of: Self.kafkaTopic) != nil {
-        self = .kafka
-      } else {
-        self =
-          span[.destinationKind]?.string == "queue" || span.value(of: Self.jmsQueue) != nil ? .otherQueue : .unknown
-      }
-    }
+  private struct Entry {
+    let system: SystemName
+    let tracing: Tracing
+    let attributes: [AttributeName]
   }
 
-  var product: String? { self == .otherQueue || self == .otherTopic || self == .unknown ? nil : rawValue }
-
-  var kind: ChannelKind {
-    switch self {
-    case .rabbitmq, .sqs, .sqsInOrder, .servicebus, .celery, .otherQueue: .queue
-    case .kafka, .pubsub, .pulsar, .otherTopic, .unknown: .topic
-    }
+  private static let entries: [Entry] = SystemName.products.compactMap { system in
+    let tracing = Tracing.of(system.name)
+    guard !tracing.systems.isEmpty || !tracing.attributes.isEmpty else { return nil }
+    return Entry(system: system, tracing: tracing, attributes: tracing.attributes.map(AttributeName.init))
   }
-
-  private static let rabbitQueue = AttributeName("rabbit.queue")
-  private static let kafkaTopic = AttributeName("kafka.topic")
   private static let jmsQueue = AttributeName("jms.queue")
+
+  init(_ span: RecordedSpan) {
+    let (system, entries) = (span[.messagingSystem]?.string.lowercased() ?? "", Self.entries)
+    let marked = entries.indices.filter { entries[$0].attributes.contains { span.value(of: $0) != nil } }
+    // An entry with a mark follows the general one.
+    let named = entries.lastIndex { entry in
+      entry.tracing.systems.contains(system)
+        && entry.tracing.destinationMark.map { span[.destination]?.string.contains($0) == true } ?? true
+    }
+    // A job library has no system of its own, and decides more than the broker below it.
+    if let position = marked.first(where: { entries[$0].tracing.systems.isEmpty }) ?? named ?? marked.first {
+      self = .known(UInt8(position))
+    } else if system == "activemq" || system == "jms" || span.value(of: Self.jmsQueue) != nil {
+      self = .otherQueue
+    } else {
+      self = span[.destinationKind]?.string == "queue" ? .otherQueue : .unknown
+    }
+  }
+
+  var product: String? { entry?.system.name }
+  var guess: String? { entry?.tracing.guess }
+  var kind: ChannelKind { entry?.system.kind.flatMap(ChannelKind.init) ?? (self == .otherQueue ? .queue : .topic) }
+
+  private var entry: Entry? { if case .known(let position) = self { Self.entries[Int(position)] } else { nil } }
 }

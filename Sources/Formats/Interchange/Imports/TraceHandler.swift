@@ -35,6 +35,8 @@ struct TraceHandler {
     var wait: UInt64 = 0
     /// True if it began after the end of a step that stands later.
     var isOutOfOrder = false
+    /// True for a call that overlapped a call which stands earlier.
+    var isOverlapping = false
   }
   private struct StepKey: Hashable {
     var deed: Sketch.Deed
@@ -48,6 +50,8 @@ struct TraceHandler {
   private static let mostLeafRepeats = 100
   /// Of a call in a graph file.
   private static let defaultTimeoutMilliseconds = 1_000
+  /// In nanoseconds. Some libraries take the start of a span from a clock of milliseconds.
+  private static let clockError: UInt64 = 1_000_000
 
   let node: Int
   let trigger: Sketch.Trigger
@@ -98,7 +102,10 @@ struct TraceHandler {
       next = position
     }
     if isWhole { wholeCount += 1 }
-    if keys.count > 1, attempt.messageCount == 1 { checkOrder(of: groups, spans: spans) }
+    if keys.count > 1, attempt.messageCount == 1 {
+      checkOrder(of: groups, spans: spans)
+      findOverlaps(of: groups, spans: spans)
+    }
   }
 
   /// The position of the second A in A, B, A. More returns than one suggest a loop, which must not be unrolled.
@@ -123,9 +130,20 @@ struct TraceHandler {
       guard let group = groups[steps[position].key] else { continue }
       let first = spans[group[0].span]
       // A database step stands at the first of its statements.
-      let begun = first.access == nil ? spans[group[group.count - 1].span] : first
+      let begun = !first.isDatabase ? spans[group[group.count - 1].span] : first
       if firstEnd <= begun.start { steps[position].isOutOfOrder = true }
       if first.start < first.end { firstEnd = min(firstEnd, first.end) }
+    }
+  }
+
+  private mutating func findOverlaps(of groups: [StepKey: [Sighting]], spans: [TraceSpan]) {
+    var (firstStart, lastEnd) = (UInt64.max, UInt64.min)
+    for position in order {
+      guard case .call = steps[position].key.deed, let group = groups[steps[position].key] else { continue }
+      let (start, end) = (spans[group[0].span].start, spans[group[group.count - 1].span].end)
+      let (from, to) = (max(start, firstStart), min(end, lastEnd))
+      if to > from, to - from > Self.clockError { steps[position].isOverlapping = true }
+      (firstStart, lastEnd) = (min(firstStart, start), max(lastEnd, end))
     }
   }
 
@@ -179,8 +197,7 @@ struct TraceHandler {
     var previous: TraceSpan?
     for sighting in group where !sighting.isSuperseded {
       let span = spans[sighting.span]
-      // Some libraries take the start from a clock of milliseconds.
-      let overlaps = previous.map { $0.end > span.start && $0.end - span.start > 1_000_000 } ?? false
+      let overlaps = previous.map { $0.end > span.start && $0.end - span.start > Self.clockError } ?? false
       if span.isResent || previous?.isError == true && previous?.endpoint == span.endpoint && !overlaps {
         retries += 1
       } else {
@@ -222,6 +239,7 @@ struct TraceHandler {
     switch action.deed {
     case .call, .put:
       (action.manner.count, action.manner.isConcurrent) = (min(step.count, step.limit), step.isConcurrent)
+      action.manner.isParallel = step.isOverlapping
       if step.count > step.limit { remarks.append("seen up to \(step.count) times") }
     // One step stands for all statements of its kind.
     case .look, .read, .write: break

@@ -21,41 +21,50 @@ struct TraceSpan {
   let line: Int32
   let file: Int32
   let kind: SpanKind
-  let access: DatabaseAccess?
+  let role: SpanRole
+  /// Of a database span: the roles of all its statements, as bits.
+  private var statementRoles: UInt32 = 0
   let broker: TraceBroker?
   let part: WorkflowPart?
-  let isSending: Bool
-  let isTaking: Bool
-  let isError: Bool
-  let isTimeout: Bool
+  let result: SpanResult
   let isResent: Bool
+  /// The attribute that gave the `target` of a call.
+  private(set) var peerAttribute = Convention.peerAddress
 
   init(_ span: RecordedSpan, file: Int, names: inout TraceNames) {
     (key, parent) = (Self.key(span.trace, span.id), Self.key(span.trace, span.parent))
     (start, end, kind) = (span.start, span.end, span.kind)
     (endpoint, run) = ((span[.route] ?? span.name).hash, span[.runID]?.hash ?? 0)
     (line, self.file) = (Int32(clamping: span.line), Int32(file))
-    (isSending, isTaking, isError, isTimeout) = (span.isSending, span.isTaking, span.isError, span.isTimeout)
-    isResent = span[.resendCount]?.number ?? 0 > 0
+    var statements: [DatabaseStatement] = []
+    role = span.role(statements: &statements)
+    (result, isResent, part) = (span.result(as: role), span.isResent, span.workflowPart)
     service = names.number(of: span[.service])
-    access = kind == .server ? nil : span.access
-    broker = isSending || isTaking || span[.messagingSystem] != nil ? TraceBroker(span) : nil
-    if isSending || isTaking {
+    broker = role == .send || role.isTaking ? TraceBroker(span) : nil
+    for statement in statements { statementRoles |= 1 << SpanRole(statement.access).rawValue }
+    if broker != nil {
       target = names.number(ofTarget: span[.destination])
-    } else if access != nil, let system = span[.databaseSystem]?.string {
+    } else if isDatabase, let system = span[.databaseSystem]?.string {
       target = names.number(of: TraceNames.stripped(span[.databaseName]).map { "\(system) \($0)" } ?? system)
-    } else if access != nil || kind == .client {
-      let address = span[.peerAddress] == nil ? nil : span.host
-      target = names.number(ofTarget: span[.peerService] ?? address ?? span[.rpcService] ?? span.host)
+    } else if isDatabase || kind == .client {
+      peerAttribute = [.peerService, .peerAddress, .rpcService].first { span[$0] != nil } ?? .peerAddress
+      target = names.number(ofTarget: peerAttribute == .peerAddress ? span.host : span[peerAttribute])
     }
-    part = span.workflowPart
   }
 
+  var isSending: Bool { role == .send }
+  var isTaking: Bool { role.isTaking }
+  var isDatabase: Bool { statementRoles != 0 }
+  var isError: Bool { result != .succeeded }
+  var isTimeout: Bool { result == .timedOut }
+
+  func hasStatement(_ role: SpanRole) -> Bool { statementRoles & (1 << role.rawValue) != 0 }
+
   /// True where work comes into a service.
-  var isIncoming: Bool { kind == .server || isTaking || part == .runsWorkflow || part == .runsActivity }
+  var isIncoming: Bool { kind == .server || isTaking || role == .workflow || role == .activity }
   /// True where a service waits for another system.
   var isOutgoing: Bool {
-    !isIncoming && part != .endsWorkflow && (kind == .client || isSending || access != nil || part != nil)
+    !isIncoming && role != .workflowEnd && (kind == .client || isSending || isDatabase || part != nil)
   }
 
   /// The same for each export of one span. The id alone is not enough, because Zipkin's spans can share one.

@@ -1,4 +1,5 @@
 import Documents
+import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -20,17 +21,18 @@ extension RunTracer {
   // MARK: Brokers
 
   private mutating func imitate(_ span: ExportedSpan, of position: Int, on channel: Channel) -> [ExportedSpan] {
-    let product = channel.product ?? ""
     var span = span
-    if product.hasPrefix("celery") { return [celery(span, of: position, queue: channel.name)] }
-    if product.hasPrefix("sqs") || product == "sns_sqs" { return [sqs(span, of: position, queue: channel.name)] }
-    if product.hasPrefix("kafka") { return brave(span, of: position) }
-    if product.hasPrefix("rabbitmq") { return [amqplib(span, of: position, queue: channel.name)] }
-    if product.hasPrefix("pubsub") { return pubSub(span, of: position, topic: channel.name) }
-    if product.hasPrefix("servicebus") {
+    switch Tracing.of(channel.product).library {
+    case .celery: return [celery(span, of: position, queue: channel.name)]
+    case .awsSDK: return [sqs(span, of: position, queue: channel.name)]
+    case .brave: return brave(span, of: position)
+    case .amqplib: return [amqplib(span, of: position, queue: channel.name)]
+    case .pubSub: return pubSub(span, of: position, topic: channel.name)
+    case .serviceBus:
       span.set("messaging.system", "servicebus")
       let count = run.entries[position].number
       if span.kind == .consumer { span.set("messaging.servicebus.message.delivery_count", number: count) }
+    case .temporal, nil: break
     }
     return [span]
   }
@@ -114,7 +116,7 @@ extension RunTracer {
 
   private static let temporal = "temporalio.contrib.opentelemetry._interceptor"
 
-  private func isWorkflow(_ node: NodeID) -> Bool { graph[node].engine == "temporal" }
+  private func isWorkflow(_ node: NodeID) -> Bool { Tracing.of(graph[node].engine).library == .temporal }
 
   private func workflowType(of handler: HandlerID) -> String { graph[handler].name ?? graph[graph[handler].node].name }
 

@@ -6,7 +6,9 @@ import Results
 
 extension GraphReport {
   /// Traces the failing runs that the report prints.
-  mutating func addTraces(for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) {
+  mutating func addTraces(
+    for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace
+  ) {
     guard var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
     case (.json, _), (.text, .verdict): return
@@ -33,7 +35,7 @@ extension GraphReport {
   }
 
   /// The short report prints advice for one failure of each kind.
-  private mutating func adviseOnEntries(of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) {
+  private mutating func adviseOnEntries(of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace) {
     let wanted = printedRuns(withAdvice: true)
     var part = self
     part.scenarios = wanted.scenarios.map { scenarios[$0] }

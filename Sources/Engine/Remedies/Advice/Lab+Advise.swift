@@ -16,7 +16,7 @@ extension Lab {
   /// Searches for edits that would remove a single run's anomalies, and stores them in the report as advice.
   public static func advise(
     onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
-    pace: () -> Pace = { .goOn }
+    pace: @escaping () -> Pace = { .goOn }
   ) {
     guard let run = report.scenarios.first, !run.anomalies.isEmpty, let draft = Draft(loaded) else { return }
     let failure = FailingRun(
@@ -35,7 +35,9 @@ extension Lab {
   }
 
   /// Searches for edits that would remove a replayed run's anomalies, and stores them in the report as advice.
-  public static func advise(onReplay report: inout GraphReport, of file: RunFile, pace: () -> Pace = { .goOn }) {
+  public static func advise(
+    onReplay report: inout GraphReport, of file: RunFile, pace: @escaping () -> Pace = { .goOn }
+  ) {
     let loaded = load(savedIn: file)
     guard report.replay?.holds == true, case .plan(let plan) = plan(of: file, in: loaded) else { return }
     advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
@@ -43,14 +45,15 @@ extension Lab {
 
   /// Stores suggested edits (advice) with each failure of a check, except the failures that the file declares.
   public static func advise(
-    onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+    onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
+    pace: @escaping () -> Pace = { .goOn }
   ) {
     _ = addAdvice(to: &report, of: loaded, options, pace: pace)
   }
 
   /// Returns the design with the advised edits for each violation that they remove, by the violation's position.
   static func addAdvice(
-    to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+    to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }
   ) -> [(violation: Int, draft: Draft)] {
     let scenarios = report.scenarios.enumerated().filter { !$1.passed }
     let violations = (report.search?.violations ?? []).enumerated().filter { !$1.isDeclared }
@@ -91,26 +94,23 @@ extension Lab {
   /// - Parameter searchActions: what a search of every fault costs. It has a budget of its own.
   private static func advice(
     against symptoms: [Advice.Symptom], _ failure: FailingRun, _ draft: Draft, steps: Int, slack: Int = 40_000,
-    within left: inout Int, searchActions: Int = 0, pace: () -> Pace
+    within left: inout Int, searchActions: Int = 0, pace: @escaping () -> Pace
   ) -> (Advice, Draft?)? {
-    withoutActuallyEscaping(pace) { pace in
-      let budget = min(left, adviceBudget.finding)
-      let goal = RunGoal(failure, budget: budget, searchBudget: budget + 4 * searchActions, pace: pace)
-      let advice = goal.advice(on: draft, against: symptoms, steps: steps, slack: slack)
-      left -= budget - goal.budget
-      return pace() == .goOn ? (advice, goal.advised) : nil
-    }
+    let budget = min(left, adviceBudget.finding)
+    let goal = RunGoal(failure, budget: budget, searchBudget: budget + 4 * searchActions, pace: pace)
+    let advice = goal.advice(on: draft, against: symptoms, steps: steps, slack: slack)
+    left -= budget - goal.budget
+    return pace() == .goOn ? (advice, goal.advised) : nil
   }
 
   private static func advice(
-    onOverloadOf run: ScenarioReport, _ failure: FailingRun, _ draft: Draft, within left: inout Int, pace: () -> Pace
+    onOverloadOf run: ScenarioReport, _ failure: FailingRun, _ draft: Draft, within left: inout Int,
+    pace: @escaping () -> Pace
   ) -> Advice? {
-    withoutActuallyEscaping(pace) { pace in
-      let goal = LoadGoal(failure, steps: run.steps, budget: left, pace: pace)
-      let advice = run.load.map { goal.advice(on: draft, measured: $0, subject: run.name) }
-      left = goal.budget
-      return pace() == .goOn ? advice : nil
-    }
+    let goal = LoadGoal(failure, steps: run.steps, budget: left, pace: pace)
+    let advice = run.load.map { goal.advice(on: draft, measured: $0, subject: run.name) }
+    left = goal.budget
+    return pace() == .goOn ? advice : nil
   }
 }
 

@@ -6,14 +6,13 @@ extension Lab {
   /// Advice on how to remove one kind of anomaly from a run of this many simulator actions, and that advice as an edit
   /// of the design's text. The edit is nil if none helps.
   package static func edit(
-    against symptom: Advice.Symptom, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int, pace: () -> Pace
+    against symptom: Advice.Symptom, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int,
+    pace: @escaping () -> Pace
   ) -> (advice: Advice, edit: DesignEdit?)? {
     guard let draft = Draft(loaded) else { return nil }
-    return withoutActuallyEscaping(pace) { pace in
-      let goal = RunGoal(failure, budget: adviceBudget.finding, pace: pace)
-      let advice = goal.advice(on: draft, against: [symptom], steps: steps)
-      guard pace() == .goOn else { return nil }
-      return (advice, advice.remedies.isEmpty ? nil : goal.advised.map { DesignEdit($0) })
-    }
+    let goal = RunGoal(failure, budget: adviceBudget.finding, pace: pace)
+    let advice = goal.advice(on: draft, against: [symptom], steps: steps)
+    guard pace() == .goOn else { return nil }
+    return (advice, advice.remedies.isEmpty ? nil : goal.advised.map { DesignEdit($0) })
   }
 }

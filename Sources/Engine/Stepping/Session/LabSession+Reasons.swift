@@ -13,7 +13,7 @@ extension LabSession {
   /// The steps that led to what somebody asks about; without lines where there is nothing to explain.
   ///
   /// - Parameter loaded: the session's design, to get advice on a broken expectation too.
-  public func explain(_ riddle: Riddle, advisingOn loaded: LoadedGraph? = nil, pace: () -> Pace = { .goOn })
+  public func explain(_ riddle: Riddle, advisingOn loaded: LoadedGraph? = nil, pace: @escaping () -> Pace = { .goOn })
     -> Explanation
   {
     let branch = branches[point.branch]
@@ -74,7 +74,8 @@ extension LabSession {
 
   /// Adds the edit that removes an explained failure of the present branch. It repeats the run on edited designs, so it
   /// takes longer than `explain`.
-  public func advise(on explanation: inout Explanation, of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) {
+  public func advise(on explanation: inout Explanation, of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn })
+  {
     guard case .anomaly(let code, let subject, _, _)? = explanation.evidence?.topic, code != .overload else { return }
     let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
     var run = FailingRun(
@@ -126,7 +127,7 @@ extension LabSession {
   /// shows that run, at the violation.
   ///
   /// - Returns: nil, with nothing changed, where nothing is violated or `pace` stopped it.
-  public mutating func shrink(pace: () -> Pace = { .goOn }) -> Shrinking? {
+  public mutating func shrink(pace: @escaping () -> Pace = { .goOn }) -> Shrinking? {
     let whole = recipe(of: point.branch)
     guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
       let shrunk = whole.shrunk(to: failure, in: deployment, seed: options.seed, pace: pace)
@@ -140,7 +141,7 @@ extension LabSession {
   ///
   /// - Returns: nil where nothing is violated, or `pace` stopped it.
   public func regression(
-    of loaded: LoadedGraph, pace: () -> Pace = { .goOn }
+    of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn }
   ) -> (run: RunFile, violation: ViolationReport)? {
     guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
       let file = recorded(of: loaded, pace: pace),
@@ -153,7 +154,7 @@ extension LabSession {
   }
 
   /// The run of the present branch, to be saved; nil where this version would not come to it again.
-  public func recorded(of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) -> RunFile? {
+  public func recorded(of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn }) -> RunFile? {
     let recipe = recipe(of: point.branch)
     var file = Lab.record(loaded, recipe, options, limit: LabBranch.stepLimit(with: recipe.plan.load), pace: pace)
     guard !recipe.deeds.isEmpty else { return file }

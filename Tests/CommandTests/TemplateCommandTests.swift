@@ -47,6 +47,46 @@ struct TemplateCommandTests {
     #expect(run.status == 0 && run.output.contains(words))
   }
 
+  @Test(arguments: ["text", "github", "markdown"])
+  func `a minor warning is only counted, unless it fails the run or was asked for`(_ format: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yml", Self.template)
+    func output(_ options: String...) throws -> String {
+      try Program.run(["lint", ".", "--format", format] + options, in: folder.url).output
+    }
+    #expect(try output().contains("2 minor warnings") && !output().contains("discarded"))
+    #expect(try output("--fail-on", "warning").contains("discarded"))
+    #expect(try output("--rule", "LOST=warning").contains("discarded"))
+    #expect(try Program.run(["lint", ".", "-v"], in: folder.url).output.contains("discarded"))
+  }
+
+  @Test(arguments: [(10, "errors-only", 1), (10, "off", 0), (40, "errors-only", 0), (40, "warning", 1)])
+  func `the warnings of a rule can be dropped without its errors`(_ lease: Int, _ word: String, _ status: Int) throws {
+    let folder = try Folder()
+    let template = """
+      Resources:
+        Q: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: \(lease)}}
+        F:
+          Type: AWS::Serverless::Function
+          Properties: {Timeout: 30, Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn}}}}
+      """
+    _ = try folder.write("t.yaml", template)
+    let options = ["--fail-on", "warning", "--rule", "HW103=off", "--rule", "HW106=\(word)"]
+    #expect(try Int(Program.run(["lint", "t.yaml"] + options, in: folder.url).status) == status)
+  }
+
+  @Test(arguments: [
+    ("```yaml\n\(template)\n```\n", "Markdown code fence"),
+    (template + "\n\u{A0}\u{A0}Q: {Type: AWS::SQS::Queue}\n", "non-breaking space"),
+    (template + "\n  Q:\n    Type: AWS::SQS::Queue\n    Properties:\u{A0}{}\n", "non-breaking space"),
+  ])
+  func `a pasted template is refused with the cause`(_ text: String, _ cause: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yaml", text)
+    let run = try Program.run(["lint", "t.yaml"], in: folder.url)
+    #expect(run.status == 2 && run.output.contains(cause), "\(run.output)")
+  }
+
   @Test func `a nested stack of the CDK is read once`() throws {
     let folder = try Folder()
     let outer = """

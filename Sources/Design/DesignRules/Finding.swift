@@ -25,6 +25,8 @@ public struct Finding: Equatable, Sendable {
   /// True if the rule's pattern matches, but the design is sound. Such a finding is not reported. It exists so that
   /// the waivers and baseline entries that earlier releases required do not become findings themselves.
   public var isExempt = false
+  /// True for a setting of an infrastructure file that cannot have its intended effect.
+  public var cannotWork = false
   /// Those of the rule's anomalies that this finding predicts; nil for all.
   var anomalies: [AnomalyCode]?
   /// The reason given by the tolerance that accepts the finding; nil if none does.

@@ -5,7 +5,7 @@ import Primitives
 public import ProgressGraph
 
 /// A design imported from infrastructure files, with the origin of each value. Rules that have a variant for cloud
-/// platforms take it as input (docs/infrastructure.md#what-is-reported).
+/// platforms take it as input (docs/repositories.md#what-is-reported).
 public struct ImportedDesign {
   let design: Design
   let sources: SourceMap
@@ -24,6 +24,7 @@ public struct ImportedDesign {
         remark.subject, remark.message, at: .text(remark.span), names: remark.names, code: remark.code,
         grade: remark.severity == .error ? .error : .warning, fix: remark.hint)
       if remark.isGuess { finding.guess = finding.place }
+      finding.cannotWork = remark.isMinor == false
       return finding
     }
   }

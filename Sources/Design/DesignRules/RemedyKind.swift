@@ -76,7 +76,7 @@ public struct RemedyKind: Hashable, Sendable {
   public static let conditionalWrite = Self(
     "conditionalWrite", "a conditional write", to: "make the write conditional",
     needs: "a version in the WHERE clause, or a unique index if the row is missing. Both guard only the written row: "
-      + "a decision that rests on another row needs `isolation: serializable`")
+      + "a decision that depends on another row needs `isolation: serializable`")
   public static let isolation = Self(
     "isolation", "`isolation: serializable`", to: "let the database abort one of the two transactions", .design,
     needs: "that level in every transaction on these rows, and a retry after a serialization failure")

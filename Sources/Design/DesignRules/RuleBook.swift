@@ -13,6 +13,9 @@ public enum RuleBook {
   /// The rules whose findings in infrastructure files have the code `LOST`.
   public static let reportedAsLoss = [SilentDrop.guide.code, VanishingDeadLetters.guide.code]
 
+  /// The codes of findings that have no rule of their own, but can be configured like one.
+  public static let otherCodes = [AnomalyCode.lost.rawValue, unusedWaiverCode, expiredWaiverCode]
+
   /// Nil for a code that is no rule's.
   public static func guide(to code: String) -> RuleGuide? { guides.first { $0.code == code } }
 
@@ -97,7 +100,10 @@ public enum RuleBook {
       for index in findings.indices { findings[index].tolerance = tolerances.reason(toAccept: findings[index]) }
     }
     // The waivers of a rule that is off are not reported as unused: it might have had findings.
-    return Waivers(design.graph, options).apply(to: findings) { guide(to: $0) != nil && !options.isOff($0) }
+    let all = Waivers(design.graph, options).apply(to: findings) {
+      guide(to: $0) != nil && !options.omitsWarnings(of: $0)
+    }
+    return all.prefix(findings.count) + all.dropFirst(findings.count).compactMap(options.regraded)
   }
 }
 
@@ -106,6 +112,8 @@ public struct RuleOptions: Equatable, Sendable {
   /// What becomes of one rule's findings.
   public enum Regrading: Equatable, Sendable {
     case off
+    /// Its errors stay, and its warnings are dropped.
+    case errorsOnly
     case grade(Grade)
   }
   private var regradings: [String: Regrading]
@@ -122,7 +130,10 @@ public struct RuleOptions: Equatable, Sendable {
   }
 
   /// True if the user has chosen the rule's severity.
-  public func setsGrade(of code: String) -> Bool { regradings[code] != nil }
+  public func setsGrade(of code: String) -> Bool { regradings[code] != nil && regradings[code] != .errorsOnly }
+
+  /// True if the rule is off, or reports only errors.
+  public func omitsWarnings(of code: String) -> Bool { isOff(code) || regradings[code] == .errorsOnly }
 
   /// The codes of the rules that are switched off, in their order.
   public var off: [String] { regradings.keys.filter(isOff).sorted() }
@@ -131,6 +142,6 @@ public struct RuleOptions: Equatable, Sendable {
   package func regraded(_ finding: Finding) -> Finding? {
     var finding = finding
     if case .grade(let grade)? = regradings[finding.code] { finding.grade = grade }
-    return isOff(finding.code) ? nil : finding
+    return isOff(finding.code) || omitsWarnings(of: finding.code) && finding.grade != .error ? nil : finding
   }
 }

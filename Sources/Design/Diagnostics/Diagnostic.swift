@@ -23,6 +23,9 @@ public struct Diagnostic: Equatable, Codable, Sendable {
   public var isGuess = false
   /// True for a note on a part of the infrastructure files that the design omits.
   public var isOmission = false
+  /// Of a warning or caution on infrastructure files: true if teams rarely act on its kind, so that a default report
+  /// only counts it. An importer sets false for a setting that cannot work.
+  public var isMinor: Bool?
   /// What a note on infrastructure files is about; nil for other diagnostics.
   public var topic: Topic?
 

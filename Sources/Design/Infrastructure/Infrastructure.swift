@@ -3,7 +3,7 @@ public import GraphFile
 import Primitives
 import ProgressGraph
 
-/// Reads a design from infrastructure-as-code files (docs/infrastructure.md).
+/// Reads a design from infrastructure-as-code files (docs/repositories.md).
 ///
 /// Every format becomes a `Catalog` of resources in CloudFormation terms. `PlatformDesign` converts it to graph file
 /// items that keep their source locations, and these are assembled like those of any graph file.

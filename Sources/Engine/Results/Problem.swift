@@ -41,12 +41,15 @@ public struct Problem: Sendable {
   @Boxed public internal(set) var witness: (index: Int, violation: ViolationReport)? = nil
   /// The violation and the scenarios that report the same mistake, and so are not listed themselves.
   public internal(set) var merged: [Problem] = []
-  /// An edit that makes its design pass. Set by `Report.problems`, like the next two.
+  /// An edit that makes its design pass. Set by `Report.problems`, like the next three.
   public internal(set) var fix: FilePatch?
   /// The later designs that have the same problem in a file that they share.
   public internal(set) var sharedWith: [String] = []
   /// True in those later designs.
   public internal(set) var isRepeat = false
+
+  /// True for a minor finding that does not fail the check. Reports for people count it, unless they list everything.
+  public internal(set) var isFolded = false
 
   public var file: String { span?.file ?? design }
   public var isOpen: Bool { suppression == nil && !isRepeat }

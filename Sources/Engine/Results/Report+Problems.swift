@@ -155,6 +155,7 @@ extension Report {
         var problem = problem
         // A patch cannot say that its file has to be created.
         if problem.isOpen, problem.severity >= failOn, graph.fix?.isNewFile == false { problem.fix = graph.fix }
+        problem.isFolded = problem.diagnostic?.isMinor == true && problem.severity < failOn
         return problem
       }
     }

@@ -16,7 +16,8 @@ struct RuleArguments: ParsableArguments {
     let text: String
 
     static func isKnown(_ code: String) -> Bool {
-      RuleBook.guide(to: code) != nil || CodeGuide.ofSpans.contains { $0.code == code }
+      RuleBook.guide(to: code) != nil || RuleBook.otherCodes.contains(code)
+        || CodeGuide.ofSpans.contains { $0.code == code }
     }
 
     init?(argument: String) {
@@ -26,6 +27,8 @@ struct RuleArguments: ParsableArguments {
       text = "\(code)=\(parts[1])"
       if parts[1] == "off" {
         regrading = .off
+      } else if parts[1] == "errors-only" {
+        regrading = .errorsOnly
       } else if let grade = Grade(rawValue: parts[1]) {
         regrading = .grade(grade)
       } else {
@@ -36,9 +39,9 @@ struct RuleArguments: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Change a rule's severity or turn it off: `--rule HW103=off`. Repeatable. A project's `headway.toml` does the "
-        + "same for the whole team, under `[rules]`.",
-      valueName: "code=off|warning|error"))
+      "Change a rule's severity, drop its warnings, or turn it off: `--rule HW103=off`. Repeatable. A project's "
+        + "`headway.toml` does the same for the whole team, under `[rules]`.",
+      valueName: "code=off|errors-only|warning|error"))
   var rule: [Regrading] = []
 
   @Option(
@@ -53,7 +56,8 @@ struct RuleArguments: ParsableArguments {
     let entries = try ConfigFiles.current.gradings().map { grading throws(CommandFailure) -> Regrading? in
       if let entry = Regrading(argument: "\(grading.code)=\(grading.word)") { return entry }
       let isKnown = Regrading.isKnown(grading.code.uppercased())
-      let message = isKnown ? "a rule is `off`, `warning` or `error`" : "there is no rule `\(grading.code)`"
+      let message =
+        isKnown ? "a rule is `off`, `errors-only`, `warning` or `error`" : "there is no rule `\(grading.code)`"
       let mistake = SettingMistake(message: message, place: grading.place)
       guard !isKnown, grading.code.wholeMatch(of: /HW[0-9]{3}/) != nil else { throw CommandFailure([mistake]) }
       Console.message(mistake.ignored.text)

@@ -10,7 +10,7 @@ import Synchronization
 struct FixCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fix",
-    abstract: "Find the smallest edits that make a design hold under every single fault.",
+    abstract: "Find the smallest edits that make a design pass under every single fault.",
     discussion: """
       EXAMPLES:
         headway fix shop.yaml

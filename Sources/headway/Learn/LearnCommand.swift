@@ -191,7 +191,7 @@ enum LessonProof {
       guard mistakes.isEmpty else {
         throw LessonFolder.failure(mistakes, in: "\(folder)/\(Lesson.fileName)")
       }
-      return (true, "\(lesson.id): \(lesson.steps.count) steps work")
+      return (true, "\(lesson.id): \(counted(lesson.steps.count, "step works", "steps work"))")
     } catch {
       return (false, error.message ?? folder)
     }

@@ -18,7 +18,7 @@ struct ObserveCommand: ParsableCommand {
         headway observe shop.yaml spans/ --complete    after a test: also lost work
         headway observe shop.yaml spans/ --apply       write the measured numbers
         headway observe shop.yaml spans/ --save runs   a run of each finding, for `lab`
-        zcat spans.json.gz | headway observe shop.yaml -
+        zstd -dc spans.jsonl.zst | headway observe shop.yaml -
       Exit code 0: nothing seen contradicts the design; 1: findings; 2: a file cannot be read; 3: the spans do not \
       show enough.
       """)
@@ -46,7 +46,7 @@ struct ObserveCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Stop after this time or this many spans. What is left goes to fitting pairs of faults.",
+      "Stop after this time or this many spans. The remaining time is used to search for matching runs with two faults.",
       valueName: "duration|spans"),
     transform: SearchBudget.argument)
   var budget: SearchBudget?

@@ -100,7 +100,7 @@ import Testing
       `headway lint` and `headway check` apply these rules to a design without running it. \
       `headway explain HW201` explains a rule, with a design that fails and one that passes. \
       To accept a finding, add a [waiver](graph-file.md#waivers). \
-      A rule without an entry "In infrastructure files" applies to [those](infrastructure.md) only once an overlay \
+      A rule without an entry "In infrastructure files" applies to [those](repositories.md) only once an overlay \
       has `expect`.
 
       \(rulesAndRuns)

@@ -19,7 +19,69 @@ struct PlatformNoiseTests {
     return try Templates("Parameters: {P: {Type: String}}\nResources:" + resources, and: others)
   }
 
+  // MARK: Settings that cannot work
+
+  private static func queue(_ properties: String = "", deliveries: Int = 5) -> String {
+    """
+
+      D: {Type: AWS::SQS::Queue, Properties: {MessageRetentionPeriod: 1209600}}
+      Q: {Type: AWS::SQS::Queue, Properties: {\(properties) RedrivePolicy: \
+    {deadLetterTargetArn: !GetAtt D.Arn, maxReceiveCount: \(deliveries)}}}
+    """
+  }
+
+  private static func reader(_ mapping: String = "") -> String {
+    function("Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn, BatchSize: 1, \(mapping)}}}")
+  }
+
+  private func codes(_ resources: String) throws -> [String] {
+    try read(resources).told.map { String($0.prefix { $0 != " " }) }
+  }
+
+  @Test(arguments: [(12, "HW104"), (13, "HW103")])
+  func `a message must outlive its deliveries to become a dead letter`(_ deliveries: Int, _ code: String) throws {
+    let queue = Self.queue("VisibilityTimeout: 7200, MessageRetentionPeriod: 86400,", deliveries: deliveries)
+    #expect(try codes(queue + Self.reader()) == [code])
+  }
+
+  @Test(arguments: [
+    "DeadLetterQueue: {Type: SQS, TargetArn: !GetAtt D.Arn}",
+    "EventInvokeConfig: {DestinationConfig: {OnFailure: {Type: SQS, Destination: !GetAtt D.Arn}}}",
+  ])
+  func `a function's own destination does not serve its stream, whatever its variables say`(_ setting: String) throws {
+    let properties =
+      "\(setting), Environment: {Variables: {DLQ: !Ref D}}, Events: {E: {Type: Kinesis, Properties: {Stream: s}}}"
+    let resources = Self.function(properties) + "\n  D: {Type: AWS::SQS::Queue}"
+    #expect(try codes(resources).contains("HW103") && read(resources).notes("asynchronous calls") == [3])
+  }
+
+  @Test func `a queue that code may poll is checked`() throws {
+    let poller = Self.function("Timeout: 60, Policies: [{SQSPollerPolicy: {QueueName: !GetAtt Q.QueueName}}]")
+    let sender = Self.function("Timeout: 60, Policies: [{SQSSendMessagePolicy: {QueueName: !GetAtt Q.QueueName}}]")
+    let plain = "\n  Q: {Type: AWS::SQS::Queue}"
+    #expect(try codes(plain + poller).sorted() == ["HW103", "HW106"] && codes(plain + sender) == [])
+    #expect(try codes(Self.queue("VisibilityTimeout: 60,") + poller) == ["HW104"])
+  }
+
   // MARK: Safeguards
+
+  @Test(arguments: [
+    ("", "Errors", [String]()), ("", "Duration", ["HW104"]), ("", "Logged", []),
+    ("FunctionResponseTypes: [ReportBatchItemFailures]", "Errors", ["HW104"]),
+    ("FunctionResponseTypes: [ReportBatchItemFailures]", "Logged", []),
+  ])
+  func `an alarm on the consumer's errors stands in for one on its dead letters`(
+    _ mapping: String, _ metric: String, _ expected: [String]
+  ) throws {
+    let filter = """
+
+        Filter: {Type: AWS::Logs::MetricFilter, Properties: {LogGroupName: !Sub '/aws/lambda/${F}', \
+      FilterPattern: ERROR, MetricTransformations: [{MetricName: Logged}]}}
+      """
+    let scope = metric == "Logged" ? "" : "Dimensions: [{Name: FunctionName, Value: !Ref F}],"
+    let alarm = Self.alarm("MetricName: \(metric), \(scope) AlarmActions: [a]")
+    #expect(try codes(Self.queue() + Self.reader(mapping) + filter + alarm) == expected)
+  }
 
   @Test(arguments: [
     ("IDEMPOTENCY_TABLE", "HW202", "deduplicate in its code"), ("DLQ_URL", "HW103", "park failures itself"),

@@ -76,7 +76,7 @@ import Testing
       }
     }
     #expect(judged([.dup], [.dup]).contains("The file declares exactly this outcome."))
-    #expect(judged([], []).contains("The file declares just that."))
+    #expect(judged([], []).contains("The file declares exactly this outcome."))
     #expect(judged([.dup], []).contains("The file declares no anomaly instead."))
     #expect(judged([], [.dup, .lost]).contains("The file declares DUP and LOST instead."))
   }

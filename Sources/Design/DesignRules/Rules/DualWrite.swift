@@ -16,7 +16,7 @@ enum DualWrite: Rule {
       what: """
         Applies without `expect`, but only to a function that an API calls: behind a queue, the redelivery completes \
         both halves. With `expect`, it applies to all steps that are not guessed. The change event of a table does not \
-        protect a message that the function sends itself. A finding that rests on a guess is a warning, and a \
+        protect a message that the function sends itself. A finding that depends on a guess is a warning, and a \
         guessed write to a bucket does not count.
         """,
       why: """

@@ -108,15 +108,19 @@ enum LeaseTooShort: Rule {
     let harm =
       (isClose ? "a throttled or slow batch " : "a batch that is throttled for long ")
       + (isOnce ? "goes to the dead-letter queue" : "is delivered twice")
+    let window = reading.reader.window
+    let gathering = window > .zero && !isRejected ? "gather a batch for \(imported.words(window)) and then " : ""
     var finding = Finding(
       channel.name,
       "`\(channel.name)` hides a message for \(imported.words(channel.lease, isDefault: isDefault)), and "
-        + "`\(node.name)` may run for \(runtime.words): " + (isRejected ? "Lambda rejects such a mapping" : harm),
+        + "`\(node.name)` may \(gathering)run for \(runtime.words): "
+        + (isRejected ? "Lambda rejects such a mapping" : harm),
       at: place, names: [node.name],
       related: [.init(timeout, "the function's timeout")],
       grade: isRejected ? .error : isClose ? .warning : nil,
       fix: "AWS recommends a \(imported.word(.visibilityTimeout, at: .channel(id))) of \(imported.words(advised)): "
         + "\(factor) times the function's timeout, plus the batching window")
+    finding.cannotWork = !isGuess && window >= channel.lease
     if isRejected, imported.isGuess(imported.mapping(of: reading)) { finding.guess = imported.mapping(of: reading) }
     return finding
   }

@@ -12,7 +12,8 @@ enum ParkedWithoutOwner: Rule {
       what: """
         A warning if the dead-letter queue of a queue, function, stream, rule or subscription has neither a consumer \
         nor an alarm. An alarm without an action, or one whose queue is not known, gives a note instead. So does a \
-        queue that nothing in these files reads, because its alarm is usually declared with its consumer.
+        queue that nothing in these files reads, because its alarm is usually declared with its consumer, \
+        and an alarm on the errors of every consumer.
         """,
       why: """
         Nothing in AWS reports that a dead-letter queue has messages, and it deletes them after 14 days at the latest. \
@@ -71,7 +72,9 @@ enum ParkedWithoutOwner: Rule {
   static func unwatched(_ imported: ImportedDesign, isReadElsewhere: Bool) -> [Finding] {
     let (graph, index) = (imported.graph, imported.index)
     return graph.channelIDs.filter(imported.isConfigured).compactMap { id in
-      let (name, sources) = (graph[id].name, index.channels(parkingIn: id))
+      // An alarm does not help a queue that no message reaches.
+      let sources = index.channels(parkingIn: id).filter { PoisonWithoutParking.expiresFirst($0, in: imported) == nil }
+      let name = graph[id].name
       guard sources.contains(where: { graph[$0].redrive == nil }),
         ([id] + index.subscribers(of: id)).allSatisfy({ graph[$0].redrive == nil && index.consumers(of: $0).isEmpty })
       else { return nil }

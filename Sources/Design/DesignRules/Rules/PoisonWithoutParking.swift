@@ -10,11 +10,13 @@ enum PoisonWithoutParking: Rule {
     what: """
       A queue or topic has no `dlq`, so a consumer retries a failing record forever, or drops it after \
       `max_deliveries`. With `counts: crashes` a failure never reaches the limit. This is an error if a core node \
-      reads the records in order: from a FIFO queue, or from a topic without `fifo: false`.
+      reads the records in order: from a FIFO queue, or from a topic without `fifo: false`. An SQS queue is also \
+      reported if a failing message expires before it reaches its `dlq`.
       """,
     onPlatform: .init(
       what: """
-        A warning if a queue with a consumer has no dead-letter queue, or a stream is retried without a limit. A \
+        A warning if a queue has a consumer, or a function that may poll it, but no dead-letter queue; if a message \
+        expires before it reaches that queue; or if a stream is retried without a limit. A \
         record that is dropped at a limit is reported as `LOST` instead (HW110). A stream with an alarm on \
         its `IteratorAge` gets a note.
         """,
@@ -64,6 +66,7 @@ enum PoisonWithoutParking: Rule {
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       guard channel.kind != .table, channel.parksFor == nil else { return nil }
+      if let finding = expiresFirst(id, in: design) { return finding }
       // Dead letters need no dead letters of their own.
       guard design.index.channels(parkingIn: id).isEmpty || !design.index.publishers(to: id).isEmpty else { return nil }
       let readers = design.index.consumptions(of: id).filter(hasNoWayOut)
@@ -86,7 +89,40 @@ enum PoisonWithoutParking: Rule {
     }
   }
 
-  static func findings(onPlatform imported: ImportedDesign) -> [Finding] { retriesForever(imported, isWatched: false) }
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
+    retriesForever(imported, isWatched: false) + imported.graph.channelIDs.compactMap { expiresFirst($0, in: imported) }
+  }
+
+  /// The finding on a dead-letter queue that no message reaches, because the retention ends before the deliveries do.
+  ///
+  /// Only SQS hides a failed message for the whole lease; other brokers redeliver it sooner.
+  private static func expiresFirst(_ id: ChannelID, in design: Design) -> Finding? {
+    let (channel, readers) = (design.graph[id], design.index.consumptions(of: id))
+    guard channel.productFacts.isSQSQueue, !channel.parksExpired, let parked = channel.deadLetters,
+      let deliveries = channel.maxDeliveries, let retention = channel.retention,
+      readers.allSatisfy({ $0.returnsAfterFailure && $0.reader.backoff == nil && $0.limit?.deliveries == deliveries }),
+      channel.lease * Int64(deliveries) > retention
+    else { return nil }
+    var finding = Finding(
+      channel.name,
+      "no message of `\(channel.name)` reaches `\(design.graph[parked].name)`: \(deliveries) deliveries, "
+        + "\(channel.lease.words) apart, outlast its retention of \(retention.words)",
+      at: .channel(id, key: "max_deliveries"), names: readers.map(\.node.name),
+      related: [.init(.channel(id, key: "retention"), "a failing message expires first")], grade: .warning,
+      fix: "lower `max_deliveries` or the `lease`, or raise the `retention`")
+    finding.cannotWork = true
+    return finding.predicting([.lost])
+  }
+
+  static func expiresFirst(_ id: ChannelID, in imported: ImportedDesign) -> Finding? {
+    let isKnown = ["lease", "retention", "max_deliveries"].allSatisfy { !imported.isGuess(.channel(id, key: $0)) }
+    guard isKnown, imported.isConfigured(id), var finding = expiresFirst(id, in: imported.design) else { return nil }
+    let (lease, retention) = (
+      imported.word(.visibilityTimeout, at: .channel(id)), imported.word(.retention, at: .channel(id))
+    )
+    finding.fix = "lower `maxReceiveCount` or \(lease), or raise \(retention)"
+    return finding
+  }
 
   /// - Parameter isWatched: selects the streams with an alarm on their lag, for which a note is enough.
   static func retriesForever(_ imported: ImportedDesign, isWatched: Bool) -> [Finding] {

@@ -18,7 +18,7 @@ enum RacingWrite: Rule {
       no fault, only a double click or two jobs that overlap. A `tx` around the two steps does not prevent it, \
       unless its `isolation` is `repeatable_read` or `serializable`, or the read locks a row that exists. In SQL, \
       `if: unchanged` is a version column in the WHERE clause, or a unique index if the row is missing. That guards \
-      the written row alone, so a decision that rests on another row needs `isolation: serializable`.
+      the written row alone, so a decision that depends on another row needs `isolation: serializable`.
       """,
     failing: example(write: "{write: paid, row: order_id}"),
     passing: example(write: "{write: paid, row: order_id, if: unchanged, else: [{stop: too late}]}"),

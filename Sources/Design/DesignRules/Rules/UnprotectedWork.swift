@@ -17,7 +17,7 @@ enum UnprotectedWork: Rule {
       what: """
         Applies without `expect`, also to external nodes that accept no keys, and is reported at the trigger or \
         `Retry` that repeats the work. It includes a retried state that increments a DynamoDB item without a \
-        condition, or sends a `POST` or `PATCH` without an `Idempotency-Key`. A finding that rests on a guess is a \
+        condition, or sends a `POST` or `PATCH` without an `Idempotency-Key`. A finding that depends on a guess is a \
         warning, and is not reported for a function that only schedules, logs or alarms start.
         """,
       why: """

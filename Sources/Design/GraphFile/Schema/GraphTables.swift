@@ -42,7 +42,7 @@ enum Tables {
       .init(
         "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
         "The infrastructure files that this design adds to.",
-        details: "The file is then [an overlay](infrastructure.md#the-overlay), and `nodes` is optional."),
+        details: "The file is then [an overlay](repositories.md#the-overlay), and `nodes` is optional."),
       .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
     ])
 

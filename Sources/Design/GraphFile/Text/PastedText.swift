@@ -1,10 +1,10 @@
-import Documents
+package import Documents
 
 /// Diagnoses copy-and-paste artifacts: Markdown fences, non-breaking spaces and typographic quotes.
 ///
 /// The YAML parser reports such artifacts at the wrong location, often a line later. They are harmless in free text, so
 /// they are reported only if removing them changes or clears the errors.
-struct PastedText {
+package struct PastedText {
   private let source: SourceText
   /// One kind of paste artifact, identified by its message, that is left in the text to test whether it causes errors.
   private let spared: String?
@@ -16,7 +16,7 @@ struct PastedText {
   /// Replaces the errors that paste artifacts caused by diagnostics at those artifacts; keeps all other errors.
   ///
   /// - Parameter read: parses a text from which artifacts were removed, and returns its diagnostics.
-  static func explain(
+  package static func explain(
     _ diagnostics: [Diagnostic], of source: SourceText, read: ([UInt8]) -> [Diagnostic]
   ) -> [Diagnostic] {
     guard source.bytes.contains(where: { $0 >= 0x80 || $0 == UInt8(ascii: "`") || $0 == UInt8(ascii: "~") }),
@@ -36,10 +36,26 @@ struct PastedText {
     return causes.isEmpty ? diagnostics : (causes + unrelated).sorted { $0.span < $1.span }
   }
 
-  private init(_ source: SourceText, sparing spared: String? = nil) {
+  /// The diagnostics for the keys of a parsed file that begin with an unusual space, and so lose their indentation.
+  package static func strayIndents(in root: Item, of source: SourceText) -> [Diagnostic] {
+    guard source.bytes.contains(where: { $0 >= 0x80 }) else { return [] }
+    var (pasted, waiting) = (PastedText(source, mends: false), [root])
+    while let item = waiting.popLast() {
+      waiting += item.children.reversed()
+      for key in item.pairs?.map(\.key) ?? [] {
+        guard let first = key.text?.unicodeScalars.first, lookalike(first)?.plain == " ", key.place.line > 0,
+          source.rest(from: key.place).first == first
+        else { continue }
+        _ = pasted.mend(line: Int(key.place.line))
+      }
+    }
+    return pasted.causes
+  }
+
+  private init(_ source: SourceText, sparing spared: String? = nil, mends: Bool = true) {
     self.source = source
     self.spared = spared
-    mended = Array((1...source.lineCount).map { mend(line: $0) }.joined(separator: "\n").utf8)
+    if mends { mended = Array((1...source.lineCount).map { mend(line: $0) }.joined(separator: "\n").utf8) }
   }
 
   private mutating func mend(line number: Int) -> String {

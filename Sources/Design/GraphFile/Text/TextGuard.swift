@@ -14,10 +14,11 @@ package enum TextGuard {
     _ input: [UInt8], file: String, isForeign: Bool = false
   ) -> (source: SourceText, findings: [Diagnostic]) {
     guard input.count <= maximumBytes else {
-      let size = "\(input.count) bytes, but the limit is \(maximumBytes)"
+      // A caller may have stopped reading at the limit, so the size is not known.
+      let message = "the file is too large: the limit is \(maximumBytes >> 20) MiB"
       return (
         SourceText(file: file, bytes: []),
-        [Diagnostic(code: .tooLarge, message: "the file is too large: \(size)", hint: "one file describes one system")]
+        [Diagnostic(code: .tooLarge, message: message, hint: "one file describes one system")]
       )
     }
     if input.starts(with: [0xFF, 0xFE]) || input.starts(with: [0xFE, 0xFF]) {

@@ -78,10 +78,21 @@ final class TemplateFiles {
   func document(_ name: String, isOverlay: Bool = false) -> Item? {
     if let known = documents[name] { return known }
     guard let (source, offset) = text(name), !hasError else { return nil }
-    var findings = Findings(source: source)
-    let root = YamlDocument.read(
-      &findings, isForeign: !isOverlay, shortForms: isOverlay ? nil : { Intrinsics.function(tagged: $0) })
-    add(findings.list.filter { $0.severity == .error }, below: offset)
+    func parse(_ source: SourceText) -> (root: Item?, findings: Findings) {
+      var findings = Findings(source: source)
+      let root = YamlDocument.read(
+        &findings, isForeign: !isOverlay, shortForms: isOverlay ? nil : { Intrinsics.function(tagged: $0) })
+      return (root, findings)
+    }
+    let (root, findings) = parse(source)
+    let errors = findings.list.filter { $0.severity == .error }
+    if let root, errors.isEmpty {
+      add(PastedText.strayIndents(in: root, of: source), below: offset)
+    } else {
+      add(
+        PastedText.explain(errors, of: source) { parse(SourceText(file: name, bytes: $0)).findings.list }, below: offset
+      )
+    }
     for doubled in findings.list where doubled.severity == .warning {
       let place = Place(line: UInt32(doubled.span.line + offset), column: UInt32(doubled.span.column))
       note(doubled.message, at: Item(content: .faulty, place: place))

@@ -24,6 +24,8 @@ struct Alarms {
   private var named: [String: [Resource]] = [:]
   /// The alarms that name no resource of the files for certain.
   private var vague: [Resource] = []
+  /// The alarms on logged errors, by the function's id.
+  private var logAlarms: [String: Resource] = [:]
   /// True if something reacts to the state of alarms, which then need no actions of their own.
   private let isRelayed: Bool
 
@@ -44,6 +46,32 @@ struct Alarms {
       for resource in watched { named[resource.id, default: []].append(alarm) }
       if watched.isEmpty, dimensions.children.isEmpty || dimensions.hasUnknowns { vague.append(alarm) }
     }
+    findLogAlarms()
+  }
+
+  private mutating func findLogAlarms() {
+    let alarms = catalog.all("AWS::CloudWatch::Alarm").filter(notifies)
+    for filter in catalog.all("AWS::Logs::MetricFilter", "aws_cloudwatch_log_metric_filter") {
+      let pattern = (filter.values["FilterPattern"] ?? filter.values["Pattern"])?.text?.lowercased() ?? ""
+      let metrics = (filter.values["MetricTransformations"] ?? filter.values["MetricTransformation"])?.all() ?? []
+      let names = metrics.compactMap { ($0["MetricName"] ?? $0["Name"])?.text }
+      guard ["error", "exception", "fail", "fatal", "critical"].contains(where: pattern.contains),
+        let alarm = alarms.first(where: { alarm in
+          alarm.values.everything(named: "MetricName").contains { metric in
+            names.contains(metric.text ?? "") || catalog.declared(metric).contains { $0.id == filter.id }
+          }
+        })
+      else { continue }
+      for function in functions(loggingTo: filter.values["LogGroupName"]) { logAlarms[function.id] = alarm }
+    }
+  }
+
+  /// A log group is named after its function, directly or in a resource of its own.
+  private func functions(loggingTo group: Item?) -> [Resource] {
+    let names = [group] + catalog.declared(group).map { $0.values["LogGroupName"] ?? $0.values["Name"] }
+    return names.compactMap { $0 }.flatMap { name in
+      catalog.declared(name, .function) + catalog.declared(name.text?.pieces("/").last.map(name.word), .function)
+    }.filter { $0.kind == .function }
   }
 
   static func isAlarm(_ type: String) -> Bool {
@@ -79,6 +107,9 @@ struct Alarms {
       notifies($0) && mentions($0, ["Errors", "AsyncEventsDropped", "aws.lambda.errors"])
     }
   }
+
+  /// An alarm on the metric of a filter that counts the errors in the function's log.
+  func onLoggedErrors(of function: Resource) -> Resource? { logAlarms[function.id] }
 
   /// An alarm that fires when a message stays in the queue.
   func onAge(of queue: Resource) -> Resource? {

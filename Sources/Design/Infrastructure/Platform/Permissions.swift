@@ -29,12 +29,14 @@ struct Permissions {
     "SESBulkTemplatedCrudPolicy_v2": "ses:sendemail", "StepFunctionsExecutionPolicy_v2": "states:startexecution",
     "S3FullAccessPolicy": "s3:putobject",
   ]
+  private static let polling = ["sqs:receivemessage", "sqs:deletemessage"]
   /// The other actions that imply a step, a trigger or an owner of dead letters.
   private static let otherActions = [
-    "ses:sendemail", "states:sendtasksuccess", "sqs:receivemessage", "sqs:startmessagemovetask",
+    "ses:sendemail", "states:sendtasksuccess", "sqs:receivemessage", "sqs:deletemessage", "sqs:startmessagemovetask",
   ]
   private static let variants = [
-    "sqs:sendmessage": ["sqs:sendmessagebatch"], "kinesis:putrecord": ["kinesis:putrecords"],
+    "sqs:sendmessage": ["sqs:sendmessagebatch"], "sqs:deletemessage": ["sqs:deletemessagebatch"],
+    "kinesis:putrecord": ["kinesis:putrecords"],
     "ses:sendemail": ["raw", "templated", "bulk", "bulktemplated"].map { "ses:send\($0)email" },
   ]
 
@@ -81,8 +83,9 @@ struct Permissions {
     let inline = worker.values.all("Policies")
     let statements = (documents + inline).flatMap { $0.all("Statement") }.map(PolicyStatement.init)
     let stated = statements.filter(\.allows).flatMap(grants(in:))
-    let templated = inline.flatMap { $0.entries() }.compactMap { pair in
-      Self.templates[pair.name].map { grant($0, on: pair.value, at: pair.key) }
+    let templated = inline.flatMap { $0.entries() }.flatMap { pair in
+      let actions = pair.name == "SQSPollerPolicy" ? Self.polling : Self.templates[pair.name].map { [$0] } ?? []
+      return actions.map { grant($0, on: pair.value, at: pair.key) }
     }
     return statements.filter(\.alwaysDenies).reduce(stated + templated + connectors(of: worker)) { grants, denial in
       grants.compactMap { remainder(of: $0, after: denial) }

@@ -3,15 +3,30 @@ import GraphFile
 
 /// Finds out who looks after dead letters, and which subscribed queues can get no messages at all.
 extension PlatformDesign {
-  /// Notes a function's own dead-letter queue if it is unused; it is easily mistaken for that of the event source.
+  /// Notes a function's own failure destination if it is unused; it is easily mistaken for that of the event source.
   func noteIdleDestinations() {
-    for function in workers where nodes[function.name]?["trigger"] != nil && channels[function.name + ".async"] == nil {
-      guard let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") else {
-        continue
+    for function in workers where channels[function.name + ".async"] == nil {
+      let sources = nodes[function.name]?.entries("trigger") ?? []
+      guard !sources.isEmpty, let own = ownDestination(of: function) else { continue }
+      var note = Diagnostic(
+        note: "the \(own.noun) of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
+          + "asynchronous calls", topic: .caution, hint: nil)
+      if let open = sources.first(where: { $0.value["dlq"] ?? channels[$0.name]?["dlq"] == nil }) {
+        let setting = word(isQueue(open.name) ? .redrivePolicy : .onFailure, at: own.key)
+        note.hint = "set \(setting) at \(isQueue(open.name) ? "`\(open.name)`" : "the event source") instead"
+        note.isMinor = false
       }
-      files.caution(
-        "the dead-letter queue of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
-          + "asynchronous calls", at: own.key)
+      files.remark(note, at: own.key)
+    }
+  }
+
+  /// What takes the failures of a function's asynchronous invocations.
+  func ownDestination(of function: Resource) -> (noun: String, key: Item, value: Item)? {
+    if let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") {
+      return ("dead-letter queue", own.key, own.value)
+    }
+    return invokeConfig(of: function)?["DestinationConfig"]?.pair("OnFailure").map {
+      ("failure destination", $0.key, $0.value)
     }
   }
 
@@ -30,6 +45,9 @@ extension PlatformDesign {
     let read = Set(
       (nodes.pairs.map(\.value) + overlay.root.all("nodes")).flatMap { $0.everything(named: "trigger") }
         .flatMap { $0.all() }.flatMap { $0.pairs?.map(\.name) ?? $0.texts })
+    let idle = workers.compactMap(ownDestination).flatMap { catalog.declared($0.value, .queue) }.map(\.name)
+    let polled = findPollers(besides: parked.union(rejected).union(idle), read: read)
+    let polledOut = Set(polled.keys.sorted().compactMap { channels[$0]?["dlq"]?.text })
     let readers = parked.isEmpty && rejected.isEmpty ? [:] : occasionalReaders()
     let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
     let stored = catalog.all("AWS::SSM::Parameter", "aws_ssm_parameter").filter {
@@ -60,6 +78,10 @@ extension PlatformDesign {
           "the dead letters in `\(name)` have no consumer and no alarm here, but another stack or module gets its name",
           at: channel.key, hint: "make sure that it has an alarm there")
       } else if !parked.contains(name) {
+        reportUnwatched(channel)
+      } else if polledOut.contains(name), !overlay.hasGoals {
+        // The rule sees no consumer of the source, and would take it to be in other files.
+        change(name, ["redrive": channel.key.word("nobody")])
         reportUnwatched(channel)
       }
     }
@@ -141,8 +163,9 @@ extension PlatformDesign {
         files.caution(message + ", unless the policy is in a part that was not read", at: item, hint: hint)
         continue
       }
-      files.remark(
-        Diagnostic(code: "LOST", severity: .warning, subject: queue.name, message: message, hint: hint), at: item)
+      var remark = Diagnostic(code: "LOST", severity: .warning, subject: queue.name, message: message, hint: hint)
+      remark.isMinor = false
+      files.remark(remark, at: item)
     }
   }
 }

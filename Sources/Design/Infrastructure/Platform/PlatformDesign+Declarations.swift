@@ -113,9 +113,7 @@ extension PlatformDesign {
       return name
     }
     if target.isMentioned { channels[name]?.origin = .guess }
-    let config =
-      catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values)
-      .first { catalog.resolve($0["FunctionName"], .function)?.id == target.id } ?? target.values["EventInvokeConfig"]
+    let config = invokeConfig(of: target)
     properties[[name]] = config
     let letters = target.values["DeadLetterQueue"] ?? target.values["DeadLetterConfig"]
     let failure = config?.at("DestinationConfig", "OnFailure")
@@ -140,6 +138,12 @@ extension PlatformDesign {
       lastSteps[target.name] = last
     }
     return name
+  }
+
+  func invokeConfig(of function: Resource) -> Item? {
+    catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values)
+      .first { catalog.resolve($0["FunctionName"], .function)?.id == function.id }
+      ?? function.values["EventInvokeConfig"]
   }
 
   private func kind(of destination: Item?) -> Resource.Kind {

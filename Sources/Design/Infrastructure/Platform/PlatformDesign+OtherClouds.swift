@@ -47,10 +47,11 @@ extension PlatformDesign {
     else { return }
     // Suppress rule HW104 (dead letters without an owner): the warning below says more clearly that they are lost.
     change(topic.name, ["redrive": key.word("nobody")])
-    let remark = Diagnostic(
+    var remark = Diagnostic(
       code: "LOST", severity: .warning, subject: name, names: [topic.name],
       message: "the dead letters of `\(name)` are lost: `\(topic.name)` has no subscription to store them",
       hint: "add a subscription to `\(topic.name)`")
+    remark.isMinor = false
     files.remark(remark, at: key)
   }
 

@@ -80,12 +80,9 @@ extension PlatformDesign {
     guard let queue = channels[channel], openLeases.contains(channel),
       let factor = ProductFacts.of(queue["product"]?.text).leasePerRuntime
     else { return }
-    func seconds(_ item: Item?) -> Int64? {
-      item?.text.flatMap { try? TypedDuration($0).length.microseconds / 1_000_000 }
-    }
     let runtime = overlay.entry("nodes", reader)?["max_runtime"] ?? nodes[reader.name]?["max_runtime"]
-    let advised = factor * min(seconds(runtime) ?? 0, 43_200) + (seconds(window) ?? 0)
-    guard advised > seconds(queue["lease"]) ?? 30 else { return }
+    let advised = factor * min(runtime?.seconds ?? 0, 43_200) + (window?.seconds ?? 0)
+    guard advised > queue["lease"]?.seconds ?? 30 else { return }
     change(channel, ["lease": (queue["lease"] ?? queue).word("\(min(advised, 43_200))s").guessed])
   }
 

@@ -3,7 +3,7 @@ extension CodeGuide {
   /// In the order of their codes.
   public static let ofSpans = [
     CodeGuide(
-      "HW601", "the system does what the design lacks",
+      "HW601", "a call, message or write that the design lacks",
       what: """
         The spans show a service, a call, a message or a write that the design does not have, or a step more often in \
         one attempt than its `each` or `loop` allows. No check of the design has covered that work. A read, and a \

@@ -4,7 +4,7 @@ import Infrastructure
 public import LabEngine
 public import Results
 
-/// Designs imported from infrastructure files (docs/infrastructure.md).
+/// Designs imported from infrastructure files (docs/repositories.md).
 extension Lab {
   /// The default name of the overlay: a YAML file that adds facts to a design imported from infrastructure files.
   public static let overlayName = Infrastructure.overlayName

@@ -7,7 +7,7 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// Decides what to report for a design imported from infrastructure files (docs/infrastructure.md#what-is-reported).
+/// Decides what to report for a design imported from infrastructure files (docs/repositories.md#what-is-reported).
 ///
 /// An infrastructure template states no expectations. Until an overlay file adds some, simulated runs serve only as
 /// evidence for design rule findings. A finding that rests on an importer's guess is at most a warning.
@@ -27,14 +27,18 @@ struct PlatformReview {
     let imported = ImportedDesign(
       graph, sources, hasGoals: reading.hasGoals, remarks: reading.remarks, formats: reading.summary.formats)
     var lines = QuotedLines(source: sources.source)
-    let findings = report.setAsideExempt(RuleBook.judge(imported, options, keepingExempt: true)).map { found in
+    let judged = report.setAsideExempt(RuleBook.judge(imported, options, keepingExempt: true))
+    let findings = judged.map { found -> Diagnostic in
       var finding = Diagnostic(found, sources, quoting: &lines)
       if let place = found.guess { markGuess(in: &finding, at: place) }
       markAssumption(in: &finding)
       tolerate(&finding)
+      if finding.severity == .warning { finding.isMinor = isMinor(found, options) }
       return finding
     }
     for finding in findings.sorted(by: { $0.stands(before: $1) }) {
+      // A guess may have lowered an error.
+      if finding.severity == .warning, options.omitsWarnings(of: finding.code) { continue }
       if let note = note(replacing: finding) {
         report.diagnostics.append(note)
       } else {
@@ -48,9 +52,19 @@ struct PlatformReview {
     let unread = Set(reading.remarks.filter { $0.topic == .unread }.map(\.span))
     let notes = reading.remarks.filter { $0.severity == .note && ($0.names.isEmpty || !unread.contains($0.span)) }
     report.diagnostics += notes.map { lines.quote($0) }
+    for index in report.diagnostics.indices where report.diagnostics[index].topic == .caution {
+      report.diagnostics[index].isMinor = report.diagnostics[index].isMinor ?? !reading.hasGoals
+    }
     let isEmpty = graph.nodes.allSatisfy { $0.kind == .client } && graph.channels.allSatisfy { $0.kind != .queue }
     if isEmpty, findings.isEmpty { report.diagnostics.append(.nothingToCheck) }
     (report.isOnPlatform, report.imported) = (true, reading.summary)
+  }
+
+  /// Of the other warnings, teams acted on about one in six (docs/repositories.md#the-default-report).
+  private func isMinor(_ finding: Finding, _ options: RuleOptions) -> Bool {
+    let shown = ["HW103", "HW104", RuleBook.unusedWaiverCode, RuleBook.expiredWaiverCode]
+    return
+      !(reading.hasGoals || finding.cannotWork || shown.contains(finding.code) || options.setsGrade(of: finding.code))
   }
 
   /// The note for a warning against which the files show a safeguard.

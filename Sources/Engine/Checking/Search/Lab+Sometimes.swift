@@ -34,7 +34,7 @@ extension Lab {
       report.diagnostics.append(
         Diagnostic(
           code: neverReachedCode, severity: .warning,
-          message: "in no run of this check was it seen that \(name): what is expected of it was never put to the test",
+          message: "`\(name)` is true in no run of this check, so its expectations are not tested",
           hint: "add a scenario that reaches it, or remove it from `expect`", span: span))
     }
   }

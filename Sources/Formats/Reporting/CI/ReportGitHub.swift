@@ -12,7 +12,8 @@ public enum ReportGitHub {
   public static func bytes(of report: Report) -> [UInt8] {
     var lines: [String] = []
     var counts: [String] = []
-    let open = report.problems.filter(\.isOpen).ranked
+    let all = report.problems
+    let open = all.filter { $0.isOpen && !$0.isFolded }.ranked
     // Guesses must not use up the room of what was not read.
     let ranked = (0...2).flatMap { rank in open.filter { ($0.isBlindSpot ? 0 : $0.isMinorNote ? 2 : 1) == rank } }
     for severity in [Severity.error, .warning, .note] {
@@ -24,12 +25,13 @@ public enum ReportGitHub {
       let left = problems.count - limit
       counts.append(counted(problems.count, severity.rawValue) + (left > 0 ? ", \(left) more than are shown" : ""))
     }
+    if let folded = all.foldedWords { counts.append("not shown: \(folded)") }
     counts += report.blindSpotWords
     if report.knownCount > 0 { counts.append("\(report.knownCount) known") }
     let unjudged = report.graphs.reduce(0) { $0 + $1.unjudgedCount }
     if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not tested") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }
-    let graphs = counted(report.graphs.count, "graph")
+    let graphs = counted(report.graphs.count, report.hasInfrastructure ? "design" : "graph")
     var verdict = ([report.verdictWords, graphs] + counts).joined(separator: ", ")
     for spans in report.graphs.compactMap(\.spans) { verdict += "; not judged: \(spans.gapWords)" }
     if !report.isComplete { verdict += "; stopped before the end" }

@@ -24,7 +24,8 @@ public enum ReportMarkdown {
     let all = report.problems.filter { !$0.isRepeat }
     lines += list("Not read", of: all.filter { $0.topic == .unread })
     lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
-    let listed = Dictionary(grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote }, by: \.design)
+    let listed = Dictionary(
+      grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote && !$0.isFolded }, by: \.design)
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       let problems = listed[graph.file] ?? []
       let measured = graph.scenarios.filter {
@@ -41,6 +42,7 @@ public enum ReportMarkdown {
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       if let races = graph.search?.raceWords { lines += ["", "Races in \(markdown(label)): \(races)."] }
     }
+    if let folded = all.foldedWords { lines += ["", "Not shown: \(folded); `--format json` lists them."] }
     if case let count = all.count(where: \.isMinorNote), count > 0 {
       lines += ["", "\(counted(count, "note")) on what is guessed or not modelled; `--format json` lists them."]
     }

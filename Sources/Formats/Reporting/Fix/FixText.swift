@@ -71,7 +71,7 @@ public struct FixText {
     let declared = plan.verdict == .pass ? ", as its scenarios declare" : ""
     let none = plan.partial == nil ? "No remedy was found." : "No complete remedy was found. The best partial one:"
     let count = [none, "One way", "Two ways", "Three ways"][plan.fixes.count]
-    let goal = plan.fixes.allSatisfy(\.stillBroken.isEmpty) ? "hold" : "pass its check"
+    let goal = plan.fixes.allSatisfy(\.stillBroken.isEmpty) ? "pass" : "pass its check"
     let ways = plan.fixes.isEmpty ? " \(count)" : isChoice ? " \(count) to make it \(goal):" : ""
     text.paragraph("\(plan.file) \(what)\(declared).\(ways)", .strong)
   }

@@ -8,6 +8,7 @@ import Text
 struct NoteRows {
   private let graphs: [GraphReport]
   private let notes: [Problem]
+  private let folded: String?
 
   /// Up to this many parts that were not read for the same reason are each told in full.
   private static let mostUnfolded = 3
@@ -18,13 +19,16 @@ struct NoteRows {
     self.graphs = graphs
     // What is guessed or not modelled in a design with nothing to check cannot change any result.
     let empty = Set(graphs.filter(\.hasNothingToCheck).map(\.file))
+    folded = problems.foldedWords
     notes = problems.filter {
-      !$0.isRepeat && ($0.isBlindSpot || $0.severity == .note && !($0.isMinorNote && empty.contains($0.design)))
+      !$0.isRepeat && !$0.isFolded
+        && ($0.isBlindSpot || $0.severity == .note && !($0.isMinorNote && empty.contains($0.design)))
     }
   }
 
   func write(around rows: CheckRows, to text: inout StyledText) {
     writeCautions(to: &text)
+    if let folded { text.row("not shown", [folded, "-v lists them"], .muted) }
     writeCount(of: .guess, as: "guessed", to: &text)
     writeCount(of: .unmodeled, as: "not modelled", to: &text)
     rows.write(to: &text)
@@ -36,6 +40,7 @@ struct NoteRows {
     let cautions = notes.filter { $0.topic ?? .caution == .caution }
     for (position, alike) in cautions.grouped(by: \.message.pattern).enumerated() {
       writeNote(alike[0].sentence, position == 0 ? "caution" : "", .plain, to: &text)
+      if alike[0].diagnostic?.isMinor == false, let help = alike[0].help { writeDetail(help, "fix:", to: &text) }
       let files = Array(alike.dropFirst()).grouped(by: \.file)
       let named = NamedPlace.lists(of: files.prefix(Self.mostCautionFiles).flatMap { $0.prefix(3) }.map(\.namedPlace))
       let rest = alike.count - 1 - files.prefix(Self.mostCautionFiles).reduce(0) { $0 + min(3, $1.count) }

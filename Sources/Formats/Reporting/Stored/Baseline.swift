@@ -134,6 +134,11 @@ extension Problem {
   /// The identities that a violation may have had with another witness. It is located by its run, in any file of an
   /// imported design. Among `entries` that merge losses, its expectations identify it.
   fileprivate func formerIdentities(among files: [String], _ entries: [Baseline.Entry]) -> [Problem] {
+    if code == Lab.neverReachedCode, let name = subject.firstQuoted {
+      // Such a warning is identified by its message, which was another before 0.4.0.
+      let former = "in no run of this check was it seen that \(name): what is expected of it was never put to the test"
+      return [identified(by: former, in: file)]
+    }
     guard let violation else { return [] }
     let alike = entries.filter { entry in
       violation.isCleanFailure && violation.expectations.contains { entry.message.contains("`\(clipped($0))`") }

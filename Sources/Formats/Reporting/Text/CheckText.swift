@@ -23,7 +23,7 @@ struct CheckText {
       if problems.contains(where: \.isOpen) { text.line() }
       Self.writeInFull(problems, in: report, to: &text)
     } else if graphs[0].imported != nil {
-      let entries = ProblemEntry.folding(problems, isImported: true)
+      let entries = ProblemEntry.folding(problems.filter { !$0.isFolded }, isImported: true)
       for entry in entries {
         let hasSource = entry.lead.severity == .error || entries.count <= Self.mostWithSource
         entry.write(hasSource ? .withSource : .withoutSource, in: report, to: &text)

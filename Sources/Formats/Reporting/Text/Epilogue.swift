@@ -132,8 +132,7 @@ struct Epilogue {
     var sentences: [String] = []
     if let expected = run.expected {
       if expected == run.outcome {
-        let what = expected.isEmpty ? "just that" : "exactly this outcome"
-        sentences.append("The \(declarer) declares \(what).")
+        sentences.append("The \(declarer) declares exactly this outcome.")
       } else {
         let codes = expected.isEmpty ? "no anomaly" : enumerated(expected.map(\.rawValue))
         sentences.append("The \(declarer) declares \(codes) instead.")

@@ -47,7 +47,7 @@ extension Problem {
     case .race: "a race"
     case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
     case .longOutage: "a long outage" + others
-    case .poisonOrLostDisk: "poison or a lost disk" + others
+    case .poisonOrLostDisk: "a poison message or a lost disk" + others
     }
   }
 
@@ -108,5 +108,19 @@ extension ViolationReport {
     let elsewhere = expectations.filter { !here.contains($0) }
     let others = elsewhere.isEmpty ? "" : ", and other runs violate \(listed(elsewhere))"
     return "\(clause); \(listed(here)) \(here.count == 1 ? "does" : "do") not hold\(others)"
+  }
+}
+
+extension [Problem] {
+  /// `3 minor warnings (2 LOST, 1 HW202) and 1 caution`; nil if nothing is folded.
+  var foldedWords: String? {
+    let folded = filter { $0.isFolded && $0.isOpen }
+    let warnings = folded.filter { $0.severity == .warning }
+    let codes = warnings.grouped(by: \.code).map { "\($0.count) \($0[0].code)" }.joined(separator: ", ")
+    let parts = [
+      warnings.isEmpty ? nil : "\(counted(warnings.count, "minor warning")) (\(codes))",
+      folded.count == warnings.count ? nil : counted(folded.count - warnings.count, "caution"),
+    ]
+    return folded.isEmpty ? nil : parts.compactMap(\.self).joined(separator: " and ")
   }
 }

@@ -53,7 +53,7 @@ extension SpanReport.Fit {
   fileprivate var words: String {
     let runs = faults.map { $0.isEmpty ? "a run without a fault" : $0.joined(separator: " with ") }
     guard let first = runs.first else {
-      return "none of the runs that were tried" + (mismatch.map { "; the closest differs where \($0)" } ?? "")
+      return "no simulated run matches" + (mismatch.map { "; the closest differs where \($0)" } ?? "")
     }
     let others = Array(runs.dropFirst())
     return first + (others.isEmpty ? "" : "; so \(others.count == 1 ? "does" : "do") \(enumerated(others, limit: 2))")

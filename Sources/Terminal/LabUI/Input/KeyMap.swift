@@ -148,7 +148,7 @@ public struct KeyMap: Sendable {
   private static let program: [Binding] = [
     Binding(.palette, [.character(":"), .control("p")], "commands", "Find a command by its name"),
     Binding(.help, [.character("?"), .function(1)], "help", "List the keys that work now; Enter runs one"),
-    Binding(.lesson, [.character("T")], "lesson", "Give the keys to the lesson: answers, hints, next step"),
+    Binding(.lesson, [.character("T")], "lesson", "Focus the lesson: answers, hints, next step"),
     Binding(.settings, [.character("P")], "settings", "Choose colours, characters, mouse and speed, and save them"),
     Binding(.export, [.character("x")], "export", "Save the design, this run or a pane to a file, or share it"),
     Binding(.copy, [.character("y")], "copy", "Copy a name, an event, a command or a pane"),

@@ -21,7 +21,7 @@ jobs:
     env:
       FULL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The linters and the check of the git hooks read earlier commits.
           fetch-depth: 0

@@ -17,7 +17,7 @@ jobs:
     container: swift:6.3.1-bookworm
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The check of the git hooks installs them from an earlier commit.
           fetch-depth: 0
@@ -50,7 +50,7 @@ jobs:
       - run: Scripts/check-package .build-full/release/headway
       - name: Take the release notes from the changelog
         run: awk '/^## / { count++; next } count == 1' docs/changelog.md >.build/package/notes.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: .build/package
@@ -62,7 +62,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - name: Attach the files to the release

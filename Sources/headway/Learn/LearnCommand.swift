@@ -4,6 +4,7 @@ import LabEngine
 import LabUI
 import Lessons
 import Reporting
+import Text
 
 /// Lessons that run in the lab.
 struct LearnCommand: ParsableCommand {

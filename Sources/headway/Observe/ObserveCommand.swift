@@ -46,7 +46,7 @@ struct ObserveCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Stop after this time or this many spans. The remaining time is used to search for matching runs with two faults.",
+      "Stop after this time or this many spans. Spare time goes to matching runs with two faults.",
       valueName: "duration|spans"),
     transform: SearchBudget.argument)
   var budget: SearchBudget?

@@ -39,6 +39,16 @@ import Testing
       ])
   }
 
+  @Test(arguments: [
+    ("channels:\n  mails: {kind: queue,", "queues:\n  mails: {"),
+    ("  mailer:", "  jobs: {kind: queue, visibility_timeout: 30s}\n  mailer:"),
+  ])
+  func `a channel in the wrong place does not hide its keys`(right: String, typed: String) {
+    let text = Self.design.replacing(right, with: typed).replacing("{ lease", with: "{visibility_timeout")
+    let hints = Self.errors(in: text).compactMap(\.hint)
+    #expect(hints.count == 2 && hints[0].contains("under `channels`") && hints[1] == "write `lease: 30s`", "\(hints)")
+  }
+
   @Test func `a wrong kind does not hide the other keys of a channel`() {
     let text = Self.design.replacing("queue, lease", with: "task_queue, ack_wait")
     #expect(Self.errors(in: text).map(\.hint) == ["write `queue`", "write `lease: 30s`"])
@@ -50,6 +60,9 @@ import Testing
     ("instances: 3", "memory: 512", "leave it out"),
     ("{write: order}, ", "{write: order}, {lock: order}, ", "`serial: FIELD`"),
     ("retry: 2", "max_attempts: 3", "leaves out the first"),
+    ("once: [charge, email]", "ordered: [charge, email]", "[{CHANNEL: FIELD}]"),
+    ("once: [charge, email]", "order: [charge, email]", "[{CHANNEL: FIELD}]"),
+    ("instances: 3", "instances: {min: 2, max: 9}", "least number"),
     ("lease: 30s", "max_retries: 3", "includes the first"),
     ("  mailer:", "  db: {kind: database, replicas: 2, ttl: 1h}\n  mailer:", "own database"),
     ("{write: order}", "{write: order, to: mailer}", "own database"),

@@ -60,6 +60,27 @@ struct EverydayWords: Sendable {
   /// True for a `kind` of something that is no node, so that its other keys do not matter.
   static func isNoNode(kind: String) -> Bool { entry(for: kind, in: noNodes) { _ in true } != nil }
 
+  /// True for a `kind` of a node that is meant as a channel.
+  static func isChannel(kind: String) -> Bool { entry(for: kind, in: [channelAsNode]) { _ in true } != nil }
+
+  /// True for a key at the top of a file whose entries are meant as channels.
+  static func listsChannels(_ key: String) -> Bool { entry(for: key, in: [channelLists]) { _ in true } != nil }
+
+  /// Advice for a valid key whose value has the form that another system gives it; nil for any other pair.
+  static func advice(onValueOf pair: Pair, in table: Table) -> String? {
+    let value = pair.value
+    if pair.name == "ordered", table.key("once") != nil {
+      return value.pairs != nil || value.elements?.contains { $0.text != nil } == true ? orderedAdvice : nil
+    }
+    guard table.noun == Tables.node.noun, let first = value.pairs?.first else { return nil }
+    if pair.name == "instances" { return leastInstances }
+    guard pair.name == "trigger", let name = written(first.value), first.value.text != nil, !first.value.isEmpty
+    else { return nil }
+    if ["cron", "schedule", "every", "rate"].contains(first.name) { return timerAdvice }
+    return "write `trigger: \(name)`. If it is a table's change stream, its writer has "
+      + "`tx: [{write: NAME}, {publish: \(name)}]`"
+  }
+
   /// Stands for the duration of a `backoff` among the valid words.
   static let duration = "1s"
 
@@ -74,8 +95,28 @@ struct EverydayWords: Sendable {
 
   private static let ownDatabase = "every node has its own database, which `write: NAME` and `read: NAME` steps use"
 
+  private static let sharedDatabase = "to read what another node wrote, `call` it or see `headway explain rows`"
   private static let orderKey = "leave it out here; for the order of messages, give their channel `key: VALUE`"
   private static let notModelled = "leave it out: the model does not depend on it"
+
+  private static let leastInstances = "write the least number as `instances: N`"
+  private static let timerAdvice =
+    "write `trigger: cron 1h` with its period, or `trigger: every 1h` for a timer in memory"
+  private static let orderedAdvice = """
+    write `ordered: [{CHANNEL: FIELD}]` if messages with one value of FIELD must stay in order. For the order of \
+    effects, leave it out: steps run in the order of `do`
+    """
+
+  private static let channelLists = EverydayWords(
+    "queues topics streams", "channels",
+    "declare them under `channels`, each with `kind: queue` or `kind: topic`; `send` writes to a queue, `publish` to a topic"
+  )
+  private static let channelAsNode = EverydayWords(
+    "queue topic broker bus kafka sqs sns rabbitmq", "service",
+    """
+    move it under `channels`, with `kind: queue` if one consumer gets each message and steps `send` to it, or \
+    `kind: topic` if all do and steps `publish` to it
+    """)
 
   /// For the keys that other systems nest, and that are flat here.
   private static let mapAdvice = [
@@ -89,8 +130,7 @@ struct EverydayWords: Sendable {
 
   private static let graphKeys: [EverydayWords] = [
     .init("services components functions apps", "nodes"),
-    .init(
-      "queues topics streams", "channels", "declare them under `channels`, each with `kind: queue` or `kind: topic`"),
+    channelLists,
     .init("databases datastores stores", "channels", "leave it out: \(ownDatabase)"),
     .init(
       "edges connections links flows", "nodes",
@@ -109,6 +149,9 @@ struct EverydayWords: Sendable {
     .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
     .init(
       "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
+    .init("table db database store into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init("table db database store from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
     .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
     .init(
       "idempotency_key dedup_key dedupe_key deduplication_id message_deduplication_id workflow_id", "key"),
@@ -147,7 +190,7 @@ struct EverydayWords: Sendable {
     .init(
       "consumes subscribes subscribes_to listens listens_to source input queue task_queue topic on triggers",
       "trigger"),
-    .init("schedule cron every", "trigger", "write `trigger: cron 1h`, or `every 1h` for a timer in memory"),
+    .init("schedule cron every", "trigger", timerAdvice),
     .init("steps actions activities", "do"), .init("type", "kind"), .init("owner", "team"), .init("runtime", "engine"),
     .init("calls depends_on dependencies", "handlers", "write a step for each: `do: [{call: NAME}]`"),
     .init("publishes produces emits", "handlers", "write a step for each: `do: [{publish: NAME}]`"),
@@ -155,9 +198,13 @@ struct EverydayWords: Sendable {
     .init("database db datastore storage writes reads", "handlers", "leave it out: \(ownDatabase)"),
     .init("idempotent idempotency_key dedupe dedup_key", "work", "write `work: idempotent`"),
     .init("durable workflow saga", "work", "write `work: durable`"),
+    .init("workflow_id", "work", "remove it here, and write `key: VALUE` on the `call` that starts the workflow"),
+    .init(
+      "poll poll_interval", "trigger", "write `trigger: every VALUE`; an outbox needs no relay, since a `tx` sends"),
+    .init("prefetch", "trigger", "write it in the trigger: `trigger: {CHANNEL: {prefetch: VALUE}}`"),
     .init("description", "team", "write it as a `#` comment"),
     .init(
-      "autoscale autoscaling hpa scale scaling max_replicas", "instances", "write the least number as `instances: N`"),
+      "autoscale autoscaling hpa scale scaling max_replicas", "instances", leastInstances),
     .init(
       "memory cpu resources image port ports env region language labels probes liveness_probe", "team", notModelled),
     .init("execution_timeout workflow_timeout run_timeout active_deadline_seconds", "max_runtime"),
@@ -179,7 +226,8 @@ struct EverydayWords: Sendable {
     .init(
       "retries max_retries retry", "max_deliveries", "write `max_deliveries: N`, where N includes the first delivery"),
     .init("ordered ordering", "fifo"), .init("ttl message_retention_period", "retention"),
-    .init("broker engine", "product"),
+    .init("broker engine", "product"), .init("dedup_window deduplication_window", "dedup"),
+    .init("durable persistent", "product", "leave it out: a channel is durable unless its `log` says otherwise"),
     .init(
       "replicas replication_factor", "product",
       "write `log: {protocol: kafka, replicas: VALUE}`, or with `protocol: raft`"),
@@ -200,9 +248,9 @@ struct EverydayWords: Sendable {
   private static let expectationKeys: [EverydayWords] = [
     .init("exactly_once no_duplicates", "once"),
     .init("at_most_once", "once", "write `once: VALUE`; it also expects that each happens, unless a caller is told"),
-    .init("at_least_once never_lost no_loss", "eventually"),
+    .init("at_least_once never_lost no_loss", "eventually", "list these under `eventually`: `eventually: VALUE`"),
     .init("atomic all_or_nothing", "all_or_none", "write `all_or_none: [VALUE]`"),
-    .init("in_order ordering", "ordered"),
+    .init("order in_order ordering fifo", "ordered", orderedAdvice),
     .init("completes must_complete", "eventually", "list the effects that must happen: `eventually: [NAME]`"),
     .init(
       "latency p99 slo availability", "answers", "leave it out; `headway explain answers` has the targets under load"),
@@ -220,9 +268,7 @@ struct EverydayWords: Sendable {
     .init(
       "cache redis memcached", "external",
       "delete this node; a `read` needs no cache, and a cached call is `{call: NAME, cache: {hits: 90%}}`"),
-    .init(
-      "queue topic broker bus kafka sqs sns rabbitmq", "service",
-      "delete this node, and declare it under `channels` as `NAME: queue` or `NAME: topic`"),
+    channelAsNode,
   ]
 
   private static let values: [EverydayWords] =

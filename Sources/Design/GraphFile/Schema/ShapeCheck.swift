@@ -66,15 +66,20 @@ extension Findings {
   // MARK: Tables
 
   private mutating func check(_ pairs: [Pair], of item: Item, _ table: Table, key: Item?, elsewhere: Variants? = nil) {
-    // A database that is written as a node is one mistake, however many keys it has.
+    // A database that is written as a node is one mistake, however many keys it has. Those of a queue move with it.
     if let kind = item["kind"], table.noun == Tables.node.noun, kind.text.map(EverydayWords.isNoNode) == true {
+      if kind.text.map(EverydayWords.isChannel) == true { checkAsChannel(item) }
       return check(kind, .word(of: NodeKind.self))
     }
     for pair in pairs {
-      if let known = table.key(pair.name) {
+      if let advice = EverydayWords.advice(onValueOf: pair, in: table) {
+        error(.wrongType, at: pair.value, "`\(pair.name)` does not take this form", hint: advice)
+      } else if let known = table.key(pair.name) {
         check(pair.value, known.shape, key: pair.key)
       } else {
         unknownKey(pair, in: table, elsewhere: elsewhere)
+        guard table.noun == Tables.graph.noun, EverydayWords.listsChannels(pair.name) else { continue }
+        for channel in pair.value.children { checkAsChannel(channel) }
       }
     }
     for required in table.requiredNames where !pairs.contains(where: { $0.name == required }) {
@@ -83,6 +88,12 @@ extension Findings {
       if isUnknownHere, elsewhere == nil { continue }
       error(.missingKey, at: key ?? item, "\(table.noun) needs `\(required)`")
     }
+  }
+
+  /// Checks the keys of a channel that stands in the wrong place, whose hint also says what its kind is.
+  private mutating func checkAsChannel(_ item: Item) {
+    let pairs = Respelling.canonical(item, as: Tables.channel).pairs ?? []
+    checkLoosely(pairs.filter { !["kind", "type", "name"].contains($0.name) }, Tables.channels)
   }
 
   private mutating func unknownKey(_ pair: Pair, in table: Table, elsewhere: Variants?) {

@@ -6,6 +6,8 @@ public struct NamedFault: Hashable, Codable, Sendable {
     private let names: [String]
     private let point: String
 
+    package var isPoison: Bool { keyword == "poison" }
+
     package init(keyword: String, names: [String], point: String) {
       (self.keyword, self.names, self.point) = (keyword, names, point)
     }

@@ -68,6 +68,9 @@ extension RecordedSpan {
 
   package var isOfCache: Bool { self[.databaseSystem].map { Self.caches.contains(where: $0.mentions) } ?? false }
 
+  /// True for DynamoDB, where a transaction is one request, so that no later span can roll a write back.
+  package var commitsAtOnce: Bool { self[.tables] != nil || self[.databaseSystem]?.mentions("dynamo") == true }
+
   /// Adds a statement for each table, or one without a table; nothing if this is no database span.
   func addStatements(to statements: inout [DatabaseStatement]) {
     let (system, text, tables) = (self[.databaseSystem], self[.statement], self[.tables])

@@ -120,6 +120,18 @@ import Testing
     #expect(system.report.spans?.read == 2)
   }
 
+  @Test(arguments: [("PutItem", ["DUP orders", "HW601 shop"]), ("UpdateItem", [])])
+  func `the same request to DynamoDB twice is a duplicate`(_ second: String, _ findings: [String]) throws {
+    let design =
+      "nodes: {web: {kind: client, do: [{call: shop}]}, shop: {do: [{write: orders}]}}\nexpect: {once: [orders]}"
+    let outline = """
+      shop server POST 0-9
+        shop client db 1-2 db.operation=PutItem aws.dynamodb.table_names=orders
+        shop client db 3-4 db.operation=\(second) aws.dynamodb.table_names=orders
+      """
+    #expect(try observe(design, outline).findings == findings)
+  }
+
   @Test(arguments: [("app", "10-19", Verdict.pass), ("app#2", "1-8", .inconclusive), ("app#2", "10-19", .pass)])
   func `a timer that works in two instances at once is no pass`(_ second: String, _ time: String, _ verdict: Verdict)
     throws

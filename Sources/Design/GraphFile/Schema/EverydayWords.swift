@@ -109,10 +109,10 @@ struct EverydayWords: Sendable {
 
   private static let channelLists = EverydayWords(
     "queues topics streams", "channels",
-    "declare them under `channels`, each with `kind: queue` or `kind: topic`; `send` writes to a queue, `publish` to a topic"
+    "declare them under `channels`, each with `kind: queue` (for `send`) or `kind: topic` (for `publish`)"
   )
   private static let channelAsNode = EverydayWords(
-    "queue topic broker bus kafka sqs sns rabbitmq", "service",
+    "queue topic exchange broker bus kafka sqs sns rabbitmq", "service",
     """
     move it under `channels`, with `kind: queue` if one consumer gets each message and steps `send` to it, or \
     `kind: topic` if all do and steps `publish` to it
@@ -177,6 +177,7 @@ struct EverydayWords: Sendable {
     .init(
       "attempts max_attempts maximum_attempts", "refused", "replace the map: `retry: N` leaves out the first attempt"),
     .init("backoff initial_interval", "refused", "move it beside `retry`: `backoff: 1s` is the first wait"),
+    .init("jitter factor multiplier max_backoff max_interval", "refused", "move it beside `retry`, or leave it out"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
     .init(
       "transactional atomic outbox", "event",
@@ -191,6 +192,7 @@ struct EverydayWords: Sendable {
       "consumes subscribes subscribes_to listens listens_to source input queue task_queue topic on triggers",
       "trigger"),
     .init("schedule cron every", "trigger", timerAdvice),
+    .init("methods endpoints routes operations rpcs", "handlers"),
     .init("steps actions activities", "do"), .init("type", "kind"), .init("owner", "team"), .init("runtime", "engine"),
     .init("calls depends_on dependencies", "handlers", "write a step for each: `do: [{call: NAME}]`"),
     .init("publishes produces emits", "handlers", "write a step for each: `do: [{publish: NAME}]`"),
@@ -200,8 +202,12 @@ struct EverydayWords: Sendable {
     .init("durable workflow saga", "work", "write `work: durable`"),
     .init("workflow_id", "work", "remove it here, and write `key: VALUE` on the `call` that starts the workflow"),
     .init(
-      "poll poll_interval", "trigger", "write `trigger: every VALUE`; an outbox needs no relay, since a `tx` sends"),
+      "poll poll_interval", "trigger",
+      "write a timer, `trigger: every 1s`; or delete an outbox's relay, as `tx: [{write: A}, {publish: B}]` has one"),
     .init("prefetch", "trigger", "write it in the trigger: `trigger: {CHANNEL: {prefetch: VALUE}}`"),
+    .init(
+      "commit offset_commit auto_commit", "ack",
+      "leave it out if it commits after the work, the default; else write `ack: before`"),
     .init("description", "team", "write it as a `#` comment"),
     .init(
       "autoscale autoscaling hpa scale scaling max_replicas", "instances", leastInstances),
@@ -274,7 +280,7 @@ struct EverydayWords: Sendable {
   private static let values: [EverydayWords] =
     noNodes + [
       .init(
-        "worker activity consumer api gateway api_gateway server backend microservice", "service"),
+        "worker activity consumer api gateway api_gateway load_balancer proxy server backend microservice", "service"),
       .init(
         "deployment stateful_set pod container", "service"
       ),
@@ -283,6 +289,7 @@ struct EverydayWords: Sendable {
 
       .init("user customer browser frontend mobile app", "client"),
       .init("third_party saas vendor provider human person", "external"),
+      .init("manual explicit", "after"), .init("auto automatic", "before"),
       .init("serverless faas", "function"), .init("llm", "agent"),
       .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),
       .init("signal", "queue", "delete this channel: a step `signal: NAME` completes a step `wait: NAME`"),

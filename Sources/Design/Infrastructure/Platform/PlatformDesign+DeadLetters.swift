@@ -11,7 +11,9 @@ extension PlatformDesign {
       var note = Diagnostic(
         note: "the \(own.noun) of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
           + "asynchronous calls", topic: .caution, hint: nil)
-      if let open = sources.first(where: { $0.value["dlq"] ?? channels[$0.name]?["dlq"] == nil }) {
+      // The settings of a channel outside the files are not known.
+      let known = sources.filter { !isQueue($0.name) || channels[$0.name]?.origin != .guess }
+      if let open = known.first(where: { $0.value["dlq"] ?? channels[$0.name]?["dlq"] == nil }) {
         let setting = word(isQueue(open.name) ? .redrivePolicy : .onFailure, at: own.key)
         note.hint = "set \(setting) at \(isQueue(open.name) ? "`\(open.name)`" : "the event source") instead"
         note.isMinor = false

@@ -13,6 +13,7 @@ extension RecordedSpan {
     if self[.batchCount]?.number ?? 0 > 1 { flags.insert(.batch) }
     if isResent { flags.insert(.resent) }
     if role == .write, isOfCache { flags.insert(.cache) }
+    if role == .write, commitsAtOnce { flags.insert(.commitsAtOnce) }
     if self[.rpcSystem] != nil { flags.insert(.coversRetries) }
     if isRefused { flags.insert(.rejected) }
     if isError, let type = self[.errorType], type == "crash" || type == "unfinished" { flags.insert(.cutOff) }

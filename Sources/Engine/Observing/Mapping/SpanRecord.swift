@@ -28,6 +28,7 @@ struct SpanRecord: SortRecord {
     static let link = Self(rawValue: 1 << 13)
     /// No span, but a further statement of one. It stands beside that span, under an id of its own.
     static let furtherStatement = Self(rawValue: 1 << 14)
+    static let commitsAtOnce = Self(rawValue: 1 << 15)
   }
 
   var place: SpanPlace

@@ -165,8 +165,11 @@ struct TraceFacts {
       writes.append((write, write.certainty.union(own)))
     }
     if writes.count < 2 || attempt.isBatch || design.graph[design[step].node].work == .durable { return writes }
-    return writes.sorted { $0.1.contains(.guessed) && !$1.1.contains(.guessed) }.suffix(
-      tries[0].steps.reduce(0) { $0 + design[$1].executions })
+    // The same request twice is no second statement of one write, if nothing can have rolled the first one back.
+    let repeats = writes.filter { $0.0.span.flags.contains(.commitsAtOnce) }.grouped(by: \.0.span.route)
+    let executions = tries[0].steps.reduce(0) { $0 + design[$1].executions }
+    if let same = repeats.first(where: { $0.count > executions }) { return same }
+    return writes.sorted { $0.1.contains(.guessed) && !$1.1.contains(.guessed) }.suffix(executions)
   }
 
   /// A transactional node commits with its success, and a `tx` after its last statement.

@@ -41,13 +41,14 @@ extension Problem {
 
   private var causeWords: String {
     let count = run?.faults.withoutHolds.count ?? 0
+    let hasPoison = run?.faults.contains { $0.site?.isPoison == true } == true
     let others = count > 1 ? ", among \(count) faults" : ""
     return switch cause {
     case .noFault, nil: "no fault"
     case .race: "a race"
     case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
     case .longOutage: "a long outage" + others
-    case .poisonOrLostDisk: "a poison message or a lost disk" + others
+    case .poisonOrLostDisk: (hasPoison ? "poison" : "a lost disk") + others
     }
   }
 

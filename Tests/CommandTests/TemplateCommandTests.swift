@@ -73,6 +73,8 @@ struct TemplateCommandTests {
     _ = try folder.write("t.yaml", template)
     let options = ["--fail-on", "warning", "--rule", "HW103=off", "--rule", "HW106=\(word)"]
     #expect(try Int(Program.run(["lint", "t.yaml"] + options, in: folder.url).status) == status)
+    _ = try Program.run(["lint", "t.yaml", "--write-baseline", "b.json"], in: folder.url)
+    #expect(try Program.run(["lint", "t.yaml", "--baseline", "b.json"] + options, in: folder.url).status == 0)
   }
 
   @Test(arguments: [

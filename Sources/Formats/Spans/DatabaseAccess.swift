@@ -52,15 +52,18 @@ package enum DatabaseAccess: UInt8, Sendable, BitwiseCopyable {
   private static let chores: [StaticString] = ["connect", "ping", "begin", "hello", "auth"]
 }
 
-/// What a span does with one table. It is valid as long as its span.
+/// What one statement of a span does. It is valid as long as its span.
 package struct DatabaseStatement {
   package var access: DatabaseAccess
   /// Without its schema and quotes.
   package var table: SpanText?
+  /// Of a write in SQL.
+  package var verb: SpanText?
 }
 
 extension RecordedSpan {
   private static let caches: [StaticString] = ["redis", "valkey", "memcached"]
+  private static let itemOperations: [StaticString] = ["item", "query", "scan", "execute", "transact", "batch"]
   /// Parts of the names of systems whose statements are commands. Any other system is taken to have SQL.
   private static let withoutSQL: [StaticString] = [
     "mongo", "dynamo", "elastic", "opensearch", "etcd", "neo", "couchdb", "firestore", "hbase", "aerospike",
@@ -71,7 +74,7 @@ extension RecordedSpan {
   /// True for DynamoDB, where a transaction is one request, so that no later span can roll a write back.
   package var commitsAtOnce: Bool { self[.tables] != nil || self[.databaseSystem]?.mentions("dynamo") == true }
 
-  /// Adds a statement for each table, or one without a table; nothing if this is no database span.
+  /// Adds at least one statement, or nothing if this is no database span.
   func addStatements(to statements: inout [DatabaseStatement]) {
     let (system, text, tables) = (self[.databaseSystem], self[.statement], self[.tables])
     guard system != nil || text != nil || tables != nil else { return }
@@ -80,18 +83,27 @@ extension RecordedSpan {
       guard statements.count == 1, let collection = self[.collection] else { return }
       // The library has found a table, so this is no ping.
       if statements[0].access == .housekeeping, text.prefix(6).isWord("select") { statements[0].access = .read }
-      statements[0].table = collection
+      // A library may name a table that a write only reads.
+      let (parsed, named) = (
+        statements[0].table?.string.lowercased(), collection.suffix(after: ".").string.lowercased()
+      )
+      if statements[0].access != .write || parsed ?? named == named { statements[0].table = collection }
       return
     }
     let operation = self[.databaseOperation] ?? (tables == nil ? nil : self[.method]?.suffix(after: "/"))
+    // DynamoDB's other operations manage tables.
+    if commitsAtOnce, let operation, !Self.itemOperations.contains(where: operation.mentions) {
+      statements = [DatabaseStatement(access: .housekeeping)]
+      return
+    }
     let access =
       DatabaseAccess(phrase: operation, isSQL: isSQL) ?? DatabaseAccess(phrase: text, isSQL: isSQL)
       ?? DatabaseAccess(phrase: name, isSQL: isSQL) ?? .unknown
-    // Jaeger and Zipkin have the list as the text of a JSON array.
+    // Jaeger and Zipkin have the list as the text of a JSON array. An ARN ends with the name.
     var rest = tables ?? .empty
-    while !rest.isEmpty, statements.count < SQLBatch.mostTables {
+    while !rest.isEmpty, statements.count < SQLBatch.mostStatements {
       let table = rest.prefix(before: "[]\"', ")
-      if !table.isEmpty { statements.append(DatabaseStatement(access: access, table: table)) }
+      if !table.isEmpty { statements.append(DatabaseStatement(access: access, table: table.suffix(after: "/"))) }
       rest = rest.suffix(from: table.count + 1)
     }
     if statements.count < 2 {

@@ -19,11 +19,13 @@ final class ProtobufSpans {
   func readMessages(hasLengths: Bool) {
     guard hasLengths else { return stream(.traces, upTo: .max) }
     while input.ensure(1) {
+      input.skipHoleBeforeRecord()
+      guard input.ensure(1) else { return }
       guard input.ensure(4) else { return input.failAsCut() }
       let length = Int(input.available.prefix(4).bigEndian)
       input.index += 4
       stream(.traces, upTo: input.offset + length)
-      if input.isSound, length > 0 { input.wholeRecords += 1 }
+      if input.isSound { input.wholeRecords += 1 }
       (input.line, input.lineStart) = (input.line + 1, input.offset)
     }
   }

@@ -1,4 +1,4 @@
-/// Splits SQL of any common dialect into tokens. Literals and comments never become names.
+/// Splits SQL of any common dialect into tokens and statements. Literals and comments never become names.
 struct SQLTokens {
   struct Token {
     enum Kind {
@@ -19,10 +19,23 @@ struct SQLTokens {
     func isSign(_ sign: StaticString) -> Bool { kind == .sign && text == sign }
   }
 
+  /// T-SQL needs no semicolon, so these begin a statement, unless one of `clauses` precedes them.
+  private static let verbs: [StaticString] = ["insert", "update", "delete", "merge", "exec", "execute"]
+  private static let clauses: [StaticString] = ["for", "do", "key", "then", "or", "as", "inner", "outer"]
+  private static let beforeTables: [StaticString] = ["into", "from", "update", "table", "join"]
+
   private var rest: SpanText
   private(set) var current = Token(kind: .end)
-  /// True once the end of a literal was in doubt. The text after it is dropped.
+  /// The token before `current`.
+  private(set) var previous = Token(kind: .end)
+  /// The brackets that are open after `current`.
+  private(set) var depth = 0
+  /// True once the end of a literal or comment was in doubt, and the dropped rest may have had a statement.
   private(set) var isLost = false
+  /// True from an `IF` to the next semicolon.
+  private(set) var isConditional = false
+  /// Set to read the current statement up to its semicolon, whatever verbs it has.
+  var needsSemicolon = false
 
   init(_ text: SpanText) {
     rest = text
@@ -39,20 +52,31 @@ struct SQLTokens {
 
   @inline(never)
   mutating func advance() {
+    previous = current
+    if previous.kind == .end, !previous.text.isEmpty { (depth, isConditional, needsSemicolon) = (0, false, false) }
+    let count = rest.count
     skipSpaceAndComments()
+    let isAdjacent = count == rest.count && (previous.isName || previous.kind == .value || previous.isSign(")"))
     guard let first = rest.bytes.first else {
       current = Token(kind: .end)
       return
     }
     switch Unicode.Scalar(first) {
     case ";": cut(.end, 1)
-    case "'": skipLiteral()
-    case "\"", "`": cutName(before: first)
-    case "[": cutName(before: UInt8(ascii: "]"))
+    // Oracle's `q'[…]'` may contain quotes.
+    case "'":
+      if isAdjacent, previous.isWord("q") || previous.isWord("nq") { giveUp() } else { cutQuoted(.value, first) }
+    case "\"", "`": cutQuoted(.quoted, first)
+    case "[": if isAdjacent || previous.isWord("array") { cut(.sign, 1) } else { cutQuoted(.quoted, UInt8(ascii: "]")) }
     case "$": skipDollar()
+    // A temporary table of T-SQL, or a comment of MySQL.
+    case "#" where endOfWord(from: 1) > 1:
+      if previous.isWord(among: Self.beforeTables) { cut(.value, endOfWord(from: 1)) } else { giveUp() }
     case "?", "@", ":", "%", "0"..."9": cut(.value, endOfWord(from: 1))
-    default: if Self.isInWord(first) { cut(.word, endOfWord(from: 1)) } else { cut(.sign, 1) }
+    default: if Self.isInWord(first) { cutWord() } else { cut(.sign, 1) }
     }
+    if current.isSign("(") { depth += 1 }
+    if current.isSign(")") { depth -= 1 }
   }
 
   private static func isInWord(_ byte: UInt8) -> Bool {
@@ -67,32 +91,42 @@ struct SQLTokens {
     (current, rest) = (Token(kind: kind, text: rest.prefix(length)), rest.suffix(from: length))
   }
 
+  private mutating func cutWord() {
+    let word = Token(kind: .word, text: rest.prefix(endOfWord(from: 1)))
+    if word.isWord("if") { isConditional = true }
+    let mayBegin = depth == 0 && !needsSemicolon && previous.kind != .end && word.isWord(among: Self.verbs)
+    // Before a bracket, comma or equals sign it is a function or a column.
+    if mayBegin, !previous.isWord(among: Self.clauses), !previous.isSign("."),
+      let next = rest.bytes[word.text.count...].first(where: { $0 > 32 }), !"(,=".utf8.contains(next)
+    {
+      current = Token(kind: .end)
+      return
+    }
+    cut(.word, word.text.count)
+  }
+
   private mutating func skipSpaceAndComments() {
     while true {
       rest = rest.suffix(from: rest.bytes.firstIndex { $0 > 32 } ?? rest.count)
       if rest.hasPrefix("--") || rest.hasPrefix("# ") {
         rest = rest.suffix(from: rest.prefix(before: "\n").count)
       } else if rest.hasPrefix("/*") {
-        rest = rest.suffix(from: rest.suffix(from: 2).index(of: "*/").map { $0 + 4 } ?? rest.count)
+        let body = rest.suffix(from: 2)
+        // Some dialects nest comments.
+        guard let end = body.index(of: "*/"), !body.prefix(end).contains("/*") else { return giveUp() }
+        rest = body.suffix(from: end + 2)
       } else {
         return
       }
     }
   }
 
-  private mutating func cutName(before closer: UInt8) {
+  /// Whether a backslash escapes a quote depends on the dialect and its settings.
+  private mutating func cutQuoted(_ kind: Token.Kind, _ closer: UInt8) {
     guard let end = rest.bytes[1...].firstIndex(of: closer), rest.bytes[end - 1] != UInt8(ascii: "\\") else {
       return giveUp()
     }
-    (current, rest) = (Token(kind: .quoted, text: rest.prefix(end).suffix(from: 1)), rest.suffix(from: end + 1))
-  }
-
-  /// Whether a backslash escapes a quote depends on the dialect and its settings.
-  private mutating func skipLiteral() {
-    guard let end = rest.bytes[1...].firstIndex(of: UInt8(ascii: "'")), rest.bytes[end - 1] != UInt8(ascii: "\\") else {
-      return giveUp()
-    }
-    cut(.value, end + 1)
+    (current, rest) = (Token(kind: kind, text: rest.prefix(end).suffix(from: 1)), rest.suffix(from: end + 1))
   }
 
   /// A parameter such as `$1`, or PostgreSQL's `$tag$ text $tag$`.
@@ -100,15 +134,13 @@ struct SQLTokens {
     let end = endOfWord(from: 1)
     guard rest.suffix(from: end).hasPrefix("$") else { return cut(.value, end) }
     let tag = rest.prefix(end + 1).bytes
-    guard tag.count <= 64,
-      let close = (tag.count..<rest.count).first(where: { rest.bytes[$0...].starts(with: tag) })
+    guard tag.count <= 64, let close = (tag.count..<rest.count).first(where: { rest.bytes[$0...].starts(with: tag) })
     else { return giveUp() }
     cut(.value, close + tag.count)
   }
 
-  /// Without a semicolon, no further statement can hide in the rest.
   private mutating func giveUp() {
-    isLost = rest.bytes.dropLast().contains(UInt8(ascii: ";"))
+    isLost = rest.bytes.dropLast().contains(UInt8(ascii: ";")) || Self.verbs.contains(where: rest.mentions)
     cut(.value, rest.count)
   }
 }

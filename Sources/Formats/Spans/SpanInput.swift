@@ -56,6 +56,16 @@ final class SpanInput {
     while ensure(kept + 1), buffer[index + kept] == 0 { index += 1 }
   }
 
+  /// Skips four or more zero bytes. The length before a protobuf message begins with up to three zeros of its own.
+  func skipHoleBeforeRecord() {
+    guard ensure(4), available.prefix(4).bigEndian == 0 else { return }
+    skipHole(keeping: 3)
+    _ = ensure(SpanEncoding.headLength)
+    let head = available.prefix(SpanEncoding.headLength)
+    let start = (0..<3).first { head.suffix(from: $0 + 4).hasPrefix("\n") && head.suffix(from: 3).isBinary }
+    index += start ?? min(3, head.count)
+  }
+
   /// Goes to a place after the pin.
   func move(to place: Place) {
     guard isSound else { return }

@@ -18,7 +18,7 @@ package enum SpanReader {
   ) throws(SpanProblem) -> [SpanProblem] {
     let input = SpanInput(fill: fill)
     let output = SpanOutput(input: input, allowsOwnParent: allowsOwnParent, each: each)
-    if input.ensure(8), input.available.word(at: 0) == 0 { skipLeadingHole(of: input) }
+    input.skipHoleBeforeRecord()
     _ = input.ensure(SpanEncoding.headLength)
     switch SpanEncoding(head: input.available) {
     case .text: JSONSpans(output).readDocuments()
@@ -29,15 +29,6 @@ package enum SpanReader {
     guard let problem = input.problem else { return holes }
     guard input.wholeRecords > 0, let warning = problem.asWarning else { throw problem }
     return holes + [warning]
-  }
-
-  /// The length before a protobuf message begins with up to three zeros of its own.
-  private static func skipLeadingHole(of input: SpanInput) {
-    input.skipHole(keeping: 3)
-    _ = input.ensure(SpanEncoding.headLength)
-    let head = input.available.prefix(SpanEncoding.headLength)
-    let start = (0..<3).first { head.suffix(from: $0 + 4).hasPrefix("\n") && head.suffix(from: 3).isBinary }
-    input.index += start ?? min(3, head.count)
   }
 
   package static func read(
@@ -119,7 +110,7 @@ package enum SpanEncoding: Equatable {
 
 extension SpanText {
   /// JSON has no other control characters than white space.
-  fileprivate var isBinary: Bool { bytes.contains { $0 < 32 && !(9...13).contains($0) } }
+  var isBinary: Bool { bytes.contains { $0 < 32 && !(9...13).contains($0) } }
 }
 
 /// The span that is being filled, and the checks that every format makes before it is handed out.

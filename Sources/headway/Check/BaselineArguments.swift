@@ -43,7 +43,8 @@ struct BaselineArguments: ParsableArguments {
         "a baseline uses paths relative to the current folder, and '\(foreign)' is outside it")
     }
     var known = try known()
-    known?.leaveOut { rules.omitsWarnings(of: $0) }
+    known?.leaveOut { rules.isOff($0) }
+    known?.excuseAbsence { rules.omitsWarnings(of: $0) }
     guard let path = writeBaseline else { return BaselineDesk(known: known) }
     return BaselineDesk(known: known, target: (try files.open(path, for: "--write-baseline"), GraphPaths.shown(path)))
   }

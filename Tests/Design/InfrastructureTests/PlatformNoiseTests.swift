@@ -31,7 +31,7 @@ struct PlatformNoiseTests {
   }
 
   private static func reader(_ mapping: String = "") -> String {
-    function("Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn, BatchSize: 1, \(mapping)}}}")
+    function("F", "Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn, BatchSize: 1, \(mapping)}}}")
   }
 
   private func codes(_ resources: String) throws -> [String] {
@@ -51,13 +51,13 @@ struct PlatformNoiseTests {
   func `a function's own destination does not serve its stream, whatever its variables say`(_ setting: String) throws {
     let properties =
       "\(setting), Environment: {Variables: {DLQ: !Ref D}}, Events: {E: {Type: Kinesis, Properties: {Stream: s}}}"
-    let resources = Self.function(properties) + "\n  D: {Type: AWS::SQS::Queue}"
+    let resources = Self.function("F", properties) + "\n  D: {Type: AWS::SQS::Queue}"
     #expect(try codes(resources).contains("HW103") && read(resources).notes("asynchronous calls") == [3])
   }
 
   @Test func `a queue that code may poll is checked`() throws {
-    let poller = Self.function("Timeout: 60, Policies: [{SQSPollerPolicy: {QueueName: !GetAtt Q.QueueName}}]")
-    let sender = Self.function("Timeout: 60, Policies: [{SQSSendMessagePolicy: {QueueName: !GetAtt Q.QueueName}}]")
+    let poller = Self.function("F", "Timeout: 60, Policies: [{SQSPollerPolicy: {QueueName: !GetAtt Q.QueueName}}]")
+    let sender = Self.function("F", "Timeout: 60, Policies: [{SQSSendMessagePolicy: {QueueName: !GetAtt Q.QueueName}}]")
     let plain = "\n  Q: {Type: AWS::SQS::Queue}"
     #expect(try codes(plain + poller).sorted() == ["HW103", "HW106"] && codes(plain + sender) == [])
     #expect(try codes(Self.queue("VisibilityTimeout: 60,") + poller) == ["HW104"])
@@ -66,7 +66,7 @@ struct PlatformNoiseTests {
   // MARK: Safeguards
 
   @Test(arguments: [
-    ("", "Errors", [String]()), ("", "Duration", ["HW104"]), ("", "Logged", []),
+    ("", "Errors", [String]()), ("", "DeadLetterErrors", ["HW104"]), ("", "Logged", []),
     ("FunctionResponseTypes: [ReportBatchItemFailures]", "Errors", ["HW104"]),
     ("FunctionResponseTypes: [ReportBatchItemFailures]", "Logged", []),
   ])
@@ -78,7 +78,7 @@ struct PlatformNoiseTests {
         Filter: {Type: AWS::Logs::MetricFilter, Properties: {LogGroupName: !Sub '/aws/lambda/${F}', \
       FilterPattern: ERROR, MetricTransformations: [{MetricName: Logged}]}}
       """
-    let scope = metric == "Logged" ? "" : "Dimensions: [{Name: FunctionName, Value: !Ref F}],"
+    let scope = metric == "Logged" ? "" : "Namespace: AWS/Lambda, Dimensions: [{Name: FunctionName, Value: !Ref F}],"
     let alarm = Self.alarm("MetricName: \(metric), \(scope) AlarmActions: [a]")
     #expect(try codes(Self.queue() + Self.reader(mapping) + filter + alarm) == expected)
   }

@@ -60,8 +60,17 @@ import Testing
     ("INSERT OR REPLACE INTO a VALUES (?)", "write a"), ("MERGE [dbo].[Orders] USING x", "write Orders"),
     ("DELETE o FROM orders o", "write orders"), ("SELECT a FROM b FOR UPDATE", "read b"),
     ("COMMIT;", "commit"), ("rollback", "rollback"), ("ROLLBACK TO s", "housekeeping"), ("pg.connect", "housekeeping"),
-    ("BEGIN; DELETE FROM a; COMMIT", "write a"), ("BEGIN; DELETE FROM a; ROLLBACK", "unknown a"),
-    ("INSERT INTO a VALUES (1); INSERT INTO b VALUES (2); INSERT INTO a VALUES (3)", "write a, write b"),
+    ("BEGIN; DELETE FROM a; COMMIT", "write a, commit"), ("BEGIN; DELETE FROM a; ROLLBACK", "unknown a, rollback"),
+    ("ROLLBACK TRANSACTION s", "housekeeping"), ("UPDATE [o] SET [o].[n] = 1 FROM [Orders] AS [o]", "write Orders"),
+    ("UPDATE a JOIN b SET b.n = 1", "unknown"), ("DELETE a, b FROM a JOIN b", "unknown"),
+    ("INSERT INTO a VALUES (1) INSERT INTO b VALUES (2)", "write a, write b"), ("(@P1 int)INSERT INTO a", "write a"),
+    ("SELECT n FROM a IF @@ROWCOUNT = 0 INSERT INTO b", "read a, unknown"),
+    ("INSERT INTO a VALUES (1) ON CONFLICT (id) DO UPDATE SET n = 1", "write a"),
+    ("INSERT INTO a VALUES (1) ON DUPLICATE KEY UPDATE n = 1", "write a"),
+    ("INSERT INTO a VALUES (1) IF NOT EXISTS", "write a"), ("WITH x AS (SELECT 1) SELECT pay($1)", "unknown"),
+    ("WITH x AS (SELECT 1) UPDATE a SET n = 1", "write a"), ("SELECT s.nextval FROM dual", "housekeeping"),
+    ("CREATE TABLE a (b int REFERENCES c ON DELETE CASCADE)", "housekeeping"),
+    ("INSERT INTO a VALUES (1); INSERT INTO b VALUES (2); INSERT INTO a VALUES (3)", "write a, write b, write a"),
     ("SET NOCOUNT ON; INSERT INTO [a] VALUES (@p); SELECT [Id] FROM [a]; SELECT 1 FROM b", "write a, read b"),
     ("WITH a AS (DELETE FROM b RETURNING *) INSERT INTO c SELECT * FROM a", "write b, write c"),
     ("WITH r AS (SELECT create_time, replace(a, b) FROM p FOR UPDATE) SELECT * FROM r", "read p"),
@@ -69,7 +78,7 @@ import Testing
     ("select pg_catalog.version()", "housekeeping"), ("SELECT 1 FROM DUAL", "housekeeping"),
     ("SHOW search_path", "housekeeping"), ("SELECT orders", "read"), ("SELECT EXISTS (SELECT 1 FROM a)", "read"),
     ("CALL place(1)", "unknown"), ("SELECT place_order(?)", "unknown"), ("SELECT * FROM place(?)", "unknown"),
-    ("SET NOCOUNT ON INSERT INTO a VALUES (1)", "unknown"), ("BEGIN place(:1); END;", "unknown"),
+    ("SET NOCOUNT ON INSERT INTO a VALUES (1)", "write a"), ("BEGIN place(:1); END;", "unknown, commit"),
     ("INSERT INTO a VALUES (1); FROBNICATE b", "write a, unknown"),
   ])
   func `every statement tells its access and table`(text: String, expected: String) throws {
@@ -80,6 +89,9 @@ import Testing
     ("SELECT 'a from secret b'", "housekeeping"), ("UPDATE a SET b = '; DELETE FROM secret'", "write a"),
     ("UPDATE a SET b = $t$; DELETE FROM secret$t$", "write a"), ("UPDATE a /* ; DELETE FROM secret */", "write a"),
     (#"UPDATE a SET b = '\\'; DELETE FROM secret'"#, "write a, unknown"), ("UPDATE a SET b = 'cut", "write a"),
+    ("UPDATE a SET b = ARRAY['a]b', 'x; DELETE secret']", "write a"),
+    ("UPDATE a SET b = q'[it's; DELETE secret]'", "write a, unknown"),
+    ("UPDATE a /* /* */ ; DELETE secret */", "write a, unknown"), ("UPDATE a #note; DELETE secret", "write a, unknown"),
   ])
   func `a value is never taken for a statement`(text: String, expected: String) throws {
     #expect(try statements(#""db.statement":"\#(text)""#) == expected)
@@ -88,6 +100,9 @@ import Testing
   @Test(arguments: [
     (#""db.system":"redis","db.statement":"SET a ?""#, "write"),
     (#""db.system":"postgresql","db.operation":"SET""#, "unknown"),
+    (#""db.operation":"CreateTable","aws.dynamodb.table_names":"a""#, "housekeeping"),
+    (#""db.operation":"PutItem","aws.dynamodb.table_names":"arn:aws:dynamodb:r:1:table/a""#, "write a"),
+    (#""db.sql.table":"a","db.statement":"INSERT INTO b SELECT * FROM a""#, "write b"),
     (#""db.system":"mongodb","db.operation":"findAndModify","db.mongodb.collection":"a""#, "write a"),
     (#""rpc.method":"BatchWriteItem","aws.dynamodb.table_names":"[\"a\", \"b\"]""#, "write a, write b"),
     (

@@ -55,10 +55,17 @@ struct Alarms {
       let pattern = (filter.values["FilterPattern"] ?? filter.values["Pattern"])?.text?.lowercased() ?? ""
       let metrics = (filter.values["MetricTransformations"] ?? filter.values["MetricTransformation"])?.all() ?? []
       let names = metrics.compactMap { ($0["MetricName"] ?? $0["Name"])?.text }
-      guard ["error", "exception", "fail", "fatal", "critical"].contains(where: pattern.contains),
+      let spaces = metrics.compactMap { ($0["MetricNamespace"] ?? $0["Namespace"])?.text }
+      // A minus excludes a term.
+      let terms = pattern.pieces(" ").filter { !$0.hasPrefix("-") }
+      guard
+        terms.contains(where: { term in ["error", "exception", "fatal", "critical"].contains(where: term.contains) }),
         let alarm = alarms.first(where: { alarm in
-          alarm.values.everything(named: "MetricName").contains { metric in
-            names.contains(metric.text ?? "") || catalog.declared(metric).contains { $0.id == filter.id }
+          let isInSpace =
+            spaces.isEmpty
+            || alarm.values.everything(named: "Namespace").flatMap(\.texts).contains(where: spaces.contains)
+          return alarm.values.everything(named: "MetricName").contains { metric in
+            isInSpace && names.contains(metric.text ?? "") || catalog.declared(metric).contains { $0.id == filter.id }
           }
         })
       else { continue }
@@ -105,6 +112,16 @@ struct Alarms {
     let all = vague.filter { mentions($0, ["AWS/Lambda", "aws.lambda."]) }
     return ((named[function.id] ?? []) + all).first {
       notifies($0) && mentions($0, ["Errors", "AsyncEventsDropped", "aws.lambda.errors"])
+    }
+  }
+
+  /// As `onErrors`, but only with the metric that counts each failed invocation.
+  func onEachError(of function: Resource) -> Resource? {
+    ((named[function.id] ?? []) + vague).first { alarm in
+      let spaces = alarm.values.everything(named: "Namespace").flatMap(\.texts)
+      let metrics = alarm.values.everything(named: "MetricName").flatMap(\.texts)
+      return notifies(alarm)
+        && (spaces.contains("AWS/Lambda") && metrics.contains("Errors") || mentions(alarm, ["aws.lambda.errors"]))
     }
   }
 

@@ -114,9 +114,7 @@ struct FunctionGuesses {
   private func platformTargets(of worker: Resource) -> Set<String> {
     let queues = (design.nodes[worker.name]?.entries("trigger").map(\.name) ?? []).filter(design.isQueue)
     let own = worker.key.list([design.nodes[worker.name]].compactMap { $0 } + queues.compactMap { design.channels[$0] })
-    let configs = design.catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values).filter {
-      design.catalog.resolve($0["FunctionName"], .function)?.id == worker.id
-    }
+    let configs = [design.invokeConfigs[worker.id]].compactMap { $0 }
     let mappings = design.catalog.all("AWS::Lambda::EventSourceMapping").map(\.values).filter {
       $0["DestinationConfig"] != nil && design.catalog.resolve($0["FunctionName"], .function)?.id == worker.id
     }

@@ -48,8 +48,8 @@ extension PlatformDesign {
       (nodes.pairs.map(\.value) + overlay.root.all("nodes")).flatMap { $0.everything(named: "trigger") }
         .flatMap { $0.all() }.flatMap { $0.pairs?.map(\.name) ?? $0.texts })
     let idle = workers.compactMap(ownDestination).flatMap { catalog.declared($0.value, .queue) }.map(\.name)
-    let polled = findPollers(besides: parked.union(rejected).union(idle), read: read)
-    let polledOut = Set(polled.keys.sorted().compactMap { channels[$0]?["dlq"]?.text })
+    let polled = checkPolledQueues(besides: parked.union(rejected).union(idle), read: read)
+    let polledOut = Set(polled.compactMap { channels[$0]?["dlq"]?.text })
     let readers = parked.isEmpty && rejected.isEmpty ? [:] : occasionalReaders()
     let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
     let stored = catalog.all("AWS::SSM::Parameter", "aws_ssm_parameter").filter {

@@ -141,9 +141,7 @@ extension PlatformDesign {
   }
 
   func invokeConfig(of function: Resource) -> Item? {
-    catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values)
-      .first { catalog.resolve($0["FunctionName"], .function)?.id == function.id }
-      ?? function.values["EventInvokeConfig"]
+    invokeConfigs[function.id] ?? function.values["EventInvokeConfig"]
   }
 
   private func kind(of destination: Item?) -> Resource.Kind {

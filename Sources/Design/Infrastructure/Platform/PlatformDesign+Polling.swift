@@ -4,8 +4,8 @@ import Primitives
 
 /// Checks the queues that a function polls in its own code. They get no edge, because no file says when it polls.
 extension PlatformDesign {
-  /// The functions that may receive and delete the messages of a queue without a mapping, by the queue's name.
-  func findPollers(besides deadLetters: Set<String>, read: Set<String>) -> [String: Resource] {
+  /// Returns the names of the queues without a mapping whose messages a function may receive and delete.
+  func checkPolledQueues(besides deadLetters: Set<String>, read: Set<String>) -> [String] {
     let mappings =
       catalog.all("AWS::Lambda::EventSourceMapping").compactMap { $0.values["EventSourceArn"] }
       + workers.compactMap { $0.values["Events"] }
@@ -15,22 +15,21 @@ extension PlatformDesign {
       queue.kind == .queue && !known.contains(queue.name)
         && !queue.name.nameWords.contains { ["dlq", "dead", "deadletter"].contains($0) }
     }
-    guard !open.isEmpty else { return [:] }
+    guard !open.isEmpty else { return [] }
     let (permissions, names) = (Permissions(catalog, files), Set(open.map(\.name)))
-    var pollers: [String: Resource] = [:]
+    var polled: Set<String> = []
     for worker in workers where worker.kind == .function {
       let grants = permissions.grants(of: worker).filter { !$0.isBlanket }
       let deleted = Set(grants.filter { $0.action == "sqs:deletemessage" }.flatMap(\.targets).map(\.name))
       for queue in grants.filter({ $0.action == "sqs:receivemessage" }).flatMap(\.targets)
-      where names.contains(queue.name) && deleted.contains(queue.name) && pollers[queue.name] == nil {
-        pollers[queue.name] = worker
-        check(queue, polledBy: worker)
+      where names.contains(queue.name) && deleted.contains(queue.name) {
+        check(queue, polledBy: worker, isFirst: polled.insert(queue.name).inserted)
       }
     }
-    return pollers
+    return polled.sorted()
   }
 
-  private func check(_ queue: Resource, polledBy function: Resource) {
+  private func check(_ queue: Resource, polledBy function: Resource, isFirst: Bool) {
     guard let own = channels[queue.name] else { return }
     let told = overlay.entry("channels", queue)
     func warn(_ code: String, _ message: String, hint: String, at item: Item) {
@@ -39,7 +38,7 @@ extension PlatformDesign {
           code: code, severity: .warning, subject: queue.name, names: [function.name], message: message, hint: hint),
         at: item)
     }
-    if own["dlq"] ?? told?["dlq"] == nil {
+    if isFirst, own["dlq"] ?? told?["dlq"] == nil {
       warn(
         "HW103",
         "`\(queue.name)` has no dead-letter queue (the default): a message on which `\(function.name)`, which may "

@@ -47,8 +47,9 @@ extension PlatformDesign {
         isRead.insert(read.name)
         guard let parked = (read.value["dlq"] ?? channels[read.name]?["dlq"])?.text else { continue }
         // A function that returns the ids of failed messages has no error.
-        let isPartial = properties[[worker.name, read.name]]?["FunctionResponseTypes"]?.texts.isEmpty == false
-        let alarm = (isPartial ? nil : alarms.onErrors(of: worker)) ?? alarms.onLoggedErrors(of: worker)
+        let responses = properties[[worker.name, read.name]]?["FunctionResponseTypes"]
+        let isPartial = responses != nil && responses?.elements?.isEmpty != true
+        let alarm = (isPartial ? nil : alarms.onEachError(of: worker)) ?? alarms.onLoggedErrors(of: worker)
         readers.append((parked, worker.kind == .function ? alarm : nil))
       }
     }

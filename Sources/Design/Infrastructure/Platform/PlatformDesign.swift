@@ -57,8 +57,15 @@ final class PlatformDesign {
   /// The buckets with a notification that no prefix or suffix restricts.
   var unfiltered: Set<String> = []
 
+  /// The properties of each function's `AWS::Lambda::EventInvokeConfig`, by the function's id.
+  let invokeConfigs: [String: Item]
+
   init(_ catalog: Catalog, _ overlay: Overlay, _ files: TemplateFiles) {
     (self.catalog, self.overlay, self.files) = (catalog, overlay, files)
+    let configs = catalog.all("AWS::Lambda::EventInvokeConfig").compactMap { config in
+      catalog.resolve(config.values["FunctionName"], .function).map { ($0.id, config.values) }
+    }
+    invokeConfigs = Dictionary(configs) { first, _ in first }
   }
 
   /// Builds the graph file, and a map from resource addresses to the names in it.

@@ -28,10 +28,13 @@ final class SpanMapper {
 
   func add(_ span: RecordedSpan, file: Int, to records: ExternalSort<SpanRecord>) {
     let role = span.role(statements: &statements)
-    let record = record(of: span, as: role, table: statements.first?.table, file: file)
-    records.add(record)
+    let record = record(of: span, as: role, statements.first, file: file)
     // A selector names the whole span.
-    if statements.count > 1, record.step == nil, record.role == role { addFurtherStatements(of: span, file, records) }
+    if statements.count > 1, record.step == nil, record.role == role {
+      addStatements(of: span, file, records)
+    } else {
+      records.add(record)
+    }
     if span.start > 0 { tally.time = (min(tally.time.first, span.start), max(tally.time.last, span.end)) }
     if span.droppedLinks > 0, !record.flags.contains(.ignored) { tally.hasDroppedLinks = true }
     guard record.role.isTaking || record.role == .ack || record.role == .deadLetter else { return }
@@ -40,16 +43,24 @@ final class SpanMapper {
     }
   }
 
-  private func addFurtherStatements(of span: RecordedSpan, _ file: Int, _ records: ExternalSort<SpanRecord>) {
-    for (position, statement) in statements.enumerated().dropFirst() {
-      var record = record(of: span, as: SpanRole(statement.access), table: statement.table, file: file)
-      record.id = mixed(span.id, UInt64(position))
-      record.flags.insert(.furtherStatement)
+  /// The statements share the span's time equally, which gives them their order.
+  private func addStatements(of span: RecordedSpan, _ file: Int, _ records: ExternalSort<SpanRecord>) {
+    for (position, statement) in statements.enumerated() {
+      var record = record(of: span, as: SpanRole(statement.access), statement, file: file)
+      let share = record.duration / UInt64(statements.count)
+      record.start += share * UInt64(position)
+      record.end = record.start + share
+      if position > 0 {
+        record.id = mixed(span.id, UInt64(position))
+        record.flags.insert(.furtherStatement)
+      }
       records.add(record)
     }
   }
 
-  private func record(of span: RecordedSpan, as role: SpanRole, table: SpanText?, file: Int) -> SpanRecord {
+  private func record(of span: RecordedSpan, as role: SpanRole, _ statement: DatabaseStatement?, file: Int)
+    -> SpanRecord
+  {
     let place = SpanPlace(trace: span.trace, file: UInt32(file), line: UInt32(clamping: span.line))
     var record = SpanRecord(place: place, id: span.id, parent: span.parent, start: span.start)
     record.end = span.start == 0 ? 0 : span.end
@@ -67,7 +78,7 @@ final class SpanMapper {
       (record.service, record.node) = (lastService.key, lastService.node)
     }
     record.label = tally.labels.add(span.name)
-    addTarget(of: span, table: table, to: &record)
+    addTarget(of: span, statement, to: &record)
     applySelectors(to: span, &record)
     for (position, sources) in fields.enumerated() {
       for source in sources where record.fields[position] == 0 { record.fields[position] = source.value(in: span) ?? 0 }
@@ -77,7 +88,7 @@ final class SpanMapper {
     return record
   }
 
-  private func addTarget(of span: RecordedSpan, table: SpanText?, to record: inout SpanRecord) {
+  private func addTarget(of span: RecordedSpan, _ statement: DatabaseStatement?, to record: inout SpanRecord) {
     let name = span.name.suffix(after: ":")
     switch record.role {
     case .plain: record.word = Word(span[.tool] ?? span.name)
@@ -91,8 +102,10 @@ final class SpanMapper {
       addPeer(of: span, to: &record)
     case .send, .receive, .process, .ack, .nack, .deadLetter: addMessage(of: span, to: &record)
     case .read, .write, .unknownStatement:
-      record.route = (span[.databaseOperation] ?? span[.statement] ?? span.name).prefix(before: " ").shortHash
-      guard let table else { return }
+      let verb = statement?.verb ?? span[.databaseOperation] ?? span[.statement] ?? span.name
+      record.route = verb.prefix(before: " ").shortHash
+      if record.role == .unknownStatement, span[.statement] == nil { record.route = 0 }
+      guard let table = statement?.table else { return }
       (record.word, record.target) = (Word(table.suffix(after: ".")), tally.names.add(table))
       if table.suffix(after: ".").isMailbox { record.flags.insert(.mailbox) }
       if let node = record.node, design.steps(named: Word(table), in: node).count > 0 {

@@ -54,7 +54,8 @@ struct SpanRecord: SortRecord {
   var service: UInt32 = 0
   var label: UInt32 = 0
   var target: UInt32 = 0
-  /// Of a server span: its label and its `http.route` or `rpc.method`. Of a database span: its verb.
+  /// Of a server span: its label and its `http.route` or `rpc.method`. Of a database span: its verb, or 0 if it has
+  /// neither a known verb nor a statement.
   var route: UInt32 = 0
   /// What may name a step, and what may name a handler.
   var word = Word.absent

@@ -157,7 +157,8 @@ final class MappedTrace {
 
   private func addOperation(_ span: SpanRecord, to context: inout Context) {
     // The span of an ORM may leave it to the driver's spans below to show the statements.
-    if let outer = context.operation, outer.span.role == .unknownStatement, outer.span.step == nil, span.role.isDatabase
+    if let outer = context.operation, outer.span.role == .unknownStatement, outer.span.route == 0,
+      outer.span.step == nil, span.role.isDatabase
     {
       (outer.hasStatements, context.operation) = (true, nil)
     }

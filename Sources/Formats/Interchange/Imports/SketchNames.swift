@@ -50,10 +50,18 @@ struct SketchNames {
       if let attribute = node.spanAttribute { add(name, attribute, [node.name]) }
     }
     for (channel, name) in zip(sketch.channels, channels) {
-      add(name, "messaging.destination.name", [channel.name] + channel.aliases.sorted())
+      add(name, "messaging.destination.name", [channel.name] + Self.patterns(for: channel.aliases.sorted()))
     }
     return entries.map { name, all in (Self.scalar(name), all.count == 1 ? all[0] : "[\(all.joined(separator: ", "))]")
     }
+  }
+
+  /// Many names are those of temporary queues. A name with `*` is a subscription, and would select other channels too.
+  private static func patterns(for aliases: [String]) -> [String] {
+    let names = aliases.filter { !$0.contains("*") }
+    guard names.count > 8, let first = names.first, let last = names.last else { return names }
+    let common = String(zip(first, last).prefix { $0 == $1 }.map(\.0))
+    return common.count >= 4 ? [common + "*"] : names
   }
 
   static func branches(of decision: Sketch.Decision) -> [String] {

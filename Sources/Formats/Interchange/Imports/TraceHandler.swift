@@ -140,7 +140,7 @@ struct TraceHandler {
     var (firstStart, lastEnd) = (UInt64.max, UInt64.min)
     for position in order {
       guard case .call = steps[position].key.deed, let group = groups[steps[position].key] else { continue }
-      let (start, end) = (spans[group[0].span].start, spans[group[group.count - 1].span].end)
+      let (start, end) = (spans[group[0].span].start, spans[group[0].span].end)
       let (from, to) = (max(start, firstStart), min(end, lastEnd))
       if to > from, to - from > Self.clockError { steps[position].isOverlapping = true }
       (firstStart, lastEnd) = (min(firstStart, start), max(lastEnd, end))

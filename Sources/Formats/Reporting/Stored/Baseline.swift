@@ -18,6 +18,8 @@ public struct Baseline: Equatable, Codable, Sendable {
     /// The part of a check that finds it, and with how many faults at a time.
     var part: CheckPart
     var faults: Int
+    /// True if the check may drop what it stands for, so that it is not stale when nothing matches.
+    var mayBeAbsent: Bool?
     /// Of its code in the list; nil for an entry that was never read.
     var span: SourceSpan?
   }
@@ -64,6 +66,11 @@ public struct Baseline: Equatable, Codable, Sendable {
   /// Forgets the entries whose codes nobody looks for.
   public mutating func leaveOut(_ isLeftOut: (String) -> Bool) { entries.removeAll { isLeftOut($0.code) } }
 
+  /// Keeps the entries of these codes, but does not call them stale.
+  public mutating func excuseAbsence(_ isExcused: (String) -> Bool) {
+    for index in entries.indices where isExcused(entries[index].code) { entries[index].mayBeAbsent = true }
+  }
+
   /// Marks what is known, and complains about what is listed in vain.
   ///
   /// - Parameter isAll: false for a part of a check: what is not in it may be in another one.
@@ -104,7 +111,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     for (place, graph) in report.graphs.enumerated() { places[graph.file] = place }
     for entry in entries {
       if let place = places[entry.file] {
-        guard report.graphs[place].hasLooked(for: entry) else { continue }
+        guard report.graphs[place].hasLooked(for: entry), entry.mayBeAbsent != true else { continue }
         report.graphs[place].findings.append(
           finding(on: entry, "this check does not find it any more: \(entry.code), \(entry.message)"))
       } else if missing.contains(entry.file), !report.graphs.isEmpty {

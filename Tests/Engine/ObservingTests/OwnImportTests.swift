@@ -28,7 +28,8 @@ import Testing
   func `nor have the spans of a library design`(_ file: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
     let loaded = Lab.load(Array(text.utf8), file: file)
-    let plan = try #require(Lab.plan(try #require(loaded.graph), scenario: nil, faults: []))
+    let graph = try #require(loaded.graph)
+    let plan = try #require(Lab.plan(graph, scenario: nil, faults: []))
     for style in SpanStyle.allCases {
       #expect(try errors(OTLPExport.bytes(of: loaded, plan, RunOptions(), style: style)) == [], "\(style)")
     }

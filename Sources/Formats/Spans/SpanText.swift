@@ -93,12 +93,14 @@ package struct SpanText {
     bytes.indices.first { bytes[$0] == literal.utf8Start.pointee && suffix(from: $0).hasPrefix(literal) }
   }
 
-  /// True if the text has this word of lowercase letters, in any case.
+  /// True if the text has this word of letters and underscores, in any case.
   @inline(never)
   package func mentions(_ word: StaticString) -> Bool {
     let (other, length) = (word.utf8Start, word.utf8CodeUnitCount)
     guard length <= count else { return false }
-    return (0...count - length).contains { start in (0..<length).allSatisfy { bytes[start + $0] | 32 == other[$0] } }
+    return (0...count - length).contains { start in
+      (0..<length).allSatisfy { bytes[start + $0] | 32 == other[$0] | 32 }
+    }
   }
 
   func isWord(_ word: StaticString) -> Bool { count == word.utf8CodeUnitCount && mentions(word) }

@@ -62,6 +62,7 @@ import Testing
     ("retry: 2", "max_attempts: 3", "leaves out the first"),
     ("once: [charge, email]", "ordered: [charge, email]", "[{CHANNEL: FIELD}]"),
     ("once: [charge, email]", "order: [charge, email]", "[{CHANNEL: FIELD}]"),
+    ("all_or_none: [[", "atomic: [[", "the key is `all_or_none`"),
     ("instances: 3", "instances: {min: 2, max: 9}", "least number"),
     ("lease: 30s", "max_retries: 3", "includes the first"),
     ("  mailer:", "  db: {kind: database, replicas: 2, ttl: 1h}\n  mailer:", "own database"),

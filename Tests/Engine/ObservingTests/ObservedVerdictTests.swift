@@ -87,7 +87,7 @@ import Testing
   @Test(arguments: [
     ("{write: plan}", ["BEGIN;+INSERT+INTO+plans;+COMMIT"], ["DUP plan"]),
     ("{write: plan}", ["WITH+a+AS+(SELECT+1)+INSERT+INTO+plans"], ["DUP plan"]),
-    ("{write: plan}", ["SELECT+a+FROM+plans;+INSERT+INTO+plans;+INSERT+INTO+logs"], ["DUP plan", "HW601 shop"]),
+    ("{write: plan}", ["INSERT+INTO+logs;+INSERT+INTO+plans"], ["DUP plan", "HW601 shop"]),
     ("{write: plan}", ["INSERT+INTO+plans", "ROLLBACK"], []), ("{write: plan}", ["DELETE+FROM+planes"], ["HW601 shop"]),
     ("{tx: [{write: plan}], dedup: false}", ["INSERT+INTO+plans", "ROLLBACK+TO+s", "COMMIT"], ["DUP plan"]),
     ("{tx: [{write: plan}], dedup: false}", ["INSERT+INTO+plans", "ROLLBACK", "COMMIT"], []),

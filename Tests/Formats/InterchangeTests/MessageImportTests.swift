@@ -97,7 +97,7 @@ import Testing
 
   @Test(arguments: [
     ("select * from t", "read: db\n"), ("HGETALL k", "read: db\n"), ("BatchGetItem", "read: db\n"),
-    ("findAndModify", "write: db\n"), ("INSERT INTO t SELECT 1", "write: db\n"), ("CALL p()", "write: db  # guessed"),
+    ("findAndModify", "write: db\n"), ("INSERT INTO t SELECT 1", "write: db\n"), ("CALL p()", "# Simplified: "),
   ])
   func aStatementTellsReadingFromWriting(_ statement: String, _ step: String) throws {
     #expect(try trace(line("a", span("1", 3, ["db.system": "db", "db.statement": statement]))).text.contains(step))

@@ -79,7 +79,7 @@ import Testing
     let markdown = string(ReportMarkdown.bytes(of: report))
     #expect(markdown.hasPrefix("# Headway: \(word)\n") && markdown.contains("| **\(word)** |"))
     #expect(markdown.contains("- `t.yaml:7:1`: the module") && markdown.contains("Help: supply it"))
-    #expect(lastLine(string(ReportGitHub.bytes(of: report))).contains("::\(word), 1 graph"))
+    #expect(lastLine(string(ReportGitHub.bytes(of: report))).contains("::\(word), 1 design"))
     #expect(string(ReportJUnit.bytes(of: report)).contains("<skipped message=\"t.yaml:7:1: the module"))
     #expect(string(ReportSARIF.bytes(of: report)).contains("\"\(count)\""))
   }

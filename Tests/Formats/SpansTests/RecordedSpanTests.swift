@@ -76,6 +76,7 @@ import Testing
     ("WITH r AS (SELECT create_time, replace(a, b) FROM p FOR UPDATE) SELECT * FROM r", "read p"),
     ("SET TIME ZONE 'UTC'", "housekeeping"), ("SELECT ?", "housekeeping"), ("SELECT 1 AS ok", "housekeeping"),
     ("select pg_catalog.version()", "housekeeping"), ("SELECT 1 FROM DUAL", "housekeeping"),
+    ("SELECT ROW_COUNT()", "housekeeping"), ("SELECT a FROM information_schema.tables", "housekeeping"),
     ("SHOW search_path", "housekeeping"), ("SELECT orders", "read"), ("SELECT EXISTS (SELECT 1 FROM a)", "read"),
     ("CALL place(1)", "unknown"), ("SELECT place_order(?)", "unknown"), ("SELECT * FROM place(?)", "unknown"),
     ("SET NOCOUNT ON INSERT INTO a VALUES (1)", "write a"), ("BEGIN place(:1); END;", "unknown, commit"),

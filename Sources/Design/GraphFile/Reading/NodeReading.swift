@@ -165,7 +165,9 @@ extension GraphAssembly {
   private mutating func checkCombinations(_ item: Item, _ node: Node) {
     if let first = item.pair("do"), let second = item.pair("handlers") {
       findings.error(
-        .conflictingKeys, at: second.key, "a node has `do` or `handlers`, not both", see: (first.key, "the other one"))
+        .conflictingKeys, at: second.key, "a node has `do` or `handlers`, not both",
+        hint: "move the steps of `do` into a handler, and name it in each call: `call: NODE.HANDLER`",
+        see: (first.key, "the other one"))
     }
     func misplaced(_ key: String, _ isAllowed: Bool, _ reason: String) {
       guard !isAllowed, let pair = item.pair(key) else { return }

@@ -171,7 +171,7 @@ extension GraphAssembly {
     if names.isEmpty {
       findings.error(
         .unknownHandler, at: value, "`\(shortened(node.name))` has a single handler without a name",
-        hint: "write `call: \(shortened(node.name))`")
+        hint: "write `call: \(shortened(node.name))`, or give it `handlers: {NAME: [STEPS], …}` in place of `do`")
     } else {
       findings.unknown(
         .unknownHandler, at: value, "`\(shortened(node.name))` has no handler `\(shortened(method))`", word: method,

@@ -38,7 +38,10 @@ struct EverydayWords: Sendable {
       return nil
     }
     let value = written(pair.value)
-    if let advice = entry.advice { return Correction(hint: advice.replacing("VALUE", with: value ?? "NAME")) }
+    // A list of groups has the right form already.
+    if let advice = entry.advice, value != nil || entry.meant != "all_or_none" {
+      return Correction(hint: advice.replacing("VALUE", with: value ?? "NAME"))
+    }
     if pair.value.pairs != nil, let advice = mapAdvice[entry.meant] { return Correction(hint: advice) }
     // The unit moves from the key to the value.
     let unit = [("ms", "ms"), ("seconds", "s")].first { folded(pair.name).hasSuffix($0.0) }?.1
@@ -160,7 +163,7 @@ struct EverydayWords: Sendable {
     .init("async fire_and_forget", "await", "write `await: false`"),
     .init("http rpc grpc invoke request calls activity start start_workflow child_workflow", "call"),
     .init("enqueue push", "send"),
-    .init("emit produce publishes", "publish"), .init("insert update upsert save store put", "write"),
+    .init("emit produce publishes", "publish"), .init("insert update upsert delete save store put", "write"),
     .init("query select get fetch lookup", "read"),
     .init("sleep wait_for wait_for_signal wait_signal await_signal", "wait"),
     .init("transaction", "tx"),
@@ -200,7 +203,7 @@ struct EverydayWords: Sendable {
     .init("database db datastore storage writes reads", "handlers", "leave it out: \(ownDatabase)"),
     .init("idempotent idempotency_key dedupe dedup_key", "work", "write `work: idempotent`"),
     .init("durable workflow saga", "work", "write `work: durable`"),
-    .init("workflow_id", "work", "remove it here, and write `key: VALUE` on the `call` that starts the workflow"),
+    .init("workflow_id", "work", "remove it here, and write `key: VALUE` on a `call` that starts the workflow"),
     .init(
       "poll poll_interval", "trigger",
       "write a timer, `trigger: every 1s`; or delete an outbox's relay, as `tx: [{write: A}, {publish: B}]` has one"),

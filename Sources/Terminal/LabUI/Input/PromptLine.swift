@@ -25,9 +25,11 @@ struct PromptLine {
 
   func line(limit: Int) -> StyledLine {
     let strong = Style(.plain, bold: true)
+    // A long label gives way to the text, up to half of the row.
+    let label = end(of: label, in: max(limit / 2, limit - TextWidth.of(prompt.text, glyphs: glyphs) - 2))
     var line = StyledLine(label, strong)
     // Beside the cursor a place for the mark that the text goes on behind it.
-    let room = max(limit / 2, limit - TextWidth.of(label, glyphs: glyphs)) - (prompt.after.count > 1 ? 2 : 1)
+    let room = limit - TextWidth.of(label, glyphs: glyphs) - (prompt.after.count > 1 ? 2 : 1)
     line.append(end(of: prompt.before, in: room), Style(.plain, bold: true, reversed: prompt.isProposal))
     line.append(prompt.after.isEmpty ? " " : String(prompt.after.prefix(1)), Style(reversed: true))
     let marked = max(1, prompt.mistake?.length ?? 0)

@@ -43,7 +43,9 @@ struct WhatIfPanel {
   private func lines(width: Int) -> [StyledLine] {
     let more = [coupling, problemChanges, edits].filter { !$0.text.isEmpty }
     // Only the last may wrap, so that a long list of problems cannot push the edits out of sight.
-    return actions(width: width) + [verdict, next].compactMap(\.self) + more.dropLast()
+    let (actions, status) = (actions(width: width), [verdict, next].compactMap(\.self))
+    // In a narrow panel, the actions would push the verdict out of sight.
+    return (actions.count > 2 ? status + actions : actions + status) + more.dropLast()
       + (more.last?.wrapped(to: width, indent: 2, glyphs: state.glyphs) ?? [])
   }
 

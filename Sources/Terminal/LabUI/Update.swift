@@ -183,17 +183,13 @@ extension AppState {
     case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
     case .explain: return riddle.map { [.explain($0)] } ?? []
-    // With pending edits, the selection may not be in the file.
-    case .editSource:
-      return unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
+    case .editSource: return openEditor()
     case .reload: return unlessEditsAreLost(.reload, "reload")
     case .find: open(.prompt(Prompt(.find)))
     case .findNext: return goToMatch(after: true)
     case .findPrevious: return goToMatch(after: false)
     case .showMatches: showsMatchesOnly.toggle()
-    case .undo:
-      if let undoCommand { return [undoCommand] }
-      takeBackEdit()
+    case .undo: if let undoCommand { return [undoCommand] } else { takeBackEdit() }
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
     case .up, .down, .left, .right: return Self.directions[action].map { move($0) } ?? []
@@ -228,6 +224,11 @@ extension AppState {
     case .quitKeepingScreen: return unlessEditsAreLost(.quit(keepsScreen: true), "quit")
     }
     return []
+  }
+
+  /// With pending edits, the selection may not be in the file.
+  private mutating func openEditor() -> [Command] {
+    unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
   }
 
   private static let menus: [Action: @Sendable (AppState) -> Menu] = [

@@ -211,13 +211,7 @@ final class LabLoop {
     case .setMouse(let isOn): return terminal.setMouse(isOn)
     case .use(let theme): return terminal.use(theme.palette)
     case .copy(let text): return copy(text)
-    case .copyRun:
-      guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
-      guard let command = RunCommandLine.text(for: session, of: design) else {
-        return handle(.failed("no command line reproduces this exact run"))
-      }
-      return copy(command)
-
+    case .copyRun: return copyRun()
     case .edit(let place): return edit(place)
     case .reload:
       if let file { goOn(with: file.read()) }
@@ -233,6 +227,14 @@ final class LabLoop {
       return
     }
     handle(.session(session.history, session.moment))
+  }
+
+  private func copyRun() {
+    guard setAside == nil else { return handle(.failed(Self.needsWrite)) }
+    guard let command = RunCommandLine.text(for: session, of: design) else {
+      return handle(.failed("no command line reproduces this exact run"))
+    }
+    copy(command)
   }
 
   private func intervene(_ intervention: Intervention) {

@@ -109,11 +109,11 @@ extension Findings {
   private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: @autoclosure () -> [Table.Key]) {
     let message = "\(noun) has no key `\(shortened(pair.name))`"
     if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
-    let known = list.count < Self.most ? keys() : []
-    if let correction = correction(of: pair, among: known) {
+    let candidates = list.count < Self.most ? keys() : []
+    if let correction = correction(of: pair, among: candidates) {
       return error(.unknownKey, at: pair.key, message, correction)
     }
-    let keys = known.map(\.name).withoutRepeats
+    let keys = candidates.map(\.name).withoutRepeats
     var valid: String {
       let verbs = noun == StepTables.steps.noun ? StepTables.steps.tables.map(\.name) : nil
       guard verbs != nil || keys.count <= 12 else {

@@ -58,22 +58,23 @@ extension AppState {
       show(editor.dialog(action), orElse: "no \(action.hint.name) edit applies to \(whatIfName)")
       return []
     }
-    switch key {
-    case .character("x"), .character("i"):
+    if key == .character("x") || key == .character("i") {
       guard let problem = problems.next, problems.status == .finished else {
         notice = problems.status == .finished ? "there is no problem" : "the check has not finished"
         return []
       }
       guard key == .character("i") else { return [.fixProblem(problems.cursor)] }
       show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
-    case .escape where busy.isEmpty: toggleWhatIf()
-    case .character("u") where whatIf.hasEdits: takeBackEdit()
-    case .character("w") where whatIf.hasEdits: review(draft.edit)
-    case .character("w"): notice = "there is no edit to write"
-    case .enter where whatIf.hasEdits:
+    } else if key == .escape, busy.isEmpty {
+      toggleWhatIf()
+    } else if key == .character("u"), whatIf.hasEdits {
+      takeBackEdit()
+    } else if key == .character("w") {
+      if whatIf.hasEdits { review(draft.edit) } else { notice = "there is no edit to write" }
+    } else {
+      guard key == .enter, whatIf.hasEdits else { return nil }
       toggleWhatIf()
       return [.compareWithFile]
-    default: return nil
     }
     return []
   }

@@ -75,6 +75,12 @@ struct EverydayWords: Sendable {
     if pair.name == "ordered", table.key("once") != nil {
       return value.pairs != nil || value.elements?.contains { $0.text != nil } == true ? orderedAdvice : nil
     }
+    if pair.name == "retry", let pairs = value.pairs, pairs.contains(where: { retryWords.contains(folded($0.name)) }) {
+      let attempts = pairs.first { folded($0.name).hasSuffix("attempts") }?.value.text.flatMap { Int($0) }
+      return
+        "replace the map with `retry: \(attempts.map { String(max(1, $0) - 1) } ?? "N")`, which leaves out the first "
+        + "attempt; beside it, `backoff: 1s` is the first wait, which doubles with jitter"
+    }
     guard table.noun == Tables.node.noun, let first = value.pairs?.first else { return nil }
     if pair.name == "instances" { return leastInstances }
     guard pair.name == "trigger", let name = written(first.value), first.value.text != nil, !first.value.isEmpty
@@ -102,6 +108,9 @@ struct EverydayWords: Sendable {
   private static let orderKey = "leave it out here; for the order of messages, give their channel `key: VALUE`"
   private static let notModelled = "leave it out: the model does not depend on it"
 
+  private static let retryWords = [
+    "attempts", "maxattempts", "maximumattempts", "backoff", "initialinterval", "jitter",
+  ]
   private static let leastInstances = "write the least number as `instances: N`"
   private static let timerAdvice =
     "write `trigger: cron 1h` with its period, or `trigger: every 1h` for a timer in memory"
@@ -177,10 +186,9 @@ struct EverydayWords: Sendable {
       "write `key: FIELD` if it skips a repeat; else see `headway explain if`"),
     // On a step, `key` would deduplicate.
     .init("partition_key message_group message_group_id ordering_key", "when", orderKey),
-    .init(
-      "attempts max_attempts maximum_attempts", "refused", "replace the map: `retry: N` leaves out the first attempt"),
-    .init("backoff initial_interval", "refused", "move it beside `retry`: `backoff: 1s` is the first wait"),
-    .init("jitter factor multiplier max_backoff max_interval", "refused", "move it beside `retry`, or leave it out"),
+    .init("protocol", "call", notModelled),
+    .init("unique upsert on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
+    .init("for_each", "send", "put the step into a fan-out: `{each: 3, do: [{send: NAME}]}`"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
     .init(
       "transactional atomic outbox", "event",
@@ -205,12 +213,14 @@ struct EverydayWords: Sendable {
     .init("durable workflow saga", "work", "write `work: durable`"),
     .init("workflow_id", "work", "remove it here, and write `key: VALUE` on a `call` that starts the workflow"),
     .init(
-      "poll poll_interval", "trigger",
+      "poll poll_interval interval", "trigger",
       "write a timer, `trigger: every 1s`; or delete an outbox's relay, as `tx: [{write: A}, {publish: B}]` has one"),
     .init("prefetch", "trigger", "write it in the trigger: `trigger: {CHANNEL: {prefetch: VALUE}}`"),
     .init(
       "commit offset_commit auto_commit", "ack",
       "leave it out if it commits after the work, the default; else write `ack: before`"),
+    .init("protocol", "team", notModelled),
+    .init("rate_limit throttle", "rate", "write the requests it accepts as `rate: 100/s`"),
     .init("description", "team", "write it as a `#` comment"),
     .init(
       "autoscale autoscaling hpa scale scaling max_replicas", "instances", leastInstances),
@@ -248,6 +258,7 @@ struct EverydayWords: Sendable {
       "delivery delivery_guarantee semantics exactly_once", "product",
       "leave it out: a channel delivers at least once"),
     .init("partition_key message_group message_group_id ordering_key", "key"), .init("shards", "partitions"),
+    .init("alarm alert", "redrive", "write `redrive: TEAM` on the channel whose dead letters are watched"),
     .init("acks", "product", "write `log: {protocol: kafka, acks: VALUE}`"),
     .init("min_insync_replicas min_isr", "product", "write `log: {protocol: kafka, min_isr: VALUE}`"),
     .init("batch_size batch", "product", "move it to the consumer: `trigger: {CHANNEL: {batch: VALUE}}`"),
@@ -292,7 +303,7 @@ struct EverydayWords: Sendable {
 
       .init("user customer browser frontend mobile app", "client"),
       .init("third_party saas vendor provider human person", "external"),
-      .init("manual explicit", "after"), .init("auto automatic", "before"),
+      .init("manual explicit after_processing on_success", "after"), .init("auto automatic", "before"),
       .init("serverless faas", "function"), .init("llm", "agent"),
       .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),
       .init("signal", "queue", "delete this channel: a step `signal: NAME` completes a step `wait: NAME`"),

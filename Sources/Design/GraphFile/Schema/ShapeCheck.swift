@@ -76,6 +76,11 @@ extension Findings {
         error(.wrongType, at: pair.value, "`\(pair.name)` does not take this form", hint: advice)
       } else if let known = table.key(pair.name) {
         check(pair.value, known.shape, key: pair.key)
+      } else if list.count < Self.most, let word = correction(of: pair, among: table.keys)?.word, item.pair(word) != nil
+      {
+        error(
+          .unknownKey, at: pair.key, "\(table.noun) has no key `\(shortened(pair.name))`",
+          hint: "leave it out, or merge it into `\(word)`")
       } else {
         unknownKey(pair, in: table, elsewhere: elsewhere)
         guard table.noun == Tables.graph.noun, EverydayWords.listsChannels(pair.name) else { continue }
@@ -93,6 +98,9 @@ extension Findings {
   /// Checks the keys of a channel that stands in the wrong place, whose hint also says what its kind is.
   private mutating func checkAsChannel(_ item: Item) {
     let pairs = Respelling.canonical(item, as: Tables.channel).pairs ?? []
+    if let type = item.pair("type"), item["kind"] != nil {
+      error(.unknownKey, at: type.key, "a channel has no key `type`", hint: "leave it out: `kind` says what it is")
+    }
     checkLoosely(pairs.filter { !["kind", "type", "name"].contains($0.name) }, Tables.channels)
   }
 

@@ -220,7 +220,8 @@ struct EverydayWords: Sendable {
       "commit offset_commit auto_commit", "ack",
       "leave it out if it commits after the work, the default; else write `ack: before`"),
     .init("protocol", "team", notModelled),
-    .init("rate_limit throttle", "rate", "write the requests it accepts as `rate: 100/s`"),
+    .init("rate_limit throttle", "rate"),
+    .init("leader_election singleton", "trigger", "leave it out: `trigger: cron 1h` fires in one instance only"),
     .init("description", "team", "write it as a `#` comment"),
     .init(
       "autoscale autoscaling hpa scale scaling max_replicas", "instances", leastInstances),

@@ -113,7 +113,7 @@ struct EverydayWords: Sendable {
   ]
   private static let leastInstances = "write the least number as `instances: N`"
   private static let timerAdvice =
-    "write `trigger: cron 1h` with its period, or `trigger: every 1h` for a timer in memory"
+    "write `trigger: every 1h` with its period, or `trigger: cron 1h` if each instance has a timer in memory"
   private static let orderedAdvice = """
     write `ordered: [{CHANNEL: FIELD}]` if messages with one value of FIELD must stay in order. For the order of \
     effects, leave it out: steps run in the order of `do`
@@ -221,7 +221,7 @@ struct EverydayWords: Sendable {
       "leave it out if it commits after the work, the default; else write `ack: before`"),
     .init("protocol", "team", notModelled),
     .init("rate_limit throttle", "rate"),
-    .init("leader_election singleton", "trigger", "leave it out: `trigger: cron 1h` fires in one instance only"),
+    .init("leader_election singleton", "trigger", "leave it out: `trigger: every 1h` fires in one instance only"),
     .init("description", "team", "write it as a `#` comment"),
     .init(
       "autoscale autoscaling hpa scale scaling max_replicas", "instances", leastInstances),
@@ -299,7 +299,7 @@ struct EverydayWords: Sendable {
       .init(
         "deployment stateful_set pod container", "service"
       ),
-      .init("cron cronjob job scheduler timer", "service", "write `kind: service` with `trigger: cron 1h`"),
+      .init("cron cronjob job scheduler timer", "service", "write `kind: service` with `trigger: every 1h`"),
       .init("workflow orchestrator saga state_machine", "service", "write `kind: service` with `work: durable`"),
 
       .init("user customer browser frontend mobile app", "client"),

@@ -60,7 +60,7 @@ struct PlatformReview {
     (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 
-  /// Of the other warnings, teams acted on about one in six (docs/repositories.md#the-default-report).
+  /// Teams rarely act on the other warnings (docs/repositories.md#the-default-report).
   private func isMinor(_ finding: Finding, _ options: RuleOptions) -> Bool {
     let shown = ["HW103", "HW104", RuleBook.unusedWaiverCode, RuleBook.expiredWaiverCode]
     return

@@ -21,7 +21,7 @@ OPERANDS = {
 # By the name that the help gives a value, where that is no list of words.
 SAMPLES = {
     "duration|states": ["100", "250ms", "30s", "5m", "1h", "1d"],
-    "code=off|warning|error": ["HW103=off", "HW103=warning", "HW103=error"],
+    "code=off|errors-only|warning|error": ["HW103=off", "HW103=errors-only", "HW103=warning", "HW103=error"],
     "k/n": ["2/4"],
     "yyyy-mm-dd": ["2027-01-31"],
     "1=2,4=1": ["1=2,4=1"],

@@ -65,7 +65,7 @@ import Testing
     ("all_or_none: [[", "atomic: [[", "the key is `all_or_none`"),
     ("retry: 2", "retry: {max_attempts: 3, backoff: exponential, jitter: true}", "`retry: 2`"),
     ("lease: 30s", "type: fanout", "merge it into `kind`"),
-    ("{write: order}", "{write: order, upsert: true}", "`key: FIELD`"),
+    ("{write: order}", "{write: order, unique: id}", "`key: FIELD`"),
     ("instances: 3", "instances: {min: 2, max: 9}", "least number"),
     ("lease: 30s", "max_retries: 3", "includes the first"),
     ("  mailer:", "  db: {kind: database, replicas: 2, ttl: 1h}\n  mailer:", "own database"),

@@ -39,6 +39,19 @@ import Testing
     #expect(system.findings == ["DUP charge?"] && system.verdict == .inconclusive)
   }
 
+  @Test(arguments: [
+    ("orders", "expect: {eventually: [order]}", Verdict.pass), ("payments", "", .pass),
+    ("payments", "expect: {eventually: [order]}", .inconclusive),
+    ("payments", "expect: {eventually: [order]}\nspans: {names: {shop/order: {name: main}}}", .pass),
+  ])
+  func `a write to another table does not meet an expectation`(_ table: String, _ keys: String, _ verdict: Verdict)
+    throws
+  {
+    let design = "nodes:\n  web: {kind: client, do: [{call: shop}]}\n  shop: {do: [{write: order}]}\n\(keys)"
+    let outline = "shop server POST 0-9\n  shop client main 1-2 sql=DELETE+FROM+\(table)"
+    #expect(try observe(design, outline, isComplete: true).verdict == verdict)
+  }
+
   @Test(arguments: [("timeout", Verdict.inconclusive), ("refused", .pass)])
   func `an external may have charged although the call timed out`(_ error: String, _ verdict: Verdict) throws {
     let outline =
@@ -276,7 +289,8 @@ import Testing
         shop client SET 11-12 db.system=redis
       """
     let design =
-      "nodes: {shop: {do: [{read: delivery}, {write: delivery}, {write: address}]}}\nexpect: {once: [delivery, address]}"
+      "nodes: {shop: {do: [{read: delivery}, {write: delivery}, {write: address}]}}\n"
+      + "expect: {once: [delivery, address]}"
     #expect(try observe(design, outline, isComplete: true).verdict == .pass)
   }
 }

@@ -107,8 +107,11 @@ struct SpanGaps {
     let needed = expected.map(design.steps).filter { !$0.contains { tally.steps[$0.index].isSeen } }.flatMap { $0 }
     let effects = graph.stepIDs.filter { graph[$0].verb.ownEffect != nil }
     let others = effects.filter { !tally.steps[$0.index].isSeen && !needed.contains($0) }
-    let guessed = effects.filter { tally.steps[$0.index].isGuessed }
+    // The other table may be unrelated, and then its write would hide that the expected one is missing.
+    let doubtful = expected.flatMap(design.steps).filter { tally.steps[$0.index].isOtherTable }
+    let guessed = effects.filter { tally.steps[$0.index].isGuessed && !doubtful.contains($0) }
     return gap(needed, "`expect` names it, but no span stands for it; name one under `spans`", isBlocking: true)
+      + gap(doubtful, "`expect` names it, but no table has its name; name its span under `spans`", isBlocking: true)
       + gap(others, "no span stands for it")
       + gap(guessed, "its span is guessed, so it gives only warnings; name it under `spans`")
   }

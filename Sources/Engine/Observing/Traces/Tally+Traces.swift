@@ -41,7 +41,13 @@ extension Tally {
   private func count(_ operation: Operation, _ design: ObservedDesign) {
     for step in operation.steps {
       steps[step.index].isSeen = true
-      if operation.isGuessed { steps[step.index].isGuessed = true }
+      guard operation.isGuessed else { continue }
+      steps[step.index].isGuessed = true
+      if operation.span.role == .write, operation.span.target != 0, !design[step].hasSelector,
+        !steps[step.index].isNamed
+      {
+        steps[step.index].isOtherTable = true
+      }
     }
     guard operation.isCall, let peer = operation.steps.first.flatMap({ design[$0].peer }) else { return }
     nodes[peer.index].isSeen = true

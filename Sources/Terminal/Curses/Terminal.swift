@@ -212,6 +212,8 @@ public final class Terminal {
     case _: break
     }
     if code == KEY_RESIZE {
+      // Output that was under way can leave the scrolling region of the old size, and curses would not reset it.
+      send(Array("\u{1B}[r".utf8))
       redraw()
       werase(lab_screen())
       return .resized(width: width, height: height)

@@ -18,6 +18,7 @@ struct lab_state {
   struct termios saved;
   char restore[256], signal_stack[65536];
   int terminal, streams[2], messages[2], wake[2];
+  void (*on_resize)(int);
   volatile sig_atomic_t stop_asked, resumed, guarded;
 };
 struct lab_state *lab(void);
@@ -44,6 +45,12 @@ static inline void lab_on_fatal(int number) {
 
 static inline void lab_on_job_control(int number) {
   if (number == SIGTSTP) lab()->stop_asked = 1; else lab()->resumed = 1;
+  (void)!write(lab()->wake[1], "", 1);
+}
+
+// Curses only sets a flag, which a poll that begins after the signal would sleep through.
+static inline void lab_on_resize(int number) {
+  lab()->on_resize(number);
   (void)!write(lab()->wake[1], "", 1);
 }
 
@@ -86,6 +93,12 @@ static inline void lab_guard(void) {
   for (int at = 0; at < 10; at++) lab_handle(fatal[at], lab_on_fatal);
   lab_handle(SIGTSTP, lab_on_job_control);
   lab_handle(SIGCONT, lab_on_job_control);
+  struct sigaction of_curses;
+  sigaction(SIGWINCH, NULL, &of_curses);
+  void (*handler)(int) = of_curses.sa_handler;
+  if (handler == SIG_DFL || handler == SIG_IGN || handler == lab_on_resize) return;
+  lab()->on_resize = handler;
+  lab_handle(SIGWINCH, lab_on_resize);
 }
 
 // Stops this process as its shell expects; returns when it goes on.

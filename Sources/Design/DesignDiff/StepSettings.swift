@@ -9,10 +9,10 @@ extension DesignDiff {
     let label = new[other].label
     switch (old[one].verb, new[other].verb) {
     case (.call(let before), .call(let after)):
-      return ["retry": retryRemark(before, after, on: one, other)] + patience(before, after, label)
-        + retryWaits(
-          before.policy, after.policy, at: "`\(label)`", isDurable: new[new[new[other].handler].node].work == .durable)
-        + bonds(before, after, label)
+      let retry: Settings = ["retry": retryRemark(before, after, on: one, other)]
+      let isDurable = new[new[new[other].handler].node].work == .durable
+      let waits = retryWaits(before.policy, after.policy, at: "`\(label)`", isDurable: isDurable)
+      return retry + patience(before, after, label) + waits + bonds(before, after, label)
     case (.send(let before), .send(let after)): return delivery(before, after, label)
     case (.write(_, _, let before), .write(_, _, let after)):
       return ["version": versionRemark(before.map { old[$0] }, after.map { new[$0] }, label)]

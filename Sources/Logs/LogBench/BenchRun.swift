@@ -159,7 +159,8 @@ public struct BenchRun: Sendable {
   }
 
   private var lostEntries: [String] {
-    (0..<appends).map { BenchPayload(UInt8($0 + 1)) }.filter { payload in
+    let payloads = (0..<appends).map { (number: Int) in BenchPayload(UInt8(number + 1)) }
+    return payloads.filter { (payload: BenchPayload) -> Bool in
       promised.contains {
         $0.entry == payload.fingerprint && !log.stands($0.entry, at: $0.index, cluster, history.laws)
       }

@@ -64,11 +64,13 @@ struct ObserveText {
   private func write(_ patch: FilePatch, of spans: SpanReport, to text: inout StyledText) {
     text.paragraph(
       "Measured" + (spans.isApplied ? ", and written to " : "; --apply writes this to ") + patch.file + ":", .strong)
-    let lines = patch.hunks.flatMap { hunk in
-      hunk.removed.enumerated().map { (String(hunk.line + $0), "- " + $1, Ink.bad) }
-        + hunk.added.enumerated().map {
-          ($0 == 0 && hunk.removed.isEmpty ? String(hunk.line) : "", "+ " + $1, Ink.good)
-        }
+    var lines: [(String, String, Ink)] = []
+    for hunk in patch.hunks {
+      for (offset, line) in hunk.removed.enumerated() { lines.append((String(hunk.line + offset), "- \(line)", .bad)) }
+      for (offset, line) in hunk.added.enumerated() {
+        let isFirst = offset == 0 && hunk.removed.isEmpty
+        lines.append((isFirst ? String(hunk.line) : "", "+ \(line)", .good))
+      }
     }
     let shown = lines.prefix(detail == .full || spans.isApplied ? .max : Self.mostChangedLines)
     for (number, line, ink) in shown {

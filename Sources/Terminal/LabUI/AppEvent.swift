@@ -9,7 +9,7 @@ public import Screen
 public import Stepping
 
 /// What reaches the lab from outside.
-public enum AppEvent: Sendable {
+public indirect enum AppEvent: Sendable {
   case input(TerminalInput)
   /// The time of one frame has passed; sent only while something moves.
   case tick
@@ -38,7 +38,7 @@ public enum AppEvent: Sendable {
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
   /// The result of `Command.fixProblem`.
-  indirect case fixed(Problem, ProblemFix?)
+  case fixed(Problem, ProblemFix?)
   /// The state of the background check, and its findings if they changed.
   case checking(ProblemList.Status, found: [ViolationReport]?)
   /// The background check has finished.
@@ -72,7 +72,7 @@ public enum AppEvent: Sendable {
 }
 
 /// What the lab asks its surroundings to do. Nothing but the terminal loop carries them out.
-public enum Command: Equatable, Sendable {
+public indirect enum Command: Equatable, Sendable {
   case go(to: Int)
   case intervene(Intervention)
   /// Plans a fault that is written as in a graph file.

@@ -10,7 +10,7 @@ import Synchronization
 /// Owner: the terminal loop, which asks for the result between two frames. Work that is let go ends at its next
 /// question whether to go on, and nobody takes its result.
 final class SideWork: Sendable {
-  enum Result: Sendable {
+  indirect enum Result: Sendable {
     /// A copy of the session that has done something, and what there is to say of it.
     case session(LabSession, then: AppEvent?)
     case event(AppEvent)

@@ -13,7 +13,7 @@ public struct GalleryEntry: Sendable {
     case other = "Other YAML files"
   }
 
-  public enum Content: Sendable {
+  public indirect enum Content: Sendable {
     /// Its turn has not come yet: the screen opens before everything is read.
     case unread
     case design(Graph)

@@ -5,7 +5,7 @@ public import Screen
 /// Lines to choose from, over the screen.
 public struct Menu: Sendable {
   /// What choosing a line does.
-  public enum Effect: Sendable {
+  public indirect enum Effect: Sendable {
     case action(Action)
     case command(Command)
     /// Goes on with a fault that is being picked.

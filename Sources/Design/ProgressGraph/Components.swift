@@ -1,3 +1,5 @@
+import Primitives
+
 /// The strongly connected components of a graph, numbered so that arcs between two of them lead from the higher number
 /// to the lower: whoever goes through them in ascending order has seen every successor.
 ///

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Everything about a drawing that does not depend on the zoom: which column each box is in, in which order the
 /// columns are stacked, and which lines run between neighbouring columns.
 ///

@@ -1,3 +1,5 @@
+import Primitives
+
 /// The lanes of one gap between two columns.
 ///
 /// A wire comes in on a row at the left and leaves on rows at the right; a riser in a lane joins them. Lanes keep

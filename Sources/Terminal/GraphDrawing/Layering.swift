@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// The column of each box: as far left as the boxes before it allow, then drawn towards what it feeds.

@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// Moves boxes between columns to minimise the total length of all links. Short links have fewer crossings.

@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// The order of the items in each column of a part, and the moves that make fewer lines cross.

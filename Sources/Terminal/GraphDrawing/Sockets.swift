@@ -1,3 +1,5 @@
+import Primitives
+
 /// The size of an item in its column. In a drawing from top to bottom, rows and widths are exchanged.
 struct Frame: Sendable {
   /// A passing line is one row.

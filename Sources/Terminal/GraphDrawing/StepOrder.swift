@@ -1,3 +1,5 @@
+import Primitives
+
 /// Reorders the columns of a small part for links that start at the rows of their steps.
 ///
 /// `CrossingReduction` assumes that the links of a box can leave it in any order. Here the order of the steps counts.

@@ -1,4 +1,5 @@
 package import GraphDrawing
+import Primitives
 package import ProgressGraph
 package import Screen
 

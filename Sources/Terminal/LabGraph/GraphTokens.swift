@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabEngine
+import Primitives
 import ProgressGraph
 import Screen
 package import Stepping

@@ -1,4 +1,5 @@
 import GraphDrawing
+import Primitives
 import ProgressGraph
 package import Screen
 import Stepping

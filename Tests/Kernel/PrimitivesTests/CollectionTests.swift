@@ -10,6 +10,18 @@ import Testing
     mutating func grows(in round: Int) -> Bool { roll(10) < (round / 250 % 2 == 0 ? 8 : 1) }
   }
 
+  @Test func `a sort is stable, and agrees with the standard one of a slice`() {
+    var dice = Dice()
+    for count in 0..<150 {
+      let pairs = (0..<count).map { [dice.roll(1 + count % 9), $0] }
+      var (slice, array) = (pairs[...], pairs)
+      slice.sort { $0[0] < $1[0] }
+      array.sort { $0[0] < $1[0] }
+      #expect(array == Array(slice) && pairs.sorted { $0.lexicographicallyPrecedes($1) } == array)
+      #expect(pairs.map { $0[0] }.sorted() == slice.map { $0[0] })
+    }
+  }
+
   @Test func `a deque is an array`() {
     var dice = Dice()
     var (deque, array) = (Deque<[Int]>(), [[Int]]())

@@ -1,3 +1,4 @@
+import Primitives
 import Spans
 
 /// The distinct spans of one trace, without those that are ignored.

@@ -15,7 +15,7 @@ let layers: [[Module]] = [
     system("Formats/CLibYAML"),
   ],
   [
-    hot("Design/ProgressGraph", "Primitives"),
+    warm("Design/ProgressGraph", "Primitives"),
     hot("Kernel/MachineContract", "Primitives"),
     hot("Logs/Quorums", "Primitives"),
     hot("Terminal/Screen", "Text"),
@@ -45,7 +45,7 @@ let layers: [[Module]] = [
     cold("Logs/SequencedLog", "LogContract MachineContract Primitives Quorums"),
     cold("Logs/ObjectLog", "LogContract MachineContract Primitives"),
     hot("Engine/GraphNodes", "IdealLog LogContract MachineContract Primitives ProgressGraph"),
-    hot("Engine/Properties", "MachineContract Primitives ProgressGraph"),
+    warm("Engine/Properties", "MachineContract Primitives ProgressGraph"),
     cold("Design/Infrastructure", "Documents GraphFile Primitives ProgressGraph Text"),
     cold("Design/DesignRules", "CouplingAnalysis Documents GraphFile Primitives ProgressGraph Text"),
   ],
@@ -69,7 +69,7 @@ let layers: [[Module]] = [
     hot("Logs/LogDescriptors", "\(protocols) LogContract LogPictures LogViews Primitives ProgressGraph Quorums")
   ],
   [
-    hot(
+    warm(
       "Logs/LogBench",
       """
       \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures LogViews MachineContract Primitives
@@ -94,7 +94,7 @@ let layers: [[Module]] = [
   ],
   [
     hot("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans"),
-    hot(
+    warm(
       "Engine/Searching",
       """
       ClusterModel Exploration GraphNodes LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results
@@ -262,7 +262,7 @@ struct Module {
 /// Runs, searches and `observe` spend their time here, so every release build optimizes it.
 func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
 
-/// Loops over the bytes of each draft or the cells of each frame, so every release build optimizes it, for size.
+/// Needed for each run, draft or frame, but a small part of its time. Optimizing for size compiles a fifth faster.
 func warm(_ folder: String, _ imports: String = "") -> Module { Module(kind: .warm, folder: folder, imports: imports) }
 
 /// Reads, analyzes, prints, or directs runs that hot modules execute. Only the full build optimizes it.
@@ -307,10 +307,16 @@ extension Module {
   /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
   private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
 
-  /// Cold for most designs, but hot for those that choose these logs.
+  /// The logs that few designs choose, and the warm modules that take part in runs and searches.
   private static var hotInFullBuild: [String] {
-    ["BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog"]
+    [
+      "BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog", "LogBench", "ProgressGraph", "Properties",
+      "Searching",
+    ]
   }
+
+  /// Warm modules that gain from specialized generics, but little from LLVM's optimizer, which is 40% of their build.
+  private static var withFastBackend: [String] { ["Curses", "Documents", "GraphDrawing", "LabGraph", "ProgressGraph"] }
 
   func target(at path: String, dependencies: [Target.Dependency]) -> Target {
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
@@ -345,23 +351,31 @@ extension Module {
     let metadata = frontend("-disable-concrete-type-metadata-mangled-name-accessors")
     // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
     let unchecked = frontend("-sil-verify-none", "-disable-llvm-verify")
-    // With one object file, the support code that several files need is generated once. Few loops here gain from
-    // being vectorized or unrolled. Both together save another tenth.
-    let compact =
-      frontend("-enable-single-module-llvm-emission")
-      + ["-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0"].flatMap { ["-Xllvm", $0] }
-    return common + metadata + optimization + (Self.isFullBuild ? [] : ["-enable-testing"] + unchecked + compact)
+    // With one object file, the support code that several files need is generated once.
+    let compact = frontend("-enable-single-module-llvm-emission")
+    // Few loops here gain from these passes, which take another tenth.
+    let plainLoops = llvm(
+      "-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0", "-enable-constraint-elimination=false",
+      "-sil-disable-pass=loop-invariant-code-motion,bcopts")
+    let fastBackend =
+      frontend("-disable-llvm-optzns") + llvm("-fast-isel", "-optimize-regalloc=false", "-regalloc=fast")
+    let quick =
+      ["-enable-testing"] + unchecked + compact + plainLoops + (Self.withFastBackend.contains(name) ? fastBackend : [])
+    return common + metadata + optimization + (Self.isFullBuild ? [] : quick)
   }
 
   /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.
   private var optimization: [String] {
-    if kind == .hot || Self.isFullBuild && Self.hotInFullBuild.contains(name) {
-      // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
-      // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
-      return ["-cross-module-optimization"] + frontend("-O", "-disable-type-layout")
-    }
-    return frontend(kind == .warm || Self.isFullBuild ? "-Osize" : "-Onone")
+    let takesPartInRuns = Self.hotInFullBuild.contains(name)
+    // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
+    // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
+    let specializing = ["-cross-module-optimization"] + frontend("-disable-type-layout")
+    if kind == .hot || Self.isFullBuild && takesPartInRuns { return specializing + frontend("-O") }
+    guard kind == .warm else { return frontend(Self.isFullBuild ? "-Osize" : "-Onone") }
+    return (takesPartInRuns ? specializing : []) + frontend("-Osize")
   }
+
+  private func llvm(_ flags: String...) -> [String] { flags.flatMap { ["-Xllvm", $0] } }
 
   private func frontend(_ flags: String...) -> [String] { flags.flatMap { ["-Xfrontend", $0] } }
 

@@ -99,7 +99,7 @@ package final class Tally {
     var isNamed = false
     package var isSeen = false
     package var isGuessed = false
-    /// True if only writes to tables of other names stand for it.
+    /// True if a write to another table, or to an unknown one, was guessed to stand for it.
     package var isOtherTable = false
     /// Of a `choose`: the attempts that took each branch, and last those that showed none.
     package var branchCounts: [Int] = []

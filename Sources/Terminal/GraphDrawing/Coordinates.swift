@@ -1,5 +1,3 @@
-import Primitives
-
 /// The top row of every item of a part, from 0.
 ///
 /// Items ask to be level with what they are wired to; each column then gives every item the nearest row that keeps

@@ -40,15 +40,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("orders", "expect: {eventually: [order]}", Verdict.pass), ("payments", "", .pass),
-    ("payments", "expect: {eventually: [order]}", .inconclusive),
-    ("payments", "expect: {eventually: [order]}\nspans: {names: {shop/order: {name: main}}}", .pass),
+    ("sql=DELETE+FROM+orders", "expect: {eventually: [order]}", Verdict.pass), ("sql=DELETE+FROM+payments", "", .pass),
+    ("sql=DELETE+FROM+payments", "expect: {eventually: [order]}", .inconclusive),
+    ("db.system=redis db.operation=SET", "expect: {eventually: [order]}", .inconclusive),
+    ("sql=DELETE+FROM+payments", "expect: {eventually: [order]}\nspans: {names: {shop/order: {name: main}}}", .pass),
   ])
-  func `a write to another table does not meet an expectation`(_ table: String, _ keys: String, _ verdict: Verdict)
+  func `a write to another table does not meet an expectation`(_ span: String, _ keys: String, _ verdict: Verdict)
     throws
   {
     let design = "nodes:\n  web: {kind: client, do: [{call: shop}]}\n  shop: {do: [{write: order}]}\n\(keys)"
-    let outline = "shop server POST 0-9\n  shop client main 1-2 sql=DELETE+FROM+\(table)"
+    let outline = "shop server POST 0-9\n  shop client main 1-2 \(span)"
     #expect(try observe(design, outline, isComplete: true).verdict == verdict)
   }
 

@@ -111,7 +111,9 @@ struct SpanGaps {
     let doubtful = expected.flatMap(design.steps).filter { tally.steps[$0.index].isOtherTable }
     let guessed = effects.filter { tally.steps[$0.index].isGuessed && !doubtful.contains($0) }
     return gap(needed, "`expect` names it, but no span stands for it; name one under `spans`", isBlocking: true)
-      + gap(doubtful, "`expect` names it, but no table has its name; name its span under `spans`", isBlocking: true)
+      + gap(
+        doubtful, "`expect` names it, but its span shows another table or none; name it under `spans`", isBlocking: true
+      )
       + gap(others, "no span stands for it")
       + gap(guessed, "its span is guessed, so it gives only warnings; name it under `spans`")
   }

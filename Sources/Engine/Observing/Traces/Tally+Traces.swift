@@ -43,9 +43,9 @@ extension Tally {
       steps[step.index].isSeen = true
       guard operation.isGuessed else { continue }
       steps[step.index].isGuessed = true
-      if operation.span.role == .write, operation.span.target != 0, !design[step].hasSelector,
-        !steps[step.index].isNamed
-      {
+      let span = operation.span
+      guard span.role == .write, span.step == nil else { continue }
+      if !design.steps(named: span.word, in: design[step].node).contains(where: { $0 == step }) {
         steps[step.index].isOtherTable = true
       }
     }

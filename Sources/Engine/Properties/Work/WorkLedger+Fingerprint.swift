@@ -58,7 +58,8 @@ private struct EventRanks {
     }
     for record in ledger.stored { for consumer in record.consumers { add(consumer.parkedAt) } }
     for id in ledger.requested { if let request = ledger.request(id) { events.append(request.calledAt) } }
-    events.sort()
+    // A slice has the standard sort, which allocates nothing.
+    events[...].sort()
     var distinct: [EventStep] = []
     distinct.reserveCapacity(events.count)
     for event in events where event >= 0 && distinct.last != event { distinct.append(event) }

@@ -366,13 +366,13 @@ extension Module {
 
   /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.
   private var optimization: [String] {
-    let takesPartInRuns = Self.hotInFullBuild.contains(name)
+    let isPromoted = Self.hotInFullBuild.contains(name)
     // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
     // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
     let specializing = ["-cross-module-optimization"] + frontend("-disable-type-layout")
-    if kind == .hot || Self.isFullBuild && takesPartInRuns { return specializing + frontend("-O") }
+    if kind == .hot || Self.isFullBuild && isPromoted { return specializing + frontend("-O") }
     guard kind == .warm else { return frontend(Self.isFullBuild ? "-Osize" : "-Onone") }
-    return (takesPartInRuns ? specializing : []) + frontend("-Osize")
+    return (isPromoted ? specializing : []) + frontend("-Osize")
   }
 
   private func llvm(_ flags: String...) -> [String] { flags.flatMap { ["-Xllvm", $0] } }

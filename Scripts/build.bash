@@ -75,24 +75,28 @@ show_progress() {
 has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
 
 # SwiftPM starts targets by name, not by what waits for them, so with few jobs the longest chain starts late.
-job_count() {
-  local cores kilobytes
-  cores=$(nproc)
-  read -r _ kilobytes _ 2>/dev/null </proc/meminfo || kilobytes=0
-  echo $((cores < 6 && kilobytes > 7000000 ? 6 : cores))
+wants_more_jobs() {
+  local total limit needed=7000000 # kB, for six compilers
+  read -r _ total _ 2>/dev/null </proc/meminfo || return
+  for limit in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+    read -r limit 2>/dev/null <"$limit" || continue
+    [ "$limit" = max ] || ((limit / 1024 > needed)) || return
+  done
+  ((total > needed && $(getconf _NPROCESSORS_ONLN) < 6))
 }
 
 swift_build() {
   # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
   local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
   if [ "${HEADWAY_BUILD:-quick}" != full ]; then
+    if wants_more_jobs; then set -- --jobs 6 "$@"; fi
     # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
     local -x ADDITIONAL_SWIFT_DRIVER_FLAGS='-Onone -gnone -no-emit-module-separately-wmo'
     # The first build has no object files to reuse, so it need not hash the code of each target.
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'
   fi
-  swift build --package-path "$root" --scratch-path "$build_folder" -c release --jobs "$(job_count)" "$@" \
-    </dev/null 2>&1 9<&- | tee "$build_folder/build.log" | show_progress
+  swift build --package-path "$root" --scratch-path "$build_folder" -c release "$@" </dev/null 2>&1 9<&- |
+    tee "$build_folder/build.log" | show_progress
 }
 
 # Precompiled modules hold the path at which they were made.

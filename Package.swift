@@ -315,9 +315,6 @@ extension Module {
     ]
   }
 
-  /// Warm modules that gain from specialized generics, but little from LLVM's optimizer, which is 40% of their build.
-  private static var withFastBackend: [String] { ["Curses", "Documents", "GraphDrawing", "LabGraph", "ProgressGraph"] }
-
   func target(at path: String, dependencies: [Target.Dependency]) -> Target {
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
     return switch kind {
@@ -357,10 +354,7 @@ extension Module {
     let plainLoops = llvm(
       "-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0", "-enable-constraint-elimination=false",
       "-sil-disable-pass=loop-invariant-code-motion,bcopts")
-    let fastBackend =
-      frontend("-disable-llvm-optzns") + llvm("-fast-isel", "-optimize-regalloc=false", "-regalloc=fast")
-    let quick =
-      ["-enable-testing"] + unchecked + compact + plainLoops + (Self.withFastBackend.contains(name) ? fastBackend : [])
+    let quick = ["-enable-testing"] + unchecked + compact + plainLoops
     return common + metadata + optimization + (Self.isFullBuild ? [] : quick)
   }
 

@@ -25,7 +25,9 @@ struct Interner<Value: Sendable>: ~Copyable, Sendable {
 }
 
 /// Links the values of an `Interner` that have the same hash, by their positions. As in an `Arena`, 0 means none.
-private struct HashChains {
+///
+/// If it is private, Swift 6.3.1 crashes in a debug build of the files that use an `Interner`.
+struct HashChains {
   private(set) var entries: [(number: UInt32, previous: UInt32)] = [(0, 0)]
   private var lasts = LookupTable<UInt64, UInt32>()
 

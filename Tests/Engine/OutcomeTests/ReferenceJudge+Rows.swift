@@ -61,8 +61,10 @@ extension ReferenceJudge {
 
   /// An upper bound: it does not ask whether the failed work or the scan leads to the missing state.
   private func excuse(ofUnfinished roots: [UInt64]) -> Excuse? {
+    let keys = roots.flatMap(works)
+    if keys.contains(where: hasExpired) { return .expired }
     guard roots.contains(where: isLong) else { return nil }
-    let works = roots.flatMap(works).map { table[$0] }
+    let works = keys.map { table[$0] }
     if works.contains(where: { $0.records.values.contains(.parked) }) { return .parked }
     if works.contains(where: { $0.results.values.contains(.callFailed) }) { return .callerTold }
     let neverHeals = outage == .forever || faults.contains { if case .poison = $0.kind { true } else { false } }

@@ -99,17 +99,31 @@ private final class StormBench {
 
   func endAndComeBack() throws {
     try calm()
+    if hasEdits {
+      // Only the text of pending edits is saved, not the run on them.
+      try interruptAndReopen()
+      try #require(title.contains("+1 edit"), "\(title)")
+      terminal.type("u")
+      try calm()
+      try #require(!hasEdits, "\(title)")
+    }
     let title = title
-    terminal.type([3])
-    #expect(try terminal.waitForExit() == 130)
-    expectRestored(terminal)
-    terminal = try Self.open(lab, 80, 24)
-    try terminal.wait(for: "step ")
+    try interruptAndReopen()
     #expect(self.title == title)
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
     expectRestored(terminal)
   }
+
+  private func interruptAndReopen() throws {
+    terminal.type([3])
+    #expect(try terminal.waitForExit() == 130)
+    expectRestored(terminal)
+    terminal = try Self.open(lab, 80, 24)
+    try terminal.wait(for: "step ")
+  }
+
+  private var hasEdits: Bool { title.contains(/\+\d+ edit/) }
 
   /// File, branch, step and verdict. The speed belongs to the settings, and the padding depends on its width.
   private var title: String {

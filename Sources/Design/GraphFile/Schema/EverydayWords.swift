@@ -161,7 +161,7 @@ struct EverydayWords: Sendable {
     .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
     .init(
       "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
-    .init("table db database store into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init("table db database into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("table db database store from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
     .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
@@ -172,7 +172,7 @@ struct EverydayWords: Sendable {
     .init("async fire_and_forget", "await", "write `await: false`"),
     .init("http rpc grpc invoke request calls activity start start_workflow child_workflow", "call"),
     .init("enqueue push", "send"),
-    .init("emit produce publishes", "publish"), .init("insert update upsert delete save store put", "write"),
+    .init("emit produce publishes", "publish"), .init("insert update delete save put", "write"),
     .init("query select get fetch lookup", "read"),
     .init("sleep wait_for wait_for_signal wait_signal await_signal", "wait"),
     .init("transaction", "tx"),
@@ -187,7 +187,10 @@ struct EverydayWords: Sendable {
     // On a step, `key` would deduplicate.
     .init("partition_key message_group message_group_id ordering_key", "when", orderKey),
     .init("protocol", "call", notModelled),
-    .init("unique upsert on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
+    .init("unique on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
+    // People use these both as the verb and as an option of `write`.
+    .init("upsert", "write", "write the step as `write: NAME`, with `key: FIELD` if a repeat is skipped"),
+    .init("store", "write", "write the step as `write: NAME`, without a store: \(ownDatabase)"),
     .init("for_each", "send", "put the step into a fan-out: `{each: 3, do: [{send: NAME}]}`"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
     .init(

@@ -81,10 +81,14 @@ import Testing
 
   @Test func `only apply changes the design`() throws {
     let before = try folder.text("shop.yaml")
-    #expect(try run("observe shop.yaml spans --complete").output.contains("--apply writes"))
+    let preview = try run("observe shop.yaml spans --complete").output
+    #expect(preview.contains("--apply writes"))
     #expect(try folder.text("shop.yaml") == before)
     _ = try run("observe shop.yaml spans --complete --apply")
     #expect(try folder.text("shop.yaml").contains("latency (33 samples)"))
+    let written = try folder.text("shop.yaml").split(separator: "\n", omittingEmptySubsequences: false)
+    let last = try #require(preview.matches(of: /(\d+) \+ (.+)/).last)
+    #expect(written[try #require(Int(last.1)) - 1] == last.2)
     #expect(try run("run shop.yaml --scenario observed").status < 2)
   }
 

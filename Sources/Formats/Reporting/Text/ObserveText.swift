@@ -64,18 +64,11 @@ struct ObserveText {
   private func write(_ patch: FilePatch, of spans: SpanReport, to text: inout StyledText) {
     text.paragraph(
       "Measured" + (spans.isApplied ? ", and written to " : "; --apply writes this to ") + patch.file + ":", .strong)
-    var lines: [(String, String, Ink)] = []
-    for hunk in patch.hunks {
-      for (offset, line) in hunk.removed.enumerated() { lines.append((String(hunk.line + offset), "- \(line)", .bad)) }
-      for (offset, line) in hunk.added.enumerated() {
-        let isFirst = offset == 0 && hunk.removed.isEmpty
-        lines.append((isFirst ? String(hunk.line) : "", "+ \(line)", .good))
-      }
-    }
+    let lines = patch.lines
     let shown = lines.prefix(detail == .full || spans.isApplied ? .max : Self.mostChangedLines)
-    for (number, line, ink) in shown {
-      text.add(number + " ", rightAligned: 5, .muted)
-      text.line(clipped(line.filter { !$0.isNewline }, to: 400), ink)
+    for line in shown {
+      text.add("\(line.number) ", rightAligned: 5, .muted)
+      text.line(clipped(line.text, to: 400), line.isAdded ? .good : .bad)
     }
     if lines.count > shown.count { text.line("and \(lines.count - shown.count) more lines; -v lists them", .muted) }
   }

@@ -2,6 +2,7 @@ import ClusterModel
 import Exploration
 import GraphNodes
 import LabTesting
+import MachineContract
 import Primitives
 import ProgressGraph
 import Simulation
@@ -22,7 +23,14 @@ import Testing
     let deployment = Deployment(try graph(jittered).graph, logs: .ideal)
     var path = GraphRules(deployment).start(GraphRules.Budgets(early: nil))
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
+    let planned = TimerSchedule(deployment.graph, load: deployment.graph.usualLoad).firings.map(\.firing.root)
     while run.simulator.steps < 400, let action = run.advance() {
+      // The explorer offers extra firings only at rest (docs/semantics.md#declared-rows).
+      if case .invoke(_, .tick(let firing)) = action, !planned.contains(firing.root),
+        !path.environment.clock.agenda(path.cluster).isAtRest
+      {
+        break
+      }
       try #require(path.take(action) == true, "seed \(seed), step \(run.simulator.steps): \(action)")
     }
     return run.simulator.steps

@@ -161,6 +161,9 @@ struct EverydayWords: Sendable {
     .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
     .init(
       "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
+    // People use these both as the verb and as an option of `write`.
+    .init("upsert", "write", "write the step as `write: NAME`, with `key: FIELD` if a repeat is skipped"),
+    .init("store", "write", "write the step as `write: NAME`, without a store: \(ownDatabase)"),
     .init("table db database into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("table db database store from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
@@ -188,9 +191,6 @@ struct EverydayWords: Sendable {
     .init("partition_key message_group message_group_id ordering_key", "when", orderKey),
     .init("protocol", "call", notModelled),
     .init("unique on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
-    // People use these both as the verb and as an option of `write`.
-    .init("upsert", "write", "write the step as `write: NAME`, with `key: FIELD` if a repeat is skipped"),
-    .init("store", "write", "write the step as `write: NAME`, without a store: \(ownDatabase)"),
     .init("for_each", "send", "put the step into a fan-out: `{each: 3, do: [{send: NAME}]}`"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
     .init(

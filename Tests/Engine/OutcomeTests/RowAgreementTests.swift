@@ -8,7 +8,7 @@ import Testing
 @Suite struct RowAgreementTests {
   @Test func `both judges agree on the states of rows`() throws {
     var (held, broken, excused): (Set<Substring>, Set<Substring>, Int) = ([], [], 0)
-    // It is rare that a record expires, as it does with the first seed.
+    // It is rare that a record expires, as it does with seed 9206.
     for seed in [9206] + (0..<UInt64(Sweep.count(10_000))) {
       let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed))
       guard let verdicts = Verdicts(run) else { continue }

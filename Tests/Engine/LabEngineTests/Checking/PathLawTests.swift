@@ -16,6 +16,7 @@ import Testing
 ///
 /// Method: the library and random designs with a network of uneven latency, run under several seeds. Each action has to
 /// be among those that the rules of the explorer offer at that state, with any number of timers ahead of their turn.
+/// A run is followed until a timer fires beyond the load while work is open.
 /// Small designs are explored whole in `GraphExplorationTests`.
 @Suite struct PathLawTests {
   private func follow(_ text: String, seed: UInt64) throws -> Int {
@@ -25,7 +26,7 @@ import Testing
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
     let planned = TimerSchedule(deployment.graph, load: deployment.graph.usualLoad).firings.map(\.firing.root)
     while run.simulator.steps < 400, let action = run.advance() {
-      // The explorer offers extra firings only at rest (docs/semantics.md#declared-rows).
+      // The explorer offers extra firings only at rest (docs/semantics.md#rows).
       if case .invoke(_, .tick(let firing)) = action, !planned.contains(firing.root),
         !path.environment.clock.agenda(path.cluster).isAtRest
       {

@@ -54,6 +54,12 @@ struct EverydayWords: Sendable {
     return Correction(hint: "write `\(entry.meant): \(value)`", word: entry.meant)
   }
 
+  /// The hint for a word that stands beside the key that it would replace, as in `{write: order, upsert: true}`.
+  static func hint(for word: String, beside key: String) -> String {
+    entry(for: word, in: keys.filter { $0.advice != nil }) { $0 == key }?.advice
+      ?? "leave it out, or merge it into `\(key)`"
+  }
+
   static func correction(of word: String, insteadOf valid: [String]) -> Correction? {
     entry(for: word, in: values, where: valid.contains).map { entry in
       Correction(hint: entry.advice ?? "write `\(entry.meant)`", word: entry.advice == nil ? entry.meant : nil)
@@ -137,7 +143,7 @@ struct EverydayWords: Sendable {
     "dlq": "replace it with `dlq: true` or `dlq: NAME`; beside it, `max_deliveries: 5` is the limit",
   ]
 
-  /// The first entry that applies counts.
+  /// The first entry that applies counts. A later one with advice serves a word that stands beside its key.
   private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys
 
   private static let graphKeys: [EverydayWords] = [
@@ -161,10 +167,8 @@ struct EverydayWords: Sendable {
     .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
     .init(
       "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
-    // People use these both as the verb and as an option of `write`.
-    .init("upsert", "write", "write the step as `write: NAME`, with `key: FIELD` if a repeat is skipped"),
-    .init("store", "write", "write the step as `write: NAME`, without a store: \(ownDatabase)"),
-    .init("table db database into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init("insert update upsert delete save store put", "write"),
+    .init("table db database store into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("table db database store from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
     .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
@@ -175,7 +179,7 @@ struct EverydayWords: Sendable {
     .init("async fire_and_forget", "await", "write `await: false`"),
     .init("http rpc grpc invoke request calls activity start start_workflow child_workflow", "call"),
     .init("enqueue push", "send"),
-    .init("emit produce publishes", "publish"), .init("insert update delete save put", "write"),
+    .init("emit produce publishes", "publish"),
     .init("query select get fetch lookup", "read"),
     .init("sleep wait_for wait_for_signal wait_signal await_signal", "wait"),
     .init("transaction", "tx"),
@@ -190,7 +194,7 @@ struct EverydayWords: Sendable {
     // On a step, `key` would deduplicate.
     .init("partition_key message_group message_group_id ordering_key", "when", orderKey),
     .init("protocol", "call", notModelled),
-    .init("unique on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
+    .init("unique upsert on_conflict", "write", "write `key: FIELD` if a repeat is skipped; else leave it out"),
     .init("for_each", "send", "put the step into a fan-out: `{each: 3, do: [{send: NAME}]}`"),
     .init("idempotent", "key", "write `key: FIELD`, with a field of the request such as `order_id`"),
     .init(

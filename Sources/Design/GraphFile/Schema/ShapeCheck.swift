@@ -80,7 +80,7 @@ extension Findings {
       {
         error(
           .unknownKey, at: pair.key, "\(table.noun) has no key `\(shortened(pair.name))`",
-          hint: "leave it out, or merge it into `\(word)`")
+          hint: EverydayWords.hint(for: pair.name, beside: word))
       } else {
         unknownKey(pair, in: table, elsewhere: elsewhere)
         guard table.noun == Tables.graph.noun, EverydayWords.listsChannels(pair.name) else { continue }

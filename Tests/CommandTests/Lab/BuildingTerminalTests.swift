@@ -177,6 +177,22 @@ import Testing
     #expect(try !folder.text("new.yaml").contains("shop") && !again.lab.hasEnded)
   }
 
+  @Test func `after Ctrl-C, pending edits come back at the step before the first of them`() throws {
+    try folder.write("naive.yaml", Designs.naive)
+    let user = try User(["lab", "naive.yaml"], in: folder)
+    try user.lab.wait(for: "step 0/")
+    try user.press("...", until: "step 3/")
+    try user.press("W", until: "a add")
+    try user.choose("a", "a new service")
+    try user.name("extra")
+    try user.press("....", until: "step 7/")
+    user.lab.send(SIGINT)
+    _ = try user.lab.waitForExit()
+    let again = try User(["lab", "naive.yaml"], in: folder).lab
+    try again.wait(for: "+1 edit")
+    #expect(again.screen.lines[0].contains("step 3/"))
+  }
+
   @Test func `a new design never replaces a file, and the gallery starts one too`() throws {
     try folder.write("mine.yaml", "# Mine.\n")
     let refused = try User(["lab", "--new", "mine.yaml"], in: folder).lab

@@ -42,6 +42,10 @@ import Testing
     for seed in 1...2 as ClosedRange<UInt64> { #expect(try follow(Files.text(name), seed: seed) > 5) }
   }
 
+  @Test func `of a sweep that is slower than its schedule`() throws {
+    #expect(try follow(Files.text("invoice-sweep/no-lock.yaml"), seed: 1) > 5)
+  }
+
   @Test(arguments: Sweep.sample(0..<10))
   func `of random designs`(batch: UInt64) throws {
     for seed in batch * 10..<batch * 10 + 10 {

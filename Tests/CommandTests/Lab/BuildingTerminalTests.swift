@@ -177,20 +177,22 @@ import Testing
     #expect(try !folder.text("new.yaml").contains("shop") && !again.lab.hasEnded)
   }
 
-  @Test func `after Ctrl-C, pending edits come back at the step before the first of them`() throws {
+  @Test func `after Ctrl-C, pending edits come back with the step and the branches from before them`() throws {
     try folder.write("naive.yaml", Designs.naive)
-    let user = try User(["lab", "naive.yaml"], in: folder)
-    try user.lab.wait(for: "step 0/")
-    try user.press("...", until: "step 3/")
+    let user = try User(["lab", "naive.yaml", "--focus", "pay", "--step", "3"], in: folder)
+    try user.lab.wait(for: "step 3/")
+    try user.press("fc", until: "branch crash-pay")
+    try user.press(".", until: "step 5/")
     try user.press("W", until: "a add")
     try user.choose("a", "a new service")
     try user.name("extra")
-    try user.press("....", until: "step 7/")
+    try user.press("....", until: "step 9/")
     user.lab.send(SIGINT)
     _ = try user.lab.waitForExit()
     let again = try User(["lab", "naive.yaml"], in: folder).lab
     try again.wait(for: "+1 edit")
-    #expect(again.screen.lines[0].contains("step 3/"))
+    try again.wait(for: "+ crash-pay")
+    #expect(again.screen.lines[0].contains("step 5/") && again.screen.text.contains("crashed at"))
   }
 
   @Test func `a new design never replaces a file, and the gallery starts one too`() throws {

@@ -150,6 +150,21 @@ import Testing
     #expect(stuck.account?.history == ["open", "running", "(worker crashes)"])
   }
 
+  @Test(arguments: [(Self.finish, []), (Self.mail, ["ends job"])])
+  func `an expired record excuses a row only if its work would end it`(_ step: String, _ violated: [String]) throws {
+    let run = try Self.run(
+      """
+      rows: {job: {by: id, states: [open, running, done]}}
+      channels: {jobs: {kind: queue, dlq: true, retention: 14d}}
+      nodes:
+        web: {kind: client, do: [{write: job, from: [missing], to: open, else: []}, {send: jobs}]}
+        worker: {trigger: jobs, do: [\(step)]}
+      expect: {ends: {job: [done]}}
+      scenarios: {it: {load: 1, faults: [{down: worker, at: 0s, for: 20d}]}}
+      """)
+    #expect(run.outcome == [.lost, .stuck] && run.violated == violated)
+  }
+
   @Test func `a row that its sweeps move forever is stuck`() throws {
     let scans = [("open", "done"), ("done", "open")].map { "{scan: job, in: [\($0)], do: [{write: job, to: \($1)}]}" }
     let janitor = "janitor: {trigger: every 5m, do: [\(scans.joined(separator: ", "))]}"

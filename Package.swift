@@ -293,7 +293,7 @@ func targets() -> [Target] {
     let imports = module.imports.split(whereSeparator: \.isWhitespace).map(String.init)
     let all = imports.reduce(Set(imports)) { $0.union(below[$1] ?? []) }
     below[module.name] = all
-    return module.target(at: "\(root)/\(module.folder)", dependencies: all.sorted().map(dependency))
+    return module.target(at: "\(root)/\(module.folder)", below: all)
   }
   return layers.joined().map { target($0, in: "Sources") } + tests.map { target($0, in: "Tests") }
 }
@@ -315,7 +315,10 @@ extension Module {
     ]
   }
 
-  func target(at path: String, dependencies: [Target.Dependency]) -> Target {
+  func target(at path: String, below: Set<String>) -> Target {
+    let dependencies = below.sorted().map(dependency)
+    // The targets above `LabEngine` form a chain, which would keep only one core busy.
+    let swiftSettings = swiftSettings(inBatches: kind == .cold && below.contains("LabEngine"))
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
     return switch kind {
     case .hot, .warm, .cold:
@@ -331,17 +334,17 @@ extension Module {
     }
   }
 
-  private var swiftSettings: [SwiftSetting] {
+  private func swiftSettings(inBatches: Bool) -> [SwiftSetting] {
     [
       .treatAllWarnings(as: .error),
       .enableUpcomingFeature("InternalImportsByDefault"),
       .enableUpcomingFeature("MemberImportVisibility"),
       .enableUpcomingFeature("ExistentialAny"),
-      .unsafeFlags(releaseFlags, .when(configuration: .release)),
+      .unsafeFlags(releaseFlags(inBatches: inBatches), .when(configuration: .release)),
     ]
   }
 
-  private var releaseFlags: [String] {
+  private func releaseFlags(inBatches: Bool) -> [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
     let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
     // Instantiating a type from its mangled name scans all conformances of the program, which slows short commands.
@@ -354,7 +357,11 @@ extension Module {
     let plainLoops = llvm(
       "-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0", "-enable-constraint-elimination=false",
       "-sil-disable-pass=loop-invariant-code-motion,bcopts")
-    let quick = ["-enable-testing"] + unchecked + compact + plainLoops
+    // Batches of files compile in parallel. The driver then warns about SwiftPM's `-num-threads`, which only
+    // `Scripts/build.bash` hides, so that script asks for them.
+    let batches = ["-no-whole-module-optimization", "-enable-batch-mode"]
+    let isBatched = inBatches && Context.environment["HEADWAY_BATCHES"] == "1"
+    let quick = ["-enable-testing"] + unchecked + (isBatched ? batches : compact) + plainLoops
     return common + metadata + optimization + (Self.isFullBuild ? [] : quick)
   }
 

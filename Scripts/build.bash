@@ -48,10 +48,10 @@ lock_build_folder() {
   flock 9 2>/dev/null || true
 }
 
-# Reads the output of `swift build`, which names a target when it is compiled. A terminal gets one line whose clock
-# keeps running, because a single target can take minutes; anything else gets a line per target.
+# Reads the output of `swift build`, which names a target when it or a batch of it is compiled. A terminal gets one line
+# whose clock keeps running, because a single target can take minutes; anything else gets a line per target.
 show_progress() {
-  local line='' part status clock start=$SECONDS count=0 latest=''
+  local line='' part status clock start=$SECONDS count=0 latest='' seen=' '
   local compiled='^\[[0-9]+/[0-9]+\] Compiling ([A-Za-z0-9_]+) '
   while :; do
     status=0
@@ -59,8 +59,9 @@ show_progress() {
     line+=$part
     printf -v clock '%d:%02d' $(((SECONDS - start) / 60)) $(((SECONDS - start) % 60))
     if [ "$status" = 0 ]; then
-      if [[ $line =~ $compiled && ${BASH_REMATCH[1]} != "$latest" ]]; then
+      if [[ $line =~ $compiled && $seen != *" ${BASH_REMATCH[1]} "* ]]; then
         latest=${BASH_REMATCH[1]} count=$((count + 1))
+        seen+="$latest "
         has_terminal || say "$clock compiled $latest"
       fi
       line=''
@@ -92,6 +93,9 @@ swift_build() {
     if wants_more_jobs; then set -- --jobs 6 "$@"; fi
     # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
     local -x ADDITIONAL_SWIFT_DRIVER_FLAGS='-Onone -gnone -no-emit-module-separately-wmo'
+    # Each batch repeats some work, so a target gets one for each core, however many jobs SwiftPM runs.
+    local -x HEADWAY_BATCHES=1
+    ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$(getconf _NPROCESSORS_ONLN)"
     # The first build has no object files to reuse, so it need not hash the code of each target.
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'
   fi
@@ -120,7 +124,7 @@ build() {
     return
   fi
   rm -f "$stamp.$$"
-  grep -av '^\[[0-9]*/[0-9]*\] ' "$build_folder/build.log" >&2 || true
+  grep -av -e '^\[[0-9]*/[0-9]*\] ' -e '^warning: ignoring -num-threads' "$build_folder/build.log" >&2 || true
   require_proc
   [ "$(ulimit -f)" = unlimited ] || say "files may have $(ulimit -f) KiB here; a build needs more: ulimit -f unlimited"
   fail "the build failed"

@@ -75,27 +75,33 @@ show_progress() {
 
 has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
 
-# SwiftPM starts targets by name, not by what waits for them, so with few jobs the longest chain starts late.
-wants_more_jobs() {
-  local total limit needed=7000000 # kB, for six compilers
+has_memory_for_six_compilers() {
+  local total limit needed=7000000 # kB
   read -r _ total _ 2>/dev/null </proc/meminfo || return
   for limit in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
     read -r limit 2>/dev/null <"$limit" || continue
     [ "$limit" = max ] || ((limit / 1024 > needed)) || return
   done
-  ((total > needed && $(getconf _NPROCESSORS_ONLN) < 6))
+  ((total > needed))
 }
 
 swift_build() {
+  local cores
+  cores=$(nproc)
   # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
   local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
   if [ "${HEADWAY_BUILD:-quick}" != full ]; then
-    if wants_more_jobs; then set -- --jobs 6 "$@"; fi
     # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
     local -x ADDITIONAL_SWIFT_DRIVER_FLAGS='-Onone -gnone -no-emit-module-separately-wmo'
-    # Each batch repeats some work, so a target gets one for each core, however many jobs SwiftPM runs.
-    local -x HEADWAY_BATCHES=1
-    ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$(getconf _NPROCESSORS_ONLN)"
+    local -x HEADWAY_BATCHES=$((cores > 1))
+    if has_memory_for_six_compilers; then
+      # SwiftPM starts targets by name, not by what waits for them, so with few jobs the longest chain starts late.
+      ((cores >= 6)) || set -- --jobs 6 "$@"
+      # Each batch repeats some work, and at most two batched targets compile at once.
+      ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$((cores < 3 ? cores : 3))"
+    else
+      HEADWAY_BATCHES=0
+    fi
     # The first build has no object files to reuse, so it need not hash the code of each target.
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'
   fi

@@ -36,7 +36,9 @@ struct PackageManifest: Decodable {
     defer { try? FileManager.default.removeItem(at: scratch) }
     let (process, output) = (Process(), Pipe())
     process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    process.arguments = ["HEADWAY_BUILD=\(build)", "swift", "package", "--scratch-path", scratch.path, "dump-package"]
+    process.arguments = [
+      "HEADWAY_BUILD=\(build)", "HEADWAY_BATCHES=1", "swift", "package", "--scratch-path", scratch.path, "dump-package",
+    ]
     process.currentDirectoryURL = ProjectFiles.root
     process.standardOutput = output
     try process.run()

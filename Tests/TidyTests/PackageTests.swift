@@ -16,6 +16,9 @@ import Testing
       #expect(byName[name]?.flags.contains("-cross-module-optimization") == true, "\(name)")
     }
     #expect(targets.contains { $0.flags.contains("-Onone") } == (build == "quick"))
+    // Batches would keep the optimizer from seeing a whole target.
+    let batched = targets.filter { $0.flags.contains("-enable-batch-mode") }
+    #expect(batched.isEmpty == (build == "full") && batched.allSatisfy { $0.flags.contains("-Onone") })
   }
 
   @Test func `the log of changes begins with the version that the program tells`() throws {

@@ -39,6 +39,12 @@ import Testing
       ])
   }
 
+  @Test func `an everyday verb does not hide the other mistakes of its step`() {
+    let hints = Self.errors(in: Self.design.replacing("write: order", with: "upsert: order, store: db")).map(\.hint)
+    #expect(hints.count == 2 && hints.first == "write `write: order`")
+    #expect(hints.last??.contains("own database") == true)
+  }
+
   @Test(arguments: [
     ("channels:\n  mails: {kind: queue,", "queues:\n  mails: {"),
     ("  mailer:", "  jobs: {kind: queue, visibility_timeout: 30s}\n  mailer:"),

@@ -213,7 +213,13 @@ extension Findings {
       meant[position].key.content = .scalar(verb, isPlain: true)
       return check(meant, of: item, table, key: key, elsewhere: variants)
     }
-    for position in strangers { unknownKey(pairs[position], in: variants) }
+    var corrected: Set<String> = []
+    for position in strangers {
+      // A second word for the same key is reported when the step is read again with the first one corrected.
+      let word = list.count < Self.most ? correction(of: pairs[position], among: variants.keys)?.word : nil
+      if let word, !corrected.insert(word).inserted { continue }
+      unknownKey(pairs[position], in: variants)
+    }
     // An unknown key may be meant as the verb, unless the first key has advice of its own.
     let hint = pairs.first.flatMap { known.contains($0.name) ? correction(of: $0, among: variants.keys)?.hint : nil }
     guard strangers.isEmpty || hint != nil else { return }

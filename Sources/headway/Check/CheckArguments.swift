@@ -14,8 +14,8 @@ struct SearchArguments: ParsableArguments {
 
   @Flag(
     help: """
-      Also explore every order of messages, writes and steps; with `--faults 1`, also a crash at each. For small \
-      graphs; `--logs ideal` keeps them small.
+      Also explore every order of messages, writes and steps; with `--faults 1`, also a crash at each. Extra \
+      timer firings come only at rest. For small graphs; `--logs ideal` keeps them small.
       """)
   var exhaustive = false
 

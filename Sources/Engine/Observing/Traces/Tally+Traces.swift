@@ -43,7 +43,7 @@ extension Tally {
       steps[step.index].isSeen = true
       guard operation.isGuessed else { continue }
       steps[step.index].isGuessed = true
-      // Several places guess a step, and each can take a write to another table for it.
+      // Several places guess a step, and each can mistake a write to another table for it.
       let span = operation.span
       guard span.role == .write, span.step == nil else { continue }
       if !design.steps(named: span.word, in: design[step].node).contains(where: { $0 == step }) {

@@ -30,6 +30,15 @@ import Testing
       Self.asked ?? Sweep.count(2_000))
   }
 
+  @Test func `a wide character in a dialog leaves nothing behind`() throws {
+    let bench = try StormBench(columns: 80, rows: 24, log: "object_log")
+    for (key, shown) in [(":", "Commands: "), ("漢", "Commands: 漢_")] {
+      bench.suffer(.bytes(Array(key.utf8)))
+      try bench.wait(for: shown)
+    }
+    try bench.compareWithRedrawn()
+  }
+
   private func storm(_ bench: StormBench, _ storm: KeyStorm, _ strikes: Int) throws {
     var storm = storm
     for count in 1...strikes {
@@ -74,6 +83,8 @@ private final class StormBench {
     case .size(let columns, let rows): terminal.resize(columns: columns, rows: rows)
     }
   }
+
+  func wait(for text: String) throws { try terminal.wait(for: text) }
 
   /// Waits until everything is read and drawn. A program that was quit must have ended well.
   func settle() throws {

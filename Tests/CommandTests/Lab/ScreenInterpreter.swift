@@ -1,3 +1,5 @@
+import Text
+
 /// A terminal's screen, made from the bytes that a program writes: as much of a VT as ncurses uses under the terminal
 /// types of the tests. Sequences that it does not know are skipped whole.
 struct ScreenInterpreter {
@@ -113,6 +115,9 @@ struct ScreenInterpreter {
     }
     cells[y * columns + x] = character
     lastWritten = character
+    x += 1
+    guard displayWidth(character) == 2, x < columns else { return }
+    cells[y * columns + x] = ""
     x += 1
   }
 

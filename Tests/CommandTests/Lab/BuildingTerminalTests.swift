@@ -40,8 +40,18 @@ import Testing
       try lab.wait(for: "problems: ")
     }
 
+    /// The node or channel in the title of the edit panel; nil while a menu hides it.
+    var selection: Substring? { lab.screen.text.firstMatch(of: /Edit: (\S+)/)?.1 }
+
     func select(_ node: String) throws {
-      for _ in 0..<12 where !lab.screen.text.contains("Edit: \(node) ") { try press("s") }
+      try lab.wait(for: "Edit: ")
+      for _ in 0..<12 where selection != node[...] {
+        let before = selection
+        try press("s")
+        try lab.wait(until: "moved the selection") { selection != before }
+        try lab.settle()
+      }
+      try #require(selection == node[...], "\(lab.screen.text)")
     }
 
     /// Accepts the fix for the first problem until none is left, and writes the file.
@@ -115,6 +125,20 @@ import Testing
     let text = try folder.text("parcels.yaml")
     #expect(text.contains("tolerate: [{anomaly: DUP, of: email, because: a second one is harmless}]"))
     #expect(text.contains("gateway: {instances: 3, do:") && !text.contains("allow"))
+  }
+
+  /// The other tests read the screen right after a key.
+  @Test func `the screen has followed each key when the lab comes to rest`() throws {
+    try folder.write("naive.yaml", Designs.naive)
+    let user = try User(["lab", "naive.yaml"], in: folder)
+    try user.lab.wait(for: "W edit")
+    try user.press("W", until: "problems: ")
+    try user.lab.settleWholly()
+    for _ in 0..<100 {
+      let before = user.selection
+      try user.press("s")
+      try #require(user.selection != before)
+    }
   }
 
   @Test func `a remedy is accepted in parts`() throws {

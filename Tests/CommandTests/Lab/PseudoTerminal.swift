@@ -121,11 +121,17 @@ final class PseudoTerminal {
 
   /// True if the program has read all input, has written all that it had to write, and sleeps: the screen is one frame.
   private var isIdle: Bool {
-    var unread: Int32 = 0
-    guard state == "S", ioctl(slave, UInt(FIONREAD), &unread) == 0, unread == 0 else { return false }
+    // Input comes first: a program that is seen asleep before then may read a key in between.
+    guard !hasUnreadInput, state == "S" else { return false }
     let before = output.count
     catchUp()
     return output.count == before
+  }
+
+  /// The kernel delivers typed bytes in the background. `poll` waits for that, and `FIONREAD` does not.
+  private var hasUnreadInput: Bool {
+    var request = pollfd(fd: slave, events: Int16(POLLIN), revents: 0)
+    return poll(&request, 1, 0) < 0 || request.revents & Int16(POLLIN) != 0
   }
 
   /// - Parameter milliseconds: how long to wait for output before looking again.

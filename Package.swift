@@ -293,7 +293,7 @@ func targets() -> [Target] {
     let imports = module.imports.split(whereSeparator: \.isWhitespace).map(String.init)
     let all = imports.reduce(Set(imports)) { $0.union(below[$1] ?? []) }
     below[module.name] = all
-    return module.target(at: "\(root)/\(module.folder)", below: all)
+    return module.target(in: root, below: all)
   }
   return layers.joined().map { target($0, in: "Sources") } + tests.map { target($0, in: "Tests") }
 }
@@ -307,6 +307,20 @@ extension Module {
   /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
   private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
 
+  /// `Scripts/build.bash` asks for a quick build that keeps a second core busy. Other builds get the plain graph.
+  private static var isParallelBuild: Bool { !isFullBuild && Context.environment["HEADWAY_PARALLEL"] == "1" }
+
+  /// Targets that wait for one that they do not import, so that no long target compiles alone. SwiftPM has no
+  /// priorities: it starts ready targets in reverse order of their names.
+  private static var waits: [String: String] {
+    [
+      // Beside `LogBench`, which needs all logs.
+      "GraphNodes": "LogViews",
+      // Beside `LabEngine`, as is `GraphDrawing`, which imports `Screen`.
+      "DesignDiff": "LabWorld", "Screen": "LabWorld", "Spans": "LabWorld",
+    ]
+  }
+
   /// The logs that few designs choose, and the warm modules that take part in runs and searches.
   private static var hotInFullBuild: [String] {
     [
@@ -315,10 +329,14 @@ extension Module {
     ]
   }
 
-  func target(at path: String, below: Set<String>) -> Target {
-    let dependencies = below.sorted().map(dependency)
+  func target(in root: String, below: Set<String>) -> Target {
+    let path = "\(root)/\(folder)"
+    var dependencies = below.sorted().map(dependency)
+    if Self.isParallelBuild, let awaited = Self.waits[name] { dependencies.append(.target(name: awaited)) }
     // The targets above `LabEngine` form a chain, which would keep only one core busy.
-    let swiftSettings = swiftSettings(inBatches: kind == .cold && below.contains("LabEngine"))
+    let isBatched = Self.isParallelBuild && root == "Sources" && kind == .cold && below.contains("LabEngine")
+    let swiftSettings =
+      Self.languageSettings + [.unsafeFlags(releaseFlags(isBatched: isBatched), .when(configuration: .release))]
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
     return switch kind {
     case .hot, .warm, .cold:
@@ -334,17 +352,16 @@ extension Module {
     }
   }
 
-  private func swiftSettings(inBatches: Bool) -> [SwiftSetting] {
+  private static var languageSettings: [SwiftSetting] {
     [
       .treatAllWarnings(as: .error),
       .enableUpcomingFeature("InternalImportsByDefault"),
       .enableUpcomingFeature("MemberImportVisibility"),
       .enableUpcomingFeature("ExistentialAny"),
-      .unsafeFlags(releaseFlags(inBatches: inBatches), .when(configuration: .release)),
     ]
   }
 
-  private func releaseFlags(inBatches: Bool) -> [String] {
+  private func releaseFlags(isBatched: Bool) -> [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
     let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
     // Instantiating a type from its mangled name scans all conformances of the program, which slows short commands.
@@ -358,9 +375,8 @@ extension Module {
       "-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0", "-enable-constraint-elimination=false",
       "-sil-disable-pass=loop-invariant-code-motion,bcopts")
     // Batches of files compile in parallel. The driver then warns about SwiftPM's `-num-threads`, which only
-    // `Scripts/build.bash` hides, so that script asks for them.
+    // `Scripts/build.bash` hides.
     let batches = ["-no-whole-module-optimization", "-enable-batch-mode"]
-    let isBatched = inBatches && Context.environment["HEADWAY_BATCHES"] == "1"
     let quick = ["-enable-testing"] + unchecked + (isBatched ? batches : compact) + plainLoops
     return common + metadata + optimization + (Self.isFullBuild ? [] : quick)
   }

@@ -75,16 +75,6 @@ show_progress() {
 
 has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
 
-has_memory_for_six_compilers() {
-  local total limit needed=7000000 # kB
-  read -r _ total _ 2>/dev/null </proc/meminfo || return
-  for limit in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
-    read -r limit 2>/dev/null <"$limit" || continue
-    [ "$limit" = max ] || ((limit / 1024 > needed)) || return
-  done
-  ((total > needed))
-}
-
 swift_build() {
   local cores
   cores=$(nproc)
@@ -93,15 +83,9 @@ swift_build() {
   if [ "${HEADWAY_BUILD:-quick}" != full ]; then
     # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
     local -x ADDITIONAL_SWIFT_DRIVER_FLAGS='-Onone -gnone -no-emit-module-separately-wmo'
-    local -x HEADWAY_BATCHES=$((cores > 1))
-    if has_memory_for_six_compilers; then
-      # SwiftPM starts targets by name, not by what waits for them, so with few jobs the longest chain starts late.
-      ((cores >= 6)) || set -- --jobs 6 "$@"
-      # Each batch repeats some work, and at most two batched targets compile at once.
-      ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$((cores < 3 ? cores : 3))"
-    else
-      HEADWAY_BATCHES=0
-    fi
+    local -x HEADWAY_PARALLEL=$((cores > 1))
+    # This sets the number of batches of a target, each of which repeats some work.
+    ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$((cores < 3 ? cores : 3))"
     # The first build has no object files to reuse, so it need not hash the code of each target.
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'
   fi

@@ -29,15 +29,18 @@ struct PackageManifest: Decodable {
 
   let targets: [Target]
 
-  /// - Parameter build: the value of `HEADWAY_BUILD`.
-  init(build: String) throws {
+  /// - Parameters:
+  ///   - build: the value of `HEADWAY_BUILD`.
+  ///   - isParallel: that of `HEADWAY_PARALLEL`.
+  init(build: String, isParallel: Bool = false) throws {
     // The build that runs the tests holds the lock of `.build`.
     let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("headway-manifest-\(UUID())")
     defer { try? FileManager.default.removeItem(at: scratch) }
     let (process, output) = (Process(), Pipe())
     process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
     process.arguments = [
-      "HEADWAY_BUILD=\(build)", "HEADWAY_BATCHES=1", "swift", "package", "--scratch-path", scratch.path, "dump-package",
+      "HEADWAY_BUILD=\(build)", "HEADWAY_PARALLEL=\(isParallel ? 1 : 0)",
+      "swift", "package", "--scratch-path", scratch.path, "dump-package",
     ]
     process.currentDirectoryURL = ProjectFiles.root
     process.standardOutput = output

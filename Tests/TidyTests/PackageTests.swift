@@ -16,9 +16,17 @@ import Testing
       #expect(byName[name]?.flags.contains("-cross-module-optimization") == true, "\(name)")
     }
     #expect(targets.contains { $0.flags.contains("-Onone") } == (build == "quick"))
+    #expect(!targets.contains { $0.flags.contains("-enable-batch-mode") })
+  }
+
+  @Test func `a parallel build batches only unoptimized targets, and keeps every dependency`() throws {
+    let plain = try PackageManifest(build: "quick").targets
+    let parallel = try PackageManifest(build: "quick", isParallel: true).targets
     // Batches would keep the optimizer from seeing a whole target.
-    let batched = targets.filter { $0.flags.contains("-enable-batch-mode") }
-    #expect(batched.isEmpty == (build == "full") && batched.allSatisfy { $0.flags.contains("-Onone") })
+    let batched = parallel.filter { $0.flags.contains("-enable-batch-mode") }
+    #expect(!batched.isEmpty && batched.allSatisfy { $0.flags.contains("-Onone") })
+    let dependencies = zip(plain, parallel).map { ($0.targetDependencies, $1.targetDependencies) }
+    #expect(dependencies.allSatisfy { $0.isSubset(of: $1) } && dependencies.contains { $0 != $1 })
   }
 
   @Test func `the log of changes begins with the version that the program tells`() throws {

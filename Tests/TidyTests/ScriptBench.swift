@@ -40,7 +40,7 @@ final class ScriptBench {
       case $1 in
         --version) echo "Swift version ${FAKE_SWIFT:-6.3.1} (a release)" ;;
         build)
-          echo "$*" >>"$FAKE_LOG"
+          echo "$* parallel=${HEADWAY_PARALLEL-} ${ADDITIONAL_SWIFT_DRIVER_FLAGS-}" >>"$FAKE_LOG"
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
           mkdir -p .build/release
           echo 'exit 7' >.build/release/headway

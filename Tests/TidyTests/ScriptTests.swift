@@ -17,6 +17,15 @@ import Testing
     #expect(bench.log.count == 2)
   }
 
+  @Test(arguments: [(1, "parallel=0 -j1"), (2, "parallel=1 -j2"), (16, "parallel=1 -j3")])
+  func `the cores decide how parallel the build is`(cores: Int, expected: String) throws {
+    let bench = try ScriptBench()
+    try bench.tool("nproc", "echo \(cores)")
+    _ = try bench.run("Scripts/headway")
+    let choices = try #require(bench.log.first).matches(of: /parallel=\d|-j\d+/).map(\.0)
+    #expect(choices.joined(separator: " ") == expected)
+  }
+
   @Test func `a failed build shows its output on stderr, and the next start builds again`() throws {
     let bench = try ScriptBench()
     let result = try bench.run("Scripts/headway", with: ["FAKE_BUILD": "fails"])

@@ -114,12 +114,16 @@ extension Findings {
     error(.misplacedKey, at: pair.key, message, hint: "it goes with \(names)")
   }
 
-  private mutating func unknownKey(_ pair: Pair, of noun: String, among keys: @autoclosure () -> [Table.Key]) {
+  /// - Parameter claim: takes the valid key that would replace this one. If it returns false, nothing is reported.
+  private mutating func unknownKey(
+    _ pair: Pair, of noun: String, among keys: @autoclosure () -> [Table.Key], claim: (String) -> Bool = { _ in true }
+  ) {
     let message = "\(noun) has no key `\(shortened(pair.name))`"
     if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
     let candidates = list.count < Self.most ? keys() : []
     if let correction = correction(of: pair, among: candidates) {
-      return error(.unknownKey, at: pair.key, message, correction)
+      if correction.word.map(claim) != false { error(.unknownKey, at: pair.key, message, correction) }
+      return
     }
     let keys = candidates.map(\.name).withoutRepeats
     var valid: String {
@@ -216,9 +220,7 @@ extension Findings {
     var corrected: Set<String> = []
     for position in strangers {
       // A second word for the same key is reported when the step is read again with the first one corrected.
-      let word = list.count < Self.most ? correction(of: pairs[position], among: variants.keys)?.word : nil
-      if let word, !corrected.insert(word).inserted { continue }
-      unknownKey(pairs[position], in: variants)
+      unknownKey(pairs[position], in: variants) { corrected.insert($0).inserted }
     }
     // An unknown key may be meant as the verb, unless the first key has advice of its own.
     let hint = pairs.first.flatMap { known.contains($0.name) ? correction(of: $0, among: variants.keys)?.hint : nil }
@@ -235,8 +237,9 @@ extension Findings {
     return nil
   }
 
-  private mutating func unknownKey(_ pair: Pair, in variants: Variants) {
-    unknownKey(pair, of: variants.noun, among: variants.tables.compactMap { $0.table.key($0.name) } + variants.keys)
+  private mutating func unknownKey(_ pair: Pair, in variants: Variants, claim: (String) -> Bool = { _ in true }) {
+    var keys: [Table.Key] { variants.tables.compactMap { $0.table.key($0.name) } + variants.keys }
+    unknownKey(pair, of: variants.noun, among: keys, claim: claim)
   }
 
   // MARK: Scalars

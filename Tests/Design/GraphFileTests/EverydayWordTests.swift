@@ -39,10 +39,11 @@ import Testing
       ])
   }
 
-  @Test func `an everyday verb does not hide the other mistakes of its step`() {
-    let hints = Self.errors(in: Self.design.replacing("write: order", with: "upsert: order, store: db")).map(\.hint)
-    #expect(hints.count == 2 && hints.first == "write `write: order`")
-    #expect(hints.last??.contains("own database") == true)
+  @Test(arguments: ["upsert: order, store: db", "store: db, upsert: order", "store: db, save: order"])
+  func `an everyday verb does not hide the other mistakes of its step`(typed: String) {
+    let hints = Self.errors(in: Self.design.replacing("write: order", with: typed)).compactMap(\.hint)
+    #expect(hints.count == 2 && hints.contains("write `write: order`"))
+    #expect(hints.contains { $0.contains("own database") })
   }
 
   @Test(arguments: [

@@ -122,8 +122,8 @@ extension Findings {
     if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
     let candidates = list.count < Self.most ? keys() : []
     if let correction = correction(of: pair, among: candidates) {
-      if correction.word.map(claim) != false { error(.unknownKey, at: pair.key, message, correction) }
-      return
+      if let word = correction.word, !claim(word) { return }
+      return error(.unknownKey, at: pair.key, message, correction)
     }
     let keys = candidates.map(\.name).withoutRepeats
     var valid: String {
@@ -218,7 +218,9 @@ extension Findings {
       return check(meant, of: item, table, key: key, elsewhere: variants)
     }
     var corrected: Set<String> = []
-    for position in strangers {
+    // Beside another word for the verb, `store` names the database.
+    let isStore = { (position: Int) in pairs[position].name.lowercased() == "store" }
+    for position in strangers.filter({ !isStore($0) }) + strangers.filter(isStore) {
       // A second word for the same key is reported when the step is read again with the first one corrected.
       unknownKey(pairs[position], in: variants) { corrected.insert($0).inserted }
     }

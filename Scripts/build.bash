@@ -83,8 +83,8 @@ swift_build() {
   if [ "${HEADWAY_BUILD:-quick}" != full ]; then
     # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
     local -x ADDITIONAL_SWIFT_DRIVER_FLAGS='-Onone -gnone -no-emit-module-separately-wmo'
+    # Each batch of a target repeats some work, so one core gets none, and many cores get only three.
     local -x HEADWAY_PARALLEL=$((cores > 1))
-    # This sets the number of batches of a target, each of which repeats some work.
     ADDITIONAL_SWIFT_DRIVER_FLAGS+=" -j$((cores < 3 ? cores : 3))"
     # The first build has no object files to reuse, so it need not hash the code of each target.
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'

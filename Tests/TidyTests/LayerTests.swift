@@ -30,6 +30,16 @@ import Testing
     }
   }
 
+  /// SwiftPM's own check would also accept what a target only waits for in a parallel build.
+  @Test func `a test imports only what it depends on`() throws {
+    let targets = try PackageManifest(build: "quick").targets
+    let files = Dictionary(grouping: try ProjectFiles.all().filter { $0.isSwift && !$0.isSource }, by: \.target)
+    for target in targets {
+      let imported = Set(files[target.name, default: []].flatMap(Self.importedModules))
+      #expect(imported.intersection(targets.map(\.name)).isSubset(of: target.targetDependencies), "\(target.name)")
+    }
+  }
+
   @Test(arguments: [
     ("import A", "A"), ("public import A", "A"), ("@testable import A", "A"), ("  internal import struct A.B", "A"),
     ("@preconcurrency public import A.B", "A"), ("// import A", nil), ("important A", nil), ("\"import A\"", nil),

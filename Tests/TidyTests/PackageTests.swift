@@ -3,7 +3,8 @@ import Testing
 /// What the manifest compiles every target with.
 @Suite struct PackageTests {
   @Test(arguments: ["quick", "full"]) func `the settings of a build`(_ build: String) throws {
-    let targets = try PackageManifest(build: build).targets
+    // The full build has to ignore the request for a parallel one.
+    let targets = try PackageManifest(build: build, isParallel: build == "full").targets
     let byName = Dictionary(uniqueKeysWithValues: targets.map { ($0.name, $0) })
     for target in targets {
       #expect(target.treatsWarningsAsErrors || target.name.contains(/^C[A-Z]/), "\(target.name)")
@@ -19,14 +20,16 @@ import Testing
     #expect(!targets.contains { $0.flags.contains("-enable-batch-mode") })
   }
 
-  @Test func `a parallel build batches only unoptimized targets, and keeps every dependency`() throws {
+  @Test func `a parallel build batches only unoptimized targets, and adds only its waits`() throws {
     let plain = try PackageManifest(build: "quick").targets
     let parallel = try PackageManifest(build: "quick", isParallel: true).targets
     // Batches would keep the optimizer from seeing a whole target.
     let batched = parallel.filter { $0.flags.contains("-enable-batch-mode") }
     #expect(!batched.isEmpty && batched.allSatisfy { $0.flags.contains("-Onone") })
-    let dependencies = zip(plain, parallel).map { ($0.targetDependencies, $1.targetDependencies) }
-    #expect(dependencies.allSatisfy { $0.isSubset(of: $1) } && dependencies.contains { $0 != $1 })
+    let waits = zip(plain, parallel).flatMap { plain, parallel in
+      plain.targetDependencies.symmetricDifference(parallel.targetDependencies).map { "\(plain.name) \($0)" }
+    }
+    #expect(waits.sorted() == ["DesignDiff LabWorld", "GraphNodes LogViews", "Screen LabWorld", "Spans LabWorld"])
   }
 
   @Test func `the log of changes begins with the version that the program tells`() throws {

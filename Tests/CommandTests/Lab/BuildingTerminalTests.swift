@@ -48,6 +48,7 @@ import Testing
       for _ in 0..<12 where selection != node[...] {
         let before = selection
         try press("s")
+        // While a check runs, the lab can also sleep on a lock, before it has drawn the frame.
         try lab.wait(until: "moved the selection") { selection != before }
         try lab.settle()
       }
@@ -127,7 +128,7 @@ import Testing
     #expect(text.contains("gateway: {instances: 3, do:") && !text.contains("allow"))
   }
 
-  /// The other tests read the screen right after a key.
+  /// Method: each `s` moves the selection, so an unchanged title means that `settle` returned too early.
   @Test func `the screen has followed each key when the lab comes to rest`() throws {
     try folder.write("naive.yaml", Designs.naive)
     let user = try User(["lab", "naive.yaml"], in: folder)

@@ -46,6 +46,12 @@ import Testing
     #expect(hints.contains { $0.contains("own database") })
   }
 
+  @Test func `store beside a word for read is not taken for a write`() {
+    let hints = Self.errors(in: Self.design.replacing("write: order", with: "store: db, get: order")).compactMap(\.hint)
+    #expect(hints.contains("write `read: order`") && hints.contains { $0.contains("own database") })
+    #expect(!hints.contains("write `write: db`"))
+  }
+
   @Test(arguments: [
     ("channels:\n  mails: {kind: queue,", "queues:\n  mails: {"),
     ("  mailer:", "  jobs: {kind: queue, visibility_timeout: 30s}\n  mailer:"),

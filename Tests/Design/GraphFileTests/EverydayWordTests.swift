@@ -39,11 +39,12 @@ import Testing
       ])
   }
 
-  @Test(arguments: ["upsert: order, store: db", "store: db, upsert: order", "store: db, save: order"])
-  func `an everyday verb does not hide the other mistakes of its step`(typed: String) {
-    let hints = Self.errors(in: Self.design.replacing("write: order", with: typed)).compactMap(\.hint)
-    #expect(hints.count == 2 && hints.contains("write `write: order`"))
-    #expect(hints.contains { $0.contains("own database") })
+  @Test(arguments: [("upsert: order, store: db", 0), ("store: db, upsert: order", 1), ("store: db, save: order", 1)])
+  func `an everyday verb does not hide the other mistakes of its step`(typed: String, verb: Int) throws {
+    let hints = Self.errors(in: Self.design.replacing("write: order", with: typed)).map(\.hint)
+    try #require(hints.count == 2)
+    #expect(hints[verb] == "write `write: order`")
+    #expect(hints[1 - verb]?.contains("own database") == true)
   }
 
   @Test func `store beside a word for read is not taken for a write`() {

@@ -310,7 +310,7 @@ extension Module {
   /// `Scripts/build.bash` asks for a quick build that keeps a second core busy. Other builds get the plain graph.
   private static var isParallelBuild: Bool { !isFullBuild && Context.environment["HEADWAY_PARALLEL"] == "1" }
 
-  /// Targets that wait for one that they do not import, so that no long target compiles alone. SwiftPM has no
+  /// Targets that wait for one that they do not import, so that they compile beside a long one. SwiftPM has no
   /// priorities: it starts ready targets in reverse order of their names.
   private static var waits: [String: String] {
     [

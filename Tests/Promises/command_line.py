@@ -124,6 +124,13 @@ ENDINGS = [
     "observe twice.yaml twice.jsonl",
     "observe twice.yaml absent.jsonl",
     "observe twice.yaml calm.jsonl --budget 1",
+    "check claim.yaml --logs ideal",
+    "check doors.yaml",
+    "run doors.yaml --start packer",
+    "run doors.yaml --start packer --start customer --fault '{hold: shop, before: parcel, until: refund}'",
+    "run doors.yaml --start absent",
+    "coupling doors.yaml --seed 2 --logs ideal",
+    "explain takeover",
 ]
 
 # Values that are read only together with the design.

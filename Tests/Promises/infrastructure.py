@@ -35,6 +35,10 @@ OVERLAYS = {
     "workflow": {"workflow": {"start": "outside", "core": ["ChargeCard"]}},
     "budgets": {"budgets": {"sync_depth": 1}},
     "allow": {"allow": [{"rule": "HW103", "on": "Orders", "because": "it expires"}]},
+    "rows": {
+        "rows": {"order": {"by": "id", "states": ["new", "paid"], "initial": "new"}},
+        "nodes": {"ChargeCard": {"do": [{"write": "order", "to": "paid"}]}},
+    },
     "scenarios": {"scenarios": {"dies": {"faults": [{"crash": "ChargeCard", "after": "work"}]}}},
 }
 

@@ -13,7 +13,7 @@ SETTINGS = {
 }
 KEY_NAMES = """Space Up Down Left Right Home End PgUp PageUp PgDn PageDown Enter Return Esc Escape Tab S-Tab Shift-Tab
     BkSp Backspace Del Delete F1 F12 Ctrl-X C-x ^X""".split()
-VIEWS = "graph inspector time log events lanes properties progress coupling why check compare".split()
+VIEWS = "graph inspector time log events lanes properties progress coupling why check compare load".split()
 MOVES = [
     "step",
     "step 5",
@@ -216,6 +216,11 @@ def settings(program):
         grades = {finding["severity"] for finding in findings if finding["rule"] in ("HW201", "HW103")}
         if (grades or {"off"}) == {grade}:
             yield f'setting [rules] CODE = "{grade}"'
+    # In this design, HW201 is an error and HW103 a warning.
+    program.write("headway.toml", '[rules]\nHW201 = "errors-only"\nHW103 = "errors-only"')
+    findings = program.json("lint shop.yaml --format json")["graphs"][0]["findings"]
+    if {finding["rule"] for finding in findings} & {"HW201", "HW103"} == {"HW201"}:
+        yield 'setting [rules] CODE = "errors-only"'
 
 
 def keys(program):

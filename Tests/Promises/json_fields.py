@@ -10,7 +10,13 @@ BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote
 
 # Their values are words that scripts compare, so they are promised as well.
 WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
-WORDS |= {"result", "overload", "measure", "topic", "formats"}
+WORDS |= {"result", "overload", "measure", "topic", "formats", "soundness"}
+# Keys that hold such a word in one place, and a number or free text in another.
+IS_WORD = {
+    "json report $.graphs[].problems[].cause": True,
+    "json report $.graphs[].excused[].kind": True,
+    "json report $.graphs[].excused[].command": False,
+}
 TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
 
 
@@ -27,7 +33,7 @@ def fields(value, path, key=None):
     elif isinstance(value, list):
         for element in value:
             yield from fields(element, f"{path}[]", key)
-    elif key in WORDS:
+    elif IS_WORD.get(path, key in WORDS):
         yield f"{path} = {value}"
 
 
@@ -122,7 +128,11 @@ def recordings(program):
 
 
 def exports(program):
-    yield from printed(program, "graph", "export shop.yaml", option="--to json")
+    saga = {"work": "durable", "do": [{"effect": "book", "undo": {"effect": "cancel"}}]}
+    program.write(
+        "saga.yaml", json.dumps({"nodes": {"web": {"kind": "client", "do": [{"call": "trip"}]}, "trip": saga}})
+    )
+    yield from printed(program, "graph", "export shop.yaml", "export saga.yaml", option="--to json")
     for name, language in ("story", "json"), ("trace", "trace"), ("itf", "itf"):
         yield from printed(program, name, "export shop.yaml --scenario outage", option=f"--to {language}")
 
@@ -130,6 +140,21 @@ def exports(program):
 def races(program):
     yield from printed(program, "report", "check race.yaml --save races")
     yield from written(program, "saved-run", "races/*.json")
+
+
+def rows(program):
+    yield from printed(
+        program,
+        "report",
+        "check claim.yaml doors.yaml --logs ideal --save found",
+        "run claim.yaml --fault '{crash: worker, before: archive}'",
+    )
+    yield from written(program, "saved-run", "found/*.json")
+    yield from printed(
+        program, "graph", "export claim.yaml", "export doors.yaml", "export sweep.yaml", option="--to json"
+    )
+    yield from printed(program, "coupling", "coupling doors.yaml")
+    yield from printed(program, "story", "export claim.yaml --calm", option="--to json")
 
 
 def spans(program):
@@ -169,4 +194,4 @@ def logs(program):
     yield from printed(program, "log-comparison", "log raft --compare")
 
 
-PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, spans, logs]
+PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, rows, spans, logs]

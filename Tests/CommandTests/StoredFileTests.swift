@@ -1,5 +1,7 @@
+import Documents
 import Foundation
 import LabEngine
+import Primitives
 import Reporting
 import Stepping
 import Testing
@@ -8,7 +10,7 @@ import Testing
 ///
 /// Method: each is opened in a copy, by the command that a person would type.
 @Suite struct StoredFileTests {
-  private static let releases = ["0.1.0", "0.2.0", "0.3.0"]
+  private static let releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"]
 
   @Test func everyReleaseHasItsFiles() throws {
     let names = { try FileManager.default.contentsOfDirectory(atPath: Program.root + $0).sorted() }
@@ -60,6 +62,15 @@ import Testing
     ("0.3.0", "config show", 0, "fault_deploy = [\"D\"]"),
     ("0.3.0", "learn", 0, " 1  done  See the graph"),
     ("0.3.0", "learn 3 --plain", 0, "Step 3 of 4"),
+    ("0.4.0", "replay logruns/raft-persist_vote-R-I7.json", 0, "R-I7 is broken"),
+    ("0.4.0", "check claim.yaml counter.yaml", 1, "FAIL"),
+    ("0.4.0", "check claim.yaml counter.yaml --baseline baseline-rows.json", 0, "known"),
+    ("0.4.0", "check tf --strict", 1, "FAIL"),
+    ("0.4.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
+    ("0.4.0", "run built.yaml --quiet", 0, "PASS"),
+    ("0.4.0", "config show", 0, "theme = \"light\""),
+    ("0.4.0", "config show", 0, "matrix = [\"Z\"]"),
+    ("0.4.0", "learn status-or-workflow --plain", 0, "Step 3 of"),
   ])
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)
@@ -75,12 +86,13 @@ import Testing
       "4000 distinct states, 9551 transitions"
     ),
     ("0.3.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
+    ("0.4.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
   ])
   func aSearchGoesOn(release: String, search: String, expected: String) throws {
     try StoredFiles(release).expect("log \(search) --exhaustive", 3, expected)
   }
 
-  @Test(arguments: releases.dropFirst()) func theRulesOfAProjectStillApply(release: String) throws {
+  @Test(arguments: ["0.2.0", "0.3.0"]) func theRulesOfAProjectStillApply(release: String) throws {
     let stored = try StoredFiles(release)
     let result = try Program.run(["check", "."], in: stored.root.appendingPathComponent("proj"))
     #expect(result.status == 0 && result.output.contains("Rules switched off: HW310."), "\(result.output)")
@@ -119,6 +131,10 @@ import Testing
     ("0.3.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
     ("0.3.0", "state/headway/sessions/template-cb470c9bfd58e697.json"),
     ("0.3.0", "state/headway/sessions/trip-5daee476674eb99c.json"),
+    ("0.4.0", "state/headway/sessions/doors-ac528f1900b2a69b.json"),
+    ("0.4.0", "state/headway/sessions/job-9fd963cb7ae2c0fc.json"),
+    ("0.4.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
+    ("0.4.0", "state/headway/sessions/template-c768eb3fa4eb809c.json"),
   ])
   func aSessionPassesFromVersionToVersion(release: String, path: String) throws {
     let stored = try StoredFiles(release)
@@ -145,15 +161,80 @@ import Testing
     #expect(try stored.text("\(path).v\(release)") == original)
   }
 
-  /// Closes the list of changed branches, if the lab shows it, and quits.
+  /// A bookmark follows an event in the protocol's own words, which may change, so only its branch is compared.
+  @Test(arguments: [
+    ("raft-eba0a1baec9341f6", "--protocol raft"),
+    ("kafka-2af35448870ee79d", "--protocol kafka --set elr=off --weaken truncation=none"),
+    ("raft-persist_vote-R-I7.json-861491ad3bc1e899", "logruns/raft-persist_vote-R-I7.json"),
+  ])
+  func aLogFindsItsSession(name: String, arguments: String) throws {
+    let stored = try StoredFiles("0.4.0")
+    let folder = "state/headway/sessions"
+    let first = try SessionFileJSON.read(Array(stored.text("\(folder)/\(name).json").utf8))
+    let lab = try stored.lab(arguments)
+    try lab.wait(for: "step ")
+    try leave(lab, typing: ",.q")
+    let names = try FileManager.default.contentsOfDirectory(atPath: "\(stored.root.path)/\(folder)")
+    let sessions = try names.filter { $0.hasSuffix(".json") }.map { (file: String) in
+      try SessionFileJSON.read(Array(stored.text("\(folder)/\(file)").utf8))
+    }
+    let upgraded = sessions.first { $0.engine == RunFile.engineVersion }
+    let next = try #require(upgraded)
+    #expect(next.branches.map(essence) == first.branches.map(essence))
+    #expect(next.branches.map(anomalies) == first.branches.map(anomalies))
+    #expect(next.point.branch == first.point.branch)
+    #expect(next.done.count == first.done.count && next.undone.count == first.undone.count)
+    #expect(markedBranches(in: next) == markedBranches(in: first))
+    #expect(logSettings(in: next) == logSettings(in: first))
+  }
+
+  private func markedBranches(in session: SavedSession) -> [String] {
+    session.bookmarks.map { mark in String(mark.prefix { $0 != ":" }) }
+  }
+
+  private func logSettings(in session: SavedSession) -> [String] {
+    session.graphText.components(separatedBy: "\n").filter { line in
+      line.hasPrefix("protocol ") || line.hasPrefix("set ") || line.hasPrefix("weaken ")
+    }
+  }
+
+  @Test func aPendingEditIsRestoredAndWrittenOnlyOnRequest() throws {
+    let stored = try StoredFiles("0.4.0")
+    let design = try stored.text("shop.yaml")
+    // 0.4.0 names a draft after the absolute path and the text of its design, so the copy needs another name.
+    let name = { (path: String) -> String in
+      var fingerprinter = Fingerprinter()
+      for part in [path, design] { fingerprinter.feed(name: part) }
+      return "state/headway/drafts/shop-\(hexadecimal(fingerprinter.value)).yaml"
+    }
+    // The value of 0.4.0. With another hash function, the drafts that people have would not be found.
+    #expect(name("/HERE/shop.yaml") == "state/headway/drafts/shop-d4b45950a33ccfba.yaml")
+    let draft = try stored.text("state/headway/drafts/shop-8e90f0b06fedbce6.yaml")
+    try stored.write(name(stored.root.path + "/shop.yaml"), draft)
+    let lab = try stored.lab("shop.yaml")
+    try lab.wait(for: "+1 edit")
+    try closeUpgradeList(in: lab)
+    lab.type("w")
+    try lab.wait(for: "Write this to")
+    #expect(try stored.text("shop.yaml") == design)
+    lab.type("\r")
+    try lab.wait(for: "wrote")
+    #expect(try stored.text("shop.yaml") == draft)
+  }
+
   private func leave(_ lab: PseudoTerminal, typing keys: String) throws {
+    try closeUpgradeList(in: lab)
+    lab.type(keys)
+    #expect(try lab.waitForExit() == 0)
+  }
+
+  /// Closes the list of changed branches, if the lab shows it.
+  private func closeUpgradeList(in lab: PseudoTerminal) throws {
     try lab.settle()
     if lab.screen.text.contains(Self.upgradeTitle) {
       lab.type("\u{1B}")
       try lab.wait(until: "closed the list") { !lab.screen.text.contains(Self.upgradeTitle) }
     }
-    lab.type(keys)
-    #expect(try lab.waitForExit() == 0)
   }
 
   private static let upgradeTitle = "Branches that this version runs differently"
@@ -200,6 +281,8 @@ import Testing
       ("0.1.0", "shop.yaml", "crash-web"), ("0.2.0", "shop.yaml", "by-hand"),
       ("0.2.0", "real.yaml", "crash-api"), ("0.2.0", "infra/template.yaml", "crash-Jars"),
       ("0.3.0", "shop.yaml", "by-hand"), ("0.3.0", "infra/template.yaml", "crash-Labeller"),
+      ("0.4.0", "job.yaml", "crash-worker"), ("0.4.0", "doors.yaml", "hold-shop"),
+      ("0.4.0", "infra/template.yaml", "crash-Labeller"),
     ], ["", "# A comment.\n"])
   func aDesignFindsItsSession(_ row: (release: String, design: String, branch: String), comment: String) throws {
     let stored = try StoredFiles(row.release)
@@ -210,10 +293,15 @@ import Testing
     withExtendedLifetime(stored) {}
   }
 
-  @Test func aRunFromTheLabOpensWhereItsSenderWas() throws {
-    let stored = try StoredFiles("0.2.0")
-    let lab = try stored.lab("run-from-lab.json")
-    try lab.wait(for: "branch heal-mailer")
+  @Test(arguments: [
+    ("0.2.0", "run-from-lab.json", "branch heal-mailer"),
+    // At this width its header has no room for the branch, which the list of branches shows.
+    ("0.4.0", "runs/by-hand.json", "+ crash-worker"),
+  ])
+  func aRunFromTheLabOpensWhereItsSenderWas(release: String, path: String, branch: String) throws {
+    let stored = try StoredFiles(release)
+    let lab = try stored.lab(path)
+    try lab.wait(for: branch)
     try lab.settle()
     #expect(lab.screen.text.contains(/step [1-9]\d*\//))
     withExtendedLifetime(stored) {}

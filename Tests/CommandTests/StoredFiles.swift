@@ -27,8 +27,9 @@ struct StoredFiles {
 
   func write(_ path: String, _ text: String) throws { try folder.write("\(release)/\(path)", text) }
 
-  func lab(_ path: String) throws -> PseudoTerminal {
-    try PseudoTerminal(["lab", path], in: root, columns: 120, environment: environment)
+  func lab(_ arguments: String) throws -> PseudoTerminal {
+    let words = arguments.split(separator: " ").map(String.init)
+    return try PseudoTerminal(["lab"] + words, in: root, columns: 120, environment: environment)
   }
 
   /// Replaces the state hashes of a run or session, as a change of the engine would.

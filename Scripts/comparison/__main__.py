@@ -1,4 +1,8 @@
-"""Compares two builds of Headway: what `check` finds, how much work it does, and its processor time."""
+"""Compares two builds of Headway: what `check` finds, how much work it does, and its processor time.
+
+Old witnesses must still fail. Each command that the new build prints under `look:` or `again:` must load, and show
+the reported anomaly.
+"""
 
 import argparse
 import os
@@ -12,15 +16,31 @@ import tempfile
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from dataclasses import replace
 from pathlib import Path
 
 import builds
 import designs
+import outputs
 from compare import SIDES, Comparison, Result
 from pairs import Runner
 
 GROUPS = ("library", "mutants", "random")
 MOST_LINES = 12
+EPILOG = """placeholders of --command:
+  {}        each design
+  {other}   a second design: the original of a mutant, or else the design before it
+  {seed}    the seed of the design's check; without it, each design is run once
+  {logs}    the kind of log of that check
+  {topic}   each entry that `explain` of the old build lists, in place of designs
+A command without {} or {topic} is run once. The versions of the two builds are masked in its output.
+
+examples:
+  Scripts/compare-builds OLD NEW --group library --seeds 1 --verdicts
+  Scripts/compare-builds OLD NEW --command 'fix {} --budget 2000 --jobs 1 --format json'
+  Scripts/compare-builds OLD NEW --command 'diff {other} {} --format json' --command 'explain {topic}'
+
+Exit code 0: no difference. 1: a difference. 2: nothing was compared. 130: interrupted."""
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
@@ -38,7 +58,8 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="Scripts/compare-builds",
         description=__doc__,
-        epilog="Exit code 0: no difference. 1: a difference. 2: nothing was compared. 130: interrupted.",
+        epilog=EPILOG,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     add = parser.add_argument
     add("old", help="a program, or a commit to build")
@@ -50,18 +71,27 @@ def parse_arguments() -> argparse.Namespace:
     add("--random", type=positive, default=600, metavar="N", help="the number of random designs (600)")
     add("--seeds", type=numbers, default=[1, 2, 3], metavar="1,2,3", help="the seeds of the checks")
     add("--exact", action="store_true", help="only state hashes and the lengths of traces may differ")
+    add("--hashes", action="store_true", help="like --exact, but those must be equal too, also in the witnesses")
+    add("--verdicts", action="store_true", help="quick: run no witnesses or printed commands, and list every change")
+    add("--command", type=shlex.split, action="append", help="compare its stdout and exit code instead; repeatable")
     add("--options", type=shlex.split, default=[], help="more options of check, as in --options='--faults 2'")
     add("--time", type=shlex.split, action="append", metavar="COMMAND", help="only time this command; repeatable")
     add("--timeout", type=positive, default=900, metavar="SECONDS", help="wall-clock limit of one pair (900)")
     add("--jobs", type=positive, default=len(os.sched_getaffinity(0)), metavar="N", help="pairs at once (one per core)")
     add("--keep", type=Path, default=builds.CACHE, metavar="FOLDER", help="where differing designs go (.build/compare)")
     asked = parser.parse_intermixed_args()
-    if asked.time and (asked.files or asked.group or asked.exact or asked.options):
+    is_about_check = asked.exact or asked.hashes or asked.verdicts or asked.options
+    if asked.time and (asked.files or asked.group or asked.command or is_about_check):
         parser.error("--time takes a whole command, and compares only its exit code")
+    if asked.command and is_about_check:
+        parser.error("--command takes a whole command, and compares all of its output")
+    for command in asked.command or []:
+        if not command or any(outputs.WRITING.fullmatch(word) for word in command):
+            parser.error("--command needs a command that writes only to stdout")
     return asked
 
 
-def select_cases(asked: argparse.Namespace) -> list[designs.Case]:
+def design_cases(asked: argparse.Namespace) -> list[designs.Case]:
     groups = {
         "library": designs.library_cases(asked.seeds),
         "mutants": designs.mutant_cases(asked.seeds),
@@ -70,6 +100,29 @@ def select_cases(asked: argparse.Namespace) -> list[designs.Case]:
     cases = list(designs.file_cases(asked.files, asked.seeds))
     for group in asked.group or ([] if asked.files else GROUPS):
         cases += groups[group]
+    return cases
+
+
+def command_cases(asked: argparse.Namespace, runner: Runner, old: Path) -> list[designs.Case]:
+    # Generating the designs takes seconds, and a compiler.
+    needs_designs = any(outputs.mentions(command, outputs.DESIGN) for command in asked.command)
+    checks = design_cases(asked) if needs_designs else []
+    cases = []
+    for command in asked.command:
+        if outputs.mentions(command, outputs.TOPIC):
+            subjects = outputs.topic_cases(runner, old)
+        elif not outputs.mentions(command, outputs.DESIGN):
+            subjects = [designs.Case("commands", command[0], None)]
+        elif outputs.mentions(command, outputs.SEED):
+            subjects = checks
+        else:
+            subjects = list(dict.fromkeys(replace(case, seed=None) for case in checks))
+        cases += [replace(case, command=tuple(command)) for case in subjects]
+    return cases
+
+
+def select_cases(asked: argparse.Namespace, runner: Runner, old: Path) -> list[designs.Case]:
+    cases = command_cases(asked, runner, old) if asked.command else design_cases(asked)
     cases = [case for case in cases if re.search(asked.match, case.title)][:: asked.every]
     if not cases:
         raise builds.SetupError("no design is selected")
@@ -94,9 +147,9 @@ def ratio(old: float, new: float) -> str:
     return f"{old / new:.2f}" if old and new else "-"
 
 
-def print_result(result: Result) -> None:
+def print_result(result: Result, is_whole: bool) -> None:
     lines = result.differences + result.unrepeatable
-    if len(lines) > MOST_LINES:
+    if len(lines) > MOST_LINES and not is_whole:
         lines[MOST_LINES:] = [f"and {len(lines) - MOST_LINES} more"]
     if lines:
         print(f"{'DIFFERS' if result.differences else 'note'}  {result.case.title}", *lines, sep="\n  ", flush=True)
@@ -116,32 +169,48 @@ def print_work(results: list[Result]) -> None:
         print(f"{'slowest':9}{'processor ms':17}{before:14,}{after:14,}{ratio(before, after):>9}  {title}")
 
 
-def compare_all(comparison: Comparison, cases: list[designs.Case], jobs: int, folder: Path) -> int:
+def print_checks(results: list[Result], has_repeated_runs: bool) -> None:
+    print_work(results)
+    changed = [(result.verdicts, result.case.title) for result in results if result.verdicts]
+    lines = sorted(f"{old} -> {new}  {title}" for (old, new), title in changed if old != new)
+    print(f"\n{len(lines)} verdicts changed", *lines, sep="\n  ")
+    if has_repeated_runs:
+        witnesses = sum(result.witnesses for result in results)
+        unrepeatable = sum(len(result.unrepeatable) for result in results)
+        print(f"{witnesses} old witnesses still fail; {unrepeatable} fail in neither build when run by their faults")
+        print(f"{sum(result.commands for result in results)} printed commands show what was reported")
+
+
+def compare_all(
+    comparison: Comparison | outputs.OutputComparison, cases: list[designs.Case], asked: argparse.Namespace
+) -> int:
+    asked.keep.mkdir(parents=True, exist_ok=True)
+    folder = Path(tempfile.mkdtemp(prefix="differences-", dir=asked.keep)).resolve()
     results: list[Result] = []
     differing = 0
     progress = Progress()
-    pool = ThreadPoolExecutor(jobs)
+    pool = ThreadPoolExecutor(asked.jobs)
     try:
         futures = [pool.submit(comparison.check, case, folder / f"{n}-{case.slug}") for n, case in enumerate(cases)]
         for future in as_completed(futures):
             results.append(future.result())
             differing += bool(results[-1].differences)
             progress.show("")
-            print_result(results[-1])
+            print_result(results[-1], asked.verdicts)
             progress.show(f"{len(results)} of {len(cases)} compared, {differing} differ")
     finally:
         comparison.runner.stopped.set()
         pool.shutdown(cancel_futures=True)
         progress.show("")
-        print_work(results)
-        witnesses = sum(result.witnesses for result in results)
-        unrepeatable = sum(len(result.unrepeatable) for result in results)
-        print(f"\n{witnesses} old witnesses still fail; {unrepeatable} fail in neither build when run by their faults")
+        if not asked.command:
+            print_checks(results, not asked.verdicts)
         if any(folder.iterdir()):
             print(f"designs and reports: {folder}")
         else:
             folder.rmdir()
-        print(f"{len(results)} of {len(cases)} checks compared, {differing} differ")
+        print(
+            f"{len(results)} of {len(cases)} {'commands' if asked.command else 'checks'} compared, {differing} differ"
+        )
     return 1 if differing else 0
 
 
@@ -164,16 +233,18 @@ def time_commands(runner: Runner, programs: list[Path], commands: list[list[str]
 def main() -> int:
     asked = parse_arguments()
     builds.CACHE.mkdir(parents=True, exist_ok=True)
-    cases = [] if asked.time else select_cases(asked)
     runner = Runner(asked.timeout)
     with tempfile.TemporaryDirectory(dir=builds.CACHE) as copies:
         # Copies, so that a build that ends meanwhile cannot replace a program.
         programs = [Path(shutil.copy(builds.program(getattr(asked, side)), f"{copies}/{side}")) for side in SIDES]
         if asked.time:
             return time_commands(runner, programs, asked.time)
-        asked.keep.mkdir(parents=True, exist_ok=True)
-        folder = Path(tempfile.mkdtemp(prefix="differences-", dir=asked.keep))
-        return compare_all(Comparison(programs, runner, asked.options, asked.exact), cases, asked.jobs, folder)
+        cases = select_cases(asked, runner, programs[0])
+        if asked.command:
+            versions = outputs.versions(runner, programs)
+            return compare_all(outputs.OutputComparison(programs, runner, versions), cases, asked)
+        comparison = Comparison(programs, runner, asked.options, asked.exact, asked.hashes, not asked.verdicts)
+        return compare_all(comparison, cases, asked)
 
 
 def interrupt(*_: object) -> None:

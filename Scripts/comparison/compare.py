@@ -10,9 +10,10 @@ from pathlib import Path
 import reports
 from designs import Case
 from pairs import Run, Runner
+from printed import Reader
+from reports import AS_JSON
 
 SIDES = ("old", "new")
-AS_JSON = ["--format", "json", "--quiet"]
 MALFORMED = (ValueError, LookupError, TypeError, AttributeError)
 
 
@@ -22,9 +23,40 @@ class Result:
     differences: list[str] = field(default_factory=list)
     # Of the old and the new build. Empty unless both gave a report.
     work: list[Counter[str]] = field(default_factory=list)
+    verdicts: tuple[str, str] | None = None
     witnesses: int = 0
+    # Commands in the text reports of the new build that show what they are printed for.
+    commands: int = 0
     # Commands of witnesses that neither build repeats from their faults, such as interleavings.
     unrepeatable: list[str] = field(default_factory=list)
+
+
+def run_design(runner: Runner, programs: list[Path], arguments: list[str], case: Case, path: Path) -> list[Run]:
+    """Writes a generated design to `path` first."""
+    for text in case.texts or [None]:
+        if text is not None:
+            path.write_text(text, encoding="utf-8")
+        runs = runner.run(programs, arguments)
+        if any(run.status != 2 for run in runs):
+            break
+    return runs
+
+
+def failures(runs: list[Run]) -> list[str]:
+    return [f"{side} {run.failure}" for side, run in zip(SIDES, runs, strict=True) if run.failure]
+
+
+def keep(result: Result, folder: Path, command: str, runs: list[Run], extension: str, runner: Runner) -> None:
+    """Adds the command and both outputs to `folder` if there is something to inspect, and else removes it."""
+    if runner.stopped.is_set() or not (result.differences or result.unrepeatable):
+        shutil.rmtree(folder)
+        return
+    lines = [command, *result.differences, *result.unrepeatable, ""]
+    (folder / "differences.txt").write_text("\n".join(lines), encoding="utf-8")
+    for side, run in zip(SIDES, runs, strict=True):
+        (folder / f"{side}.{extension}").write_text(run.output, encoding="utf-8")
+        if run.errors:
+            (folder / f"{side}.stderr").write_text(run.errors, encoding="utf-8")
 
 
 @dataclass(frozen=True)
@@ -33,54 +65,59 @@ class Comparison:
     runner: Runner
     options: list[str]
     is_exact: bool
+    compares_hashes: bool
+    # Whether old witnesses and printed commands are run.
+    repeats_runs: bool
 
     def check(self, case: Case, folder: Path) -> Result:
         """Leaves the design, the command and both reports in `folder` if there is something to inspect."""
         folder.mkdir()
         path = case.file or folder / "design.yaml"
-        arguments = ["check", str(path), "--seed", str(case.seed), "--logs", case.logs, "--jobs", "1"]
-        arguments += AS_JSON + self.options
-        for text in case.texts or [None]:
-            if text is not None:
-                path.write_text(text, encoding="utf-8")
-            runs = self.runner.run(self.programs, arguments)
-            if any(run.status != 2 for run in runs):
-                break
-        result = self.judge(case, path, runs)
-        if self.runner.stopped.is_set() or not (result.differences or result.unrepeatable):
-            shutil.rmtree(folder)
-            return result
-        lines = [shlex.join(["headway", *arguments]), *result.differences, *result.unrepeatable, ""]
-        (folder / "differences.txt").write_text("\n".join(lines), encoding="utf-8")
-        for side, run in zip(SIDES, runs, strict=True):
-            (folder / f"{side}.json").write_text(run.output, encoding="utf-8")
-            if run.errors:
-                (folder / f"{side}.stderr").write_text(run.errors, encoding="utf-8")
+        check = ["check", str(path), "--seed", str(case.seed), "--logs", case.logs, "--jobs", "1", *self.options]
+        runs = run_design(self.runner, self.programs, check + AS_JSON, case, path)
+        result = Result(case, failures(runs))
+        if not result.differences:
+            try:
+                self.judge(check, path, runs, result)
+            except MALFORMED as error:
+                result.differences.append(f"malformed report: {error!r}")
+        keep(result, folder, shlex.join(["headway", *check, *AS_JSON]), runs, "json", self.runner)
         return result
 
-    def judge(self, case: Case, path: Path, runs: list[Run]) -> Result:
-        result = Result(case, [f"{side} {run.failure}" for side, run in zip(SIDES, runs, strict=True) if run.failure])
-        if result.differences:
-            return result
-        try:
-            old = json.loads(runs[0].output)
-            new = json.loads(runs[1].output)
-            before = reports.facts(old) | {f"exit code {runs[0].status}"}
-            after = reports.facts(new) | {f"exit code {runs[1].status}"}
-            result.differences += [f"only old: {fact}" for fact in sorted(before - after)]
-            result.differences += [f"only new: {fact}" for fact in sorted(after - before)]
-            if self.is_exact:
-                result.differences += reports.exact_differences(old, new)
-            result.work = [reports.work(old), reports.work(new)]
-            for work, run in zip(result.work, runs, strict=True):
-                work["processor ms"] = round(run.seconds * 1000)
-            for graph in old["graphs"]:
-                file = graph["file"] if path.is_dir() else str(path)
-                for violation in graph["search"]["violations"] if graph["search"] else []:
-                    self.rerun(["run", file, *reports.witness_options(old, violation)], violation, result)
-        except MALFORMED as error:
-            result.differences.append(f"malformed report: {error!r}")
-        return result
+    def judge(self, check: list[str], path: Path, runs: list[Run], result: Result) -> None:
+        old = json.loads(runs[0].output)
+        new = json.loads(runs[1].output)
+        before = reports.facts(old) | {f"exit code: {runs[0].status}"}
+        after = reports.facts(new) | {f"exit code: {runs[1].status}"}
+        result.verdicts = (old["verdict"], new["verdict"])
+        result.differences += reports.changed_facts(before, after)
+        if self.is_exact or self.compares_hashes:
+            ignored = reports.VERSION if self.compares_hashes else reports.UNSTABLE
+            result.differences += reports.exact_differences(old, new, ignored)
+        result.work = [reports.work(old), reports.work(new)]
+        for work, run in zip(result.work, runs, strict=True):
+            work["processor ms"] = round(run.seconds * 1000)
+        if not self.repeats_runs:
+            return
+        for graph in old["graphs"]:
+            file = graph["file"] if path.is_dir() else str(path)
+            for violation in graph["search"]["violations"] if graph["search"] else []:
+                arguments = ["run", file, *reports.witness_options(old, violation)]
+                self.rerun(arguments, violation, result)
+                if self.compares_hashes:
+                    self.compare_hashes(arguments, result)
+        # A report shortens a path outside the current folder to its name, also in commands.
+        folder = Path.cwd() if path.is_relative_to(Path.cwd()) else path.parent
+        result.commands, flaws = Reader(self.programs[1], self.runner, new, folder).follow(check)
+        result.differences += flaws
+
+    def compare_hashes(self, arguments: list[str], result: Result) -> None:
+        """A check reports state hashes only for scenarios, which in many designs have no fault."""
+        runs = self.runner.run(self.programs, arguments + AS_JSON)
+        changes = failures(runs) or reports.exact_differences(
+            json.loads(runs[0].output), json.loads(runs[1].output), reports.VERSION
+        )
+        result.differences += [f"{change}: {shlex.join(['headway', *arguments])}" for change in changes]
 
     def rerun(self, arguments: list[str], violation: reports.Json, result: Result) -> None:
         """A witness of the old build must still fail in the new one."""

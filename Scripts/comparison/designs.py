@@ -18,20 +18,26 @@ LIBRARY = ROOT / "Graphs"
 
 @dataclass(frozen=True)
 class Case:
-    """One check, which both builds run."""
+    """One check or other command, which both builds run."""
 
     group: str
     name: str
-    seed: int
+    # None for a command that takes none.
+    seed: int | None
     logs: str = "replicated"
     # A file is checked in place, since it may refer to its neighbors.
     file: Path | None = None
     # Of a generated design. The first that loads is compared.
     texts: tuple[str, ...] = ()
+    # The file or text of a second design, for a command such as `diff`.
+    other: Path | str = ""
+    # With placeholders. Empty for the comparison of `check`.
+    command: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
-        return f"{self.group}/{self.name}, seed {self.seed}"
+        parts = [f"{self.group}/{self.name}", "" if self.seed is None else f"seed {self.seed}", " ".join(self.command)]
+        return ", ".join(filter(None, parts))
 
     @property
     def slug(self) -> str:
@@ -39,17 +45,19 @@ class Case:
 
 
 def library_cases(seeds: list[int]) -> Iterator[Case]:
+    # In this order, the one before a design is mostly a variant of the same system.
+    paths = sorted(LIBRARY.rglob("*.yaml"))
     for seed in seeds:
-        for path in sorted(LIBRARY.rglob("*.yaml")):
-            yield Case("library", str(path.relative_to(LIBRARY)), seed, file=path)
+        for number, path in enumerate(paths):
+            yield Case("library", str(path.relative_to(LIBRARY)), seed, file=path, other=paths[number - 1])
 
 
 def file_cases(paths: list[Path], seeds: list[int]) -> Iterator[Case]:
-    for path in paths:
+    for number, path in enumerate(paths):
         if not path.exists():
             raise SetupError(f"{path} does not exist")
         for seed in seeds:
-            yield Case("files", str(path), seed, file=path.resolve())
+            yield Case("files", str(path), seed, file=path.resolve(), other=paths[number - 1].resolve())
 
 
 def mutant_cases(seeds: list[int]) -> Iterator[Case]:
@@ -58,16 +66,17 @@ def mutant_cases(seeds: list[int]) -> Iterator[Case]:
         # A scenario may name the step that the mistake removed.
         graphs = (graph, {key: value for key, value in graph.items() if key != "scenarios"})
         texts = tuple(yaml.safe_dump(each, sort_keys=False, allow_unicode=True) for each in graphs)
-        yield generated("mutants", f"{path.relative_to(LIBRARY)}: {mistake}: {place}", number, seeds, texts)
+        yield generated("mutants", f"{path.relative_to(LIBRARY)}: {mistake}: {place}", number, seeds, texts, path)
 
 
 def random_cases(count: int, seeds: list[int]) -> Iterator[Case]:
     output = subprocess.check_output([design_generator(), str(count)], encoding="utf-8")
-    for number, text in enumerate(output.split("\0")[:-1]):
-        yield generated("random", str(number), number, seeds, (text,))
+    texts = output.split("\0")[:-1]
+    for number, text in enumerate(texts):
+        yield generated("random", str(number), number, seeds, (text,), texts[number - 1])
 
 
-def generated(group: str, name: str, number: int, seeds: list[int], texts: tuple[str, ...]) -> Case:
+def generated(group: str, name: str, number: int, seeds: list[int], texts: tuple[str, ...], other: Path | str) -> Case:
     """Generated designs are many, so each gets one of the seeds and one kind of log."""
     logs = "replicated" if number % 3 == 0 else "ideal"
-    return Case(group, name, seeds[number // 3 % len(seeds)], logs, texts=texts)
+    return Case(group, name, seeds[number // 3 % len(seeds)], logs, texts=texts, other=other)

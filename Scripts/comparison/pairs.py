@@ -1,14 +1,16 @@
 """Runs programs at once on one core, so that a change in the machine's speed affects them alike."""
 
 import os
+import pty
 import queue
+import select
 import signal
 import subprocess
 import tempfile
 import threading
 import time
 from collections.abc import Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import IO
@@ -43,7 +45,7 @@ class Runner:
         for core in sorted(os.sched_getaffinity(0)):
             self.cores.put(core)
 
-    def run(self, programs: Sequence[Path], arguments: Sequence[str]) -> list[Run]:
+    def run(self, programs: Sequence[Path], arguments: Sequence[str], folder: Path | None = None) -> list[Run]:
         with ExitStack() as stack:
             core = self.cores.get()
             stack.callback(self.cores.put, core)
@@ -54,11 +56,38 @@ class Runner:
                 errors = stack.enter_context(tempfile.TemporaryFile("w+", encoding="utf-8", errors="replace"))
                 command = ["taskset", "--cpu-list", str(core), str(program), *arguments]
                 process = subprocess.Popen(
-                    command, stdin=subprocess.DEVNULL, stdout=output, stderr=errors, process_group=0
+                    command, cwd=folder, stdin=subprocess.DEVNULL, stdout=output, stderr=errors, process_group=0
                 )
                 stack.callback(kill, process)
                 started.append((process, output, errors))
             return [self.finish(*each, deadline) for each in started]
+
+    def draws(self, text: bytes, program: Path, arguments: Sequence[str], folder: Path) -> bool:
+        """Whether the program writes the text to a terminal. It neither reads nor leaves sessions or settings."""
+        with ExitStack() as stack:
+            core = self.cores.get()
+            stack.callback(self.cores.put, core)
+            home = stack.enter_context(tempfile.TemporaryDirectory())
+            ours, theirs = pty.openpty()
+            stack.callback(os.close, ours)
+            with open(theirs, "r+b", buffering=0) as terminal:
+                process = subprocess.Popen(
+                    ["taskset", "--cpu-list", str(core), str(program), *arguments],
+                    cwd=folder,
+                    stdin=terminal,
+                    stdout=terminal,
+                    stderr=terminal,
+                    env={"PATH": os.environ["PATH"], "HOME": home, "TERM": "xterm", "LANG": "C.UTF-8"},
+                    start_new_session=True,
+                )
+            stack.callback(kill, process)
+            seen, deadline = b"", time.monotonic() + self.timeout
+            # Reading fails once the program has ended.
+            with suppress(OSError):
+                while text not in seen and not self.stopped.is_set() and time.monotonic() < deadline:
+                    if select.select([ours], [], [], 0.05)[0]:
+                        seen += os.read(ours, 1 << 16)
+            return text in seen
 
     def finish(self, process: subprocess.Popen[bytes], output: IO[str], errors: IO[str], deadline: float) -> Run:
         while True:

@@ -7,23 +7,40 @@ from typing import Any
 
 Json = dict[str, Any]
 
-# The version, state hashes, and positions in a trace or counts of its actions.
-UNSTABLE = {"engine", "stateHash", "step", "steps", "actions"}
+AS_JSON = ["--format", "json", "--quiet"]
+VERSION = frozenset({"engine"})
+# Also state hashes, and positions in a trace or counts of its actions.
+UNSTABLE = VERSION | {"stateHash", "step", "steps", "actions"}
 
 
 def facts(report: Json) -> set[str]:
     """The results that do not depend on which runs a search makes. A missing field raises an error."""
     if not report["graphs"]:
         raise ValueError("no design was checked")
-    found = {f"verdict {report['verdict']}", f"complete: {report['complete']}"}
+    found = {f"verdict: {report['verdict']}", f"complete: {report['complete']}"}
     for graph in report["graphs"]:
         prefix = f"{graph['file']}: " if len(report["graphs"]) > 1 else ""
         found |= {prefix + fact for fact in graph_facts(graph)}
     return found
 
 
+def changed_facts(old: set[str], new: set[str]) -> Iterator[str]:
+    """A fact of the form `name: value` that only has another value takes one line. The verdict comes first."""
+    names: dict[str, tuple[list[str], list[str]]] = {}
+    for side, changed in enumerate((old - new, new - old)):
+        for fact in sorted(changed):
+            names.setdefault(fact.rpartition(": ")[0] or fact, ([], []))[side].append(fact)
+    for name in sorted(names, key=lambda name: (name != "verdict", name)):
+        before, after = names[name]
+        if len(before) == len(after) == 1:
+            yield f"{before[0]} -> {after[0].rpartition(': ')[2]}"
+        else:
+            yield from (f"only old: {fact}" for fact in before)
+            yield from (f"only new: {fact}" for fact in after)
+
+
 def graph_facts(graph: Json) -> Iterator[str]:
-    yield f"design's verdict {graph['verdict']}"
+    yield f"design's verdict: {graph['verdict']}"
     for finding in graph["findings"]:
         yield f"{finding['severity']} {finding['rule']} {finding['subject']}"
     for expectation in graph["expectations"]:
@@ -33,10 +50,7 @@ def graph_facts(graph: Json) -> Iterator[str]:
     for saved in graph.get("regressions", []):
         yield f"saved run {saved['run']}: {saved['state']}"
     for scenario in graph["scenarios"]:
-        for key in ("outcome", "passed", "violated", "complete", "unstruck"):
-            yield f"scenario {scenario['name']}: {key}: {scenario[key]}"
-        for anomaly in scenario["anomalies"]:
-            yield f"scenario {scenario['name']}: {anomaly['code']} {anomaly['subject']}"
+        yield from (f"scenario {scenario['name']}: {fact}" for fact in ending(scenario))
     if search := graph["search"]:
         yield f"search complete: {search['complete']}"
         for violation in search["violations"]:
@@ -45,18 +59,23 @@ def graph_facts(graph: Json) -> Iterator[str]:
             yield f"observed {anomaly['code']}"
 
 
-def exact_differences(old: object, new: object, path: str = "") -> Iterator[str]:
-    """Every field of `old` that `new` lacks or has changed, except the unstable ones. New fields are allowed."""
+def ending(scenario: Json) -> set[str]:
+    found = {f"{key}: {scenario[key]}" for key in ("outcome", "passed", "violated", "complete", "unstruck")}
+    return found | {f"{anomaly['code']} {anomaly['subject']}" for anomaly in scenario["anomalies"]}
+
+
+def exact_differences(old: object, new: object, ignored: frozenset[str], path: str = "") -> Iterator[str]:
+    """Every field of `old` that `new` lacks or has changed, except the ignored ones. New fields are allowed."""
     if isinstance(old, dict) and isinstance(new, dict):
         for key, value in old.items():
             if key not in new:
                 yield f"{path}.{key}: missing in new"
             # A list of `steps` is a handler's progress, not the length of a trace.
-            elif key not in UNSTABLE or isinstance(value, list):
-                yield from exact_differences(value, new[key], f"{path}.{key}")
+            elif key not in ignored or isinstance(value, list):
+                yield from exact_differences(value, new[key], ignored, f"{path}.{key}")
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for index, pair in enumerate(zip(old, new, strict=True)):
-            yield from exact_differences(*pair, f"{path}[{index}]")
+            yield from exact_differences(*pair, ignored, f"{path}[{index}]")
     elif old != new:
         yield f"{path}: {json.dumps(old):.100} -> {json.dumps(new):.100}"
 

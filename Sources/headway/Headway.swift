@@ -48,7 +48,9 @@ struct Headway: ParsableCommand {
   static func main() {
     Console.secureStreams()
     Interruption.install()
-    Glibc.exit(status(of: Array(OperatingSystem.arguments.dropFirst())))
+    let arguments = Array(OperatingSystem.arguments.dropFirst())
+    CrashReport.install(arguments: arguments)
+    Glibc.exit(status(of: arguments))
   }
 
   /// Runs the program with these arguments and tells its exit code.

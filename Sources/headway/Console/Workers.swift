@@ -71,7 +71,7 @@ struct Workers: Crew {
     let status = pthread_create(
       &thread, &attributes,
       { pointer in
-        if let pointer { Unmanaged<Job>.fromOpaque(pointer).takeRetainedValue().body() }
+        if let pointer { CrashReport.protectingThread(Unmanaged<Job>.fromOpaque(pointer).takeRetainedValue().body) }
         return nil
       }, job.toOpaque())
     guard status == 0 else {

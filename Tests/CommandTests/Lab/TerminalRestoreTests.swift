@@ -17,6 +17,21 @@ import Testing
     terminal.send(signal)
     #expect(try terminal.waitForExit() == status)
     expectRestored(terminal, "signal \(signal)")
+    let afterLab = terminal.text.components(separatedBy: "?1049l").last ?? ""
+    #expect(afterLab.contains("has crashed") == ![SIGTERM, SIGINT, SIGHUP, SIGQUIT].contains(signal))
+  }
+
+  @Test func `a crash outside the lab names the version, the command and where to look`() throws {
+    let folder = try Folder()
+    try folder.write("my design.yaml", Designs.endless)
+    let terminal = try PseudoTerminal(["check", "my design.yaml"], in: folder.url)
+    try terminal.wait(until: "reported progress") { terminal.text.contains("my design.yaml") }
+    terminal.send(SIGILL)
+    #expect(try terminal.waitForExit() == -SIGILL)
+    let version = try Program.run(["--version"]).output.trimmingCharacters(in: .newlines)
+    for part in ["\(version) has crashed", "headway check 'my design.yaml'", "docs/commands.md#crashes"] {
+      #expect(terminal.text.contains(part))
+    }
   }
 
   /// Method: Ctrl-C as a key, also while a menu is open, ends at once with the code of an interrupt.

@@ -19,6 +19,9 @@ struct lab_state {
   char restore[256], signal_stack[65536];
   int terminal, streams[2], messages[2], wake[2];
   void (*on_resize)(int);
+  // By signal: what the program did before the lab was opened.
+  struct sigaction former[32];
+  bool has_former;
   volatile sig_atomic_t stop_asked, resumed, guarded;
 };
 struct lab_state *lab(void);
@@ -37,9 +40,11 @@ static inline void lab_put_back(void) {
 
 static inline void lab_on_fatal(int number) {
   lab_put_back();
-  // An interrupt and a termination are exits with a code by contract; everything else dies of its signal.
+  // An interrupt and a termination are exits with a code by contract; everything else dies of its signal, a crash
+  // after the program's own handler has reported it.
   if (number == SIGINT || number == SIGTERM) _exit(128 + number);
-  signal(number, SIG_DFL);
+  if (lab()->former[number].sa_handler == SIG_IGN) signal(number, SIG_DFL);
+  else sigaction(number, &lab()->former[number], NULL);
   raise(number);
 }
 
@@ -90,7 +95,12 @@ static inline void lab_guard(void) {
   sigaltstack(&(stack_t){.ss_sp = lab()->signal_stack, .ss_size = sizeof lab()->signal_stack}, NULL);
   lab()->guarded = 1;
   const int fatal[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGFPE, SIGABRT};
-  for (int at = 0; at < 10; at++) lab_handle(fatal[at], lab_on_fatal);
+  for (int at = 0; at < 10; at++) {
+    // Only the first time: later the handler is the lab's own.
+    if (!lab()->has_former) sigaction(fatal[at], NULL, &lab()->former[fatal[at]]);
+    lab_handle(fatal[at], lab_on_fatal);
+  }
+  lab()->has_former = true;
   lab_handle(SIGTSTP, lab_on_job_control);
   lab_handle(SIGCONT, lab_on_job_control);
   struct sigaction of_curses;

@@ -23,7 +23,7 @@ expect:
   once: [parcel, shipped]
   ordered: [{orders: customer_id}]
   tolerate:
-    - {anomaly: OOO, of: orders, because: "the network decides which click comes first; from here on it stays so"}
+    - {anomaly: OOO, of: web, because: "the network decides which click comes first; from here on it stays so"}
 
 scenarios:
   calm: {load: 9, outcome: []}

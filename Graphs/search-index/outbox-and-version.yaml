@@ -13,7 +13,7 @@ nodes:
   indexer:
     team: search
     trigger: changes
-    do: [{write: indexed, key: doc_id, version: edit_id}]     # without `version`: OOO, and an old text in the index
+    do: [{write: indexed, key: doc_id, version: edit_id}]     # without `version`: LOST, and an old text in the index
 workflow: {start: editor, core: [app, indexer], must_complete: true}
 expect:
   once: [document, indexed]

@@ -46,7 +46,7 @@ scenarios:
   a-report-that-cannot-be-made:
     summary: After half an hour the workflow cancels the request and tells the user once, even if it crashes then.
     faults: [{poison: exporter/report}, {crash: reports, during: apology}]
-    outcome: [PARKED]
+    outcome: [PARKED]                   # a redrive would still produce the cancelled report, as below
   exporter-is-down-for-an-hour:
     summary: Cancelled, but produced half an hour later. A caller that stops waiting must also undo its request.
     faults: [{down: exporter, at: 0s, for: 1h}]

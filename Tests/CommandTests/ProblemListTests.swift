@@ -86,11 +86,11 @@ import Testing
     let nodes = """
       nodes:
         job: {trigger: every 1h, do: [{call: bank, on_error: ignore}]}
-        bank: {do: [{write: payout, key: hour}]}
+        bank: {do: [{effect: payout, key: hour}]}
 
       """
     #expect(try run("check", nodes + "expect: {eventually: [payout]}").status == 1)
-    let page = try run("run", nodes + "expect: {once: [payout]}", "--fault", "{drop: job -> bank}").output
+    let page = try run("run", nodes + "expect: {}", "--fault", "{drop: job -> bank}").output
     #expect(page.contains("EXCUSED") && !page.contains("Nothing was lost"), "\(page)")
   }
 

@@ -34,6 +34,9 @@ extension RandomWorkflow {
   private mutating func writtenExpectations() -> String {
     let once = someEffects().map { one(in: 8) ? "{\($0): account}" : $0 }
     var entries = sometimes("once: \(list(once))") + sometimes("eventually: \(list(someEffects()))")
+    if !entries.contains(where: { $0.hasPrefix("once") }), once.count == 1, effects.contains(once[0]) {
+      entries.append("at_most_once: \(list(once))")
+    }
     for key in ["all_or_none", "exclusive"] {
       let group = someEffects().prefix(3)
       if group.count > 1, one(in: 2) { entries.append("\(key): [\(list(Array(group)))]") }

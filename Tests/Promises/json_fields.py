@@ -88,7 +88,7 @@ def analyses(program):
 
 
 def remedies(program):
-    yield from printed(program, "fix", "fix sound.yaml", "fix shop.yaml --logs ideal --budget 300", "fix twice.yaml")
+    yield from printed(program, "fix", "fix sound.yaml", "fix shop.yaml --logs ideal --budget 500", "fix twice.yaml")
     yield from printed(program, "sarif", "check twice.yaml", option="--format sarif")
     yield from printed(program, "fix", "fix twice.yaml --apply 1")
 

@@ -20,11 +20,12 @@ extension Design {
       guard let access = graph[write].row, canBothRun(read, write) else { return nil }
       let isSafe = guards.isIsolated(read, write) || access.declared != nil && access.isAtomic
       let claims = rewrites.filter { graph[$0.read].row?.field == access.field }
+      // A claim needs no read, and may be on another row with the same key.
+      let transitions = index.steps(of: handler).filter { guards.isClaim($0) && graph[$0].row?.field == access.field }
       // True if the step is safe from the race: it follows a conditional write, which only the first attempt gets past.
       func isClaimed(_ step: StepID) -> Bool {
-        claims.contains {
-          (guards.isClaim($0.write) || guards.isGuarded(step, by: $0.read)) && guards.isGated(step, by: $0.write)
-        }
+        transitions.contains { guards.isGated(step, by: $0) }
+          || claims.contains { guards.isGuarded(step, by: $0.read) && guards.isGated(step, by: $0.write) }
       }
       let effects = index.forwardSteps(of: handler).filter { step in
         guard case .effect(_, key: nil) = graph[step].verb else { return false }

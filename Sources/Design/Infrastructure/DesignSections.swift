@@ -137,6 +137,7 @@ extension Graph {
     }
     kept.tolerate = all.tolerate.map { .init(anomaly: $0.anomaly, subject: $0.subject.map(own), because: $0.because) }
     (kept.never, kept.isDeclared) = (all.never, all.isDeclared)
+    kept.impliesOnce = all.impliesOnce
     kept.impliesEventually = all.impliesEventually
     kept.impliesExclusive = all.impliesExclusive
     kept.impliesGroups = all.impliesGroups

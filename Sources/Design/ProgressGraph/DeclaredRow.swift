@@ -68,7 +68,7 @@ public struct RowSet: OptionSet, Hashable, Sendable {
   public func has(_ row: Int) -> Bool { rawValue >> UInt64(row) & 1 == 1 }
 }
 
-/// The isolation level of a `tx` (docs/semantics.md#isolation).
+/// The isolation level of a `tx` (docs/runtime.md#isolation).
 public enum Isolation: String, CaseIterable, Sendable {
   case readCommitted = "read_committed"
   case repeatableRead = "repeatable_read"
@@ -99,6 +99,8 @@ extension Expectations {
     public var consequence: Term
     /// True with `not`, false with `then`.
     public var isNegated: Bool
+    /// The field of the row that its effects follow, if there is one.
+    public var rowField: NameID?
 
     public init(if condition: Term, then consequence: Term, isNegated: Bool) {
       (self.condition, self.consequence, self.isNegated) = (condition, consequence, isNegated)
@@ -132,6 +134,6 @@ extension Graph {
   /// The field for each value of which the implication is judged; nil for each trigger.
   public func field(of implication: Expectations.Implication) -> NameID? {
     implication.terms.compactMap(\.row).first.map { rows[$0].field }
-      ?? implication.terms.compactMap { expectations.countingField(of: name(in: $0)) }.first
+      ?? implication.terms.compactMap { expectations.countingField(of: name(in: $0)) }.first ?? implication.rowField
   }
 }

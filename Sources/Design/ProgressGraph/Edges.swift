@@ -60,7 +60,7 @@ extension Graph {
   }
 
   /// Indexed by channel: where it or one of its readers parks records, each once.
-  func deadLettersByChannel() -> [[ChannelID]] {
+  public func deadLettersByChannel() -> [[ChannelID]] {
     var all = channels.map { [$0.deadLetters] }
     for reader in handlers.lazy.flatMap(\.readers) { all[reader.channel.index].append(reader.deadLetters) }
     return all.map { eachOnce($0.compactMap(\.self)) }

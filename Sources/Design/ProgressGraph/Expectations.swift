@@ -24,7 +24,7 @@ public struct Expectations: Equatable, Sendable {
   public var once: [NameID] = []
   /// Those of `once` that are counted for each value of a field instead.
   public var oncePerValue: [PerValue] = []
-  /// Effects that happen at most once: reached only from `undo`, `else`, `on_error` or a branch, or a compensation.
+  /// Effects that happen at most once: listed, off the main path, or a compensation.
   public var atMostOnce: [NameID] = []
   /// Groups whose members agree at the end. Declared ones only; the default, the effects of one handler, is judged
   /// per work unit as PARTIAL.
@@ -43,6 +43,8 @@ public struct Expectations: Equatable, Sendable {
   public var tolerate: [Tolerance] = []
   /// True when the file has an `expect` key.
   public var isDeclared = false
+  /// True where `once` has the effects of the main path, and the file does not list it.
+  public var impliesOnce = false
   /// True where `eventually` follows from `must_complete`, and the file does not list it.
   public var impliesEventually = false
   /// True where `exclusive` has the branches of each `choose`, and the file does not list it.

@@ -180,6 +180,9 @@ public struct Handler: Equatable, Sendable {
   /// True if only a scan or a restart starts it, so that it is off the main path.
   public var isRepair: Bool { !triggers.isEmpty && triggers.allSatisfy { $0 == .scan || $0 == .boot } }
 
+  /// True if an `every` timer starts it, which keeps a firing until its work is done.
+  public var hasDurableTimer: Bool { triggers.contains { if case .every = $0 { true } else { false } } }
+
   /// The channels whose records start it.
   public var channels: [ChannelID] {
     triggers.compactMap { if case .channel(let channel) = $0 { channel } else { nil } }

@@ -3,17 +3,20 @@ public enum ReleaseRules: Sendable {
   /// The semantics of 0.1.0: those of `release2`, except that a log append holds one record, a reply to any attempt of
   /// a call is accepted, and durable nodes ignore `concurrency`.
   case release1
-  /// The semantics of 0.2.0: a durable node's retry of a call joins the attempt in progress, the worker counts
-  /// attempts, early signals are kept, a stream job's state is rewound, and `cron` fires in one instance. A broker
-  /// relies only on leases, and loses them in a restart.
+  /// The semantics of 0.2.0: those of `release4`, except that a durable node's retry of a call joins the attempt in
+  /// progress, the worker counts attempts, early signals are kept, a stream job's state is rewound, and `cron` fires in
+  /// one instance. A broker relies only on leases, and loses them in a restart.
   case release2
+  /// The semantics of 0.3.0 and 0.4.0: a step that gets a terminal error is not undone, and a `recorded` decision is
+  /// forgotten when its work ends.
+  case release4
   case current
 }
 
 extension Graph {
   /// Makes the graph behave as in an older Headway release, by resetting the settings that the release did not have.
   public mutating func adopt(_ rules: ReleaseRules) {
-    guard rules != .current else { return }
+    guard rules == .release1 || rules == .release2 else { return }
     for node in nodes.indices {
       (nodes[node].attemptKeeper, nodes[node].state, nodes[node].openTransactionLimit) = (.worker, .rewound, nil)
     }

@@ -12,8 +12,8 @@ public struct RowFlow: Sendable {
   private var isFannedOut: [Bool]
   /// The rows that no entry point writes.
   private var unwritten = RowSet()
-  /// The flow, in which a write also leads to the scans that select its state.
-  private let arcs: Arcs
+  /// The flow, in which a write also leads to the scans that select its state. Nil in a design without declared rows.
+  private let arcs: Arcs?
   public let scans: [StepID]
 
   public init(_ index: GraphIndex) {
@@ -24,7 +24,7 @@ public struct RowFlow: Sendable {
     isFannedOut = Array(repeating: false, count: graph.handlers.count)
     scans = graph.rows.isEmpty ? [] : graph.stepIDs.filter { graph[$0].isScan }
     guard !graph.rows.isEmpty else {
-      arcs = Arcs([])
+      arcs = nil
       return
     }
     let flow = index.flow { !graph[$0].isScan }
@@ -79,7 +79,7 @@ public struct RowFlow: Sendable {
 
   /// These handlers and all that they lead to, by calls, messages and scans.
   public func handlers(from starts: [HandlerID]) -> [HandlerID] {
-    arcs.reached(from: starts.map(\.index)).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
+    (arcs ?? index.flow()).reached(from: starts.map(\.index)).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
   }
 
   /// The handlers of the scans that select a row in this state, at whatever age.

@@ -64,9 +64,13 @@ public enum FaultKind: Hashable, Sendable {
   /// One piece of work is overtaken: it waits at the fault's point, or without one as it reaches the target, until
   /// others have done a step so many times. `until` nil: until further work has reached the target.
   case hold(FaultTarget, until: StepID?, times: Int)
+  /// An operator fixes the consumers, and sends the channel's dead letters back to it. At the point `.at(.start)`, when
+  /// nothing is parked yet, it stands for a redrive once the run is at rest.
+  case redrive(ChannelID)
 
   /// A hold breaks nothing: it only picks one of the orders that latencies can lead to.
   public var isHold: Bool { if case .hold = self { true } else { false } }
+  public var isRedrive: Bool { if case .redrive = self { true } else { false } }
   public var isPoison: Bool { if case .poison = self { true } else { false } }
 }
 

@@ -46,6 +46,14 @@ public enum Notice: Equatable, Sendable {
     case silent
   }
 
+  public enum RedriveStage: Sendable {
+    case requested
+    /// The dead-letter queue still has the letter.
+    case granted
+    /// The record is in the channel's log again.
+    case stored
+  }
+
   /// A broker listens for a consumer's heartbeat. `isDue`: because the lease's timer has fired.
   case probe(ChannelID, lease: UInt64, isDue: Bool)
   case liveness(Liveness, lease: UInt64, isDue: Bool)
@@ -54,6 +62,8 @@ public enum Notice: Equatable, Sendable {
   case unreceived(lease: UInt64)
   /// To a dead-letter queue: this record is as old as the queue keeps them.
   case agedOut(message: UInt64)
+  /// Between a broker and its dead-letter queue, about the letter with this id.
+  case redrive(RedriveStage, letter: UInt64)
   /// To the instances of the sender's own node: one of them is to do the work of this durable timer.
   case overdue(root: UInt64)
   /// To the sender's other instances: the engine's reply to an invocation that they may have asked for, too.

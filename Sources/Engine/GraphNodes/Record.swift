@@ -15,6 +15,8 @@ public enum Record: LogPayload {
   indirect case delivery(DeliveryNote)
   /// Given up for this consumer.
   case retired(message: UInt64, consumer: NodeID, as: Retirement)
+  /// A dead letter of this consumer is back in the channel, under the id that it had there.
+  case redriven(message: UInt64, consumer: NodeID)
   /// A table's snapshot, and the source offsets it goes up to.
   indirect case snapshot(Snapshot)
   /// A durable run exists from here on.
@@ -166,6 +168,9 @@ extension Record: Fingerprintable {
       fingerprinter.feed(message)
       fingerprinter.feed(consumer)
       fingerprinter.feed(UInt64(retirement.rawValue))
+    case .redriven(let message, let consumer):
+      fingerprinter.feed(21 | UInt64(consumer.raw) << 8)
+      fingerprinter.feed(message)
     case .runStarted(let start):
       fingerprinter.feed(4 as UInt64)
       fingerprinter.feed(start.run)

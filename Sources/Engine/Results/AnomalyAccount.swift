@@ -40,6 +40,12 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var state: String?
   /// For STATE and for a stuck row: what should have held, such as `map=done`.
   public var expected: String?
+  /// Nil unless only the recovery has shown that it breaks an expectation.
+  public var recovery: RecoveryRole?
+
+  public init(_ failure: CleanFailure) {
+    (reason, recovery) = (failure.reason, failure.followsRecovery ? .survived : nil)
+  }
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }
 }

@@ -15,6 +15,7 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
 
   package init(_ fault: FaultKind) {
     switch fault {
+    case .redrive: self = .noFault
     case .hold: self = .race
     case .poison, .crash(_, _, .wipe): self = .poisonOrLostDisk
     case .crash(_, nil, _): self = .longOutage

@@ -16,6 +16,8 @@ public struct CoverageReport: Equatable, Codable, Sendable {
     }
   }
   public var parts: [Part]
+  /// The steps that only runs with a fault have reached, in file order. It takes a second fault to break them.
+  public var afterFault: [String] = []
 
   public init(parts: [Part]) { self.parts = parts }
 }

@@ -34,3 +34,11 @@ extension [NamedFault] {
   public var cause: Cause { map(\.cause).max() ?? .noFault }
   public var withoutHolds: [NamedFault] { filter { !$0.isHold } }
 }
+
+/// Of the text of a fault.
+extension String {
+  package var isRedrive: Bool { split { "{, ".contains($0) }.contains("redrive:") }
+
+  /// What to say of a fault that came to nothing.
+  package var unstruckWords: String { isRedrive ? "found no dead letters" : "was never injected" }
+}

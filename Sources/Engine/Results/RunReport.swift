@@ -67,6 +67,12 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var progress: [WorkflowReport] = []
   /// In the order in which things happened; empty where nobody asked for it.
   public var trace: [TraceEvent] = []
+  /// The last step before the recovery; nil if the run ends at its first rest.
+  public var recoveryStep: Int?
+  /// True if the run ends at its first rest because a recovery has confirmed its excuses.
+  public var isRecoveryConfirmed = false
+  /// The events of that recovery, which continue `trace`; empty where nobody asked for them.
+  public var recoveryTrace: [TraceEvent] = []
   /// Nil for a load that is not measured.
   public var load: LoadReport?
   /// The expectation in its file that an OVERLOAD breaks.

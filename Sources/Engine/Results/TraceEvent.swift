@@ -12,12 +12,14 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public struct Lane: Hashable, Codable, Sendable {
     /// `pay`, `orders`, `orders/log/2`, `network`.
     public let actor: String
-    /// The node or channel of the file that the actor is or belongs to; nil for the network and the engine.
+    /// The node or channel of the file that the actor is or belongs to; nil for the network, the engine and the
+    /// recovery.
     public let place: Edge.End?
 
     public init(actor: String, place: Edge.End?) { (self.actor, self.place) = (actor, place) }
 
     package static let network = Lane(actor: "network", place: nil)
+    package static let recovery = Lane(actor: "recovery", place: nil)
   }
 
   /// The family of an event; decides its mark and colour.
@@ -50,6 +52,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Faults of machines
     case crashed, wiped, restarted, paused, resumed, refusing, accepting, slowed, spedUp, clockAhead, clockBack
     case poisoned, storingTwice, codeChanged
+    // Recovery
+    case recoveryBegan, fixed, redriven, resumedRun, rerun
     // Faults of the network
     case severed, healed, dropped, lost, undeliverable, duplicated, delayed, heldBack
   }
@@ -135,7 +139,9 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case .crashed, .wiped, .paused, .refusing, .slowed, .clockAhead, .poisoned, .storingTwice, .severed, .dropped,
       .duplicated, .delayed, .heldBack, .codeChanged:
       .fault
-    case .restarted, .booted, .resumed, .accepting, .spedUp, .clockBack, .healed: .recovery
+    case .restarted, .booted, .resumed, .accepting, .spedUp, .clockBack, .healed, .recoveryBegan, .fixed, .redriven,
+      .resumedRun, .rerun:
+      .recovery
     case .failed, .branchFailed, .aborted, .rewound, .gaveUp, .repliedError, .timedOut, .timerMissed, .lost,
       .undeliverable, .storedAgain, .shed, .breakerOpened, .writeRefused, .lockExpired, .unserializable,
       .deadlocked:

@@ -31,7 +31,7 @@ struct FaultSearch {
   /// Nil for a design without rows.
   private let races: RaceSearch?
   private var raceCandidates = RaceCandidates()
-  private var repairCandidates = RaceCandidates()
+  private var decidingRuns: [SearchTally.Run] = []
   private(set) var raceReport: RaceReport?
 
   /// Faults handed to the crew at a time. Bounds are checked between batches, so the crew does not affect the result.
@@ -64,7 +64,7 @@ struct FaultSearch {
     }
     tally.omissions.add(.unsearchedPath, count: branches.remaining)
     reorderAfterFaults(progress)
-    varyRepairs(progress)
+    varyDecisionsAfterFaults(progress)
     guard options.share.hasRest else { return }
     let combinations = runCombinations(&branches, until: tally.steps + Self.mostCombinationSteps, progress)
     if options.faults > 0 { tally.omissions.add(.combinationWithoutFaults, count: combinations) }
@@ -132,7 +132,7 @@ struct FaultSearch {
         visited.formUnion(result.visited)
         selector.record(result.outcomes, of: site)
         for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile) }
-        for (profile, run) in result.repairing { repairCandidates.offer(run, profile: profile) }
+        decidingRuns += result.deciding.shortest
         if result.tally.isComplete { done += 1 }
       }
       reportFindings()
@@ -160,15 +160,16 @@ struct FaultSearch {
     tally.omissions.add(.bound, count: runs.count - done)
   }
 
-  /// Varies each `choose` in a scan or at boot. No path comes there, because only a fault leaves it work.
-  private mutating func varyRepairs(_ progress: @escaping ProgressHandler) {
+  /// Varies each `choose` that only a fault leads to: in a fallback, a scan or a retry. No path comes there.
+  private mutating func varyDecisionsAfterFaults(_ progress: @escaping ProgressHandler) {
     let lastStep = tally.steps + Self.mostCombinationSteps
-    for base in repairCandidates.shortest {
+    for base in decidingRuns {
       guard isWithinBounds else {
         tally.omissions.add(.bound)
         continue
       }
-      var branches = BranchVariations(from: BranchVariations.Plan(choices: base.choices, holds: base.faults))
+      let first = BranchVariations.Plan(choices: base.choices, holds: base.faults)
+      var branches = BranchVariations(from: first, keeping: base.choicesBeforeFault)
       while tally.isComplete, let plan = branches.next() {
         run(plan, &branches, ranks: base.ranks, progress)
       }
@@ -185,7 +186,7 @@ struct FaultSearch {
     while run.advance(pace: { progress(status) }) != nil { branches.observe(run.simulator.events) }
     tally.isComplete = run.isComplete
     guard run.isComplete else { return }
-    tally.coverage.take(run.judge, struckBy: [])
+    tally.coverage.take(run.judge, struckBy: plan.holds)
     tally.take(
       SearchTally.Run(run, faults: plan.holds, ranks: ranks, seed: setup.seed, choices: plan.choices, way: pathNumber))
     pathNumber += 1

@@ -10,7 +10,7 @@ extension WorkObservation {
     case .accepted, .began, .performed, .ended, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted,
       .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating, .waiting, .timedOut, .signalled,
       .signalTaken, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .storedAgain,
-      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock:
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock, .recovery:
       true
     }
   }
@@ -23,7 +23,8 @@ extension WorkObservation {
     case .due, .missed, .failed, .callFailed, .retrying, .acknowledged, .accepted, .replayed, .chose, .checkpointed,
       .checkpointStored, .outputAborted, .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating,
       .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .replyIgnored, .stored,
-      .storedAgain, .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock:
+      .storedAgain, .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock,
+      .recovery:
       false
     }
   }

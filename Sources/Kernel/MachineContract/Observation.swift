@@ -202,6 +202,22 @@ public enum WorkObservation: Equatable, Sendable {
   case due(TimerFiring)
   /// A timer in memory would have fired, and its node is down.
   case missed(TimerFiring)
+
+  // MARK: Recovery
+  case recovery(RecoveryEvent)
+}
+
+/// What an operator does once the faults are over (docs/pass.md#the-recovery).
+public enum RecoveryEvent: Equatable, Sendable {
+  case began
+  /// No trigger is poison for this node any more, and none of its attempts fails at random.
+  case fixed(NodeID)
+  /// A dead letter is back in its channel. Announced again when a broker reads its log again.
+  case redriven(StoredTrigger)
+  /// A durable run that waited for a person tries its step again.
+  case resumed(WorkUnit, StepID)
+  /// Work that a fallback has handed to an operator's queue starts again.
+  case rerun(WorkUnit)
 }
 
 /// One application of one effect.

@@ -13,7 +13,7 @@ public struct StrandPath: Hashable, Sendable {
   private static let bits: UInt64 = 14
   private static let fingerprintMark: UInt64 = 1 << 63
 
-  private init(raw: UInt64) { self.raw = raw }
+  public init(raw: UInt64) { self.raw = raw }
 
   /// - Parameter position: among the strands of one fan-out, from 0, at most 10,000 of them.
   public func appending(_ position: Int) -> StrandPath {

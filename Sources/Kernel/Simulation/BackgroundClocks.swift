@@ -112,7 +112,10 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
     if !changed.isEmpty { enqueueChanged() }
     while let gap, !quiet.isEmpty, quiet[0].turn < next {
       let clock = quiet.remove(at: 0).clock
-      while let first = stored[clock].first, first < next { stored[clock].stop(for: gap) }
+      while let first = stored[clock].first, first < next {
+        // After a jump to the horizon, the clock is days behind.
+        stored[clock].stop(for: gap * max(1, (next.instant - first.instant).microseconds / gap.microseconds))
+      }
       statuses[clock] = .parked(since: standstill)
       parked.insertInOrder(entry(of: clock, since: standstill))
     }

@@ -77,7 +77,7 @@ public struct FaultInjector<M: Machine>: Sendable {
     (watchesWork, watchesMessages) = (false, false)
     for entry in entries {
       switch entry.fault.trigger {
-      case .at, .hold: break
+      case .at, .hold, .manual: break
       case .observed(_, let nth): if entry.matches < nth { watchesWork = true }
       case .message(_, let nth, let kind): if entry.matches < nth || kind == .reorder { watchesMessages = true }
       }

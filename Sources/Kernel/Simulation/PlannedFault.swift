@@ -12,6 +12,8 @@ public struct PlannedFault<M: Machine>: Sendable {
     /// At the `nth` message that fits, as it leaves.
     case message(MessagePattern<M>, nth: Int, MessageFault)
     case hold(PlannedHold<M>)
+    /// When the driver calls `Simulator.trigger`.
+    case manual
   }
 
   /// What an injection does: an action on the cluster, or a change of how the simulator treats a machine.

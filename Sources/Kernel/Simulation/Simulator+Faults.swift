@@ -23,6 +23,9 @@ extension Simulator {
     prepare(injector.add(fault, matches: matched))
   }
 
+  /// Injects a fault whose trigger is `manual` next, before anything else.
+  public mutating func trigger(fault: Int) { plan(fault, at: now, hasBegun: true) }
+
   mutating func prepare(_ fault: Int) {
     watchIfHold(fault)
     guard case .at(let instant) = injector.entries[fault].fault.trigger else { return }

@@ -62,6 +62,23 @@ import Testing
     #expect(try found(Self.wide, steps, queue: "fifo: true, key: \(key)") == codes)
   }
 
+  @Test(arguments: [("id", ""), ("other", "HW212")])
+  func `a claim on another row protects a plain read and write with the same key`(field: String, codes: String) throws {
+    let design = """
+      rows: {ticket: {by: id, states: [open, paid], initial: open}, payment: {by: \(field), states: [begun]}}
+      nodes:
+        clerk: {kind: client, do: [{call: till}]}
+        till:
+          concurrency: 4
+          do:
+            - {read: ticket, is: {paid: [{stop: done}]}}
+            - {write: payment, from: [missing], to: begun, else: [{fail: busy}]}
+            - {effect: payout}
+            - {write: ticket, to: paid}
+      """
+    #expect(try findings(design).map(\.code).filter { $0 == "HW212" }.joined() == codes)
+  }
+
   @Test func `a lease must end, and outlast the work`() throws {
     func codes(_ lease: String, _ steps: String...) throws -> String {
       try found("\(Self.wide), serial: {by: id, lease: \(lease)}", steps)

@@ -83,8 +83,9 @@ import Testing
     disk, load or two faults. The error also stays:
 
     - in `lint`, in infrastructure files, and if you have configured the rule's severity;
-    - if the search is incomplete, tried only representatives, or left out a step, an edge, a group of entry points, a \
-    combination of branches, an order of a race without faults, or a kind of fault that the rule needs;
+    - if the search is incomplete, tried only representatives, or left out a group of entry points, a combination of \
+    branches, or a kind of fault that the rule needs;
+    - if no run reached an input, a handler or an effect of the nodes that the finding names;
     - under `max_outage`, for the rules about work that runs out of retries;
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
 

@@ -52,8 +52,11 @@ import Testing
       plan.faults = read.faults
       plan.name = ""
       if let known = runs.first(where: { $0.plan == plan }) { return known.report }
-      runs.append((plan, Lab.run(loaded, plan, options).scenarios[0]))
-      return runs[runs.count - 1].report
+      var report = Lab.run(loaded, plan, options).scenarios[0]
+      // A claim is about the outage, and not about what an operator does afterwards.
+      report.trace = Array(report.trace.prefix { $0.verb != .recoveryBegan })
+      runs.append((plan, report))
+      return report
     }
     for place in graph.outagePlaces {
       for (node, claim) in OutageLength.allCases.flatMap({ zip(graph.nodeIDs, study.impacts(of: place, $0)) }) {

@@ -295,9 +295,10 @@ import Testing
     ]
     #expect(unfed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let constant = ["deployment", "channel", "settings", "consumers"]
+    let fromLog = ["deadLetters", "redrives"]
     #expect(
       Set(Self.fields(of: plain, parts: ["consumerStates"]))
-        == Set(fed + constant + ["nextLease", "heldInBatch", "storedCount", "prefetching"]))
+        == Set(fed + constant + fromLog + ["nextLease", "heldInBatch", "storedCount", "prefetching"]))
   }
 
   private static let parking = LaneEntry.State.parking(consumer: NodeID(2), repeats: 0)

@@ -91,7 +91,7 @@ import Testing
               - {write: job, from: [missing], to: running, else: [{stop: known}]}
               - {reply: ok}
               - {write: job, to: done}
-            «|on boot: [{scan: job, in: [running], do: [{write: job, from: [running], to: done, else: []}]}]»
+            «|every 1m: [{scan: job, in: [running], do: [{write: job, from: [running], to: done, else: []}]}]»
       expect: {ends: {job: [done]}}
       """
     ),

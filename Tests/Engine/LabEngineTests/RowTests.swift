@@ -5,7 +5,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Rows, stored locks and deploys, as docs/graph-file.md and docs/semantics.md#rows describe them.
+/// Rows, stored locks and deploys, as docs/graph-file.md and docs/runtime.md#rows describe them.
 ///
 /// Method: one small design for each rule, run once under one load and plan of faults.
 @Suite struct RowTests {

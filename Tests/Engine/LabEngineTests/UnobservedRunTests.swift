@@ -66,7 +66,7 @@ import Testing
         let observations = record.outbox.work.indices.map { record.outbox.work[$0].observation }
         for observation in observations where observation.isRoutine {
           observers.0.observe(observation)
-          observers.1.observe(observation)
+          observers.1.observe(observation) { _ in true }
           observers.2.observe(observation, at: run.simulator.now, isDisturbed: true) { _ in false }
           kinds.insert(Mirror(reflecting: observation).children.first?.label ?? "")
         }

@@ -73,7 +73,7 @@ import Testing
   func `a fallback without an effect ignores the error`(step: String, holds: Bool) throws {
     let worker = "worker: {trigger: jobs, do: [{call: mailer, on_error: [\(step)]}]}"
     let broken = try violated(worker, goal: "workflow: {must_complete: true}\nexpect: {once: [mail]}")
-    #expect(broken == (holds ? [] : ["eventually mail"]))
+    #expect(broken == (holds ? [] : ["once mail", "eventually mail"]))
   }
 
   @Test func `a parked job makes up for a lost fast path`() throws {

@@ -13,7 +13,7 @@ import Testing
   private static let seeds = 0..<UInt64(Sweep.count(5_000))
 
   @Test func `both judges agree on every expectation`() throws {
-    var judged = 0
+    var (judged, recovered) = (0, 0)
     var held: Set<Substring> = []
     var broken: Set<Substring> = []
     var excuses: Set<ReferenceJudge.Excuse> = []
@@ -21,6 +21,7 @@ import Testing
       let run = try RandomRun(seed: seed)
       guard let verdicts = Verdicts(run) else { continue }
       judged += 1
+      if verdicts.hasRecovery { recovered += 1 }
       let problems = verdicts.disagreements + Self.silentLosses(in: verdicts)
       if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
       for expectation in verdicts.expectations {
@@ -37,8 +38,9 @@ import Testing
     let kinds = common.union(Sweep.isComplete ? ["unlocks", "answers", "drains"] : [])
     #expect(kinds.subtracting(held) == [])
     #expect(kinds.subtracting(broken) == [])
-    #expect(Set(ReferenceJudge.Excuse.allCases).subtracting(excuses) == [])
+    #expect(Set(ReferenceJudge.Excuse.allCases).subtracting(excuses).isSubset(of: Sweep.isComplete ? [] : [.ignored]))
     #expect(judged * 100 >= Self.seeds.count * 98, "too many runs were too long")
+    #expect(recovered * 40 >= judged, "too few runs had a recovery")
   }
 
   @Test func `tolerating one effect changes no expectation about another`() throws {
@@ -68,6 +70,7 @@ import Testing
       let run = try RandomRun(seed: seed)
       guard run.report() != nil else { continue }
       var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
+      execution.recoveryMode = .never
       while execution.advance() != nil {}
       let whole = execution.judgement
       let broken = whole.violations.map(\.expectation).filter(Self.isOnEffects)

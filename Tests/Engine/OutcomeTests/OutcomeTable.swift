@@ -37,6 +37,8 @@ struct OutcomeTable {
     var choices: [UInt64: [StepID: Int]] = [:]
     var changedChoices: Set<StepID> = []
     var triggers: Set<UInt64> = []
+    /// True if an attempt in the recovery has reached a `fail` in a branch of a `choose`.
+    var isRejected = false
   }
 
   /// The attempts of one call, or the deliveries of one record.
@@ -59,6 +61,7 @@ struct OutcomeTable {
   private(set) var retries: [Retries] = []
   /// The ids of the records and durable runs that a log has lost.
   var lostByLogs: Set<UInt64> = []
+  private var isRecovering = false
   private var graph: Graph { design.graph }
 
   init(_ graph: Graph) { design = GraphIndex(graph) }
@@ -113,6 +116,7 @@ struct OutcomeTable {
     case .rewound: crash(machine)
     case .aborted(let unit): self[unit].isAborted = true
     case .suspended(let unit, _): self[unit].isPaused = true
+    case .recovery(.resumed(let unit, _)): self[unit].isPaused = false
     case .replied(let unit, nil): self[unit].repliedOK = true
     default: break
     }
@@ -123,6 +127,11 @@ struct OutcomeTable {
     case .began(let unit, let step), .replayed(let unit, let step):
       self[unit].begun.insert(step)
       self[unit].path.insert(step)
+      guard isRecovering, case .fail = graph[step].verb, design[step].role == .forward else { break }
+      if graph.nesting(of: step).contains(where: { if case .choose = graph[$0].verb { true } else { false } }) {
+        self[unit].isRejected = true
+      }
+    case .recovery(.began): isRecovering = true
     case .effect(let effect):
       // A broker that restarts announces its records again.
       if effect.record == nil || !effects.contains(where: { $0.record == effect.record }) { effects.append(effect) }
@@ -161,6 +170,9 @@ struct OutcomeTable {
     case .acknowledged(let record), .dropped(let record), .passedOver(let record): set(record, .gone)
     case .parked(let record): set(record, .parked)
     case .expired(let record): set(record, .expired)
+    case .recovery(.redriven(let record)):
+      let key = record.consumer.map { Key(root: record.root, handler: graph[$0].handlers[0]) }
+      if let key { works[key]?.records[record.message] = .stored }
     default: break
     }
   }

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// The expectations that anomaly codes define (docs/decisions/judge.md#codes), and the implied group of a handler.
+/// The expectations that anomaly codes define (docs/judge.md#codes), and the implied group of a handler.
 ///
 /// These take the anomalies of the product as facts. Only what they break, excuses and tolerances are judged again.
 extension ReferenceJudge {
@@ -77,11 +77,11 @@ extension ReferenceJudge {
       if steps.allSatisfy({ tolerance([code], graph[$0].verb.ownEffect, nil) != nil }) { return .tolerated }
     }
     switch code {
-    case .parked: return isLong(key.root) ? .parked : nil
+    case .parked: return !isLong(key.root) ? nil : isRejected(key) ? .gaveUp : isRecovered ? nil : .parked
     case .stuck where finding.reason == "lockHeld" && (table[key].isFinished || !table[key].isJournaled):
-      return outage == .forever ? .waiting : nil
+      return outage == .forever && !isRecovered ? .waiting : nil
     case .stuck: return longFaultExcuse(Gap(state: .stuck, holder: key))
-    case .lost: return works(of: key.root).contains(where: hasExpired) ? .expired : nil
+    case .lost: return works(of: key.root).contains(where: hasExpired) ? .expired : timer(key.root)
     case .partial, .saga: return groupExcuse(lacking: lacking.isEmpty ? own : lacking, done: done, key.root)
     default: return nil
     }

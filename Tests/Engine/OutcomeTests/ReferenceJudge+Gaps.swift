@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Where the flow to a missing effect ended (docs/decisions/judge.md#a-missing-effect).
+/// Where the flow to a missing effect ended (docs/judge.md#a-missing-effect).
 extension ReferenceJudge {
   struct Gap {
     enum State {
@@ -41,7 +41,7 @@ extension ReferenceJudge {
     if work.results[step] == .deduplicated, graph[step].verb.key.map(sharedFields.contains) == true,
       design[step].role == .forward || work.begun.contains(step)
     {
-      return gap(sharesWork ? .superseded : .lost)
+      return gap(isShared(step) ? .superseded : .lost)
     }
     guard work.isFinished else { return unfinished(key) }
     // A poisoned call fails before it is made.
@@ -79,7 +79,7 @@ extension ReferenceJudge {
     if !work.openAttempts.isEmpty { return gap(.stuck) }
     let isStored = work.records.contains { $0.value == .stored && !table.lostByLogs.contains($0.key) }
     if !handler.channels.isEmpty {
-      if work.records.values.contains(.parked) { return gap(.parked) }
+      if work.records.values.contains(.parked) { return gap(isRejected(key) ? .skipped : .parked) }
       return gap(hasExpired(key) ? .expired : isStored || work.records.isEmpty ? .stuck : .lost)
     }
     if isStored { return gap(.stuck) }
@@ -92,18 +92,52 @@ extension ReferenceJudge {
     return gap(handler.isFiredByTimer ? .lost : work.failure == nil ? .unanswered : .told)
   }
 
+  /// True if the recovery has shown that the design itself rejects the work.
+  func isRejected(_ key: Key) -> Bool {
+    table[key].isRejected
+      || design.steps(of: key.handler).compactMap { graph[$0].verb.callee }.contains {
+        isRejected(Key(root: key.root, handler: $0))
+      }
+  }
+
   /// The excuse of work that a long fault has parked, blocked or let expire.
   func longFaultExcuse(_ gap: Gap) -> Excuse? {
     let root = gap.holder.root
-    if gap.state == .expired { return .expired }
-    guard isLong(root) else { return nil }
-    let mayWait = node(gap.holder).work == .durable || outage == .forever || works(of: root).contains(where: hasExpired)
-    return gap.state == .parked ? .parked : gap.state == .stuck && mayWait ? .waiting : nil
+    if gap.state == .expired || gap.state == .stuck && works(of: root).contains(where: hasExpired) { return .expired }
+    guard isLong(root), !isRecovered else { return nil }
+    let isKept =
+      node(gap.holder).work == .durable || outage == .forever
+      || graph[gap.holder.handler].triggers.contains { if case .every = $0 { true } else { false } }
+    return gap.state == .parked ? .parked : gap.state == .stuck && isKept ? .waiting : nil
   }
+
+  /// The state of each piece of work of this trigger that has not finished.
+  func openGaps(_ root: UInt64) -> [Gap] {
+    let open = works(of: root).filter { !table[$0].isFinished && (table[$0].hasArrived || !table[$0].records.isEmpty) }
+    return open.map(unfinished)
+      + graph.stepIDs.filter { isOwed($0, root) && graph[$0].verb.ownEffect != nil }
+      .filter { step in !table.effects.contains { $0.step == step && $0.unit.root == root } }
+      .flatMap { gaps(before: $0, root) }
+  }
+
+  func pendingWork(_ root: UInt64) -> Excuse? {
+    guard !isRecovered else { return nil }
+    return openGaps(root).compactMap { $0.state == .parked ? .parked : longFaultExcuse($0) }.first { $0 != .expired }
+  }
+
+  /// Under a fault that never heals, a timer of a design with rows gets its turn in the recovery.
+  func timer(_ root: UInt64) -> Excuse? {
+    guard neverHeals, !isRecovered, graph.hasRows, graph.handlers.contains(where: { $0.isFiredByTimer || $0.isRepair })
+    else { return nil }
+    return openGaps(root).contains { $0.state == .stuck && longFaultExcuse($0) != .waiting } ? nil : .waiting
+  }
+
+  var neverHeals: Bool { outage == .forever || faults.contains(where: \.kind.isPoison) }
 
   /// docs/pass.md#faults-that-outlast-the-retries
   func isLong(_ root: UInt64) -> Bool {
-    faults.contains { if case .poison = $0.kind { true } else { false } } || outage == .forever
+    let table = first ?? table
+    return neverHeals && table.entries.contains { $0.root == root }
       || table.retries.contains { $0.root == root && outage > $0.patience ?? .forever }
   }
 
@@ -124,7 +158,7 @@ extension ReferenceJudge {
     case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length
     case .partition(_, _, _, let length), .message(.delay(let length), _): length
     case .deploy(let id, let grace, _): graph[id].machineCount > 1 ? .zero : grace + .seconds(1)
-    case .message, .poison, .hold: .zero
+    case .message, .poison, .hold, .redrive: .zero
     }
   }
 

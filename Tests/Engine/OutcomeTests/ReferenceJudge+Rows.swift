@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// `ends`, `implies` and `range`, from docs/graph-file.md#rows-with-states and docs/semantics.md#declared-rows.
+/// `ends`, `implies` and `range`, from docs/graph-file.md#rows-with-states and docs/runtime.md#declared-rows.
 ///
 /// The states are computed from the writes of the design, and not taken from the run.
 extension ReferenceJudge {
@@ -59,15 +59,12 @@ extension ReferenceJudge {
     return all
   }
 
-  /// An upper bound: it does not ask whether the failed work or the scan leads to the missing state.
+  /// It does not ask whether an expired record leads to the missing state.
   private func excuse(ofUnfinished roots: [UInt64]) -> Excuse? {
     let keys = roots.flatMap(works)
     if keys.contains(where: hasExpired) { return .expired }
-    guard roots.contains(where: isLong) else { return nil }
-    let works = keys.map { table[$0] }
-    if works.contains(where: { $0.records.values.contains(.parked) }) { return .parked }
-    if works.contains(where: { $0.results.values.contains(.callFailed) }) { return .callerTold }
-    let neverHeals = outage == .forever || faults.contains { if case .poison = $0.kind { true } else { false } }
-    return outage == .forever || neverHeals && graph.steps.contains(where: \.isScan) ? .waiting : nil
+    guard roots.contains(where: isLong), !isRecovered else { return nil }
+    if keys.contains(where: { table[$0].records.values.contains(.parked) }) { return .parked }
+    return neverHeals ? .waiting : nil
   }
 }

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A second judge, written from docs/pass.md and docs/decisions/judge.md. It shares no code with `Properties`.
+/// A second judge, written from docs/pass.md and docs/judge.md. It shares no code with `Properties`.
 ///
 /// This file judges the expectations about effects from the outcome table alone.
 struct ReferenceJudge {
@@ -23,6 +23,9 @@ struct ReferenceJudge {
   let faults: [Fault]
   /// The fields that have one value for all triggers.
   let sharedFields: [NameID]
+  /// The table at the first rest, if `table` includes the recovery.
+  var first: OutcomeTable?
+  var isRecovered: Bool { first != nil }
   var design: GraphIndex { table.design }
   var graph: Graph { design.graph }
   var roots: [UInt64] { table.entries.map(\.root) }
@@ -73,27 +76,29 @@ struct ReferenceJudge {
       let isSkippedForRow = lineage(step).filter(isGuarded).contains { guarded in
         all.contains { $0.state == .skipped && $0.holder.handler == graph[guarded].handler }
       }
-      let isPending = roots.flatMap { gaps(before: step, $0) }.contains {
-        $0.state == .parked || longFaultExcuse($0) != nil
-      }
+      let hasExpired = roots.flatMap { gaps(before: step, $0) }.contains { longFaultExcuse($0) == .expired }
       let isDone = roots.contains { happened(name, $0) }
       if isShared(step) && isDone
-        || isSkippedForRow && all.allSatisfy({ $0.state == .skipped }) && (isDone || isPending)
+        || isSkippedForRow && all.allSatisfy({ $0.state == .skipped }) && (isDone || hasExpired)
       {
         return [Violation(reason: "done by another trigger", excuse: .superseded)]
       }
       if all.contains(where: { $0.state == .superseded }) {
         return [Violation(reason: "outdated", excuse: .superseded)]
       }
-      if all.contains(where: { $0.state == .parked }) { return [Violation(reason: "parked", excuse: .parked)] }
-      return (all.allSatisfy { $0.state == .skipped } ? all : all.filter { $0.state != .skipped }).map { gap in
+      let counting =
+        all.first { $0.state == .parked }.map { [$0] }
+        ?? (all.allSatisfy { $0.state == .skipped } ? all : all.filter { $0.state != .skipped })
+      let later = (isSkippedForRow ? roots.compactMap(pendingWork).first : nil) ?? timer(root)
+      return counting.map { gap in
         let hasEffect = remaining(root).contains { $0.unit.handler == gap.holder.handler }
-        let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
+        let isStuck = gap.state == .stuck || isRecovered && gap.state == .parked
+        let codes: [AnomalyCode] = isStuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
         let owner = [.handled, .ignored].contains(gap.state) ? graph[graph[graph[step].handler].node].name : nil
         return Violation(
           reason: "\(gap.state) in \(node(gap.holder).name)",
           excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, gap.holder.handler)
-            ?? owner.flatMap { tolerance([.lost], design.name(spelled: $0), nil) })
+            ?? owner.flatMap { tolerance([.lost], design.name(spelled: $0), nil) } ?? later)
       }
     }
   }
@@ -106,20 +111,23 @@ struct ReferenceJudge {
       return happened(pair.effect, root) && !remains(pair.effect, root)
         && path.contains { graph[$0].handler == gap.holder.handler && design[$0].role == .fallback }
     }
-    return switch gap.state {
-    case .superseded: .superseded
-    case .parked: .parked
-    case .expired: .expired
-    case .compensated: .compensated
-    case .stuck: longFaultExcuse(gap)
-    case .told: isOnce || isLong(root) ? .callerTold : nil
-    case .gaveUp: isOnce || isLong(root) ? .gaveUp : nil
-    case .unanswered: isOnce || isOutside(gap.holder) || remaining(root).isEmpty ? .callerTold : nil
-    case .handled: isOnce || isLong(root) && (isImplied || isUndone) ? .notOnPath : nil
-    case .ignored: isOnce ? .ignored : nil
-    case .skipped: isOnce || isImplied ? .notOnPath : nil
-    case .lost: isOnce && failedCleanly(root) ? .callerTold : nil
-    }
+    let excuse: Excuse? =
+      switch gap.state {
+      case .superseded: .superseded
+      case .parked: isRecovered ? nil : .parked
+      case .expired: .expired
+      case .compensated: .compensated
+      case .stuck: longFaultExcuse(gap)
+      case .told: isOnce || isLong(root) ? .callerTold : nil
+      case .gaveUp: isOnce || isLong(root) ? .gaveUp : nil
+      case .unanswered: isOnce || isOutside(gap.holder) || remaining(root).isEmpty ? .callerTold : nil
+      case .handled: isOnce || isLong(root) && (isImplied || isUndone) ? .notOnPath : nil
+      case .ignored: isOnce && graph.expectations.impliesOnce ? .ignored : nil
+      case .skipped: isOnce || isImplied ? .notOnPath : nil
+      case .lost: nil
+      }
+    // Stuck work may yet happen, whatever its caller was told.
+    return excuse ?? (isOnce && gap.state != .stuck && failedCleanly(root) ? .callerTold : nil)
   }
 
   // MARK: Groups
@@ -156,12 +164,10 @@ struct ReferenceJudge {
   }
 
   func groupExcuse(lacking: [StepID], done: [AppliedEffect], _ root: UInt64) -> Excuse? {
-    let open = works(of: root).filter { !table[$0].isFinished && (table[$0].hasArrived || !table[$0].records.isEmpty) }
-    let held = (open.map(unfinished) + lacking.flatMap { gaps(before: $0, root) }).filter { longFaultExcuse($0) != nil }
-    func isReachable(_ step: StepID) -> Bool { held.contains { leads($0.holder, to: step) } }
-    let canUndo = done.allSatisfy { compensation(of: $0.name).flatMap(step).map(isReachable) ?? false }
-    return lacking.allSatisfy { isOwed($0, root) && isReachable($0) } || canUndo
-      ? held.first.flatMap(longFaultExcuse) : nil
+    let expired = openGaps(root).filter { longFaultExcuse($0) == .expired }
+    let mending = lacking + done.compactMap { compensation(of: $0.name).flatMap(step) }
+    if mending.contains(where: { step in expired.contains { leads($0.holder, to: step) } }) { return .expired }
+    return isLong(root) ? pendingWork(root) ?? timer(root) : nil
   }
 
   private func diverged(_ group: [NameID], _ root: UInt64) -> Violation? {
@@ -259,7 +265,7 @@ struct ReferenceJudge {
   }
 
   /// True if the effect of one trigger counts for all.
-  private func isShared(_ step: StepID) -> Bool {
+  func isShared(_ step: StepID) -> Bool {
     isCountedTogether(step) || sharesWork && sharedFields.contains { $0 == graph[step].verb.identity }
   }
 
@@ -267,10 +273,8 @@ struct ReferenceJudge {
     graph[step].verb.ownEffect.flatMap(graph.expectations.countingField).map(sharedFields.contains) ?? false
   }
 
-  /// True if the shared fields identify one piece of work: an effect is counted by them, or their row guards one.
-  var sharesWork: Bool {
-    graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && (isGuarded($0) || isCountedTogether($0)) }
-  }
+  /// True if the shared fields identify one piece of work, because their row guards an effect.
+  private var sharesWork: Bool { graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && isGuarded($0) } }
 
   private func failedCleanly(_ root: UInt64) -> Bool {
     remaining(root).isEmpty

@@ -61,6 +61,8 @@ import Testing
         "catalogue",
         // For `origin`, which is only told.
         "origins",
+        // Only tells the search which runs to repeat with other branches.
+        "decided",
         // Counts only where verdicts depend on the time.
         "freshness",
       ])

@@ -75,7 +75,7 @@ extension Fault {
     switch kind {
     case .crash(.logReplica, _, _), .crash(.journalReplica, _, _), .pause(.logReplica, _), .pause(.journalReplica, _):
       true
-    case .crash, .pause, .down, .slow, .skew, .poison, .partition, .message, .deploy, .hold: false
+    case .crash, .pause, .down, .slow, .skew, .poison, .partition, .message, .deploy, .hold, .redrive: false
     }
   }
 }

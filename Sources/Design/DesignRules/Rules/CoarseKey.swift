@@ -7,7 +7,8 @@ enum CoarseKey: Rule {
     code: "HW209", title: "key coarser than the trigger", grade: .error,
     what: """
       An `effect`, or a `write` without `version`, has a `key` that several triggers share: a field used in `ordered`, \
-      `serial` or a scenario's `same`. A field that `once` counts by, or whose row has `found` or `missing`, is exempt.
+      `serial` or a scenario's `same`. A field by which `once` counts this effect, or whose row has `found` or \
+      `missing`, is exempt.
       """,
     why: """
       The receiver skips every key that it has seen. If the key is the customer's id, that customer's second order \
@@ -49,7 +50,6 @@ enum CoarseKey: Rule {
       for field in scenario.load.same { sharedBy[field] = "scenario `\(scenario.name)` gives it to all triggers" }
     }
     // Triggers that share such a field ask for one piece of work, so its key is meant to skip all but the first.
-    for entry in graph.expectations.oncePerValue { sharedBy[entry.field] = nil }
     for step in graph.steps where step.readsRow {
       if let access = step.row, !access.branches.isEmpty { sharedBy[access.field] = nil }
     }
@@ -57,6 +57,7 @@ enum CoarseKey: Rule {
       let node = design.node(of: step)
       // The key of a stream job's state names a row that every record of it updates.
       guard node.kind != .stream, let name = design.effectName(of: step), let key = coarseKey(of: step, graph),
+        graph[step].effect.flatMap(graph.expectations.countingField) != key,
         let reason = sharedBy[key], !graph.rows.contains(where: { $0.field == key && $0.range == nil })
       else { return nil }
       return Finding(

@@ -10,8 +10,9 @@ enum RacingWrite: Rule {
       A handler reads a row and then writes it without `if: unchanged`, and its node can run two attempts for that row \
       at once: it is durable or its concurrency is above one, and neither `serial` nor an ordered channel uses the \
       row's field. A conditional write does not protect an `effect` without a key that comes before it, or that also \
-      runs after the write was rejected. A flag is exempt: a row with one write, which runs only if the row is \
-      missing, where that write and all other work after the read have the row's field as their `key`.
+      runs after the write was rejected. Steps behind a claim on any row with the same field are safe. A flag is \
+      exempt: a row with one write, which runs only if the row is missing, where that write and all other work after \
+      the read, also in callees, have the row's field as their `key`.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -46,11 +47,16 @@ enum RacingWrite: Rule {
       graph[$0].writesRow && design.guards.isSameRow($0, race.write)
     }
     guard writes == [race.write], design.guards.isGuarded(race.write, by: race.read) else { return false }
-    return design.index.steps(of: graph[race.write].handler).filter { $0 > race.read }.allSatisfy { step in
+    let later = design.index.steps(of: graph[race.write].handler).filter { $0 > race.read }
+    let callees = design.index.flow().reached(from: later.compactMap { graph[$0].verb.callee?.index })
+    let called = callees.filter { $0 < graph.handlers.count }.flatMap { design.index.steps(of: HandlerID($0)) }
+    return (later + called).allSatisfy { step in
       switch graph[step].verb {
       case .write, .effect: graph[step].verb.identity == race.field
       case .call(let call):
-        graph[step].verb.key == race.field && graph[call.target].kind == .external && graph[call.target].acceptsKeys
+        graph[call.target].kind != .external && !graph[call.handler].steps.isEmpty
+          || graph[step].verb.key == race.field && graph[call.target].kind == .external
+            && graph[call.target].acceptsKeys
       // The key of a message only selects a partition, and two attempts can decide differently.
       case .send, .publish, .signal, .choose: false
       case .compute, .read, .transaction, .checkpoint, .wait, .parallel, .each, .reply, .fail, .stop: true

@@ -5,7 +5,10 @@ import ProgressGraph
 enum UnboundedRetry: Rule {
   static let guide = RuleGuide(
     code: "HW305", title: "unbounded retry on a synchronous path", grade: .error,
-    what: "A node that is not durable awaits a call with `retry: forever`.",
+    what: """
+      A node that is not durable awaits a call with `retry: forever`. A handler that only channels trigger is exempt: \
+      nobody waits for it, and its backlog stays in the channel.
+      """,
     why: """
       While the callee is down, every request keeps its thread and its connection, and its own caller waits too. The \
       outage spreads upstream, and when the callee recovers, all requests arrive at once.
@@ -40,9 +43,12 @@ enum UnboundedRetry: Rule {
       guard case .call(let call) = graph[step].verb, call.retry == .forever, call.isAwaited, !call.isReliable,
         node.work != .durable
       else { return nil }
+      let handler = graph[graph[step].handler]
       return Finding(
         node.name, "while `\(graph[call.target].name)` is down, `\(node.name)` blocks a thread for every request",
-        at: .step(step, key: "retry"), names: [graph[call.target].name])
+        at: .step(step, key: "retry"), names: [graph[call.target].name]
+      )
+      .exempt(if: !handler.channels.isEmpty && handler.channels.count == handler.triggers.count)
     }
   }
 }

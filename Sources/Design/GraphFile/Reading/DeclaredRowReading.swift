@@ -181,6 +181,21 @@ extension GraphAssembly {
     }
   }
 
+  /// Effects that follow one row belong together, whichever triggers apply them.
+  mutating func judgeImplicationsByRow(_ design: GraphIndex) {
+    guard !graph.expectations.implies.isEmpty else { return }
+    let flow = RowFlow(design)
+    func field(of step: StepID) -> NameID? {
+      let guards = design.steps(of: graph[step].handler).filter { design.steps(guardedBy: $0).contains(step) }
+      return flow.rowField(of: step) ?? guards.first.flatMap { graph[$0].row?.field }
+    }
+    for (position, implication) in graph.expectations.implies.enumerated() {
+      let names = implication.terms.map(graph.name(in:))
+      let steps = graph.stepIDs.filter { graph[$0].effect.map(names.contains) == true }
+      graph.expectations.implies[position].rowField = steps.compactMap(field).first
+    }
+  }
+
   /// Warns about declared rows that can never change, because their expectations would hold vacuously.
   mutating func warnAboutUnwrittenRows() {
     for (row, pair) in zip(graph.rows.indices, root["rows"]?.pairs ?? [])

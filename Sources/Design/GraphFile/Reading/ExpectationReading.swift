@@ -22,6 +22,8 @@ extension GraphAssembly {
 
   private mutating func readDeclared(_ item: Item, _ known: Set<NameID>) {
     readOnce(item["once"], known)
+    let once = graph.expectations.once
+    graph.expectations.atMostOnce = names(item["at_most_once"]?.elements, known).filter { !once.contains($0) }
     graph.expectations.eventually = names(item["eventually"]?.elements, known)
     for group in item["all_or_none"]?.elements ?? [] {
       graph.expectations.allOrNone.append(names(group.elements, known))
@@ -126,7 +128,7 @@ extension GraphAssembly {
 
   private func mentionedNames() -> Set<NameID> {
     let expectations = graph.expectations
-    var names = Set(expectations.once)
+    var names = Set(expectations.once + expectations.atMostOnce)
     names.formUnion(expectations.eventually)
     for group in expectations.allOrNone + expectations.exclusive { names.formUnion(group) }
     for pair in expectations.compensatedBy { names.formUnion([pair.effect, pair.undoneBy]) }
@@ -155,6 +157,7 @@ extension GraphAssembly {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
     countEffectsByRow(design)
+    judgeImplicationsByRow(design)
     if item?["eventually"] == nil, graph.workflow.mustComplete {
       let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }
       completeEventually(MainPath(design, roots: starts), design, compensations)
@@ -165,7 +168,9 @@ extension GraphAssembly {
   private mutating func completeOnce(_ path: MainPath, _ compensations: Set<NameID>) {
     let effects = graph.steps.map { step -> NameID? in if case .effect(let name, _) = step.verb { name } else { nil } }
     let main = Set(zip(effects, path.steps).compactMap { name, isMain in isMain ? name : nil })
-    for name in effects.compactMap(\.self).withoutRepeats {
+    graph.expectations.impliesOnce = true
+    let optional = Set(graph.expectations.atMostOnce)
+    for name in effects.compactMap(\.self).withoutRepeats where !optional.contains(name) {
       if main.contains(name), !compensations.contains(name) {
         graph.expectations.once.append(name)
       } else {

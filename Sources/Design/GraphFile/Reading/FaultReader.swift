@@ -49,6 +49,7 @@ struct FaultReader {
     case "reorder": kind = link(pair.value, &findings).map { .message(.reorder, $0) }
     case "deploy": kind = own.flatMap { deploy(of: $0, item, &findings) }
     case "hold": kind = target.flatMap { hold(at: $0, item, &findings) }
+    case "redrive": kind = redriven(pair.value, &findings).map { .redrive($0) }
     default: kind = nil
     }
     let point = point(of: item, pair, own: own, isTargetKnown: kind != nil, &findings)
@@ -99,6 +100,24 @@ struct FaultReader {
     return step(steps.find(text, own: own), until, text, own: own, &findings).map {
       .hold(target, until: $0, times: times)
     }
+  }
+
+  /// The channel that gets its dead letters back. Its dead-letter queue may stand for it.
+  private func redriven(_ item: Item, _ findings: inout Findings) -> ChannelID? {
+    guard let name = item.text, let id = channel(item, name, &findings) else { return nil }
+    let deadLetters = graph.deadLettersByChannel()
+    if !deadLetters[id.index].isEmpty { return id }
+    let sources = graph.channelIDs.filter { deadLetters[$0.index].contains(id) }
+    if sources.count == 1 { return sources[0] }
+    let others = sources.isEmpty ? graph.channelIDs.filter { !deadLetters[$0.index].isEmpty } : sources
+    findings.error(
+      .malformedValue, at: item,
+      sources.isEmpty
+        ? "`\(shortened(name))` has no dead-letter queue, so there is nothing to redrive"
+        : "`\(shortened(name))` holds the dead letters of several channels",
+      hint: others.first.map { "name the channel whose records are parked, such as `\(shortened(graph[$0].name))`" }
+        ?? "add `dlq: true` to the channel")
+    return nil
   }
 
   // MARK: Points

@@ -163,7 +163,7 @@ enum DeliveryTables {
         in: .derived(\RetryPolicy.maxBackoff)),
       .init(
         "late", .word(of: LateResult.self), "What a durable node does with a result that comes after the timeout.",
-        default: "`ignored`", details: "See [attempts of a durable node](semantics.md#attempts-of-a-durable-node).",
+        default: "`ignored`", details: "See [attempts of a durable node](runtime.md#attempts-of-a-durable-node).",
         in: .derived(\RetryPolicy.late.rawValue)),
       .init(
         "exhausted", .word(of: Exhaustion.self), "What happens after the last attempt.", default: "`fail`",

@@ -60,6 +60,14 @@ struct EverydayWords: Sendable {
       ?? "leave it out, or merge it into `\(key)`"
   }
 
+  /// True for a word that stands for `write`, but beside another verb names the database.
+  static func isWriteOrDatabase(_ word: String) -> Bool {
+    [writeWords, databaseWords].allSatisfy { $0.split(separator: " ").contains(folded(word)[...]) }
+  }
+
+  private static let writeWords = "insert update upsert delete save store put"
+  private static let databaseWords = "table db database store"
+
   static func correction(of word: String, insteadOf valid: [String]) -> Correction? {
     entry(for: word, in: values, where: valid.contains).map { entry in
       Correction(hint: entry.advice ?? "write `\(entry.meant)`", word: entry.advice == nil ? entry.meant : nil)
@@ -167,9 +175,9 @@ struct EverydayWords: Sendable {
     .init("circuit_breaker", "breaker", "write `breaker: 30s`, the time for which it stays open"),
     .init(
       "lock acquire_lock mutex unlock release_lock", "each", "delete this step: `serial: FIELD` on the node is a lock"),
-    .init("insert update upsert delete save store put", "write"),
-    .init("table db database store into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
-    .init("table db database store from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init(writeWords, "write"),
+    .init("\(databaseWords) into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
+    .init("\(databaseWords) from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
     .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
     .init(
@@ -275,7 +283,6 @@ struct EverydayWords: Sendable {
 
   private static let expectationKeys: [EverydayWords] = [
     .init("exactly_once no_duplicates", "once"),
-    .init("at_most_once", "once", "write `once: VALUE`; it also expects that each happens, unless a caller is told"),
     .init("at_least_once never_lost no_loss", "eventually", "list these under `eventually`: `eventually: VALUE`"),
     .init("atomic all_or_nothing", "all_or_none", "write `all_or_none: [VALUE]`"),
     .init("order in_order ordering fifo", "ordered", orderedAdvice),

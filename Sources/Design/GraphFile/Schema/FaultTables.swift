@@ -50,6 +50,12 @@ extension StepTables {
         .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
         .init("times", .count(1...1_000_000), "How often that has to happen.", default: "`1`"),
       ]),
+    variant(
+      .init(
+        "redrive", .scalar([.name(.other)]),
+        "An operator fixes the consumers of a channel, and sends its dead letters back.",
+        details: "See [redrives](graph-file.md#redrives)."),
+      [.init("at", .duration, "A moment of virtual time.", default: "once the run is at rest")]),
   ]
 
   private static let points: [Table.Key] = [

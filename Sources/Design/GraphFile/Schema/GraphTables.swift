@@ -80,6 +80,10 @@ enum Tables {
           `[{email: order_id}]` counts across triggers and branches. Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
           """),
       .init(
+        "at_most_once", .list(.anyName), "Optional effects, which must not repeat.",
+        default: "compensations; without `once`, every `effect` off the main path",
+        details: "The default of `once` leaves them out. Reported as `DUP`."),
+      .init(
         "all_or_none", .list(.list(.anyName, minimum: 2, maximum: .max)), "Groups that happen entirely or not at all.",
         default: "the effects of each handler, also beside listed groups; `[]` turns that off",
         details: "Reported as `PARTIAL` or `SAGA`."),

@@ -80,7 +80,7 @@ extension Tables {
       "attempts", .word(of: AttemptKeeper.self), "Who counts and times the attempts of a durable node.",
       default: "`worker`",
       details: """
-        With `server`, a crash [uses one up](semantics.md#attempts-of-a-durable-node), and `timeout` also limits the \
+        With `server`, a crash [uses one up](runtime.md#attempts-of-a-durable-node), and `timeout` also limits the \
         node's own steps.
         """, in: .derived(\Node.attemptKeeper.rawValue)),
     .init(

@@ -91,7 +91,7 @@ enum RowTables {
 
   static let isolation = Table.Key(
     "isolation", .word(of: Isolation.self), "The isolation level, as in PostgreSQL.",
-    details: "See [isolation](semantics.md#isolation).", in: .derived(\Step.isolation?.rawValue))
+    details: "See [isolation](runtime.md#isolation).", in: .derived(\Step.isolation?.rawValue))
 
   // MARK: Expectations
 

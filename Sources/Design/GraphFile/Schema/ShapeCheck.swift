@@ -218,10 +218,9 @@ extension Findings {
       return check(meant, of: item, table, key: key, elsewhere: variants)
     }
     var corrected: Set<String> = []
-    // Beside a word for any verb, `store` names the database.
-    let isStore = { (position: Int) in pairs[position].name.lowercased() == "store" }
-    for position in strangers.filter({ !isStore($0) }) + strangers.filter(isStore) {
-      if isStore(position), !corrected.isDisjoint(with: words) { continue }
+    let doubtful = strangers.filter { EverydayWords.isWriteOrDatabase(pairs[$0].name) }
+    for position in strangers.filter({ !doubtful.contains($0) }) + doubtful {
+      if doubtful.contains(position), !corrected.isDisjoint(with: words) { continue }
       // A second word for the same key is reported when the step is read again with the first one corrected.
       unknownKey(pairs[position], in: variants) { corrected.insert($0).inserted }
     }

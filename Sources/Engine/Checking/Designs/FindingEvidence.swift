@@ -89,7 +89,7 @@ extension FaultKind {
     case .crash(.channel(let channel), _, let disk): disk == .keep ? [] : [.channel(channel)]
     case .crash(let target, _, _), .pause(let target, _): [target].filter(\.isReplica)
     case .partition(let left, let right, _, _): [left, right].filter(\.isReplica)
-    case .down, .slow, .poison, .message, .skew, .deploy, .hold: []
+    case .down, .slow, .poison, .message, .skew, .deploy, .hold, .redrive: []
     }
   }
 
@@ -99,7 +99,7 @@ extension FaultKind {
   fileprivate var takesTime: Bool {
     switch self {
     case .pause, .down, .slow, .partition, .skew, .hold, .message(.delay, _): true
-    case .crash, .poison, .message, .deploy: false
+    case .crash, .poison, .message, .deploy, .redrive: false
     }
   }
 }

@@ -31,7 +31,8 @@ struct FindingRefutation {
   private func refutes(_ finding: Diagnostic) -> Bool {
     guard let guide = RuleBook.guide(to: finding.code), guide.isRefutable, let cause = guide.cause else { return false }
     let handlers = handlers(of: finding)
-    return wasTried(cause) && !guide.anomalies.contains { wasSeen($0, in: handlers) } && areFaulted(handlers)
+    return wasTried(cause) && wereReached(handlers) && !guide.anomalies.contains { wasSeen($0, in: handlers) }
+      && areFaulted(handlers)
   }
 
   /// All handlers of the nodes that the finding names, and those that have an effect that it names.
@@ -48,9 +49,19 @@ struct FindingRefutation {
     let harmless: [Omission] = [
       .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
     ]
-    return search.faults > 0 && !report.isOpen && search.races?.holds == nil
+    return search.faults > 0 && !report.isOpen
       && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }
-      && ["nodes", "edges", "steps"].allSatisfy { missing($0) == [] }
+  }
+
+  /// A branch that no run takes does no harm, but an input, handler or effect that none reaches was not tested.
+  private func wereReached(_ handlers: [HandlerID]) -> Bool {
+    guard let edges = missing("edges"), let missing = missing("steps") else { return false }
+    let inputs = handlers.map { " -> \(graph[graph[$0].node].name)" }
+    guard !edges.contains(where: { inputs.contains(where: $0.hasSuffix) }) else { return false }
+    let texts = FaultText(graph: graph)
+    return handlers.flatMap(index.steps(of:)).allSatisfy {
+      !index[$0].isCertain && graph[$0].effect == nil || !missing.contains(texts.path(of: $0))
+    }
   }
 
   private func missing(_ part: String) -> [String]? { report.coverage?.parts.first { $0.name == part }?.missing }

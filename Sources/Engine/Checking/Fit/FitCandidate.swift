@@ -114,7 +114,7 @@ extension FaultKind {
     switch self {
     case .message(.drop, _): 0
     case .message(.delay, _), .pause, .slow, .hold: 1
-    case .crash, .down, .poison, .deploy: 2
+    case .crash, .down, .poison, .deploy, .redrive: 2
     case .partition, .message(.duplicate, _), .message(.reorder, _), .skew: 3
     }
   }

@@ -149,7 +149,9 @@ struct FitSearch {
   // MARK: Runs
 
   private func execution(of plan: RunPlan) -> Execution {
-    Execution(menu.deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
+    var run = Execution(menu.deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
+    run.recoveryMode = .never
+    return run
   }
 
   /// Runs a plan with the branches of the trace. Nil if the search has to end, or if a fault never strikes.

@@ -197,8 +197,8 @@ extension Lab {
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
       report.scenarios.append(scenarioReport)
-      // What a scenario with a declared outcome breaks is weighed against the search (`judgeExpectations`).
-      guard plan.outcome == nil else { continue }
+      // What a scenario breaks as it declares is weighed against the search (`judgeExpectations`).
+      guard plan.outcome == nil || !scenarioReport.passed else { continue }
       for violated in scenarioReport.violated {
         let index = report.position(ofExpectation: violated)
         guard report.expectations[index].holds else { continue }

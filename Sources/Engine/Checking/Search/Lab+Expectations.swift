@@ -31,7 +31,7 @@ extension Lab {
       } else if report.search == nil, report.scenarios.isEmpty {
         report.expectations[index].leaveUnjudged("nothing was run")
       } else if !tested.contains(told.name) {
-        report.expectations[index].leaveUnjudged(expectation.untestedReason)
+        report.expectations[index].leaveUnjudged(expectation.untestedReason(in: graph, under: graph.usualLoad))
       }
     }
     guard report.checks.contains(.scenarios) else { return }

@@ -54,6 +54,9 @@ package struct RunShrinker {
     if file.actions.count > lengthLimit {
       return "it has \(file.actions.count) actions, and at most \(lengthLimit) are tried one by one"
     }
+    if file.actions.contains(where: ActionCode.beginsRecovery) {
+      return "its recovery begins only once the run is at rest, which removing actions would change"
+    }
     return file.instants.isEmpty && !file.expected.outcome.contains(.overload)
       ? nil : "its outcome depends on timing, which removing actions would change"
   }

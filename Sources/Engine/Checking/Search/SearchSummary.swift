@@ -264,7 +264,7 @@ extension ViolationReport {
     let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
     key = graph.label(ofKey: finding.anomaly?.key ?? root)
     count = finding.anomaly?.count ?? 1
-    account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0.reason) }
+    account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0) }
   }
 }
 

@@ -76,8 +76,13 @@ extension BrokerMachine {
     return (found.lane, found.entry, consumer, repeats)
   }
 
-  /// The record's id in the dead-letter queue. It differs for each consumer group of a topic.
+  /// The record's id in the dead-letter queue. It differs for each consumer group of a topic, and after each redrive.
   func parkedID(of message: UInt64, by consumer: NodeID) -> UInt64 {
+    let first = firstParkedID(of: message, by: consumer)
+    return first &+ (redrives[first] ?? 0)
+  }
+
+  func firstParkedID(of message: UInt64, by consumer: NodeID) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(message)
     fingerprinter.feed(channel)
@@ -98,13 +103,15 @@ extension BrokerMachine {
       if case .retiring(consumer, _) = entry.state { true } else { false }
     }
     guard let found, case .retiring(_, let retirement) = lanes[found.lane].entries[found.entry].state else { return }
-    let trigger = trigger(remove(found.lane, found.entry, into: &out).message, consumer: consumer)
-    announce(retirement, of: trigger, into: &out)
+    announce(retirement, of: remove(found.lane, found.entry, into: &out).message, by: consumer, into: &out)
   }
 
-  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout LabOutbox) {
+  func announce(_ retirement: Retirement, of message: ChannelMessage, by consumer: NodeID, into out: inout LabOutbox) {
+    let trigger = trigger(message, consumer: consumer)
     switch retirement {
-    case .parked: out.observe(.parked(trigger))
+    case .parked:
+      deadLetters.append(DeadLetter(id: parkedID(of: message.id, by: consumer), message: message, consumer: consumer))
+      out.observe(.parked(trigger))
     case .dropped: out.observe(.dropped(trigger))
     case .passedOver: out.observe(.passedOver(trigger))
     case .expired: out.observe(.expired(trigger))

@@ -94,6 +94,21 @@ extension BrokerMachine {
       .lease(number), after: .exactly(deployment.graph.backoff(of: invocation.step).wait(afterRetries: attempts - 1)))
   }
 
+  /// True if an invocation has used up its attempts. The engine keeps it for an operator.
+  public var hasExhaustedInvocations: Bool {
+    lanes.indices.contains { lanes[$0].entries.contains { $0.state == .exhausted } }
+  }
+
+  func resumeInvocations(into out: inout LabOutbox) {
+    for lane in lanes.indices {
+      for entry in lanes[lane].entries.indices where lanes[lane].entries[entry].state == .exhausted {
+        lanes[lane].entries[entry].deliveries = 0
+        lanes[lane].set(entry, to: .ready)
+      }
+    }
+    serve(into: &out)
+  }
+
   func answerCaller(
     of message: ChannelMessage, _ failure: FailureReason?, into out: inout LabOutbox
   ) {

@@ -41,7 +41,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   /// Spreads records without a key over the partitions.
   var nextPartition = 0
   /// Records until one is stored twice; 0 for never.
-  var untilRepeat = 0
+  public internal(set) var untilRepeat = 0
   /// Results of completed invocations, for callers that ask again.
   var results = EndedRuns()
   /// The texts of their terminal errors, where a caller may go by them.
@@ -53,6 +53,10 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   var forwardingRepeats = 0
   /// Subscribers that start at the latest record and have never been up.
   var absent: [NodeID] = []
+  /// What it has parked and not taken back, oldest first. Follows from the log.
+  var deadLetters = IndexedList<DeadLetter>()
+  /// How often each record was redriven, by the id of its first dead letter. Follows from the log.
+  var redrives = RowVersions()
 
   var hold: SimDuration { deployment[channel].hold }
   /// Indexed like `consumers`.
@@ -115,6 +119,8 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
     forwarding = other.forwarding
     forwardingRepeats = other.forwardingRepeats
     absent = other.absent
+    deadLetters = other.deadLetters
+    redrives = other.redrives
   }
 
   public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
@@ -128,6 +134,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
       && left.untilRepeat == right.untilRepeat && left.results == right.results && left.errors == right.errors
       && left.recent == right.recent && left.forwarding == right.forwarding
       && left.forwardingRepeats == right.forwardingRepeats && left.absent == right.absent
+      && left.deadLetters == right.deadLetters && left.redrives == right.redrives
   }
 
   private static func lanes(of channel: ChannelID, in deployment: Deployment) -> [Lane] {
@@ -172,7 +179,11 @@ extension BrokerMachine: Fingerprintable {
       absent.append(subscriber)
       out.armDurably(.firstStart(subscriber), after: .exactly(delay))
     case .trigger(let root): storeFromOutside(root: root, into: &out)
-    case .tick, .poison, .signal, .change, .owner, .log: preconditionFailure("another machine's operation at a broker")
+    case .recover(.fix): untilRepeat = 0
+    case .recover(.redrive(let consumer)): requestDeadLetters(of: consumer, into: &out)
+    case .recover(.resume): resumeInvocations(into: &out)
+    case .tick, .poison, .signal, .change, .owner, .recover, .log:
+      preconditionFailure("another machine's operation at a broker")
     }
   }
 
@@ -217,6 +228,7 @@ extension BrokerMachine: Fingerprintable {
     case .instant(.committed(let lease)):
       if let (lane, entry) = leased(lease) { lanes[lane].entries[entry].lease.isCommitted = true }
     case .instant(.agedOut(let message)): expire(parked: message, into: &out)
+    case .instant(.redrive(let stage, let letter)): take(stage, of: letter, from: sender, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
       .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched), .instant(.disconnect),
@@ -294,6 +306,7 @@ extension BrokerMachine {
       return serve(consumer, into: &out)
     case .delivery: return
     case .retired(let message, let consumer, _): retired(message, by: consumer, into: &out)
+    case .redriven(let message, let consumer): redriven(message, for: consumer, into: &out)
     case .runStarted, .stepDone, .waiting, .signalled, .compensating, .runEnded, .snapshot:
       preconditionFailure("another log's record in a channel")
     }
@@ -318,7 +331,8 @@ extension BrokerMachine {
     case .delivery(let note): restore(note)
     case .retired(let message, let consumer, let retirement):
       guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
-      announce(retirement, of: trigger(entry.message, consumer: consumer), into: &out)
+      announce(retirement, of: entry.message, by: consumer, into: &out)
+    case .redriven(let message, let consumer): restoreDeadLetter(message, for: consumer, into: &out)
     case .runStarted, .stepDone, .waiting, .signalled, .compensating, .runEnded, .snapshot:
       preconditionFailure("another log's record in a channel")
     }
@@ -352,11 +366,13 @@ extension BrokerMachine {
   }
 
   /// Returns the lanes that got it.
+  ///
+  /// - Parameter consumer: the one group of a topic that gets it; nil for all.
   @discardableResult
-  private func enqueue(_ message: ChannelMessage) -> SmallList<Int> {
+  func enqueue(_ message: ChannelMessage, for consumer: NodeID? = nil) -> SmallList<Int> {
     let partition = partition(of: message)
     var receiving = SmallList<Int>()
-    for lane in lanes.indices where lanes[lane].partition == (order(of: lane) == .partition ? partition : 0) {
+    for lane in lanes(of: consumer) where lanes[lane].partition == (order(of: lane) == .partition ? partition : 0) {
       lanes[lane].append(message, number: storedCount)
       receiving.append(lane)
     }
@@ -403,7 +419,8 @@ extension BrokerMachine {
     return position * partitions..<(position + 1) * partitions
   }
 
-  /// Left out: `nextLease`, which only names the leases to come, and what decides nothing with these settings.
+  /// Left out: `nextLease`, which only names the leases to come, what follows from the log, and what decides nothing
+  /// with these settings.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(channel)
     fingerprinter.feed(log)
@@ -425,7 +442,7 @@ extension BrokerMachine {
     fingerprinter.feed(untilRepeat)
     fingerprinter.feed(results)
     if deployment.catchesByName { fingerprinter.feed(errors) }
-    // Within a session it follows from the log.
+    // Within a session it follows from the log, as `deadLetters` and `redrives` always do.
     if case .window = deployment[channel].sendMemory { fingerprinter.feed(recent) }
     if !forwarding.isEmpty || !absent.isEmpty {
       fingerprinter.feed(forwarding)

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 
 /// What a node without a journal keeps of unfinished work: checkpoints, and decisions that the file says are recorded.
-/// Both are rows of its own database, found by what the work is known by, and go when the work is done.
+/// Both are rows of its own database. Checkpoints go when the work is done; a decision stays, like a key.
 extension NodeMachine {
   /// In a durable node every step is a resume point already; in a transaction nothing is one, and a stream job goes
   /// back to its own checkpoint, with all that its strands did since.
@@ -46,12 +46,20 @@ extension NodeMachine {
 
   func keptDecision(of step: StepID, _ unit: UnitHandle) -> Int? {
     guard keepsDecision(of: step, unit) else { return nil }
-    return database.progress.decision(of: progressKey(of: unit), decisionKey(of: step, unit))
+    return database.progress.decision(of: decisionsKey(of: unit), decisionKey(of: step, unit))
   }
 
   func keep(_ option: Int, of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let decision = Decision(occurrence: decisionKey(of: step, unit), option: option)
-    commit(.decided(work: progressKey(of: unit), decision), into: &out)
+    commit(.decided(work: decisionsKey(of: unit), decision), into: &out)
+  }
+
+  /// The key of the request, if it has one. Otherwise it names the work whatever the id of its trigger, since a message
+  /// that was sent twice is about the same order.
+  private func decisionsKey(of unit: UnitHandle) -> UInt64 {
+    let work = units[unit].work
+    guard deployment.rules == .current, units[unit].identity == work.trigger else { return progressKey(of: unit) }
+    return (work.root.fingerprint ^ work.path).fingerprint ^ work.handler.fingerprint
   }
 
   private func decisionKey(of step: StepID, _ unit: UnitHandle) -> UInt64 {

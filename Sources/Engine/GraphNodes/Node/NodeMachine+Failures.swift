@@ -116,7 +116,7 @@ extension NodeMachine {
     out.observe(.failed(units[unit].work, step, reason))
     closeTransaction(of: unit, into: &out)
     units[unit].compensation.cause = reason.isTerminal ? reason : node.work == .durable ? .terminal : .failed
-    withdrawUndo(of: step, unit)
+    withdrawUndo(of: step, unit, after: reason)
     units[unit].compensation.undos.reverse()
     if node.work == .durable {
       recordCompensation(unit, into: &out)

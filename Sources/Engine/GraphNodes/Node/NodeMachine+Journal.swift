@@ -80,7 +80,7 @@ extension NodeMachine {
       settle(unit, failure, into: &out)
     case .group(let records): for record in records { recorded(record, into: &out) }
     case .snapshot: committed(into: &out)
-    case .message, .repeated, .acknowledged, .delivery, .retired:
+    case .message, .repeated, .acknowledged, .delivery, .retired, .redriven:
       preconditionFailure("a channel's record in a journal")
     }
   }
@@ -168,7 +168,7 @@ extension NodeMachine {
       for unit in units.handles(ofRun: run) { units.remove(unit) }
       if node.lockLease != nil { unlock(holder: run, .released, into: &out) }
       noteEnd(of: run, failure, into: &out)
-    case .message, .repeated, .acknowledged, .delivery, .retired, .snapshot:
+    case .message, .repeated, .acknowledged, .delivery, .retired, .redriven, .snapshot:
       preconditionFailure("another log's record in a journal")
     }
   }
@@ -195,6 +195,10 @@ extension NodeMachine {
     keepForReplay(recorded, unit)
     if case .reply = graph[recorded.step].verb { units[unit].hasReplied = true }
     if case .wait(let wait) = graph[recorded.step].verb { replayWait(wait, recorded, unit, into: &out) }
+    // The run was suspended at this step, and then resumed.
+    if !deployment[recorded.step].isWait, !units[unit].replay.openWaits.isEmpty {
+      units[unit].replay.openWaits.removeAll { $0 == recorded.strand }
+    }
     out.observe(.replayed(units[unit].work, recorded.step))
   }
 

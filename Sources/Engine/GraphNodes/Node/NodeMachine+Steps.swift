@@ -101,9 +101,11 @@ extension NodeMachine {
     if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
   }
 
-  /// A step that certainly did not happen needs no compensation; an unknown outcome counts as happened.
-  func withdrawUndo(of step: StepID, _ unit: UnitHandle) {
-    guard !units[unit].attempts.isOutcomeUnknown, let undo = deployment[step].undo, let top = top(of: unit),
+  /// A step that certainly did not happen needs no compensation. An unknown outcome counts as happened, and so does a
+  /// terminal error: the callee may have applied effects before it failed.
+  func withdrawUndo(of step: StepID, _ unit: UnitHandle, after reason: FailureReason) {
+    let mayHaveHappened = units[unit].attempts.isOutcomeUnknown || reason == .terminal && deployment.rules == .current
+    guard !mayHaveHappened, let undo = deployment[step].undo, let top = top(of: unit),
       !units[top].compensation.isRunning
     else { return }
     let occurrence = occurrence(of: step, unit)
@@ -361,7 +363,7 @@ extension NodeMachine {
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
   func isPoisoned(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
-    guard let position = database.poisons.firstIndex(where: { $0.step == step }) else { return false }
+    guard let position = database.poisons.firstIndex(where: { $0.step == step && !$0.isOver }) else { return false }
     let root = units[unit].work.root
     if let bound = database.poisons[position].root { return bound == root }
     guard database.poisons[position].passed.insert(root) else { return false }

@@ -82,7 +82,7 @@ extension NodeMachine {
     _ unit: UnitHandle, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
     out.observe(.strandFailed(units[unit].work, step, reason))
-    withdrawUndo(of: step, unit)
+    withdrawUndo(of: step, unit, after: reason)
     endStrand(unit, reason, into: &out)
   }
 

@@ -164,7 +164,7 @@ extension NodeMachine {
 
   private func arrive(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
-    if node.failureShare > 0 { return tryToBegin(unit, into: &out) }
+    if failsAtRandom { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
 

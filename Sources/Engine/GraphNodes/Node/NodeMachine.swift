@@ -45,7 +45,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   var journal: LogClient<NodeMachine>?
   var phase = Phase.serving
   /// True while the runs that it recovers belong to an instance that is away.
-  var isOwnerAway = false
+  public internal(set) var isOwnerAway = false
   @Boxed var job: StreamJob
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
@@ -149,7 +149,7 @@ extension NodeMachine: Fingerprintable {
     var wiped = NodeStore()
     wiped.appliedOutside = store.appliedOutside
     // Poison is a property of the trigger, not of the disk.
-    wiped.poisons = store.poisons
+    (wiped.poisons, wiped.isFixed) = (store.poisons, store.isFixed)
     wiped.dueTicks = store.dueTicks
     wiped.rows = store.rows.withoutOwnRows
     return wiped
@@ -173,7 +173,8 @@ extension NodeMachine: Fingerprintable {
     case .tick(let firing) where firing.isDurable:
       MissedOperation(write: .node(.tickDue(firing)), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
-    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .log: nil
+    case .recover(.begin): MissedOperation(write: nil, observation: .recovery(.began))
+    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .recover, .log: nil
     }
   }
 
@@ -279,7 +280,8 @@ extension NodeMachine {
     case .instant(.disconnect(let channel, _)): stopReading(channel, into: &out)
     case .instant(.overdue(let root)): refireTick(root: root, into: &out)
     case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
-      .instant(.unreceived), .instant(.done), .instant(.closed), .instant(.committed), .instant(.available):
+      .instant(.unreceived), .instant(.done), .instant(.closed), .instant(.committed), .instant(.available),
+      .instant(.redrive):
       preconditionFailure("\(node.name) is no broker")
     }
   }
@@ -337,6 +339,7 @@ extension NodeMachine {
     case .signal(let signal): accept(signal, from: .outside, into: &out)
     case .change(let step): commit(.changedSteps(database.changedSteps + [step]), into: &out)
     case .owner(let isAway): noteOwner(isAway: isAway, into: &out)
+    case .recover(let operation): perform(operation, into: &out)
     }
   }
 

@@ -16,6 +16,8 @@ public struct NodeStore: Equatable, Sendable {
   /// How many messages at the end of the outbox wait for a stream job to commit their transaction.
   public var uncommittedOutput = 0
   public var poisons: [Poison] = []
+  /// True once an operator has fixed the code, so that no attempt fails at random.
+  public var isFixed = false
   /// Oldest first.
   public var locks: [StoredLock] = []
   /// The steps that a deploy has changed, until the runs in the journal have been compared with them.
@@ -39,6 +41,8 @@ public struct Poison: Equatable, Sendable {
   public var passed = KeySet()
   /// The root of the poisoned trigger, once it has come.
   public var root: UInt64?
+  /// True once an operator has fixed the code.
+  public var isOver = false
 
   public init(step: StepID, nth: Int) {
     self.step = step
@@ -61,6 +65,7 @@ public enum NodeWrite: Equatable, Sendable {
   case resolved(isCommitted: Bool)
   case relayed(message: UInt64)
   case poisons([Poison])
+  case fixed
   case locks([StoredLock])
   case changedSteps([StepID])
   case reached(work: UInt64, Checkpoint)
@@ -99,6 +104,9 @@ extension NodeStore {
       while let position = outbox.firstIndex(.id, message) { outbox.remove(at: position) }
     case .poisons(let poisons):
       self.poisons = poisons
+    case .fixed:
+      isFixed = true
+      for poison in poisons.indices { poisons[poison].isOver = true }
     case .locks(let locks): self.locks = locks
     case .rows(let write): rows.absorb(write)
     case .changedSteps(let steps): changedSteps = steps
@@ -131,6 +139,7 @@ extension NodeStore: Fingerprintable {
     if !locks.isEmpty { fingerprinter.feed(locks) }
     if !rows.isEmpty { fingerprinter.feed(rows) }
     if !changedSteps.isEmpty { fingerprinter.feed(changedSteps) }
+    if isFixed { fingerprinter.feed(isFixed) }
   }
 }
 
@@ -140,6 +149,7 @@ extension Poison: Fingerprintable {
     fingerprinter.feed(triggersBefore)
     fingerprinter.feed(passed)
     fingerprinter.feed(root)
+    if isOver { fingerprinter.feed(isOver) }
   }
 }
 
@@ -162,6 +172,7 @@ extension NodeWrite: Fingerprintable {
     case .locks(let locks): fingerprinter.feed(locks.reduce(16) { $0 &+ $1.fingerprint })
     case .rows(let write): fingerprinter.feed(numbers: 18, then: write)
     case .changedSteps(let steps): fingerprinter.feed(steps.reduce(17) { $0 &+ $1.fingerprint })
+    case .fixed: fingerprinter.feed(19 as UInt64)
     case .relayed(let message):
       fingerprinter.feed(4 as UInt64)
       fingerprinter.feed(message)

@@ -26,7 +26,8 @@ extension AttemptRecorder {
       return owner(messages.sender(of: record, in: channel).flatMap { entries[$0].parent }, effect.unit)
     case .acknowledged(let trigger): return messages.lastAttempt(at: trigger).map { TraceEvent.Owner(attempt: $0) }
     case .attached, .checkpointStored, .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain,
-      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated:
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated,
+      .recovery:
       return nil
     }
   }
@@ -51,7 +52,7 @@ extension AttemptRecorder {
     case .arrived, .accepted, .finished, .aborted, .suspended, .chose, .checkpointed, .compensating, .waiting,
       .signalTaken, .read, .outdated, .replied, .answered, .lock, .effect, .acknowledged, .attached, .checkpointStored,
       .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain, .delivered, .leaseExpired, .parked,
-      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated:
+      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery:
       break
     }
   }

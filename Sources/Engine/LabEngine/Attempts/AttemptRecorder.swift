@@ -205,7 +205,7 @@ package struct AttemptRecorder {
     case .accepted, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .attached,
       .compensating, .waiting, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock, .replied, .replyIgnored,
       .storedAgain,
-      .leaseExpired, .passedOver, .dropped, .expired, .started, .due, .missed:
+      .leaseExpired, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
       break
     }
   }

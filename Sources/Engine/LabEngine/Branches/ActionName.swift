@@ -46,6 +46,7 @@ struct ActionName {
     case .invoke(let machine, .change): "change \(name(machine))"
     case .invoke(let machine, .startLate): "late \(name(machine))"
     case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(name(machine))"
+    case .invoke(let machine, .recover(let operation)): "\(ActionCode.verb(of: operation)) \(name(machine))"
     case .invoke(let machine, .log): "ask \(name(machine))"
     case .invoke(let machine, .storeTwice): "twice \(name(machine))"
     case .invoke(let machine, .signal(let signal)):

@@ -197,7 +197,7 @@ extension Execution {
   }
 
   /// What makes everything work again that is broken now.
-  private func remedies(for reach: Reach) -> [Operation] {
+  func remedies(for reach: Reach) -> [Operation] {
     let cluster = simulator.cluster
     var remedies: [Operation] = []
     for machine in cluster.machineIDs where reach.covers(machine) {
@@ -233,7 +233,7 @@ extension Fault {
   package var liesInWait: Bool {
     switch kind {
     case .poison, .message(.duplicate, .channel): true
-    case .crash, .pause, .down, .slow, .partition, .message, .skew, .deploy, .hold: false
+    case .crash, .pause, .down, .slow, .partition, .message, .skew, .deploy, .hold, .redrive: false
     }
   }
 }

@@ -45,7 +45,8 @@ struct Landmark: Hashable, Sendable {
     case .accepted, .attached, .replayed, .chose, .checkpointed, .rewound, .strandFailed, .aborted, .retrying,
       .compensating, .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .leaseExpired, .parked, .dropped, .expired, .started, .due,
-      .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock:
+      .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock,
+      .recovery:
       return nil
     }
   }

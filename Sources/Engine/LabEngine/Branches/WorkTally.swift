@@ -107,13 +107,14 @@ package struct WorkTally: Sendable {
     case .leaseExpired(let trigger): channels[trigger.channel.index].expired += 1
     case .acknowledged(let trigger): channels[trigger.channel.index].acknowledged += 1
     case .parked(let trigger): channels[trigger.channel.index].parked += 1
+    case .recovery(.redriven(let trigger)): channels[trigger.channel.index].parked -= 1
     case .expired(let trigger): channels[trigger.channel.index].deleted += 1
     case .dropped(let trigger), .passedOver(let trigger): channels[trigger.channel.index].dropped += 1
     case .rewound(let node): nodes[node.index].running = 0
     case .accepted, .attached, .began, .performed, .ended, .replayed, .chose, .checkpointed, .strandFailed, .retrying,
       .compensating, .deduplicated, .outdated, .read, .replied, .replyIgnored, .started, .due, .missed, .suspended,
       .checkpointStored, .outputAborted, .storedAgain, .waiting,
-      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock:
+      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery:
       break
     }
   }

@@ -67,6 +67,8 @@ package struct Deadlines: Sendable {
   package private(set) var omittedKills = 0
   /// The time of the latest failure or passed deadline.
   private var lastEvent: SimInstant
+  /// True once the recovery has begun, which no outage lasts into.
+  private var isOver = false
 
   /// An event less than this long after a missed deadline counts as a reaction to it, not as a new deadline.
   private static let reaction = SimDuration.milliseconds(50)
@@ -74,7 +76,9 @@ package struct Deadlines: Sendable {
   init(from start: SimInstant) { lastEvent = start }
 
   mutating func observe(_ observation: WorkObservation, at now: SimInstant) {
+    guard !isOver else { return }
     switch observation {
+    case .recovery(let event): isOver = event == .began
     case .called(let unit, let step, _, let number): begin(attempt: number, of: Key(unit, step), at: now)
     case .delivered(let record, let number): begin(attempt: number, of: Key(record), at: now)
     case .callFailed(let unit, let step, _, _): fail(Key(unit, step), at: now)

@@ -11,7 +11,8 @@ extension Fault {
         .message(.delay(let length), _):
         length
       case .crash(_, let restart, _): restart
-      case .poison, .skew, .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .deploy, .hold: nil
+      case .poison, .skew, .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .deploy, .hold, .redrive:
+        nil
       }
     }
     set {
@@ -24,7 +25,8 @@ extension Fault {
         kind = .partition(left, right, oneWay: isOneWay, for: newValue)
       case .message(.delay, let link): kind = .message(.delay(by: newValue), link)
       case .crash(let target, _, let disk): kind = .crash(target, restart: newValue, disk: disk)
-      case .poison, .skew, .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .deploy, .hold: break
+      case .poison, .skew, .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .deploy, .hold, .redrive:
+        break
       }
     }
   }
@@ -36,7 +38,7 @@ extension RunFacts {
     let outage = faults.map { $0.outage(in: graph) }.max() ?? .zero
     self.init(
       neverHeals: faults.contains(where: \.kind.isPoison) || outage == .forever, outage: outage, missing: missing)
-    isFaultless = faults.allSatisfy(\.kind.isHold)
+    isFaultless = faults.allSatisfy { $0.kind.isHold || $0.kind.isRedrive }
   }
 }
 
@@ -51,7 +53,7 @@ extension Fault {
       instance != nil && graph[node].instances > 1 ? .zero : length
     case .crash(_, let restart, _): restart ?? .forever
     case .deploy(let node, let grace, _): graph[node].machineCount > 1 ? .zero : grace + .seconds(1)
-    case .pause, .partition, .message, .poison, .hold: length ?? .zero
+    case .pause, .partition, .message, .poison, .hold, .redrive: length ?? .zero
     }
   }
 }

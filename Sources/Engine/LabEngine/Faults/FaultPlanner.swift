@@ -59,7 +59,21 @@ package struct FaultPlanner {
       return pattern(of: link).map { PlannedFault(.message($0, nth: fault.nth, kind)) }
     case .deploy(let node, let grace, let changes): return plan(fault, deployOf: node, grace: grace, changes: changes)
     case .hold(let target, let until, let times): return plan(fault, holdAt: target, until: until, times: times)
+    case .redrive(let channel): return plan(fault, redriveOf: channel)
     }
+  }
+
+  /// First fixes every node that the records can reach, or poison would park them again.
+  private func plan(_ fault: Fault, redriveOf channel: ChannelID) -> PlannedFault<LabMachine> {
+    let index = GraphIndex(graph)
+    let handlers = index.flow().reached(from: [index.vertex(of: channel)]).filter { $0 < graph.handlers.count }
+    let nodes = eachOnce(handlers.map { graph[HandlerID($0)].node })
+    let operations: [(MachineID, RecoveryOperation)] =
+      nodes.map { (deployment.machine(of: $0), .fix) }
+      + deployment.consumers[channel.index].map { (deployment.broker(of: channel), .redrive($0)) }
+    return PlannedFault(
+      fault.isRedriveAtRest ? .manual : trigger(of: fault, countedAt: nil),
+      operations.map { .init(.act(.invoke($0, .recover($1)))) })
   }
 
   /// The times are the latest: the simulator brings the rest forward when an instance has drained.
@@ -214,11 +228,13 @@ extension Graph {
 }
 
 extension Fault {
+  var isRedriveAtRest: Bool { kind.isRedrive && point == .at(.start) }
+
   fileprivate var hitsOnlyReplicas: Bool {
     guard case .at = point else { return false }
     return switch kind {
     case .crash(.logReplica, _, _), .pause(.logReplica, _), .partition(.logReplica, .logReplica, _, _): true
-    case .crash, .pause, .partition, .down, .slow, .poison, .message, .skew, .deploy, .hold: false
+    case .crash, .pause, .partition, .down, .slow, .poison, .message, .skew, .deploy, .hold, .redrive: false
     }
   }
 }

@@ -29,6 +29,7 @@ public struct FaultText: Sendable {
       case .hold(let target, let until, let times):
         [name(target)] + (fault.point == .at(.start) ? [] : [point]) + ["until: \(name(until, from: target))"]
           + (times == 1 ? [] : ["times: \(times)"])
+      case .redrive(let channel): [graph[channel].name] + (fault.isRedriveAtRest ? [] : [point])
       }
     if let instance = fault.instance { parts[0] += "/\(instance)" }
     if fault.nth != 1 { parts.append("nth: \(fault.nth)") }
@@ -44,7 +45,7 @@ public struct FaultText: Sendable {
       switch fault.kind {
       case .message: "message \(fault.nth)"
       case .partition(_, _, let isOneWay, _): point(of: fault) + (isOneWay ? ", one way" : "")
-      case .crash, .pause, .down, .slow, .skew, .poison, .deploy, .hold: point(of: fault)
+      case .crash, .pause, .down, .slow, .skew, .poison, .deploy, .hold, .redrive: point(of: fault)
       }
     return NamedFault.Site(keyword: fault.kind.keyword, names: names(in: fault), point: point)
   }
@@ -59,7 +60,7 @@ public struct FaultText: Sendable {
       case .poison(let step): [path(of: step)]
       case .partition(let left, let right, _, _), .message(_, .link(let left, let right)):
         [end(left), name(left), end(right), name(right)]
-      case .message(_, .channel(let channel)): [graph[channel].name]
+      case .message(_, .channel(let channel)), .redrive(let channel): [graph[channel].name]
       }
     if let instance = fault.instance { places.append("\(places[0])/\(instance)") }
     switch fault.point {

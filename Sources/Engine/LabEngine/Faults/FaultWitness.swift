@@ -15,6 +15,10 @@ package struct FaultWitness: Sendable {
   /// By channel, the messages that its log took, each once.
   private var stored: [[UInt64]]
   private let countsRecords: Bool
+  /// The redrives that brought a dead letter back, by number.
+  private var redriven: [Int] = []
+  /// What the recovery does is no part of the plan.
+  private var isRecovering = false
 
   init(_ deployment: Deployment, faults: [(fault: Fault, isPlanned: Bool)]) {
     self.deployment = deployment
@@ -32,11 +36,22 @@ package struct FaultWitness: Sendable {
 
   /// May not see the observations with `isRoutine`.
   @inline(__always)
-  mutating func observe(_ observation: WorkObservation) {
-    guard countsRecords, case .stored(let trigger) = observation,
+  mutating func observe(_ observation: WorkObservation, isInjected: (Int) -> Bool) {
+    if case .recovery(let event) = observation { return observe(event, isInjected: isInjected) }
+    guard countsRecords, !isRecovering, case .stored(let trigger) = observation,
       !stored[trigger.channel.index].contains(trigger.message)
     else { return }
     stored[trigger.channel.index].append(trigger.message)
+  }
+
+  @inline(never)
+  private mutating func observe(_ event: RecoveryEvent, isInjected: (Int) -> Bool) {
+    if event == .began { isRecovering = true }
+    guard !isRecovering, case .redriven(let record) = event else { return }
+    let begun = planned.filter { $0.fault.kind == .redrive(record.channel) && $0.number.map(isInjected) == true }
+    func time(_ fault: Fault) -> SimInstant { if case .at(let instant) = fault.point { instant } else { .start } }
+    let latest = begun.last { $0.fault.isRedriveAtRest } ?? begun.max { time($0.fault) < time($1.fault) }
+    if let number = latest?.number, !redriven.contains(number) { redriven.append(number) }
   }
 
   /// In the order of the plan.
@@ -50,6 +65,7 @@ package struct FaultWitness: Sendable {
 
   private func hasStruck(_ fault: Fault, _ number: Int, in simulator: Simulator<LabMachine>) -> Bool {
     if let channel = Self.doubledChannel(of: fault) { return stored[channel.index].count >= fault.nth }
+    if case .redrive = fault.kind { return redriven.contains(number) }
     guard case .poison(let step) = fault.kind else { return simulator.injector.hasInjected(number) }
     // It lies in wait from the start and strikes the trigger that it binds itself to.
     let node = deployment.graph[deployment.graph[step].handler].node

@@ -40,6 +40,30 @@ package enum ActionCode {
     case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(machine.raw)"
     case .invoke(let machine, .signal(let signal)):
       "signal \(machine.raw) \(signal.name.raw) \(signal.root) \(signal.id)"
+    case .invoke(let machine, .recover(let operation)):
+      ([verb(of: operation)] + ([UInt64(machine.raw)] + arguments(of: operation)).map(String.init))
+        .joined(separator: " ")
+    }
+  }
+
+  package static func beginsRecovery(_ text: String) -> Bool { text.prefix { $0 != " " } == verb(of: .begin) }
+
+  static func verb(of operation: RecoveryOperation) -> String {
+    switch operation {
+    case .begin: "recover"
+    case .fix: "fix"
+    case .redrive: "redrive"
+    case .resume: "unsuspend"
+    case .rerun: "rerun"
+    }
+  }
+
+  private static func arguments(of operation: RecoveryOperation) -> [UInt64] {
+    switch operation {
+    case .begin, .fix, .resume: []
+    case .redrive(let consumer): [UInt64(consumer.raw)]
+    case .rerun(let work, let event):
+      [UInt64(work.handler.raw), work.root, work.path, work.strand.raw] + (event.map { [UInt64($0.raw)] } ?? [])
     }
   }
 
@@ -67,6 +91,7 @@ package enum ActionCode {
     case "heal": return reader.link().map { .heal(from: $0, to: $1) }
     case "trigger", "tick", "poison", "twice", "late", "signal", "hold", "claim", "change":
       return reader.operation(verb)
+    case "recover", "fix", "redrive", "unsuspend", "rerun": return reader.recovery(verb)
     default: return nil
     }
   }
@@ -128,6 +153,30 @@ package enum ActionCode {
         node.awaits(NameID(raw: name))
       else { return nil }
       return Signal(fromOutside: NameID(raw: name), root: root, id: id)
+    }
+
+    func recovery(_ verb: Substring) -> Action<LabMachine>? {
+      let numbers = words.compactMap { UInt64($0) }
+      guard numbers.count == words.count, !words.isEmpty, let machine = machine(of: words.count) else { return nil }
+      let operation: RecoveryOperation? =
+        switch (verb, cluster[machine].machine, words.count) {
+        case ("recover", .node, 1): .begin
+        case ("fix", .node, 1), ("fix", .broker, 1): .fix
+        case ("unsuspend", .node, 1): .resume
+        case ("redrive", .broker, 2): UInt16(words[1]).map { .redrive(NodeID(raw: $0)) }
+        case ("rerun", .node(let node), 5...6): rerun(numbers, at: node.shared)
+        default: nil
+        }
+      return operation.map { .invoke(machine, .recover($0)) }
+    }
+
+    private func rerun(_ numbers: [UInt64], at node: NodeMachine) -> RecoveryOperation? {
+      guard let handler = UInt16(words[1]).map(HandlerID.init(raw:)), let id = node.owner(of: handler),
+        numbers[2] >> 40 == 0
+      else { return nil }
+      let work = WorkUnit(
+        node: id, handler: handler, root: numbers[2], path: numbers[3], trigger: 0, strand: StrandPath(raw: numbers[4]))
+      return .rerun(work, event: words.dropFirst(5).first.flatMap { UInt16($0) }.map(NameID.init(raw:)))
     }
 
     /// Only nodes take ticks and poison, and only brokers store twice: anything else would trap.

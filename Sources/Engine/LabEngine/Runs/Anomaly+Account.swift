@@ -11,6 +11,7 @@ extension Anomaly {
     account.other = other?.name(in: graph)
     account.effects = standing.map { graph[$0] }
     account.waits = waits.links.map(graph.wait)
+    account.recovery = recovery
     account.cycleStart = waits.cycleStart
     addRow(to: &account, in: graph)
     return account

@@ -25,7 +25,8 @@ extension Execution {
   func untested(by judgement: Judgement) -> [Expectation: String] {
     let tested = Set(tested(by: judgement))
     let rest = judgement.expectations.map(\.expectation).filter { !tested.contains($0) }
-    return Dictionary(rest.map { ($0, isComplete ? $0.untestedReason : "the run did not end") }) { first, _ in first }
+    let reasons = rest.map { isComplete ? $0.untestedReason(in: deployment.graph, under: load) : "the run did not end" }
+    return Dictionary(zip(rest, reasons)) { first, _ in first }
   }
 
   private func measured(in measures: LoadReport) -> [Expectation] {

@@ -54,6 +54,9 @@ package struct Execution: Sendable {
   var loops: Boxed<LoopSkipper>?
   /// The rounds of an endless redelivery that were counted but not executed.
   package internal(set) var skippedRounds = 0
+  package var recoveryMode = RecoveryMode.ifItFails
+  /// Nil until the run has come to rest.
+  var recovery: Boxed<RecoveryState>?
 
   /// - Parameter blankJudge: a judge of this deployment and load that has seen nothing, to save building another.
   package init(
@@ -114,8 +117,10 @@ package struct Execution: Sendable {
   /// Does the next action, with all its events. Unlike the other ways to run, it goes on after the run was cut.
   ///
   /// - Returns: the action; nil once the run rests.
-  package mutating func advance() -> Action<LabMachine>? {
-    while rest == nil {
+  package mutating func advance() -> Action<LabMachine>? { act { .goOn } }
+
+  private mutating func act(pace: () -> Pace) -> Action<LabMachine>? {
+    while rest == nil || goOnAfterEnding(pace: pace) {
       if benchDriver != nil { driveBench() }
       guard rest == nil else { break }
       let limit = limit
@@ -133,7 +138,9 @@ package struct Execution: Sendable {
   /// Does the next action of a run that may be long.
   ///
   /// - Returns: the action; nil once the run has an `ending`.
-  package mutating func advance(pace: () -> Pace) -> Action<LabMachine>? { mayGoOn(pace: pace) ? advance() : nil }
+  package mutating func advance(pace: () -> Pace) -> Action<LabMachine>? {
+    mayGoOn(pace: pace) ? act(pace: pace) : nil
+  }
 
   /// Runs until it has an `ending`: as `advance` would, without making events.
   ///
@@ -161,7 +168,7 @@ package struct Execution: Sendable {
 
   @inline(__always)
   private mutating func mayGoOn(pace: () -> Pace) -> Bool {
-    guard case nil = ending else { return false }
+    guard case nil = ending else { return goOnAfterEnding(pace: pace) }
     guard simulator.steps % Self.stepsPerQuestion == 0, pace() == .stop else { return true }
     ending = .stopped
     return false
@@ -183,7 +190,10 @@ package struct Execution: Sendable {
   }
 
   /// A run that had come to rest goes on.
-  private mutating func resume() { if rest != nil { ending = passedLimit() } }
+  private mutating func resume() {
+    if rest != nil { ending = passedLimit() }
+    if recoveryStep == nil { recovery = nil }
+  }
 
   // MARK: Observing
 
@@ -249,7 +259,7 @@ package struct Execution: Sendable {
       horizon.postpone(until: step.time + deployment.sharedRows.longestAge)
     }
     promises.observe(observation)
-    witness.observe(observation)
+    witness.observe(observation) { simulator.injector.hasInjected($0) }
     horizon.observe(observation, at: step.time, isDisturbed: step.time < simulator.endOfFaults) { unit in
       judging.observe(simulator.record.outbox.work, in: judged..<position + 1, at: step)
       judged = position + 1
@@ -351,10 +361,6 @@ package struct Execution: Sendable {
     facts.isEndless = isEndless
     facts.overloads = overloads
     return facts
-  }
-
-  package var judgement: Judgement {
-    judging.verdict(settled: isComplete, facts: facts)
   }
 
   package var progress: [WorkflowProgress] { judging.progress }

@@ -13,8 +13,9 @@ import ProgressGraph
 struct Horizon: Sendable {
   private let deployment: Deployment
   private(set) var start: SimInstant
-  /// The longest lease that counts, of those that begin again when their consumer restarts.
-  private let renewedLease: SimDuration
+  /// The longest wait that counts and can outlast the faults by its whole length: a lease begins again when its
+  /// consumer restarts, and a row does not age while a hold lasts.
+  private let renewedWait: SimDuration
   /// `Graph.horizon`.
   private let length: SimDuration
   /// True if the latency of a node or the work of a step counts. If not, no routine observation moves the horizon.
@@ -59,7 +60,8 @@ struct Horizon: Sendable {
     start = max(lastTrigger, lastFiring)
     let graph = deployment.graph
     let leases = graph.channels.filter { $0.hold != $0.lease && ($0.product != nil || Self.isLong($0.lease)) }
-    renewedLease = leases.compactMap(\.lease.finite).filter { $0 * 2 > graph.horizon }.max() ?? .zero
+    let waits = leases.compactMap(\.lease.finite) + [deployment.sharedRows.longestAge]
+    renewedWait = waits.filter { $0 * 2 > graph.horizon }.max() ?? .zero
     length = graph.horizon
     hasLongWork = deployment.rows.nodes.contains { Self.isLong($0.latency) }
     hasLongWork = hasLongWork || graph.stepIDs.contains { longWork(at: $0) != nil }
@@ -68,7 +70,7 @@ struct Horizon: Sendable {
   /// When a run that has not settled is judged.
   @inline(__always)
   func end(afterFaultsUntil endOfFaults: SimInstant) -> SimInstant {
-    max(endOfFaults + renewedLease, start) + length
+    max(endOfFaults + renewedWait, start) + length
   }
 
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
@@ -119,7 +121,7 @@ struct Horizon: Sendable {
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
       .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
       .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
-      .passedOver, .row, .rowUpdated:
+      .passedOver, .row, .rowUpdated, .recovery:
       break
     }
   }

@@ -155,18 +155,18 @@ extension Lab {
     guard mistakes.isEmpty else { return report }
     var replay = Replay(file: file, deployment: deployment)
     replay.run(pace: pace)
-    var facts = RunFacts(of: faults, in: deployment.graph, missing: replay.missing)
+    var facts = RunFacts(of: faults, in: deployment.graph, missing: [])
     // Actions tell no time, so the measures come from the same run made anew.
     let timed = file.expected.outcome.contains(.overload) ? remake(file, on: loaded, pace: pace)?.run : nil
     facts.overloads = timed?.overloads ?? []
-    var judgement = replay.judge.verdict(settled: replay.isWhole, facts: facts)
+    var judgement = replay.verdict(facts)
     // Nor do they tell which faults were never injected, and so excuse nothing.
     if replay.isWhole, RunFile.Expected(judgement, isComplete: true) != file.expected,
       let again = remake(file, on: loaded, pace: pace)?.run, !again.unstruck.isEmpty
     {
       facts.neverHeals = again.facts.neverHeals
       facts.outage = again.facts.outage
-      judgement = replay.judge.verdict(settled: true, facts: facts)
+      judgement = replay.verdict(facts)
     }
     report.replay = replay.report(judgement, faults)
     report.scenarios = [replay.scenario(judgement, faults)]
@@ -205,7 +205,9 @@ private struct Replay {
   let file: RunFile
   let deployment: Deployment
   private var cluster: Cluster<LabMachine>
-  private(set) var judge: WorkJudge
+  private var judge: WorkJudge
+  /// The run just before its recovery, if it has one.
+  private var firstRest: (judge: WorkJudge, missing: Set<UInt64>, step: Int)?
   private var promises = LogPromises()
   private var steps = 0
   private var hashes = 0
@@ -228,6 +230,7 @@ private struct Replay {
         isStopped = true
         return
       }
+      if ActionCode.beginsRecovery(text) { firstRest = (judge, promises.missing(in: cluster), steps) }
       guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else {
         return diverge("`\(text)` cannot be done here", at: steps + 1)
       }
@@ -257,7 +260,17 @@ private struct Replay {
   /// The replay came as far as the saved run did, and that was to its end.
   var isWhole: Bool { divergedAt == nil && !isStopped && file.expected.isComplete }
 
-  var missing: Set<UInt64> { promises.missing(in: cluster) }
+  /// - Parameter facts: those that the faults tell.
+  func verdict(_ facts: RunFacts) -> Judgement {
+    var (judge, facts) = (judge, facts)
+    if let (resting, missing, step) = firstRest {
+      facts.missing = missing
+      let first = resting.verdict(settled: true, facts: facts)
+      judge.beginRecovery(after: resting.firstRest(first, facts: facts, step: step))
+    }
+    facts.missing = promises.missing(in: cluster)
+    return judge.verdict(settled: isWhole, facts: facts)
+  }
 
   func report(_ judgement: Judgement, _ faults: [Fault]) -> ReplayReport {
     var difference = difference ?? file.unexplained(by: faults)
@@ -279,7 +292,7 @@ private struct Replay {
     report.violatingCodes = judgement.violatingCodes
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed
-    report.steps = steps
+    (report.steps, report.recoveryStep) = (steps, firstRest?.step)
     report.stateHash = stateHash
     return report
   }

@@ -70,7 +70,7 @@ extension Lab {
     let deployment = Deployment(graph, logs: options.logs.deployed)
     report.weakened = deployment.weakenedLogs
     var steps = 0
-    let run = execute(deployment, plan, options, recording: isTold) {
+    let run = execute(deployment, plan, options, recording: isTold, showsRecovery: true) {
       defer { steps += Execution.stepsPerQuestion }
       return progress(Progress(part: .scenarios, runs: 0, total: 1, states: steps))
     }
@@ -94,29 +94,37 @@ extension Lab {
   ///   - linksCauses: false leaves causes and attempts out of the trace, since they cost as much as the run itself.
   ///   - fewRounds: records only the first and last rounds of a redelivery that never ends. The anomalies stay the
   ///     same, but deliveries and repeated effects are not all counted.
+  ///   - showsRecovery: also records a recovery that is no part of the run, because it broke nothing.
   package static func execute(
     _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool, linksCauses: Bool = true,
-    fewRounds: Bool = false, pace: () -> Pace = { .goOn }
+    fewRounds: Bool = false, showsRecovery: Bool = false, pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     var trace = TraceRecorder(execution.deployment, linksCauses: linksCauses)
     if !recording { execution.finishForgetting(pace: pace) }
     if recording, fewRounds { execution.skipLoops() }
-    if recording {
-      var attempts = linksCauses ? AttemptRecorder(execution.deployment) : nil
+    var attempts = recording && linksCauses ? AttemptRecorder(execution.deployment) : nil
+    func record(_ execution: inout Execution) {
       while let action = execution.advance(pace: pace) {
         let (events, step, now) = (execution.simulator.events, execution.simulator.steps, execution.simulator.now)
         let owners = attempts?.record(events, step: step, at: now) ?? []
         trace.record(action, events, execution.simulator.interferences, owners: owners, step: step, at: now)
       }
     }
-    if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.rest == .settled {
+    if recording { record(&execution) }
+    if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.firstRest == .settled {
       return execute(deployment, plan, options, recording: true, linksCauses: linksCauses, pace: pace)
     }
-    return FinishedRun(
+    var run = FinishedRun(
       plan: plan, deployment: deployment, execution: execution,
       judgement: execution.isStopped ? nil : execution.judgement, trace: trace.events)
+    if recording, showsRecovery, execution.isRecoveryConfirmed {
+      execution.beginRecovery()
+      record(&execution)
+      run.recoveryTrace = Array(trace.events[run.trace.count...])
+    }
+    return run
   }
 }
 
@@ -128,6 +136,8 @@ package struct FinishedRun {
   /// Nil for a run that was stopped: it would be wrong, and a judge of a long run takes its time.
   package let judgement: Judgement?
   package let trace: [TraceEvent]
+  /// As `ScenarioReport.recoveryTrace`.
+  var recoveryTrace: [TraceEvent] = []
   /// True where somebody outside stopped it: what is unfinished then says nothing about the design.
   package var isStopped: Bool { judgement == nil }
 
@@ -138,12 +148,13 @@ package struct FinishedRun {
     report.steps = execution.simulator.steps
     report.stateHash = execution.stateHash
     report.isComplete = execution.isComplete && !isStopped
-    report.trace = trace
+    (report.trace, report.recoveryTrace) = (trace, recoveryTrace)
+    (report.recoveryStep, report.isRecoveryConfirmed) = (execution.recoveryStep, execution.isRecoveryConfirmed)
     report.span = plan.position.map {
       SourceSpan(loaded.decoded.sources.span(ofScenario: $0), in: loaded.decoded.source)
     }
     report.unstruck = isStopped ? [] : execution.unstruck.map(\.text)
-    report.isEndless = execution.isEndless && !execution.facts.neverHeals
+    report.isEndless = execution.isEndless && (!execution.facts.neverHeals || execution.recoveryStep != nil)
     report.isBottomless = report.isEndless && execution.isBottomless
     report.load = execution.loadReport
     guard let judgement else { return report }

@@ -30,7 +30,7 @@ package struct LogPromises: Sendable, Fingerprintable {
       .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped,
       .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver,
-      .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock:
+      .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery:
       break
     }
   }
@@ -73,7 +73,8 @@ extension Record {
     switch self {
     case .message(let message), .repeated(let message): message.id
     case .runStarted(let start): start.unit.trigger
-    case .acknowledged, .delivery, .retired, .snapshot, .stepDone, .waiting, .signalled, .compensating, .runEnded,
+    case .acknowledged, .delivery, .retired, .redriven, .snapshot, .stepDone, .waiting, .signalled, .compensating,
+      .runEnded,
       .group:
       nil
     }

@@ -149,7 +149,7 @@ extension RedeliveryLoop.Round {
     case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
       .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock,
       .storedAgain,
-      .parked, .passedOver, .dropped, .expired, .started, .due, .missed:
+      .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
       return false
     }
     return true

@@ -32,6 +32,20 @@ enum RunJudge: Sendable {
     }
   }
 
+  /// - Parameter judgement: the verdict of the first rest, under these facts.
+  mutating func beginRecovery(after judgement: Judgement, facts: RunFacts, step: Int) {
+    switch consume self {
+    case .one(var judge):
+      judge.beginRecovery(after: judge.firstRest(judgement, facts: facts, step: step))
+      self = .one(judge)
+    case .cohorts(var cohorts):
+      cohorts.wrappedValue.beginRecovery(facts: facts, step: step)
+      self = .cohorts(cohorts)
+    }
+  }
+
+  func reruns(facts: RunFacts) -> [Rerun] { cohorts?.reruns(facts: facts) ?? whole.reruns(facts: facts) }
+
   /// The judge of the whole run. With cohorts, it has seen nothing.
   var whole: WorkJudge {
     switch self {

@@ -36,6 +36,7 @@ extension FaultKind {
     case .skew: "skew"
     case .deploy: "deploy"
     case .hold: "hold"
+    case .redrive: "redrive"
     case .poison: "poison"
     case .partition: "partition"
     case .message(.drop, _): "drop"

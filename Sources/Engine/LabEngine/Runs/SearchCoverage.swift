@@ -15,6 +15,8 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
 
   package private(set) var nodes: [Bool]
   package private(set) var steps: [Bool]
+  /// The steps that a run without faults has reached.
+  private var calmSteps: [Bool]
   private var halfPoints: [Bool]
   private var channels: [Bool]
   private var kinds = Array(repeating: false, count: Kind.allCases.count)
@@ -22,12 +24,13 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
   package init(_ graph: Graph) {
     nodes = Array(repeating: false, count: graph.nodes.count)
     steps = Array(repeating: false, count: graph.steps.count)
-    halfPoints = steps
+    (calmSteps, halfPoints) = (steps, steps)
     channels = Array(repeating: false, count: graph.channels.count)
   }
 
   package mutating func take(_ judge: WorkJudge, struckBy faults: [Fault]) {
     judge.markReached(nodes: &nodes, steps: &steps, channels: &channels)
+    if faults.allSatisfy(\.kind.isHold) { judge.markReached(nodes: &nodes, steps: &calmSteps, channels: &channels) }
     for fault in faults {
       if let kind = Kind(of: fault) { kinds[kind.rawValue] = true }
       if case .during(.step(let step)) = fault.point { halfPoints[step.index] = true }
@@ -37,6 +40,7 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
   package mutating func merge(_ other: SearchCoverage) {
     Self.merge(&nodes, other.nodes)
     Self.merge(&steps, other.steps)
+    Self.merge(&calmSteps, other.calmSteps)
     Self.merge(&halfPoints, other.halfPoints)
     Self.merge(&channels, other.channels)
     Self.merge(&kinds, other.kinds)
@@ -53,11 +57,12 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
       nodes[node.index] = true
       guard whole[node].kind != .client else {
         // The sections have the ways in between them.
-        for step in steps(of: node, in: whole) { self.steps[step] = true }
+        for step in steps(of: node, in: whole) { (self.steps[step], calmSteps[step]) = (true, true) }
         continue
       }
       for (from, to) in zip(steps(of: own, in: section), steps(of: node, in: whole)) {
         if other.steps[from] { self.steps[to] = true }
+        if other.calmSteps[from] { calmSteps[to] = true }
         if other.halfPoints[from] { halfPoints[to] = true }
       }
     }
@@ -83,7 +88,7 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
     let workers = graph.nodeIDs.filter { !graph[$0].handlers.isEmpty }
     let edges = graph.edges()
     let halves = graph.stepIDs.filter { graph[graph[graph[$0].handler].node].work == .durable }
-    return CoverageReport(parts: [
+    var report = CoverageReport(parts: [
       .init(name: "nodes", workers) { nodes[$0.index] ? nil : graph[$0].name },
       .init(name: "edges", edges) {
         isReached($0.from) && isReached($0.to) ? nil : "\(graph.name(of: $0.from)) -> \(graph.name(of: $0.to))"
@@ -92,14 +97,19 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
       .init(name: "halfPoints", halves) { halfPoints[$0.index] ? nil : texts.path(of: $0) },
       .init(name: "faultKinds", Kind.allCases) { kinds[$0.rawValue] ? nil : $0.name },
     ])
+    report.afterFault = graph.stepIDs.filter { step in
+      steps[step.index] && !calmSteps[step.index] && !graph[step].verb.endsHandler
+        && graph[graph[graph[step].handler].node].kind != .client
+    }.map(texts.path)
+    return report
   }
 }
 
 extension SearchCoverage.Kind {
-  /// Nil for a deploy, which only scenarios inject, and for a hold, which breaks nothing.
+  /// Nil for a deploy, which only scenarios inject, and for a hold or a redrive, which break nothing.
   package init?(of fault: Fault) {
     switch fault.kind {
-    case .deploy, .hold: return nil
+    case .deploy, .hold, .redrive: return nil
     case .crash(.node, _, _), .crash(.channel, _, _): self = .crash
     case .crash(.logReplica, _, _), .crash(.journalReplica, _, _): self = .replicaCrash
     case .pause: self = .pause

@@ -70,7 +70,8 @@ package struct Sweeps: Sendable {
     case .arrived, .accepted, .began, .performed, .ended, .replayed, .finished, .checkpointed, .checkpointStored,
       .outputAborted, .rewound, .aborted, .suspended, .retrying, .attached, .compensating, .waiting, .signalled,
       .signalTaken, .deduplicated, .outdated, .read, .lock, .called, .answered, .replied, .replyIgnored, .stored,
-      .storedAgain, .delivered, .leaseExpired, .acknowledged, .parked, .passedOver, .dropped, .expired, .started:
+      .storedAgain, .delivered, .leaseExpired, .acknowledged, .parked, .passedOver, .dropped, .expired, .started,
+      .recovery:
       false
     }
   }

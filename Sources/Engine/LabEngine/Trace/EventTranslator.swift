@@ -52,7 +52,7 @@ struct EventTranslator: Sendable {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
     case .change(let step): TraceEvent(lane(machine), .codeChanged, name(step))
-    case .trigger, .tick, .signal, .startLate, .owner, .log: nil
+    case .trigger, .tick, .signal, .startLate, .owner, .recover, .log: nil
     }
   }
 
@@ -200,6 +200,17 @@ struct EventTranslator: Sendable {
     case .parked(let record): event(.parked, record)
     case .dropped(let record): event(.discarded, record, detail: overflowLimit(of: record.channel))
     case .expired(let record): event(.expired, record)
+    case .recovery(let step): event(for: step, at: lane)
+    }
+  }
+
+  private func event(for step: RecoveryEvent, at lane: TraceEvent.Lane) -> TraceEvent {
+    switch step {
+    case .began: TraceEvent(.recovery, .recoveryBegan)
+    case .fixed: TraceEvent(lane, .fixed)
+    case .redriven(let record): event(.redriven, record)
+    case .resumed(let unit, let step): TraceEvent(lane, .resumedRun, name(step), for: label(unit.root))
+    case .rerun(let unit): TraceEvent(lane, .rerun, for: label(unit.root))
     }
   }
 

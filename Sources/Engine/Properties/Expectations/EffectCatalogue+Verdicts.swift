@@ -33,7 +33,7 @@ extension EffectCatalogue {
     }
   }
 
-  /// The entry of `tolerate` that accepts the anomaly (docs/decisions/judge.md#tolerances).
+  /// The entry of `tolerate` that accepts the anomaly (docs/judge.md#tolerances).
   ///
   /// - Parameter channels: those whose records led to its work.
   package func tolerance(

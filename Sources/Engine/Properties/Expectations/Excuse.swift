@@ -6,6 +6,9 @@ public struct Excuse: Equatable, Sendable {
   /// The closed list of excuses. A violation that has none of them stands.
   public enum Kind: String, CaseIterable, Codable, Sendable {
     case callerTold, parked, waiting, gaveUp, compensated, superseded, expired, notOnPath, ignored, tolerated
+
+    /// True for a claim about the future, which counts only if the recovery confirms it.
+    public var isProvisional: Bool { self == .parked || self == .waiting }
   }
 
   public let kind: Kind
@@ -21,12 +24,12 @@ public struct Excuse: Equatable, Sendable {
     case .callerTold: "\(node) got an error or no answer"
     case .parked: "the work of \(node) is parked for an operator"
     case .waiting: "\(node) keeps waiting or retrying"
-    case .gaveUp: "\(node) gave up, and its journal records that"
+    case .gaveUp: "\(node) gave up, and the failure is on record"
     case .compensated: "the work of \(node) was compensated"
     case .superseded: "a newer version or another trigger replaced the work of \(node)"
     case .expired: "the record for \(node) expired after a day or more"
     case .notOnPath: "\(node) took a path without the effect"
-    case .ignored: "\(node) ignored an error, which only `eventually` forbids"
+    case .ignored: "\(node) ignored an error, and the file does not list the effect under `once` or `eventually`"
     case .tolerated: "the file tolerates it"
     }
   }

@@ -2,7 +2,10 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Looks for the evidence that excuses a violation (docs/decisions/judge.md). Most runs never ask, so it is lazy.
+/// Looks for the evidence that excuses a violation (docs/judge.md). Most runs never ask, so it is lazy.
+///
+/// `parked` and `waiting` do not ask whether the work would ever finish. The recovery tests that, and after it they
+/// excuse nothing.
 final class Excuses {
   private let evidence: Evidence
   /// By root.
@@ -10,8 +13,12 @@ final class Excuses {
   private(set) lazy var gaps = Gaps(evidence)
   private lazy var isOutlasted = evidence.outlastedRoots()
   private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
-  private lazy var pendingEffects = evidence.ledger.roots.flatMap { pendingGaps(under: $0.root) }
-    .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
+  /// The first work of any trigger that is parked or waiting.
+  private lazy var anyPendingWork = evidence.ledger.roots.lazy.compactMap { self.pendingWork(under: $0.root) }.first
+  private lazy var expiredEffects = expiredRoots.flatMap { root in gaps[root].filter { state(of: $0, root) == .expired }
+  }
+  .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
+  private lazy var hasTimer = catalogue.hasRows && graph.handlers.contains { $0.isFiredByTimer || $0.isRepair }
 
   private var graph: Graph { _read { yield evidence.graph } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
@@ -28,9 +35,7 @@ final class Excuses {
     let all = gaps[root].filter { $0.effects.contains(name) }
     let isLeftToOthers =
       all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
-      && (!evidence.effects(named: name).isEmpty || pendingEffects.contains(name)
-        || all.allSatisfy { awaitsPendingRow($0, under: root) })
-      && !isOwedPerRow(name)
+      && (!evidence.effects(named: name).isEmpty || expiredEffects.contains(name)) && !isOwedPerRow(name)
     if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
       return [gap]
@@ -54,10 +59,9 @@ final class Excuses {
   func excuse(for gap: Gap, before name: NameID, in row: Outcome.Row, isOnce: Bool) -> Excuse? {
     let isImplied = graph.expectations.impliesEventually
     var kind: Excuse.Kind? =
-      switch gap.state {
-      // Without a fault, work on a declared row is parked by a race, or by a step that always fails.
-      case .parked, .forwarded:
-        evidence.facts.isFaultless && catalogue.rows.flow.followsRow(gap.handler) ? nil : .parked
+      switch state(of: gap, row.root) {
+      case .parked: needsFault(gap) || evidence.isRecovered ? nil : .parked
+      case .forwarded: needsFault(gap) ? nil : .gaveUp
       case .expired: .expired
       case .cancelled: .compensated
       case .superseded: .superseded
@@ -67,7 +71,7 @@ final class Excuses {
       case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
       case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
       case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
-      case .ignored: isOnce ? .ignored : nil
+      case .ignored: isOnce && graph.expectations.impliesOnce ? .ignored : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
       case .lost: nil
       }
@@ -77,6 +81,25 @@ final class Excuses {
     }
     if kind == nil, isTolerated(gap, before: name, in: row) { kind = .tolerated }
     return kind.map { Excuse(kind: $0, handler: gap.handler, step: gap.step) }
+  }
+
+  /// The excuse for an effect whose own gaps have none, from the state of the rows that it depends on.
+  func excuse(forMissing name: NameID, under root: UInt64, at gap: Gap?) -> Excuse? {
+    if isOutlasted(root), let failed = evidence.failedState(before: name, under: root) {
+      return Excuse(kind: .gaveUp, handler: failed.writer.map { graph[$0.step].handler }, step: failed.at)
+    }
+    // A shared row lets another trigger do the step for this one.
+    return (gap?.isGuarded == true ? anyPendingWork : nil) ?? timer(repairing: root)
+  }
+
+  /// Work is as good as expired if it waits for a record that has.
+  private func state(of gap: Gap, _ root: UInt64) -> Gap.State {
+    gap.state == .stuck && expiredRoots.contains(root) ? .expired : gap.state
+  }
+
+  /// Without a fault, work on a declared row is parked by a race, or by a step that always fails.
+  private func needsFault(_ gap: Gap) -> Bool {
+    evidence.facts.isFaultless && catalogue.rows.flow.followsRow(gap.handler)
   }
 
   /// True if the holder's `on_error` steps led to a compensation, which undid an effect.
@@ -91,10 +114,29 @@ final class Excuses {
     }
   }
 
+  // MARK: Pending work
+
   /// True if stuck work is where an operator sees it, or if nothing could finish it.
   private func mayWait(_ handler: HandlerID?, under root: UInt64) -> Bool {
-    let isDurable = handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
-    return isOutlasted(root) && (isDurable || evidence.facts.outage == .forever || expiredRoots.contains(root))
+    let isDurable = handler.map { catalogue.isDurable[graph[$0].node.index] || graph[$0].hasDurableTimer } ?? false
+    return !evidence.isRecovered && isOutlasted(root) && (isDurable || evidence.facts.outage == .forever)
+  }
+
+  /// The first work of this trigger that a long fault has parked, or keeps waiting.
+  private func pendingWork(under root: UInt64) -> Excuse? {
+    guard !evidence.isRecovered else { return nil }
+    let gap = gaps[root].first { $0.state == .parked || $0.state == .stuck && mayWait($0.handler, under: root) }
+    return gap.map { Excuse(kind: $0.state == .parked ? .parked : .waiting, handler: $0.handler, step: $0.step) }
+  }
+
+  /// A fault that never ends also stops the timers that repair rows. They get their turn in the recovery, unless work
+  /// is blocked where no operator sees it.
+  private func timer(repairing root: UInt64) -> Excuse? {
+    guard evidence.facts.neverHeals, !evidence.isRecovered, hasTimer,
+      !gaps[root].contains(where: { $0.state == .stuck && !mayWait($0.handler, under: root) })
+    else { return nil }
+    let timer = graph.handlerIDs.first { graph[$0].isFiredByTimer } ?? graph.handlerIDs.first { graph[$0].isRepair }
+    return Excuse(kind: .waiting, handler: timer, step: evidence.ledger.lastSeenAt)
   }
 
   // MARK: Anomalies
@@ -107,82 +149,51 @@ final class Excuses {
 
   /// The excuse for an anomaly that no design could have avoided, because a fault outlasted the retries.
   func longFault(excusing anomaly: Anomaly) -> Excuse? {
-    if let goal = goal(of: anomaly) { return longFault(before: goal, excusing: anomaly) }
-    guard isOutlasted(anomaly.root) else { return nil }
-    if isLeftToSweep(anomaly) { return Excuse(kind: .waiting, handler: anomaly.handler, step: anomaly.step) }
-    let kind: Excuse.Kind?
+    func excuse(_ kind: Excuse.Kind) -> Excuse { Excuse(kind: kind, handler: anomaly.handler, step: anomaly.step) }
+    if let goal = goal(of: anomaly) {
+      let roots = evidence.roots(sharing: goal.field, with: anomaly.root).filter(isOutlasted)
+      return unfinishedWork(of: roots, excusing: anomaly) {
+        self.catalogue.index.establishes(goal.term, $0, names: self.catalogue.names[$0.index])
+      }
+    }
+    let root = anomaly.root
+    guard isOutlasted(root) else { return nil }
     switch anomaly.code {
-    case .parked: kind = .parked
+    case .parked: return evidence.isDealtWith(anomaly) ? excuse(.gaveUp) : evidence.isRecovered ? nil : excuse(.parked)
     case .stuck:
+      if expiredRoots.contains(root) { return excuse(.expired) }
       // A durable run that has ended will not release its lock.
       let work = anomaly.unit.flatMap(evidence.ledger.position).map { evidence.ledger.works[$0] }
       let hasEnded = anomaly.reason == .lockHeld && work.map(evidence.isUnfinishedRun) != true
-      kind = mayWait(hasEnded ? nil : anomaly.handler, under: anomaly.root) ? .waiting : nil
-    case .lost: kind = anomaly.reason == .recordGone && expiredRoots.contains(anomaly.root) ? .expired : nil
-    case .partial, .saga: return pendingWork(finishing: anomaly)
-    case .dup, .ooo, .orphan, .overload, .diverge, .stale, .state: kind = nil
-    }
-    return kind.map { Excuse(kind: $0, handler: anomaly.handler, step: anomaly.step) }
-  }
-
-  private func pendingGaps(under root: UInt64) -> [Gap] {
-    var lost = IdentifierSet<NameID>()
-    for gap in gaps[root] where [.lost, .ignored, .gaveUp].contains(gap.state) { lost.formUnion(gap.effects) }
-    return gaps[root].filter {
-      [.parked, .expired].contains($0.state) || $0.state == .stuck && mayWait($0.handler, under: root)
-        || $0.state == .forwarded
-          && ![catalogue.reach[$0.handler.index], catalogue.compensatingNames].contains(where: lost.intersects)
+      return mayWait(hasEnded ? nil : anomaly.handler, under: root) ? excuse(.waiting) : nil
+    case .lost:
+      return anomaly.reason == .recordGone && expiredRoots.contains(root) ? excuse(.expired) : timer(repairing: root)
+    case .partial, .saga: return unfinishedWork(of: [root], excusing: anomaly) { self.mends(anomaly, $0) }
+    case .dup, .ooo, .orphan, .overload, .diverge, .stale, .state: return nil
     }
   }
 
-  private func pendingWork(finishing halfDone: Anomaly) -> Excuse? {
-    let pending = pendingGaps(under: halfDone.root)
-    guard let first = pending.first, evidence.canFinish(halfDone, by: eachOnce(pending.map(\.handler))) else {
-      return nil
-    }
-    let kind: Excuse.Kind = first.state == .stuck ? .waiting : first.state == .expired ? .expired : .parked
-    return Excuse(kind: kind, handler: first.handler, step: first.step)
-  }
-
-  // MARK: Declared rows
-
-  /// Under a fault that never heals, a row that a scan selects waits like a durable run.
-  func sweep(leadingTo name: NameID, under root: UInt64) -> Excuse? {
-    guard evidence.facts.neverHeals else { return nil }
-    return (evidence.sweepers(under: root).first { establishes(.effect(name), $0) } ?? poller(failingBefore: name))
-      .map { Excuse(kind: .waiting, handler: $0, step: evidence.ledger.lastSeenAt) }
-  }
-
-  /// A timer whose last firing still passed its test of a row, and then failed on the way to a shared effect.
-  private func poller(failingBefore name: NameID) -> HandlerID? {
-    guard graph.expectations.countingField(of: name).map(catalogue.shared.contains) == true else { return nil }
-    let firings = evidence.ledger.roots.filter { $0.timer != nil }
-    return firings.grouped(by: \.timer?.handler).compactMap(\.last).lazy.compactMap { [self] firing in
-      gaps[firing.root].first { $0.state == .ignored && $0.isGuarded && $0.effects.contains(name) }?.handler
-    }.first
-  }
-
-  /// True if a firing found a row missing whose write is parked, so that a firing after the redrive will find it.
-  private func awaitsPendingRow(_ gap: Gap, under root: UInt64) -> Bool {
-    guard evidence.ledger.root(root)?.timer != nil else { return false }
-    return catalogue.index.steps(of: gap.handler).contains { read in
-      guard graph[read].readsRow, let access = graph[read].row, let row = graph[read].rowName else { return false }
-      func stops(_ steps: [StepID]) -> Bool { steps.contains { graph[$0].verb.isStop } }
-      let waitsForRow = stops(access.missing) || !access.found.isEmpty && !stops(access.found)
-      return waitsForRow && pendingEffects.contains(row) && evidence.effects(named: row).isEmpty
-    }
-  }
-
-  private func isLeftToSweep(_ anomaly: Anomaly) -> Bool {
-    guard evidence.facts.neverHeals, !graph.rows.isEmpty, let handler = anomaly.handler else { return false }
-    guard anomaly.code == .stuck else {
-      return [.lost, .partial, .saga].contains(anomaly.code)
-        && evidence.canFinish(anomaly, by: evidence.sweepers(under: anomaly.root))
-    }
-    return graph[handler].isFiredByTimer
-      && catalogue.rows.flow.handlers(from: [handler]).contains { other in
-        catalogue.rows.flow.scans.contains { graph[$0].handler == other }
+  /// No recovery brings an expired record back, so that counts only if its work leads to a step that is missing.
+  private func unfinishedWork(of roots: [UInt64], excusing anomaly: Anomaly, isMissing: (StepID) -> Bool) -> Excuse? {
+    for root in roots where expiredRoots.contains(root) {
+      for gap in gaps[root] where state(of: gap, root) == .expired {
+        let steps = catalogue.rows.flow.handlers(from: [gap.handler]).flatMap(catalogue.index.steps(of:))
+        if steps.contains(where: isMissing) { return Excuse(kind: .expired, handler: gap.handler, step: gap.step) }
       }
+    }
+    return roots.lazy.compactMap(pendingWork).first ?? timer(repairing: anomaly.root)
+  }
+
+  /// True if the step belongs to the half-done work, applies a member that its group lacks, or compensates.
+  private func mends(_ halfDone: Anomaly, _ step: StepID) -> Bool {
+    let names = catalogue.names[step.index]
+    if catalogue.isCompensating[step.index] || names.contains(where: catalogue.compensatingNames.contains) {
+      return true
+    }
+    guard case .group(let position) = halfDone.subject else { return graph[step].handler == halfDone.handler }
+    return graph.expectations.allOrNone[position].contains {
+      names.contains($0) && !evidence.exists($0, under: halfDone.root)
+    }
   }
 
   /// What has not come true, for a violation of `ends` or `then`.
@@ -195,41 +206,6 @@ final class Excuses {
     return (implication.consequence, graph.field(of: implication))
   }
 
-  /// The failure of any trigger with the row's value counts, if it is visible and its work leads to the goal.
-  private func longFault(before goal: (term: Expectations.Term, field: NameID?), excusing anomaly: Anomaly) -> Excuse? {
-    for root in evidence.roots(sharing: goal.field, with: anomaly.root) where isOutlasted(root) {
-      for gap in gaps[root] {
-        guard let kind = visibleFailure(gap, under: root),
-          catalogue.rows.flow.handlers(from: [gap.handler]).contains(where: {
-            establishes(goal.term, $0)
-          })
-        else { continue }
-        return Excuse(kind: kind, handler: gap.handler, step: gap.step)
-      }
-    }
-    guard evidence.facts.neverHeals else { return nil }
-    return evidence.sweepers(under: anomaly.root).first { establishes(goal.term, $0) }
-      .map { Excuse(kind: .waiting, handler: $0, step: anomaly.step) }
-  }
-
-  private func visibleFailure(_ gap: Gap, under root: UInt64) -> Excuse.Kind? {
-    switch gap.state {
-    case .parked, .forwarded: .parked
-    case .expired: .expired
-    case .stuck: mayWait(gap.handler, under: root) ? .waiting : nil
-    case .told: .callerTold
-    case .unanswered: evidence.isOutside(gap.handler) ? .callerTold : nil
-    case .gaveUp: .gaveUp
-    case .skipped, .lost, .handled, .ignored, .cancelled, .superseded: nil
-    }
-  }
-
-  private func establishes(_ term: Expectations.Term, _ handler: HandlerID) -> Bool {
-    catalogue.index.steps(of: handler).contains {
-      catalogue.index.establishes(term, $0, names: catalogue.names[$0.index])
-    }
-  }
-
   // MARK: Tolerances
 
   private func isTolerated(_ gap: Gap, before name: NameID, in row: Outcome.Row) -> Bool {
@@ -237,7 +213,8 @@ final class Excuses {
     let isPartial = evidence.ledger.root(row.root)?.effects.contains {
       !evidence.isUndone[$0] && graph[evidence.ledger.effects[$0].step].handler == gap.handler
     }
-    let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
+    let isStuck = gap.state == .stuck || gap.state == .parked && evidence.isRecovered
+    let codes: [AnomalyCode] = isStuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
     let channels = gaps.channels(above: gap.work, record: gap.record)
     func accepts(_ code: AnomalyCode, in handler: HandlerID) -> Bool {
       catalogue.tolerance(of: Anomaly(code, about: .effect(name), in: handler), after: channels) { _ in true } != nil

@@ -56,7 +56,8 @@ extension EffectCatalogue {
     case .unlocks(let node): return runs.nodes[node.index]
     case .ends(let row):
       return graph.rows[row].initial != .missing && runs.nodes.contains(true) || isWritten(row, in: begun)
-    case .inRange(let row): return isWritten(row, in: begun)
+    case .inRange(let row):
+      return isWritten(row, in: begun) && index.loadToLeaveRange(of: row, beyond: runs.load) == nil
     case .implies(let position):
       let condition = graph.expectations.implies[position].condition
       if case .row(let row, let states) = condition, states.contains(graph.rows[row].initial) { return true }
@@ -103,20 +104,46 @@ extension EffectCatalogue {
   }
 }
 
+extension GraphIndex {
+  /// How many triggers for one row it takes to reach past each end of its range that they move it towards; nil if this
+  /// load has as many. A write whose `from` keeps it in the range needs no test, and a timer repeats its write.
+  fileprivate func loadToLeaveRange(of row: Int, beyond load: Load) -> Int? {
+    guard let range = graph.rows[row].range else { return nil }
+    let repeated = Set(flow().reached(from: graph.handlerIDs.filter { graph[$0].isFiredByTimer }.map(\.index)))
+    var (up, down) = (0, 0)
+    for step in graph.stepIDs where graph[step].writesRow && self[step].role == .forward {
+      guard let access = graph[step].row, access.declared == row, case .add(let amount) = access.change,
+        access.states?.allSatisfy({ range.contains(access.state(after: $0).raw) }) != true
+      else { continue }
+      guard !repeated.contains(graph[step].handler.index) else { return nil }
+      let total = Int(amount) * graph.mostExecutions(of: step)
+      if total > 0 { up += total } else { down -= total }
+    }
+    let start = graph.rows[row].initial == .missing ? 0 : Int(graph.rows[row].initial.raw)
+    let moves = [(room: Int(range.upperBound) - start, by: up), (room: start - Int(range.lowerBound), by: down)]
+    let needed = moves.filter { $0.by > 0 }.map { $0.room / $0.by + 1 }.max() ?? 0
+    return needed > (load.same.contains(graph.rows[row].field) ? load.count : 1) ? needed : nil
+  }
+}
+
 extension Expectation {
   fileprivate var isAboutState: Bool {
     if case .implies = self { true } else if case .inRange = self { true } else { false }
   }
 
   /// The text that a report gives as the reason when no run tested this expectation.
-  package var untestedReason: String {
-    switch self {
+  package func untestedReason(in graph: Graph, under load: Load) -> String {
+    if case .inRange(let row) = self, let count = GraphIndex(graph).loadToLeaveRange(of: row, beyond: load) {
+      let options = "--load \(count) --same \(graph[graph.rows[row].field])"
+      return "it takes \(count) triggers to leave the range; try `headway run` with `\(options)`"
+    }
+    return switch self {
     case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .mustComplete, .settles, .freshWrite, .unlocks,
       .ends,
       .inRange:
       "never reached"
     case .implies: "its condition was never reached"
-    case .never(.state): "no `range` or `implies` was reached"
+    case .never(.state): "no `range` or `implies` was tested"
     case .exclusive: "never reached by one trigger"
     case .ordered, .never(.ooo): "no two messages had the same key"
     case .maxAge: "no table was read with `max_age`"

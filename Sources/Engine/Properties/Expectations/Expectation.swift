@@ -152,6 +152,8 @@ public struct ExpectationResult: Equatable, Sendable {
   private(set) var excuses: [Excuse] = []
   public var holds: Bool { violatedBy.isEmpty }
 
+  mutating func removeProvisionalExcuses() { excuses.removeAll(where: \.kind.isProvisional) }
+
   mutating func add(_ excuse: Excuse) {
     if let known = excuses.firstIndex(where: { $0.kind == excuse.kind }) {
       if excuse.step < excuses[known].step { excuses[known] = excuse }

@@ -32,7 +32,7 @@ struct ExpectationJudge {
 
   /// Has one result per expectation, in the order of `Expectation.all`; last, where the run broke it, that it settles.
   var judgement: Judgement {
-    let goesOn = evidence.facts.isEndless && !evidence.facts.neverHeals
+    let goesOn = evidence.facts.isEndless && (!evidence.facts.neverHeals || evidence.isRecovered)
     let results = (catalogue.expectations + (goesOn ? [.settles] : [])).map(result)
     return Judgement(
       anomalies: anomalies, failures: outcome.failures, expectations: results, reached: evidence.reached())
@@ -91,11 +91,13 @@ struct ExpectationJudge {
       let unexcused = found.firstIndex(of: nil).map { gaps[$0] }
       if !gaps.isEmpty, unexcused == nil {
         for case let excuse? in found { result.add(excuse) }
-      } else if let excuse = excuses.sweep(leadingTo: name, under: row.root) {
+      } else if let excuse = excuses.excuse(forMissing: name, under: row.root, at: unexcused) {
         result.add(excuse)
       } else {
         var causes = causes(of: result.expectation, row.root)
-        if unexcused?.state == .parked {
+        // After the recovery, work that the design rejects is parked, with a gap that is skipped.
+        let isParked = unexcused?.state == .parked || unexcused?.state == .skipped && evidence.isRecovered
+        if isParked, causes.isEmpty || !evidence.isRecovered {
           causes += explanations[row.root, default: []].filter { $0.code == .parked }.map { .anomaly($0) }
         }
         result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes

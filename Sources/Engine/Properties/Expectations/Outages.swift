@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+public import Primitives
 import ProgressGraph
 
 /// Decides which unfinished work is acceptable after long faults (docs/pass.md#faults-that-outlast-the-retries).
@@ -8,6 +8,7 @@ import ProgressGraph
 extension Evidence {
   /// Returns a test for the triggers whose work a fault delayed beyond all retries, so that failing them is correct.
   func outlastedRoots() -> (UInt64) -> Bool {
+    if let firstRest { return firstRest.outlasted.contains }
     guard !facts.neverHeals else { return { _ in true } }
     guard facts.outage > .zero else { return { _ in false } }
     let calls = ledger.calls.filter { facts.outage > retrySpan(of: $0) ?? .forever }
@@ -15,6 +16,11 @@ extension Evidence {
     let waits = ledger.works { $0.hasTimedOut && facts.outage > Self.restart }
     let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
     return roots.contains
+  }
+
+  /// The longest outage that would still count as short for all work that ran out of attempts; nil if none did.
+  fileprivate var longestShortOutage: SimDuration? {
+    (ledger.calls.compactMap(retrySpan(of:)) + ledger.stored.compactMap(retrySpan(of:))).filter { $0 > .zero }.min()
   }
 
   // MARK: Retries
@@ -67,40 +73,12 @@ extension Evidence {
     else { return false }
     return facts.outage * 2 > retention
   }
+}
 
-  // MARK: Work that can still be finished
-
-  /// True if running `handlers` would apply all missing effects of the half-done work, or undo all its applied ones.
-  func canFinish(_ halfDone: Anomaly, by handlers: [HandlerID]) -> Bool {
-    var reach = IdentifierSet<NameID>()
-    for handler in handlers { reach.formUnion(catalogue.reach[handler.index]) }
-    let names: [NameID]
-    if case .group(let position) = halfDone.subject {
-      names = graph.expectations.allOrNone[position]
-    } else if let handler = halfDone.handler, !handlers.contains(handler) {
-      let own = catalogue.effectSteps[handler.index].compactMap { catalogue.names[$0.index].first }
-      names = halfDone.code == .partial ? own : halfDone.standing
-    } else {
-      return !handlers.isEmpty
-    }
-    func canUndo(_ name: NameID) -> Bool {
-      graph.expectations.compensatedBy.contains { $0.effect == name && reach.contains($0.undoneBy) }
-        || graph.stepIDs.contains { step in
-          guard let undo = catalogue.undos[step.index], catalogue.reach(of: step).contains(name) else { return false }
-          let owed = catalogue.flow.effects(of: undo, hasBegun: true)
-          let open = catalogue.flow.ofUndo[undo, default: []]
-            .filter { reach.contains($0) || owed.contains($0) && !exists($0, under: halfDone.root) }
-          return !open.isEmpty && open.allSatisfy(reach.contains)
-        }
-        || handlers.contains { handler in
-          catalogue.reach[handler.index].contains(name)
-            && catalogue.index.steps(of: handler).contains { graph[$0].undo != nil }
-        }
-    }
-    let done = names.filter { exists($0, under: halfDone.root) }
-    // If every effect name has occurred, a branch or repeat of any of them may be missing, so require them all.
-    let missing = done.count < names.count ? names.filter { !done.contains($0) } : names
-    return !names.isEmpty && missing.allSatisfy(reach.contains) || !done.isEmpty && done.allSatisfy(canUndo)
+extension WorkJudge {
+  /// The longest outage that excuses none of the work that ran out of attempts in this run; nil if there is none.
+  public var longestShortOutage: SimDuration? {
+    Evidence(ledger: ledger, catalogue: catalogue, facts: RunFacts()).longestShortOutage
   }
 }
 

@@ -2,12 +2,12 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A place where the flow to some effects ended (docs/decisions/judge.md#a-missing-effect).
+/// A place where the flow to some effects ended (docs/judge.md#a-missing-effect).
 struct Gap {
   /// Of several copies of one record, the lowest state counts.
   enum State: Comparable {
     case parked, expired, stuck, skipped, lost, handled, ignored, told, unanswered, gaveUp, cancelled, superseded
-    /// A dead letter that a node consumes.
+    /// A dead letter whose consumer takes the work over.
     case forwarded
 
     /// Of the gaps before one effect, only those of the highest rank need an excuse.
@@ -44,6 +44,8 @@ struct Gaps {
   private var records: [[Int]]
   /// Indexed by work, for unfinished work. Callers come first, so that a chain of calls is walked once.
   private var holders: [Gap?]
+  /// The finished work that a fallback has parked, oldest first.
+  private(set) var reruns: [Rerun] = []
   /// Root and handler of all work.
   private lazy var begunHandlers = Set(ledger.works.map { SIMD2($0.unit.root, UInt64($0.unit.handler.raw)) })
 
@@ -123,20 +125,26 @@ struct Gaps {
   private func state(ofRecord position: Int, for handler: HandlerID) -> Gap.State {
     let record = ledger.stored[position]
     let consumer = record.consumers.first { $0.node == graph[handler].node }
-    if let consumer, consumer.parkedAt >= 0 {
-      guard let queue = graph.reader(handler, of: record.channel).deadLetters else { return .parked }
-      if let letter = copies(of: position).first(where: { $0.channel == queue && $0.expiredAt >= 0 }) {
-        return evidence.outlastsRetention(of: letter) ? .expired : .lost
-      }
-      let readers = catalogue.index.recipients(of: queue)
-      guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? .parked : .lost }
-      // An infrastructure file does not say what the consumer does.
-      return graph.isOnPlatform || !isDiscarded(position, by: readers) ? .forwarded : .lost
-    }
+    if let consumer, consumer.parkedAt >= 0 { return state(ofDeadLetter: position, for: handler) }
     if consumer?.acknowledgedAt ?? never < 0, evidence.outlastsRetention(of: record) { return .expired }
     if consumer?.isDone == true { return .lost }
     guard evidence.waitingConsumers(of: record).contains(handler) else { return .skipped }
     return evidence.facts.missing.contains(record.message) ? .lost : .stuck
+  }
+
+  private func state(ofDeadLetter position: Int, for handler: HandlerID) -> Gap.State {
+    let record = ledger.stored[position]
+    let work = ledger.workPosition(of: record, at: graph[handler].node, handler: handler)
+    let parked: Gap.State = work.map(evidence.isRejected) == true ? .skipped : .parked
+    guard let queue = graph.reader(handler, of: record.channel).deadLetters else { return parked }
+    if let letter = copies(of: position).first(where: { $0.channel == queue && $0.expiredAt >= 0 }) {
+      return evidence.outlastsRetention(of: letter) ? .expired : .lost
+    }
+    let readers = catalogue.index.recipients(of: queue)
+    guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? parked : .lost }
+    // An infrastructure file does not say what the consumer does.
+    guard graph.isOnPlatform || !isDiscarded(position, by: readers) else { return .lost }
+    return catalogue.takenOver.contains(queue) ? .forwarded : parked
   }
 
   /// True if the consumers of a dead letter have finished, and left no effect.
@@ -177,6 +185,9 @@ struct Gaps {
     }
     let event = records[position].first.flatMap(event)
     var done = IdentifierSet<StepID>()
+    if catalogue.hasOperatorQueue, evidence.isParkedByFallback(position) {
+      reruns.append(Rerun(work: work.unit, event: event))
+    }
     for effect in work.effects { done.insert(catalogue.step(in: work, applying: ledger.effects[effect])) }
     for call in work.calls {
       let step = ledger.calls[call].step

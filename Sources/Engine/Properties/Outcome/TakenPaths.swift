@@ -29,13 +29,27 @@ extension Evidence {
     {
       return .skipped
     }
-    // A redrive also does the steps that the fallback's `stop` left out.
+    // A rerun also does the steps that the fallback's `stop` left out.
     for stop in catalogue.index.steps(of: work.unit.handler)
     where stop < step && catalogue.index[stop].role == .fallback {
       guard graph[stop].verb.isStop, work.begun.contains(stop), let call = graph[stop].parent else { continue }
-      if state(afterFallbackOf: call, in: work) == .parked { return .parked }
+      if !hasSucceededInRecovery(call, work), state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
     return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
+  }
+
+  /// True for finished work that has sent to an operator's queue because a call failed.
+  func isParkedByFallback(_ position: Int) -> Bool {
+    let work = ledger.works[position]
+    return work.isFinished
+      && catalogue.index.steps(of: work.unit.handler).contains {
+        hasHandledFailure(at: $0, in: position) && state(afterFallbackOf: $0, in: work) == .parked
+      }
+  }
+
+  private func hasSucceededInRecovery(_ call: StepID, _ work: WorkRecord) -> Bool {
+    guard let firstRest else { return false }
+    return work.calls.contains { ledger.calls[$0].step == call && ledger.calls[$0].answeredAt > firstRest.step }
   }
 
   /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
@@ -56,7 +70,7 @@ extension Evidence {
     }
     let own = work.effects.map { catalogue.step(in: work, applying: ledger.effects[$0]) }.filter(steps.contains)
     let queues = own.compactMap { graph[$0].verb.output }
-    if queues.contains(where: { graph[$0].redrive != nil && graph[$0].keepsUnread && !isRead($0) }) { return .parked }
+    if queues.contains(where: catalogue.isOperatorQueue) { return .parked }
     let below = work.calls.filter { steps.contains(ledger.calls[$0].step) }.flatMap(effects(belowCall:))
     return own.isEmpty && below.isEmpty && !(work.rare.recognised + work.rare.outdated).contains(where: steps.contains)
       ? .ignored : .handled

@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// Which steps and effects depend on database rows that several triggers share (docs/semantics.md#rows).
+/// Which steps and effects depend on database rows that several triggers share (docs/runtime.md#rows).
 struct RowCatalogue: Sendable {
   /// Handlers that may succeed without some of their steps: through a `stop`, a row's branch, or because other work
   /// performs them.
@@ -10,9 +10,11 @@ struct RowCatalogue: Sendable {
   private(set) var guarded = IdentifierSet<StepID>()
   /// The effects of those steps.
   private(set) var guardedEffects = IdentifierSet<NameID>()
-  /// The fields whose equal values mean that two triggers request the same work: those that `once` counts by, and those
+  /// The fields whose equal values mean that two triggers request the same work: those of a declared row, and those
   /// that select a row whose `found` or `missing` branch does more than write that row.
-  private(set) var workFields = IdentifierSet<NameID>()
+  private var workFields = IdentifierSet<NameID>()
+  /// The steps whose key is such a field, or the field by which `once` counts their own effects.
+  private(set) var keyedByWork = IdentifierSet<StepID>()
   /// The effects that should be applied once in total, by any one of the triggers, rather than once per trigger.
   private(set) var commonEffects = IdentifierSet<NameID>()
   /// The names of the database rows that all triggers of the load access with the same key.
@@ -24,7 +26,6 @@ struct RowCatalogue: Sendable {
     let graph = index.graph
     flow = RowFlow(index)
     for entry in graph.expectations.oncePerValue where shared.contains(entry.field) {
-      workFields.insert(entry.field)
       commonEffects.insert(entry.effect)
     }
     for (id, step) in zip(graph.stepIDs, graph.steps) {
@@ -43,8 +44,12 @@ struct RowCatalogue: Sendable {
         if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }
       }
     }
-    guard !workFields.isEmpty else { return }
-    for step in graph.steps where step.verb.identity.map(workFields.contains) == true {
+    guard !workFields.isEmpty || !commonEffects.isEmpty else { return }
+    for (id, step) in zip(graph.stepIDs, graph.steps) {
+      guard let key = step.verb.identity, shared.contains(key),
+        workFields.contains(key) || index.isCounted(id, by: key)
+      else { continue }
+      keyedByWork.insert(id)
       if let name = step.verb.ownEffect { commonEffects.insert(name) }
     }
     // A handler with a once-in-total effect may skip it, because another trigger's work can apply it instead.
@@ -61,10 +66,27 @@ struct RowCatalogue: Sendable {
       shared.contains(field)
     else { return }
     guarded.insert(step)
-    workFields.insert(field)
+    if field == flow.rowField(of: step) { workFields.insert(field) }
     guard let effect else { return }
     guardedEffects.insert(effect)
     commonEffects.insert(effect)
+  }
+}
+
+extension GraphIndex {
+  /// True if `once` counts the step's effect by the field. A call or message has to lead to such an effect, and to no
+  /// required one that is counted in another way.
+  fileprivate func isCounted(_ step: StepID, by field: NameID) -> Bool {
+    let expected = graph.expectations
+    guard let vertex = vertex(after: step) else { return graph[step].effect.flatMap(expected.countingField) == field }
+    let handlers = flow().reached(from: [vertex]).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
+    let own = [
+      graph[step].verb.callee.map { graph[graph[$0].node].name }, graph[step].verb.output.map { graph[$0].name },
+    ]
+    let effects =
+      handlers.flatMap(steps(of:)).compactMap { graph[$0].effect } + own.compactMap { $0.flatMap(name(spelled:)) }
+    let others = effects.filter { expected.countingField(of: $0) != field }
+    return others.count < effects.count && !others.contains(where: (expected.once + expected.eventually).contains)
   }
 }
 
@@ -80,7 +102,7 @@ extension Evidence {
   /// True for a step whose idempotency key is shared between triggers on purpose, so that only the first applies it.
   func isKeyedByWork(_ step: StepID) -> Bool {
     guard let key = graph[step].verb.identity else { return false }
-    return catalogue.rows.workFields.contains(key)
+    return catalogue.rows.keyedByWork.contains(step)
       || key == graph[step].row?.field && catalogue.rows.guarded.contains(step)
   }
 }

@@ -1,5 +1,5 @@
 import MachineContract
-package import Primitives
+import Primitives
 import ProgressGraph
 
 /// What the expectation checker has observed of database rows and database locks in one run.
@@ -127,10 +127,6 @@ func abandonedLocks(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension WorkJudge {
-  package func hasBegun(_ step: StepID) -> Bool {
-    ledger.works.contains { $0.unit.handler == catalogue.graph[step].handler && $0.begun.contains(step) }
-  }
-
   /// A hash that is equal for runs with the same races: their triggers, in any order, reach the same rows in as many
   /// attempts, apply the same effects, lose the same locks and continue after the same failed calls.
   public var raceProfile: UInt64 {

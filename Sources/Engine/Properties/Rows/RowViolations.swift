@@ -84,13 +84,16 @@ extension Evidence {
     field.map(catalogue.shared.contains) == true ? ledger.roots.map(\.root) : [root]
   }
 
-  /// The handlers that some scan may still start for a row of this trigger, and all that they lead to.
-  func sweepers(under root: UInt64) -> [HandlerID] {
-    let flow = catalogue.rows.flow
-    let visits = graph.rows.indices.flatMap { row in
-      history(of: row, under: root).map { flow.visits(of: row, in: $0.last.state) } ?? []
-    }
-    return visits.isEmpty ? [] : flow.handlers(from: visits)
+  /// The last write of a row of this trigger whose final state says that the effect has failed: `ends` lists it, and
+  /// work that has the effect would have left another of those states.
+  func failedState(before name: NameID, under root: UInt64) -> RowHistory.Entry? {
+    graph.expectations.ends.lazy.compactMap { [self] ending in
+      guard let last = history(of: ending.row, under: root)?.last, last.writer != nil,
+        ending.states.contains(last.state), !catalogue.goesWith(name, .row(ending.row, [last.state])),
+        catalogue.goesWith(name, .row(ending.row, ending.states + [.missing]))
+      else { return nil }
+      return last
+    }.first
   }
 
   /// True if the work stopped on the claim of its own earlier attempt, and nobody has closed the row in another way.
@@ -180,6 +183,25 @@ extension Evidence {
 
   private func entryHandlers(of root: RootRecord) -> [HandlerID] {
     graph.entryPoint(ofRoot: root.root).map(catalogue.index.handlers) ?? entryPoint(of: root).map { [$0] } ?? []
+  }
+}
+
+extension EffectCatalogue {
+  /// True if some handler leads both to the effect and to the state when nothing fails.
+  fileprivate func goesWith(_ name: NameID, _ state: Expectations.Term) -> Bool {
+    let writes = graph.stepIDs.filter { index[$0].role == .forward && index.establishes(state, $0, names: []) }
+    let forward = index.flow { index[$0].role == .forward && !graph[$0].isScan }
+    let writers = Set(forward.reversed.reached(from: writes.map { graph[$0].handler.index }))
+    return graph.handlerIDs.contains { handler in
+      let steps = index.forwardSteps(of: handler)
+      let toState = steps.filter { writes.contains($0) || index.vertex(after: $0).map(writers.contains) == true }
+      return steps.contains { toEffect in
+        reach(of: toEffect).contains(name)
+          && toState.contains {
+            $0 == toEffect ? index.receivers(of: $0).count > 1 : !excludes(min($0, toEffect), max($0, toEffect))
+          }
+      }
+    }
   }
 }
 

@@ -71,6 +71,8 @@ public struct Anomaly: Equatable, Sendable {
   public var isForgotten = false
   /// It breaks no expectation, because no design could have avoided it under these faults.
   public var isExcused = false
+  /// Nil unless only the recovery has shown that it breaks an expectation.
+  public var recovery: RecoveryRole?
   /// OVERLOAD, and an anomaly of a declared row: the expectation that it breaks.
   public var expectation: Expectation?
   public var reason: AnomalyReason
@@ -155,6 +157,8 @@ public struct CleanFailure: Equatable, Sendable {
   public var abandonedBy: NodeID?
   /// The node that a violation is named after: that one, or else the entry point.
   public var subject: NodeID?
+  /// True if only the recovery has shown that it breaks an expectation.
+  public var followsRecovery = false
 }
 
 /// What the judge knows of a run from outside the stream of observations.
@@ -199,8 +203,10 @@ public struct Judgement: Equatable, Sendable {
   /// Callers told FAIL.
   public var failed: Int { failures.count }
 
-  /// Each code once, sorted: what a scenario's `outcome` is compared with.
-  public var outcome: [AnomalyCode] { anomalies.isEmpty ? [] : anomalies.map { $0.code }.withoutRepeats }
+  /// Each code of the first rest once, sorted: what a scenario's `outcome` is compared with.
+  public var outcome: [AnomalyCode] {
+    anomalies.isEmpty ? [] : anomalies.compactMap { $0.recovery == .appeared ? nil : $0.code }.withoutRepeats
+  }
 
   /// True if there is any violation, with or without an excuse.
   package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }

@@ -41,7 +41,7 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// A call or a branch failed before an effect that `eventually` requires, and the work finished without an error.
   case swallowed
 
-  // A channel still holds an unprocessed record. This case and the next seven are reasons for a STUCK anomaly.
+  // A channel still holds an unprocessed record. This case and the next eight are reasons for a STUCK anomaly.
   case recordKept
   /// The work is done, but its record keeps being redelivered.
   case notAcknowledged
@@ -55,6 +55,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case rowStuck
   /// Its sweeps take it through such a state forever.
   case rowCycles
+  /// The recovery redrove or resumed the work, and it is parked again.
+  case parkedAgain
 
   // A counter left its range. This case and the next two are reasons for STATE.
   case outOfRange

@@ -138,6 +138,8 @@ public struct CohortJudge: Sendable {
         let isQuiet = judge.ledger.unreplied == 0 && judge.hasEndedAll
         guard isQuiet || judge.seemsOver, !judge.mayWaitForever else { continue }
         let verdict = judge.verdict(settled: true, facts: facts)
+        // A recovery would come back to it.
+        guard !verdict.needsRecovery, !verdict.outcome.contains(.parked) else { continue }
         if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty || !verdict.violations.isEmpty {
           guard isQuiet else { continue }
           cohorts[cohort].verdict = verdict
@@ -152,6 +154,22 @@ public struct CohortJudge: Sendable {
     kept = kept.filter { cohorts[$0].judge != nil }
     sweeps = (step, sweeps.last)
   }
+
+  // MARK: Recovering
+
+  /// Keeps what each cohort shows now, as `WorkJudge.beginRecovery` does.
+  public mutating func beginRecovery(facts: RunFacts, step: Int) {
+    var facts = facts
+    facts.overloads = []
+    let waits = WaitGraph(judges.flatMap { $0.waiters(facts: facts) }, catalogue: blank.catalogue)
+    for cohort in kept {
+      guard let judge = cohorts[cohort].judge else { continue }
+      let verdict = judge.verdict(settled: true, facts: facts, waits: waits)
+      cohorts[cohort].judge?.beginRecovery(after: judge.firstRest(verdict, facts: facts, step: step))
+    }
+  }
+
+  public func reruns(facts: RunFacts) -> [Rerun] { judges.flatMap { $0.reruns(facts: facts) } }
 
   // MARK: Results
 
@@ -258,7 +276,9 @@ extension WorkObservation {
     case .signalled(let signal): signal.root
     case .started(_, let root): root
     case .due(let timer), .missed(let timer): timer.root
-    case .replyIgnored, .rewound, .checkpointStored, .outputAborted: nil
+    case .recovery(.redriven(let record)): record.root
+    case .recovery(.resumed(let unit, _)), .recovery(.rerun(let unit)): unit.root
+    case .replyIgnored, .rewound, .checkpointStored, .outputAborted, .recovery(.began), .recovery(.fixed): nil
     }
   }
 }

@@ -73,6 +73,10 @@ package final class EffectCatalogue: @unchecked Sendable {
   let hasRows: Bool
   /// As `effectsWithCopies` gives them.
   private(set) var copied = IdentifierSet<NameID>()
+  /// As `queuesThatTakeOver` gives them.
+  private(set) var takenOver = IdentifierSet<ChannelID>()
+  /// True if a fallback sends to a queue with `isOperatorQueue`.
+  private(set) var hasOperatorQueue = false
 
   package init(graph: Graph, same shared: [NameID]) {
     let index = GraphIndex(graph)
@@ -115,6 +119,10 @@ package final class EffectCatalogue: @unchecked Sendable {
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
     copied = effectsWithCopies()
     sharing = stepsSharingAnEffect()
+    takenOver = queuesThatTakeOver()
+    hasOperatorQueue = graph.stepIDs.contains {
+      index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
+    }
     expectations = Expectation.all(in: self)
   }
 

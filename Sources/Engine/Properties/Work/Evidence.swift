@@ -10,6 +10,9 @@ final class Evidence {
   let catalogue: EffectCatalogue
   var graph: Graph { @inline(__always) _read { yield catalogue.graph } }
   let facts: RunFacts
+  /// Nil until the recovery begins.
+  let firstRest: FirstRest?
+  var isRecovered: Bool { firstRest != nil }
   /// Indexed by work: true for work that an `undo` started, at whatever distance.
   private(set) var isCompensatingWork: [Bool] = []
   /// Indexed by effect: true for what a compensation did.
@@ -32,10 +35,11 @@ final class Evidence {
   /// The most effects of one root that are searched without an index.
   static let longestScan = 32
 
-  init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
+  init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts, firstRest: FirstRest? = nil) {
     self.ledger = ledger
     self.catalogue = catalogue
     self.facts = facts
+    self.firstRest = firstRest
     unfinished = ledger.works { !$0.isFinished }
     for work in ledger.works(where: { !$0.rare.outdated.isEmpty }) {
       outdatedSteps[work.unit.root, default: []] += work.rare.outdated

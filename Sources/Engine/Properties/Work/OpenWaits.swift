@@ -27,7 +27,7 @@ struct OpenWaits: Sendable {
     case signalled(StepID)
     case backingOff(StepID)
     case passed(StepID)
-    /// The attempt has ended, so the waits of its unfinished parallel branches no longer block anything.
+    /// The attempt has ended, so it retries nothing, and the waits of its unfinished parallel branches block nothing.
     case ended
   }
 
@@ -50,7 +50,9 @@ struct OpenWaits: Sendable {
       entries.append(entry(step, isBackingOff: true))
     case .passed(let step): remove(entry(step, isBackingOff: true))
     case .ended:
-      entries.removeAll { $0.trigger == unit.trigger && $0.machine == machine && $0.strand != unit.strand }
+      entries.removeAll {
+        $0.trigger == unit.trigger && $0.machine == machine && ($0.strand != unit.strand || $0.isBackingOff)
+      }
     }
   }
 
@@ -99,7 +101,7 @@ extension EffectCatalogue {
     case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .checkpointed, .rewound, .compensating,
       .timedOut, .signalled, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .delivered,
       .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock:
+      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock, .recovery:
       return nil
     }
   }

@@ -1,12 +1,21 @@
+import MachineContract
 import Primitives
 import ProgressGraph
 
 /// PARKED: a trigger lies in a dead-letter queue and its work was not finished later, by a redrive; or a durable run
-/// has used up its attempts and waits for a person.
+/// has used up its attempts and waits for a person. What is parked after the recovery is STUCK as well.
 func parkedWork(_ evidence: Evidence) -> [Anomaly] {
   let runs = evidence.unfinished.filter { $0.suspendedAt >= 0 && evidence.isUnfinishedRun($0) }
-  return evidence.deadLetterAnomalies.filter { $0.code == .parked }
+  let parked =
+    evidence.deadLetterAnomalies.filter { $0.code == .parked }
     + runs.map { Anomaly(.parked, in: $0.unit, step: $0.suspendedAt) }
+  guard evidence.isRecovered else { return parked }
+  return parked
+    + parked.filter { !evidence.isDealtWith($0) }.map { anomaly in
+      var stuck = anomaly.because(.parkedAgain)
+      stuck.code = .stuck
+      return stuck
+    }
 }
 
 /// One anomaly for each parked record that nobody redrove: PARKED, or LOST where the dead-letter queue has not kept it.
@@ -45,6 +54,25 @@ func deadLetters(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// True for a dead letter that no redrive is meant to finish: its consumer took over, or the design rejects it.
+  func isDealtWith(_ parked: Anomaly) -> Bool {
+    guard case .channel(let channel) = parked.subject, let handler = parked.handler else { return false }
+    return graph.reader(handler, of: channel).deadLetters.map(catalogue.takenOver.contains) == true
+      || parked.unit.flatMap(ledger.position).map(isRejected) == true
+  }
+
+  /// True if, in the recovery, this work or work that it called decided on a branch that ends in `fail`.
+  func isRejected(_ position: Int) -> Bool {
+    guard let firstRest, case let work = ledger.works[position], work.failedAt > firstRest.step else { return false }
+    let hasChosenToFail = catalogue.index.steps(of: work.unit.handler).contains { step in
+      guard case .fail = graph[step].verb, let branch = catalogue.decisions[step.index].first else { return false }
+      return work.begun.contains(step) && catalogue.index[step].role == .forward
+        && work.rare.decisions.contains { $0.choose == branch.choose && $0.option == branch.option }
+    }
+    return hasChosenToFail
+      || work.calls.contains { ledger.calls[$0].callees.contains { $0 > position && isRejected($0) } }
+  }
+
   fileprivate func losesWork(in channel: ChannelID) -> Bool {
     catalogue.index.consumers(of: channel).contains { catalogue.bearsWork[$0.index] }
   }

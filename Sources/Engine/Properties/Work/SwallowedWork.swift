@@ -36,7 +36,7 @@ func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
 extension Evidence {
   /// A node with a `work` control recognises each of its steps by the key of the request, and passes that on.
   func isRequestKeyedByWork(_ work: WorkRecord) -> Bool {
-    guard !catalogue.rows.workFields.isEmpty, let position = ledger.position(of: work.unit) else { return false }
+    guard !catalogue.rows.keyedByWork.isEmpty, let position = ledger.position(of: work.unit) else { return false }
     return callers(of: position).compactMap { ledger.works[$0].parentCall }.contains {
       isKeyedByWork(ledger.calls[$0].step)
     }

@@ -8,6 +8,8 @@ public import ProgressGraph
 /// in order; ask for a verdict whenever one is wanted.
 public struct WorkJudge: Sendable {
   private var storage: CopyOnWrite<WorkLedger>
+  /// Nil until the recovery begins.
+  private var firstRest: Boxed<FirstRest>?
 
   /// For reading only.
   var ledger: WorkLedger { storage.shared }
@@ -51,6 +53,12 @@ public struct WorkJudge: Sendable {
     storage.update { $0.noteLostMemory(of: node, on: machine, step: step) }
   }
 
+  /// From now on, a verdict is that of the first rest, and what the recovery adds to it.
+  public mutating func beginRecovery(after rest: FirstRest) { firstRest = Boxed(wrappedValue: rest) }
+
+  /// The first `choose` steps that were decided, in order.
+  public var decisions: [StepID] { ledger.decided }
+
   /// A fingerprint of what was done to the world so far: every effect, as often as it was applied.
   public var appliedEffects: UInt64 { ledger.applied }
 
@@ -84,8 +92,14 @@ public struct WorkJudge: Sendable {
 
   /// - Parameter waits: of the whole run, where this judge has seen only some of its root triggers.
   func verdict(settled: Bool, facts: RunFacts, waits: WaitGraph?) -> Judgement {
-    let outcome = Outcome(Evidence(ledger: ledger, catalogue: catalogue, facts: facts), isSettled: settled)
-    let evidence = outcome.evidence
+    let present = presentVerdict(settled: settled, facts: facts, waits: waits)
+    return firstRest?.wrappedValue.judgement.followed(by: present) ?? present
+  }
+
+  /// The verdict on the run as it is now, without that of its first rest.
+  func presentVerdict(settled: Bool, facts: RunFacts, waits: WaitGraph?) -> Judgement {
+    let evidence = Evidence(ledger: ledger, catalogue: catalogue, facts: facts, firstRest: firstRest?.wrappedValue)
+    let outcome = Outcome(evidence, isSettled: settled)
     var anomalies = outcome.repeats + outOfOrderEffects(evidence) + parkedWork(evidence)
     anomalies += staleReads(evidence) + staleWrites(evidence) + rangeBreaches(evidence) + facts.overloads
     if settled {
@@ -106,7 +120,10 @@ public struct WorkJudge: Sendable {
 
 extension WorkJudge: Fingerprintable {
   /// What it has seen, as far as any later verdict depends on it. The graph is the same for all that are compared.
-  public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(ledger) }
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(ledger)
+    if let firstRest { fingerprinter.feed(firstRest.wrappedValue.step) }
+  }
 }
 
 extension WorkJudge {

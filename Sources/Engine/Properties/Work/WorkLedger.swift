@@ -29,6 +29,10 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   /// True once a wait has taken a signal whose arrival this ledger has not seen.
   private(set) var hasTakenUnknownSignal = false
 
+  /// The first `choose` steps that were decided, in order. It affects no verdict.
+  private(set) var decided: [StepID] = []
+  private static let mostDecisions = 64
+
   private var workIndex = LookupTable<WorkKey, Int>()
   private var effectIndex = LookupTable<EffectKey, Int>()
   private var requests = LookupTable<UInt64, RequestRecord>()
@@ -65,6 +69,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     applied = other.applied
     deepest = other.deepest
     (lastSeenAt, unreplied, hasTakenUnknownSignal) = (other.lastSeenAt, other.unreplied, other.hasTakenUnknownSignal)
+    decided = other.decided
     workIndex = other.workIndex
     effectIndex = other.effectIndex
     requests = other.requests
@@ -121,6 +126,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       noteStep(unit, at, step: step) { $0.noteEnd(of: at, in: unit.strand) }
     case .chose(let unit, let at, let option, let turn):
       noteStep(unit, at, step: step)
+      if decided.count < Self.mostDecisions { decided.append(at) }
       note(unit, step) {
         $0.noteDecision(
           at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
@@ -155,6 +161,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .rowUpdated(let update): rows.note(update, at: step, catalogue)
     case .lock(let unit, let change): rows.note(change, by: workRecord(of: unit), at: step)
     case .suspended(let unit, _): note(unit, step) { $0.suspendedAt = step }
+    case .recovery(let event): noteRecovery(event, step: step)
     case .rewound, .checkpointStored, .outputAborted, .storedAgain: break
     case .called(let unit, let at, let request, _): noteCall(unit, at, request: request, step: step)
     case .answered(let unit, let at, let request):
@@ -172,6 +179,15 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .expired(let trigger): noteExpiry(of: trigger, step: step)
     case .started(let node, let root): noteRoot(root, at: node, timer: nil, step: step)
     case .due(let timer), .missed(let timer): noteRoot(timer.root, at: timer.node, timer: timer, step: step)
+    }
+  }
+
+  @inline(never)
+  private func noteRecovery(_ event: RecoveryEvent, step: EventStep) {
+    switch event {
+    case .began, .fixed, .rerun: break
+    case .redriven(let trigger): noteConsumer(of: trigger, step: step) { $0 = StoredRecord.Consumer(node: $0.node) }
+    case .resumed(let unit, _): note(unit, step) { $0.suspendedAt = never }
     }
   }
 
@@ -387,7 +403,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
       .outputAborted, .storedAgain, .passedOver, .compensating, .deduplicated,
       .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
-      .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock:
+      .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock, .recovery:
       break
     }
   }

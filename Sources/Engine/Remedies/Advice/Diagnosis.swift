@@ -45,7 +45,10 @@ struct Diagnosis: ChangeSource {
   var obstacle: Advice.Obstacle? {
     if let unsweptRow { return unsweptRow }
     if shows(.saga), let step = stepWithoutUndo { return .noUndo(StepName(step, in: graph)) }
-    if shows(.parked, .stuck, .partial, .orphan), let step = steps(failing: .poisoned).first {
+    // What is still wrong once the recovery has ended the poison is not the poison's fault.
+    if shows(.parked, .stuck, .partial, .orphan), anomalies.allSatisfy({ $0.recovery == nil }),
+      let step = steps(failing: .poisoned).first
+    {
       return .poison(StepName(step, in: graph))
     }
     let hasGivenUp = nodes(.gaveUp).contains { graph[$0].work != .durable }

@@ -39,8 +39,17 @@ struct BranchVariations {
   private var inherited = 0
   /// True once `nextCombination` was called: every further branch is then a combination.
   private var isCombining = false
+  /// Nil for a run without faults; else how many choices come before its fault, and stay as they are.
+  private var kept: Int?
+  /// How often each trigger has decided each step after the fault, in the present run. For lookup only.
+  private var repeats: [SIMD2<UInt64>: Int] = [:]
+  /// A retry can decide again without end. The third time shows nothing that the second does not.
+  private static let mostRepeats = 2
 
-  init(hasRows: Bool = false, from first: Plan = Plan()) { (self.hasRows, waiting) = (hasRows, [first]) }
+  init(hasRows: Bool = false) { (self.hasRows, waiting) = (hasRows, [Plan()]) }
+
+  /// Varies the decisions that follow the fault of a plan.
+  init(from first: Plan, keeping choices: Int) { (hasRows, waiting, kept) = (false, [first], choices) }
 
   /// How many ways are known and have not been run.
   var remaining: Int { waiting.count }
@@ -71,14 +80,21 @@ struct BranchVariations {
   private mutating func begin(_ plan: Plan) -> Plan {
     current = plan
     ordinals = ChoiceOrdinals()
-    firstDecision = nil
+    (firstDecision, repeats) = (nil, [:])
     inherited = combinations.count
     return current
   }
 
   /// - Parameter events: of one action of the present way, from its first one on.
   mutating func observe(_ events: [Event<LabMachine>]) {
+    for case .observed(_, .work(.recovery(.began))) in events { repeats = [:] }
     for decision in ordinals.decisions(in: events) {
+      if let kept {
+        guard decision.ordinal > kept else { continue }
+        let key = SIMD2(decision.root, UInt64(decision.step.raw))
+        repeats[key, default: 0] += 1
+        guard repeats[key, default: 0] <= Self.mostRepeats else { continue }
+      }
       branch(
         at: decision.step, of: decision.root, took: decision.taken, of: decision.options, ordinal: decision.ordinal)
     }

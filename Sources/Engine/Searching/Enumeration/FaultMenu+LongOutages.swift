@@ -14,7 +14,7 @@ extension FaultMenu {
     case .pause(.node(let node), _): length = onPlatform(length, of: node)
     case .message(.delay, .link(let from, let to)):
       length = [from, to].compactMap(\.node).reduce(length, onPlatform)
-    case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .deploy, .hold: break
+    case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .deploy, .hold, .redrive: break
     }
     guard let usual = short.fault.length, length > usual else { return nil }
     var long = offer(short, lasting: length, variant: 1)
@@ -70,6 +70,26 @@ extension FaultMenu {
       }
     }
     return offers
+  }
+
+  /// Versions of a long fault that last as long as they can while the judge still takes them for short. Between two
+  /// deadlines the longest outage does the most damage, but a shorter one may have fewer excuses.
+  ///
+  /// - Parameters:
+  ///   - tried: the shorter versions that have run.
+  ///   - outages: `WorkJudge.longestShortOutage` of their runs, and of that of the long fault.
+  func shortVariants(of long: FaultSite.Offer, besides tried: [FaultSite.Offer], outages: [SimDuration])
+    -> [FaultSite.Offer]
+  {
+    guard long.isLong, let longest = long.fault.length else { return [] }
+    var divisor: Int64 = 1
+    // The delay of a slow node adds to its outage.
+    if case .slow = long.fault.kind { divisor = 2 }
+    let known = tried.compactMap(\.fault.length)
+    let lengths = Set(outages.map { SimDuration.milliseconds($0.microseconds / 1_000 / divisor) }).sorted()
+    return lengths.filter { $0 > .zero && $0 < longest && !known.contains($0) }.enumerated().map {
+      offer(long, lasting: $1, variant: tried.count + $0 + 2)
+    }
   }
 
   /// - Parameter variant: a number, from 1, that distinguishes versions of one fault with different durations.

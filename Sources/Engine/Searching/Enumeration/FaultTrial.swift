@@ -21,9 +21,11 @@ package struct Trail: Sendable {
 
   /// Does the next action.
   ///
-  /// - Returns: where faults could have struck in it; nil once the run rests, is cut or was stopped.
+  /// - Returns: where faults could have struck in it, which in a recovery is nowhere; nil once the run rests, is cut or
+  ///   was stopped.
   package mutating func advance(pace: () -> Pace) -> [FaultSite]? {
-    run.advance(pace: pace) == nil ? nil : walk.read(run)
+    guard run.advance(pace: pace) != nil else { return nil }
+    return run.recoveryStep == nil ? walk.read(run) : []
   }
 
   /// Goes on until so many actions are done. Unless `isWalking`, which is slower, the walk is of no use afterwards.

@@ -197,7 +197,7 @@ struct FaultWalk: Sendable {
       let key = Prolonged(kind: fault.kind, instance: fault.instance)
       return prolongedAt.updateValue(activity[node.index], forKey: key) != activity[node.index]
     case (.crash, _), (.pause, _), (.down, _), (.slow, _), (.skew, _), (.partition, _), (.message, _), (.poison, _),
-      (.deploy, _), (.hold, _):
+      (.deploy, _), (.hold, _), (.redrive, _):
       return false
     }
   }
@@ -277,7 +277,7 @@ struct FaultWalk: Sendable {
       .compensating, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
       .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed,
       .suspended, .outputAborted, .storedAgain, .passedOver,
-      .timedOut, .signalled, .signalTaken, .rowUpdated, .lock:
+      .timedOut, .signalled, .signalTaken, .rowUpdated, .lock, .recovery:
       break
     }
   }

@@ -20,8 +20,10 @@ struct FaultRunner: Sendable {
     var outcomes: [FaultHistory.Outcome] = []
     /// Its runs with one fault, in a design with rows.
     var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
-    /// Those that came to a `choose` in a scan or at boot.
-    var repairing: [(profile: UInt64, run: SearchTally.Run)] = []
+    /// For each of its runs that used up some retries, the longest outage that would not have excused that.
+    var shortLengths: [SimDuration] = []
+    /// Those in which the fault led to other decisions than those of the path.
+    var deciding = RaceCandidates()
   }
 
   /// Whether identical rounds of an endless redelivery are skipped.
@@ -81,6 +83,11 @@ struct FaultRunner: Sendable {
       return result.outcomes.last?.kinds
     }
     result.tally.omissions.add(.outageLength, count: untried)
+    for offer in setup.menu.shortVariants(of: site.offer, besides: offers, outages: result.shortLengths) {
+      var short = site
+      short.offer = offer
+      if result.tally.isComplete { _ = attempt(short, from: snapshot, visited, &result, pace: pace) }
+    }
     return result
   }
 
@@ -117,14 +124,18 @@ struct FaultRunner: Sendable {
       judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }
       && !setup.deployment.graph.scenarios.contains { $0.outcome?.contains(.state) == true }
     lazy var raceProfile = trail.run.judge.raceProfile
-    if setup.deployment.hasRows, trail.run.rest == .settled, !hasRunAway {
+    if setup.deployment.hasRows, trail.run.firstRest == .settled, !hasRunAway {
       result.reorderable.append((raceProfile, judged))
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
     }
-    if case let begun = setup.repairChoices.filter(trail.run.judge.hasBegun), !begun.isEmpty, !hasRunAway {
-      let profile = begun.reduce(raceProfile) { ($0 ^ $1.fingerprint).fingerprint }
-      result.repairing.append((profile, judged))
+    if case let decisions = trail.run.judge.decisions, !path.run.judge.decisions.starts(with: decisions), !hasRunAway {
+      var run = judged
+      run.choicesBeforeFault = snapshot.run.simulator.choiceCount
+      result.deciding.offer(run, profile: profile(of: decisions, raceProfile))
+    }
+    if judged.judgement.hasViolation, let length = trail.run.judge.longestShortOutage {
+      result.shortLengths.append(length)
     }
     result.tally.omissions.add(.repeatedKill, count: trail.run.deadlines?.omittedKills ?? 0)
     if options.faults > 1, !site.isPaired { result.tally.omissions.add(.unpaired) }
@@ -133,6 +144,14 @@ struct FaultRunner: Sendable {
       tryPairs(after: site, along: &pairs, visited, &result, pace: pace)
     }
     return setup.menu.variants(of: site.offer, after: trail.run)
+  }
+
+  /// Equal for the lengths of one fault that lead to the same decisions and effects.
+  private func profile(of decisions: [StepID], _ raceProfile: UInt64) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(decisions.withoutRepeats)
+    fingerprinter.feed(raceProfile)
+    return fingerprinter.value
   }
 
   // MARK: Pairs
@@ -210,17 +229,5 @@ struct FaultRunner: Sendable {
       choices: path.plan.choices, way: path.number)
     tally.take(judged)
     return judged
-  }
-}
-
-extension Graph {
-  /// The `choose` steps that a scan or a boot leads to.
-  var repairChoices: [StepID] {
-    let repairs = handlerIDs.filter { self[$0].isVisit || self[$0].triggers.contains(.boot) }
-    guard !repairs.isEmpty else { return [] }
-    let reached = Set(GraphIndex(self).flow().reached(from: repairs.map(\.index)))
-    return stepIDs.filter {
-      if case .choose = self[$0].verb { reached.contains(self[$0].handler.index) } else { false }
-    }
   }
 }

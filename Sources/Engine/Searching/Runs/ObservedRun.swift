@@ -34,6 +34,7 @@ package struct ObservedRun {
   ) {
     self.plan = plan
     execution = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
+    execution.recoveryMode = .never
     var ordinals = ChoiceOrdinals()
     while steps < mostSteps, execution.advance(pace: pace) != nil {
       branches?.observe(execution.simulator.events)

@@ -40,7 +40,7 @@ struct RandomFaults: Sendable {
       let milliseconds = UInt64(max(1, length.microseconds / 1_000))
       fault.point = .at(.start + .milliseconds(Int64(generator.next(below: milliseconds))))
       fault.nth = 1
-    case .poison, .message, .deploy, .hold: break
+    case .poison, .message, .deploy, .hold, .redrive: break
     }
   }
 }

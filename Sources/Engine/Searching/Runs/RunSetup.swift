@@ -11,7 +11,6 @@ final class RunSetup: Sendable {
   let seed: UInt64
   let menu: FaultMenu
   let planner: FaultPlanner
-  let repairChoices: [StepID]
   private let blankJudge: WorkJudge
 
   init(_ deployment: Deployment, load: Load, seed: UInt64) {
@@ -19,14 +18,15 @@ final class RunSetup: Sendable {
     self.load = load
     self.seed = seed
     menu = FaultMenu(deployment)
-    repairChoices = deployment.graph.repairChoices
     planner = FaultPlanner(deployment: deployment)
     blankJudge = WorkJudge(graph: deployment.graph, same: load.same)
   }
 
   /// A run that has not begun.
   func start(_ faults: [Fault], _ choices: ForcedChoices, seed: UInt64? = nil) -> Execution {
-    Execution(
+    var run = Execution(
       deployment, load: load, faults: faults, choices: choices, seed: seed ?? self.seed, blankJudge: blankJudge)
+    run.recoveryMode = .always
+    return run
   }
 }

@@ -85,6 +85,8 @@ package struct SearchTally: Sendable {
     var isUntimed = false
     /// As `Load.starts`.
     var starts: [Int] = []
+    /// How many choices were made before its fault; only set for a run whose later choices are to be varied.
+    var choicesBeforeFault = 0
 
     /// Triggers that are held, or arrive at any time, have no order that the design could keep.
     var hasNoOrder: Bool { isUntimed || faults.contains(where: \.kind.isHold) }
@@ -328,7 +330,7 @@ extension FaultKind {
   func implausibility(asCauseOf code: AnomalyCode?) -> Int {
     switch self {
     case .message(.duplicate, _): 2
-    case .message(.drop, _), .crash(.node, _, _), .hold: 0
+    case .message(.drop, _), .crash(.node, _, _), .hold, .redrive: 0
     case .message, .crash, .pause, .down, .slow, .poison, .partition, .skew, .deploy: code == .dup ? 1 : 0
     }
   }

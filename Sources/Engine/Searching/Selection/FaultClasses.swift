@@ -61,7 +61,7 @@ struct FaultClasses {
     case .crash(let target, let restart, let disk): .crash(first(like: target), restart: restart, disk: disk)
     case .pause(let target, let length): .pause(first(like: target), for: length)
     case .down(let node, let length): .down(symmetry.first(like: node), for: length)
-    case .deploy, .hold: kind
+    case .deploy, .hold, .redrive: kind
     case .poison(let step): .poison(symmetry.first(like: step))
     case .partition(let left, let right, let isOneWay, let length):
       .partition(first(like: left), first(like: right), oneWay: isOneWay, for: length)
@@ -118,7 +118,7 @@ extension WorkObservation {
       .parked(let record), .dropped(let record), .expired(let record):
       (record.root, record.path)
     case .rewound, .signalled, .replyIgnored, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted,
-      .storedAgain, .passedOver, .rowUpdated:
+      .storedAgain, .passedOver, .rowUpdated, .recovery:
       nil
     }
   }

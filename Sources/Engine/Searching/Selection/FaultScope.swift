@@ -45,7 +45,7 @@ extension FaultKind {
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [.node(node)]
     case .poison(let step): [.node(graph[graph[step].handler].node)]
     case .partition(let left, let right, _, _), .message(_, .link(let left, let right)): [left, right]
-    case .message(_, .channel(let channel)): [.channel(channel)]
+    case .message(_, .channel(let channel)), .redrive(let channel): [.channel(channel)]
     }
   }
 }

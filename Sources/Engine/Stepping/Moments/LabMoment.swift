@@ -59,6 +59,8 @@ public struct PlaceStatus: Equatable, Sendable {
   public var pressure: Pressure?
   /// Of a node the attempts that run, of a channel the records that wait.
   public var inHand = 0
+  /// Of a channel, the records that it has parked and not taken back.
+  public var deadLetters = 0
   /// Attempts of a node that ended well.
   public var finished = 0
   /// Messages of work that are on their way to a node.

@@ -94,7 +94,9 @@ final class MomentReader: Sendable {
       if graph[node].machineCount > 1 {
         status.instances = deployment.machines(of: node).map { health(of: $0, in: track) }
       }
-    case .channel(let channel): status.inHand = deployment.brokers[channel.index].flatMap(track.backlog) ?? 0
+    case .channel(let channel):
+      status.inHand = deployment.brokers[channel.index].flatMap(track.backlog) ?? 0
+      status.deadLetters = track.tally.channels[channel.index].parked
     }
   }
 

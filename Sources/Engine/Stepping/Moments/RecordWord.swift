@@ -20,6 +20,7 @@ extension Graph {
     case .runEnded(_, let failure): failure == nil ? "end" : "failed"
     case .delivery: "delivery"
     case .retired(_, _, let retirement): "\(retirement)"
+    case .redriven: "redriven"
     case .group(let records): "\(records.first.map(whole) ?? "")+\(records.count - 1)"
     case .snapshot: "snapshot"
     case .runStarted(let start): label(ofRoot: start.unit.root)

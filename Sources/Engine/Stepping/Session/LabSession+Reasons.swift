@@ -32,7 +32,7 @@ extension LabSession {
       var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
       let root = failure.code == .overload ? nil : first.cause.anomaly?.root ?? first.cause.failure?.root
       let account =
-        first.cause.anomaly?.account(in: deployment.graph) ?? first.cause.failure.map { AnomalyAccount($0.reason) }
+        first.cause.anomaly?.account(in: deployment.graph) ?? first.cause.failure.map { AnomalyAccount($0) }
       explanation.evidence = evidence(.anomaly(failure.code, subject: failure.subject, root: root, account: account))
       if let loaded { advise(on: &explanation, of: loaded, pace: pace) }
       return explanation

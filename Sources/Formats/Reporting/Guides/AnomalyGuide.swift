@@ -119,7 +119,7 @@ struct AnomalyGuide {
       what: "Work never finishes. Either its trigger is still stored, or it waits forever in a node's memory: for a "
         + "reply, a signal, or a slot that other waiting work holds. The report shows the chain of waits. A lock "
         + "with `lease: forever` whose holder died is stuck too, and so is a durable run whose steps a deploy changed, "
-        + "or a row that stays in a state which `ends` does not list.",
+        + "a row that stays in a state which `ends` does not list, and work that is parked again after a redrive.",
       why: "Someone has to step in. In a topic, it also blocks every later record of its partition.",
       example: Article.example(of: "HW103", "{poison: shipping/parcel}")),
     AnomalyGuide(

@@ -126,7 +126,14 @@ struct Glossary {
       "Where a channel moves messages that have failed too often. For a channel `jobs` it is called `jobs.dlq`.",
       Article.example(of: "HW104", "{poison: mailer/email}")),
     Glossary(
-      "redrive", "Resending parked messages once the cause is fixed. A channel's `redrive` key says who does it.",
+      "redrive",
+      "Resending parked messages once the cause is fixed. A channel's `redrive` key says who does it, and "
+        + "`--fault '{redrive: CHANNEL}'` does it in a run.",
+      Article.example(of: "HW104", "{poison: mailer/email}", "{redrive: mails}")),
+    Glossary(
+      "recovery",
+      "The part of a run that tests whether parked or waiting work can be finished. Every fault ends, dead letters "
+        + "are redriven, paused runs resume and timers fire. An expectation that is still unmet then is broken.",
       Article.example(of: "HW104", "{poison: mailer/email}")),
     Glossary(
       "outbox",

@@ -91,6 +91,7 @@ public enum ReportJSON {
             writer.field("reached", part.reached)
             writer.field("total", part.total)
             writer.words("missing", part.missing)
+            if part.name == "steps", !coverage.afterFault.isEmpty { writer.words("afterFault", coverage.afterFault) }
           }
         }
       }
@@ -186,9 +187,11 @@ public enum ReportJSON {
       writer.field("count", anomaly.count)
       writer.field("step", anomaly.step)
       if let history = anomaly.account?.history { writer.words("history", history) }
+      if let role = anomaly.account?.recovery { writer.field("recovery", role.rawValue) }
     }
     writer.field("failed", scenario.failed)
     writer.field("steps", scenario.steps)
+    if let step = scenario.recoveryStep { writer.field("recoveryAfter", step) }
     writer.field("complete", scenario.isComplete)
     writer.field("endless", scenario.isEndless)
     writer.words("unstruck", scenario.unstruck)
@@ -221,6 +224,7 @@ public enum ReportJSON {
       writer.field("subject", violation.subject)
       writer.words("expectations", violation.expectations)
       if let history = violation.account?.history { writer.words("history", history) }
+      if let role = violation.account?.recovery { writer.field("recovery", role.rawValue) }
       if !violation.alike.isEmpty { writer.words("alike", violation.alike) }
       writer.words("faults", violation.faults.texts)
       if let same = violation.same { writer.words("same", same) }

@@ -107,7 +107,8 @@ public enum RunFileJSON {
       instants: try instants(&fields, count: actions.count),
       expected: try fields.value("expected").object(expected),
       hashes: try fields.value("hashes").object(hashes))
-    run.rules = fields.optional("appends") == nil ? .release1 : engine == "0.2.0" ? .release2 : .current
+    let releases: [String: ReleaseRules] = ["0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4]
+    run.rules = fields.optional("appends") == nil ? .release1 : releases[engine] ?? .current
     if run.rules != .release1 { _ = try fields.word("appends", of: Appends.self) }
     run.byHand = try fields.optional("byHand")?.object(byHand)
     run.view = try fields.optional("view")?.object(view)

@@ -11,6 +11,15 @@ struct AccountWording {
   let count: Int
 
   var clause: String {
+    switch account.recovery {
+    case nil: fact
+    case _ where account.reason == .parkedAgain: fact
+    case .survived: "even after the recovery, \(fact)"
+    case .appeared: "after the recovery, \(fact)"
+    }
+  }
+
+  private var fact: String {
     let times = count == 2 ? "twice" : "\(count) times"
     let message = "the message in \(subject)\(about)"
     return switch account.reason {
@@ -43,6 +52,7 @@ struct AccountWording {
     case .endless: "\(subject) still had work\(about) when the run hit its limit"
     case .rowStuck: "\(row)\(about) stays in \(state), but must end in \(expected)"
     case .rowCycles: "\(row)\(about) returns to \(state) forever, but must end in \(expected)"
+    case .parkedAgain: "\(worker) still cannot finish its work\(about) after the recovery, so no redrive will help"
     case .outOfRange: "\(row)\(about) became \(state), but its range is \(account.expected ?? "another")"
     case .consequenceMissing: "\(other) holds\(about), but \(expected) does not"
     case .contradiction where account.other == nil: "\(subject) is inconsistent\(about)"

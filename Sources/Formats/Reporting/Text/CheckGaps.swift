@@ -16,6 +16,9 @@ extension GraphReport {
     for part in coverage?.parts ?? [] where ["nodes", "steps"].contains(part.name) && !part.missing.isEmpty {
       gaps.append("\(part.noun) that no run reached: \(abridged(part.missing))")
     }
+    if search?.faults == 1, let steps = coverage?.afterFault, !steps.isEmpty {
+      gaps.append("faults in steps that only run after another fault (--faults 2): \(abridged(steps))")
+    }
     return gaps
   }
 

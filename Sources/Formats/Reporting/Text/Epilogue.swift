@@ -62,7 +62,7 @@ struct Epilogue {
       let order = holds.isEmpty ? "" : "\(fault.isEmpty ? "" : ",") in the order set by \(enumerated(holds))"
       sentences.append("Nothing was lost, doubled or left half done\(fault)\(order).")
     }
-    for fault in run.unstruck { sentences.append("\(fault) was never injected: the run shows nothing about it.") }
+    for fault in run.unstruck { sentences.append("\(fault) \(fault.unstruckWords): the run shows nothing about it.") }
     if run.failed > 0 {
       let requests = run.failed == 1 ? "One request" : "\(thousands(run.failed)) requests"
       sentences.append("\(requests) failed or timed out, and left no effect (FAIL).")
@@ -139,6 +139,12 @@ struct Epilogue {
       }
     }
     sentences += run.excuses.grouped(by: \.reason).map { "Excused for \($0.words())." }
+    if run.isRecoveryConfirmed {
+      sentences.append(
+        "The recovery confirmed this: afterwards no expectation needs parked or waiting work as an excuse.")
+    } else if let step = run.recoveryStep {
+      sentences.append("The run first came to rest at step \(step) with work pending, so a recovery followed.")
+    }
     if !run.violated.isEmpty {
       let names = enumerated(run.violated.map { "`\(clipped($0))`" })
       sentences.append("\(run.violated.count == 1 ? "Broken expectation" : "Broken expectations"): \(names).")

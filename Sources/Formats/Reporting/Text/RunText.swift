@@ -1,3 +1,5 @@
+import Primitives
+import Properties
 import Results
 import Text
 
@@ -33,7 +35,7 @@ struct RunText {
       text.line(fault.text)
     }
     text.line()
-    TraceText(run.trace).write(to: &text)
+    TraceText(run.trace + run.recoveryTrace).write(to: &text)
     if !run.trace.isEmpty { text.line() }
     if let race = run.race { RaceTable(race).write(to: &text) }
     if let load = run.load, run.trace.isEmpty || run.overloadSpan != nil { LoadSummary(load: load).write(to: &text) }
@@ -51,9 +53,12 @@ struct RunText {
 
   /// The anomalies of a run or, if it fails without one, the reason.
   private func result(of run: ScenarioReport) -> String {
-    if !run.outcome.isEmpty { return words(of: run.outcome) }
+    let later = run.anomalies.filter { $0.account?.recovery == .appeared }.map(\.code).withoutRepeats
+    let parts = [words(of: run.outcome), "after the recovery " + words(of: later)]
+    if !later.isEmpty { return parts.dropFirst(run.outcome.isEmpty ? 1 : 0).joined(separator: "; ") }
+    if !run.outcome.isEmpty { return parts[0] }
     if run.passed { return "no anomaly" }
-    if !run.unstruck.isEmpty { return "a fault was never injected" }
+    if let fault = run.unstruck.first { return fault.isRedrive ? "nothing to redrive" : "a fault was never injected" }
     if let expected = run.expected, !expected.isEmpty { return "the declared \(words(of: expected)) did not occur" }
     return run.violated.isEmpty ? "no anomaly" : counted(run.violated.count, "broken expectation")
   }

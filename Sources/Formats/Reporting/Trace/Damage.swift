@@ -170,6 +170,7 @@ struct Damage {
     case .unconfirmed: "the message of \(consumer) never reaches \(short)"
     case .rowStuck: "\(row) stays in \(state)"
     case .rowCycles: "\(row) returns to \(state) forever"
+    case .parkedAgain: "\(name) is parked again, with no fault"
     case .outOfRange: "\(row) becomes \(state), outside its range"
     case .consequenceMissing: "\(condition) holds without \(consequence)"
     case .contradiction: "\(condition) and \(consequence) both hold"

@@ -27,7 +27,8 @@ struct StoryCauses {
     let faults = StoryFaults(in: request, before: end, decisive: decisive)
       .beats(noticedAt: reaction.map(\.position), mustExist: !reaction.isEmpty || !isByDesign)
     var (positions, texts): (Set<Int>, Set<String>) = ([], [])
-    return (faults.prefix(1) + reaction + faults.dropFirst() + background).filter {
+    let all: [[StoryBeat]] = [Array(faults.prefix(1)), recovery, reaction, Array(faults.dropFirst()), background]
+    return all.joined().filter {
       texts.insert($0.line.text).inserted && positions.insert($0.position).inserted
     }
   }
@@ -36,6 +37,16 @@ struct StoryCauses {
   private var isByDesign: Bool {
     guard damage.code == .dup, let end, let rival = damage.rival(of: end, in: request) else { return false }
     return request[rival].site != request[end].site
+  }
+
+  /// The chance that the request got in the recovery, if only that showed the damage.
+  private var recovery: [StoryBeat] {
+    guard damage.account?.recovery != nil else { return [] }
+    if let retry = request.positions(of: .redriven, .resumedRun, .rerun).first {
+      let action = request[retry].verb == .redriven ? "redrives" : request[retry].verb == .rerun ? "reruns" : "resumes"
+      return [request.beat(retry, "the fault ends; an operator \(action) \(request.name)")]
+    }
+    return request.all.firstIndex { $0.verb == .recoveryBegan }.map { [request.beat($0, "the fault ends")] } ?? []
   }
 
   private var expiredLock: [StoryBeat] {

@@ -58,7 +58,23 @@ extension FaultMenuBuilder {
     if let log = graph[channel].log {
       addReplicas(log.layout, called: "\(name)/log") { .logReplica(channel, $0) }
     }
+    if !isTable { addRedrive(of: channel) }
     sortByWay()
+  }
+
+  /// The menu of a dead-letter queue offers the redrive of each channel that parks records in it.
+  private mutating func addRedrive(of channel: ChannelID) {
+    let queues = graph.deadLettersByChannel()
+    let sources = graph.channelIDs.filter { queues[$0.index].contains(channel) }
+    for source in queues[channel.index].isEmpty && !sources.isEmpty ? sources : [channel] {
+      let name = graph[source].name
+      let fault = Fault(kind: .redrive(source), point: .at(state.moment.time), text: "{redrive: \(name), \(at)}")
+      let isEmpty = state.moment.channels[source.index].deadLetters == 0
+      add(
+        preferring: "R", "redrive the dead letters of \(name)", detail: fault.text, .fault(fault),
+        refusal: queues[source.index].isEmpty
+          ? "\(name) has no dead-letter queue" : isEmpty ? "\(name) has no dead letters" : nil)
+    }
   }
 
   /// An edge through a channel has two ways: into the channel, and out of it.

@@ -88,7 +88,7 @@ import Testing
         shop: {work: durable, do: [{effect: mail, key: id}]}
       """
     let run = try Self.run(design, under: "{down: shop, for: 5s}")
-    #expect(run.outcome == [.stuck] && run.passed)
+    #expect(run.outcome == [.stuck] && run.passed && run.isRecoveryConfirmed)
   }
 
   @Test func `the search poisons the second record of a stream job too`() throws {

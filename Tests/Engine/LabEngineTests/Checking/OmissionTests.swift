@@ -18,7 +18,11 @@ struct OmissionTests {
       pay: {do: [{effect: charge}]}
     """
 
-  private func search(_ text: String = calls, _ change: (inout SearchOptions) -> Void = { _ in }) throws -> FaultSearch
+  /// A run that needs an excuse would be repeated with the longest fault that has none.
+  private static let lenient = calls + "\nexpect: {once: [], all_or_none: []}"
+
+  private func search(_ text: String = lenient, _ change: (inout SearchOptions) -> Void = { _ in }) throws
+    -> FaultSearch
   {
     var options = SearchOptions(seed: 1)
     change(&options)

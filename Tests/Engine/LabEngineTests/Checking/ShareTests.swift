@@ -53,7 +53,8 @@ import Testing
       let part = Lab.part(of: loaded, options, Share(number, of: 4, design: 0))
       return Lab.join([part], of: loaded, options, isAll: false).search?.runs ?? 0
     }
-    #expect((runs.max() ?? 0) - (runs.min() ?? 0) <= 4, "\(runs)")
+    // One fault is several runs if it has several lengths, or leads to a decision.
+    #expect((runs.max() ?? 0) < 2 * (runs.min() ?? 0), "\(runs)")
   }
 
   /// What one program found is a failure whatever became of the others, and half a check is never a pass.

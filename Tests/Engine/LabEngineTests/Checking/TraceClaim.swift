@@ -30,6 +30,7 @@ struct TraceClaim {
       .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted,
       .swallowed:
       graph.nodes.contains { $0.name == subject }
+    case .parkedAgain: (graph.channels.map(\.name) + graph.nodes.map(\.name)).contains(subject)
     case .rowStuck, .rowCycles, .outOfRange: graph.rows.contains { graph[$0.name] == account.row }
     case .consequenceMissing, .contradiction: !graph.expectations.implies.isEmpty
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
@@ -70,6 +71,8 @@ struct TraceClaim {
     case .waiting: !account.waits.isEmpty
     case .deadLetter: has(.parked, by: subject)
     case .suspended: has(.suspended, by: subject)
+    case .parkedAgain:
+      trace.drop { $0.verb != .recoveryBegan }.contains { [.parked, .suspended].contains($0.verb) && $0.isBy(subject) }
     case .partlyDone: account.effects.allSatisfy(hasHappened) && (!account.effects.isEmpty || has(.deduplicated))
     case .groupSplit: !account.effects.isEmpty && account.effects.allSatisfy(hasHappened)
     case .runAborted: has(.aborted, by: subject) && !account.effects.isEmpty && account.effects.allSatisfy(hasHappened)

@@ -1,0 +1,31 @@
+public import MachineContract
+public import Primitives
+
+/// What an operator does to a machine once the faults are over (docs/pass.md#the-recovery).
+public enum RecoveryOperation: Equatable, Sendable {
+  /// Marks the start of the recovery in the run, and changes nothing.
+  case begin
+  /// The code is fixed: no trigger is poison any more, no attempt fails at random, and no record is stored twice.
+  case fix
+  /// At a broker: the dead letters of this consumer go back into the channel, oldest first.
+  case redrive(NodeID)
+  /// At a durable node or the engine: the runs and invocations that wait for a person go on.
+  case resume
+  /// At a node: work that a fallback has handed to an operator's queue starts again, as for a new message.
+  indirect case rerun(WorkUnit, event: NameID?)
+}
+
+extension RecoveryOperation: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .begin: fingerprinter.feed(50 as UInt64)
+    case .fix: fingerprinter.feed(51 as UInt64)
+    case .redrive(let consumer): fingerprinter.feed(52 | UInt64(consumer.raw) << 8)
+    case .resume: fingerprinter.feed(53 as UInt64)
+    case .rerun(let work, let event):
+      fingerprinter.feed(54 as UInt64)
+      fingerprinter.feed(work)
+      fingerprinter.feed(event)
+    }
+  }
+}

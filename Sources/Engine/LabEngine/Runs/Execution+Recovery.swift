@@ -1,0 +1,199 @@
+import ClusterModel
+package import GraphNodes
+import MachineContract
+import Primitives
+import ProgressGraph
+package import Properties
+import Results
+package import Simulation
+
+/// What became of a run once it had come to rest.
+struct RecoveryState: Sendable {
+  enum Stage {
+    /// The run ends at its first rest. `isConfirmed`: a copy went through the recovery, which broke nothing.
+    case notBegun(isConfirmed: Bool)
+    /// The faults have ended. The redrive follows at the next rest.
+    case healing
+    case last
+  }
+
+  var stage: Stage
+  /// These describe the first rest.
+  let step: Int
+  let rest: Simulator<LabMachine>.Rest?
+  let judgement: Judgement
+  var load: LoadReport?
+  var reruns: [Rerun] = []
+
+  var hasBegun: Bool { if case .notBegun = stage { false } else { true } }
+}
+
+/// Tests the excuses `parked` and `waiting`, by continuing the run as an operator would (docs/pass.md#the-recovery).
+extension Execution {
+  package enum RecoveryMode: Sendable {
+    /// The recovery is tried on a copy. It becomes part of the run only if it breaks an expectation, so that a run
+    /// whose work is rightly parked ends there.
+    case ifItFails
+    /// For a search, which has to see the choices and races of the recovery too.
+    case always
+    /// For a run that is measured or compared, and whose verdict nobody asks for.
+    case never
+  }
+
+  /// The last step before the recovery; nil if the run has none.
+  package var recoveryStep: Int? { recovery.flatMap { $0.wrappedValue.hasBegun ? $0.wrappedValue.step : nil } }
+
+  /// How the run came to rest before any recovery.
+  package var firstRest: Simulator<LabMachine>.Rest? { recoveryStep == nil ? rest : recovery?.wrappedValue.rest }
+
+  /// True if the run ends at its first rest because a copy has confirmed its excuses.
+  var isRecoveryConfirmed: Bool {
+    if case .notBegun(let isConfirmed) = recovery?.wrappedValue.stage { isConfirmed } else { false }
+  }
+
+  /// The verdict, with that of the recovery if the run needs one.
+  package var judgement: Judgement {
+    if let known = restingJudgement { return known }
+    guard isComplete, !isOver else { return judging.verdict(settled: isComplete, facts: facts) }
+    var copy = self
+    copy.finish()
+    return copy.restingJudgement ?? copy.judging.verdict(settled: copy.isComplete, facts: copy.facts)
+  }
+
+  private var restingJudgement: Judgement? {
+    guard let state = recovery?.wrappedValue, !state.hasBegun, state.step == simulator.steps else { return nil }
+    return state.judgement
+  }
+
+  /// True if nothing follows the present ending.
+  private var isOver: Bool {
+    if hasForgottenTooMuch || restingJudgement != nil { return true }
+    guard nextRedriveAtRest == nil else { return false }
+    if case .last = recovery?.wrappedValue.stage { return true }
+    return recoveryMode == .never || !judgesWork
+  }
+
+  private var nextRedriveAtRest: Int? {
+    faults.indices.lazy.filter { self.faults[$0].isRedriveAtRest && !self.isWithdrawn($0) }
+      .compactMap { self.witness.number(at: $0) }.first { !self.simulator.injector.hasInjected($0) }
+  }
+
+  /// Starts what follows an ending: a redrive that the plan has for then, or the next stage of the recovery.
+  ///
+  /// - Returns: false if the run is over.
+  @inline(never)
+  mutating func goOnAfterEnding(pace: () -> Pace) -> Bool {
+    guard isComplete, !isOver else { return false }
+    if let redrive = nextRedriveAtRest {
+      simulator.trigger(fault: redrive)
+      reopen()
+    } else if recoveryStep != nil {
+      redriveAll()
+    } else {
+      recoverIfNeeded(pace: pace)
+    }
+    return ending == nil
+  }
+
+  private mutating func recoverIfNeeded(pace: () -> Pace) {
+    let verdict = judging.verdict(settled: true, facts: facts)
+    let state = RecoveryState(
+      stage: .notBegun(isConfirmed: false), step: simulator.steps, rest: rest, judgement: verdict)
+    recovery = Boxed(wrappedValue: state)
+    guard verdict.needsRecovery else { return }
+    guard recoveryMode == .ifItFails else { return beginRecovery() }
+    var trial = self
+    trial.beginRecovery()
+    trial.finish(pace: pace)
+    if trial.isStopped {
+      (recovery, ending) = (nil, .stopped)
+    } else if !trial.isComplete || trial.hasSkippedTooMuch || trial.hasForgottenTooMuch
+      || trial.judgement.isBrokenByRecovery
+    {
+      beginRecovery()
+    } else {
+      recovery?.wrappedValue.stage = .notBegun(isConfirmed: true)
+    }
+  }
+
+  /// Ends every fault. Precondition: the run is at its first rest, and has been judged there.
+  mutating func beginRecovery() {
+    guard var state = recovery?.wrappedValue else { preconditionFailure("the first rest has not been judged") }
+    let facts = facts
+    (state.stage, state.load, state.reruns) = (.healing, loadReport, judging.reruns(facts: facts))
+    recovery = Boxed(wrappedValue: state)
+    judging.beginRecovery(after: state.judgement, facts: facts, step: state.step)
+    // A hold only sets an order, which may be that of the recovery.
+    for position in pendingFaults where !faults[position].kind.isHold {
+      if let number = witness.number(at: position) { simulator.withdraw(fault: number) }
+    }
+    let restarts = remedies(for: .everything) + returningOwners
+    let operations = [operation(.begin, at: MachineID(0))] + restarts + fixes
+    for operation in operations { simulator.decide(operation) }
+    reopen()
+    let wait = redrives.isEmpty && restarts.isEmpty ? .zero : timeToForgetFailures
+    guard wait > .zero || !restarts.isEmpty else { return redriveAll() }
+    simulator.stayAwake(until: simulator.now + wait)
+    horizon.postpone(until: simulator.now + wait)
+  }
+
+  private mutating func redriveAll() {
+    let redrives = redrives
+    recovery?.wrappedValue.stage = .last
+    for redrive in redrives { simulator.decide(redrive) }
+    if !redrives.isEmpty { reopen() }
+  }
+
+  /// Lets the run go on. The next attempt of work that was retried until the horizon may be a long way off.
+  private mutating func reopen() {
+    if rest == .limit, let next = simulator.upcoming.first(where: { $0.purpose == .work }) {
+      horizon.postpone(until: next.instant)
+    }
+    ending = nil
+  }
+
+  // MARK: What an operator does
+
+  private func operation(_ operation: RecoveryOperation, at machine: MachineID) -> Operation {
+    .act(.invoke(machine, .recover(operation)))
+  }
+
+  private func machines(where isMeant: (LabMachine) -> Bool) -> [MachineID] {
+    simulator.cluster.machineIDs.prefix(deployment.firstReplica).filter { isMeant(simulator.cluster[$0].machine) }
+  }
+
+  private var returningOwners: [Operation] {
+    machines { $0.node?.isOwnerAway == true }.map { .act(.invoke($0, .owner(isAway: false))) }
+  }
+
+  /// The instances of a node share their database, so one fix is enough for them all.
+  private var fixes: [Operation] {
+    machines { $0.node?.needsFix == true || $0.broker?.untilRepeat ?? 0 > 0 }
+      .filter { machine in deployment.node(at: machine).map { deployment.machine(of: $0) == machine } ?? true }
+      .map { operation(.fix, at: $0) }
+  }
+
+  private var redrives: [Operation] {
+    let letters = deployment.graph.channelIDs.flatMap { channel -> [Operation] in
+      let broker = deployment.broker(of: channel)
+      return (simulator.cluster[broker].machine.broker?.consumersWithDeadLetters ?? []).compactMap { consumer in
+        let isTakenOver = deployment.graph.reader(consumer, of: channel).deadLetters.map(judge.isTakenOver) == true
+        return isTakenOver ? nil : operation(.redrive(consumer), at: broker)
+      }
+    }
+    let reruns = (recovery?.wrappedValue.reruns ?? []).map {
+      operation(.rerun($0.work, event: $0.event), at: deployment.machine(of: $0.work.node))
+    }
+    let paused = machines { $0.node?.hasSuspendedRuns == true || $0.broker?.hasExhaustedInvocations == true }
+    return letters + paused.map { operation(.resume, at: $0) } + reruns
+  }
+
+  /// No operator is faster than a circuit breaker, or than the age after which a claim may be taken over. A run does
+  /// not wait for either before it rests.
+  private var timeToForgetFailures: SimDuration {
+    let graph = deployment.graph
+    let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
+    let age = graph.handlers.contains(where: \.isFiredByTimer) ? .zero : deployment.sharedRows.longestAge
+    return breakers.map(\.length).reduce(age, max)
+  }
+}

@@ -1,0 +1,51 @@
+import Checking
+import LabEngine
+import LabTesting
+import Primitives
+import Results
+import Testing
+
+/// Method: random designs with fixed latencies are checked again, with a setting changed that must not matter.
+@Suite struct StableVerdictTests {
+  private static let batch = 10
+  private static let batches = Array(stride(from: 0, to: Sweep.count(400), by: batch))
+
+  private static func design(_ seed: Int) -> String {
+    let text =
+      switch seed % 4 {
+      case 0: RandomWorkflow.text(seed: UInt64(seed))
+      case 1: RandomStates.text(seed: UInt64(seed), isTiny: true)
+      default: RandomWorkflow.branchingText(seed: UInt64(seed))
+      }
+    return text.replacing(/(\d+ms)\.\.\d+ms/) { $0.1 }
+  }
+
+  /// The violations of the search, each with its faults; nil if the search is not complete.
+  private static func violations(_ text: String, seed: UInt64 = 1) throws -> [String]? {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    var options = CheckOptions(run: RunOptions(seed: seed, logs: .ideal))
+    options.isTraced = false
+    let report = Lab.check(loaded, options) { $0.tried < 3_000 ? .goOn : .stop }
+    let search = try #require(report.search, "\(loaded.diagnostics.map(\.message))\n\(text)")
+    return search.isComplete ? search.violations.map { "\($0.code) \($0.faults.map(\.text)) \($0.choices.text)" } : nil
+  }
+
+  @Test(arguments: batches)
+  func `no verdict depends on the seed, and a lower max_outage breaks nothing`(first: Int) throws {
+    var compared = 0
+    for number in first..<first + Self.batch {
+      let text = Self.design(number)
+      guard let found = try Self.violations(text) else { continue }
+      compared += 1
+      for seed: UInt64 in [2, 3] {
+        guard let other = try Self.violations(text, seed: seed) else { continue }
+        #expect(other.isEmpty == found.isEmpty, "design \(number), seed \(seed): \(found + other)\n\(text)")
+      }
+      guard found.isEmpty else { continue }
+      for limit in ["1s", "3s", "20s", "5m"] {
+        #expect(try Self.violations("max_outage: \(limit)\n" + text) ?? [] == [], "design \(number), \(limit)\n\(text)")
+      }
+    }
+    #expect(compared > 0, "no search of this batch was complete")
+  }
+}

@@ -15,6 +15,7 @@ import yaml
 
 import core_yaml
 from library import small_designs
+from removals import check_removals
 
 # What each mistake can lead to.
 PREDICTED = {
@@ -214,7 +215,7 @@ def main():
     parser.add_argument("files", nargs="*", type=pathlib.Path)
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--least", type=float, default=90)
-    asked = parser.parse_args()
+    asked = parser.parse_intermixed_args()
     program = asked.root / ".build/release/headway"
     files = asked.files or small_designs(asked.root / "Graphs")
     every = 1 if asked.files or os.environ.get("HEADWAY_SWEEP") == "full" else 10
@@ -249,13 +250,14 @@ def main():
                 reason = REASONS.get(("/".join(pathlib.Path(name).parts[-2:]), mistake))
                 unexplained += reason is None
                 print(f"survived  {name}: {mistake}: {place}: {reason or 'no reason is known'}")
+        removed = check_removals(program, asked.root / "Graphs", asked.files, pool, asked.list)
     if every > 1:
         # The share of a small sample is mostly chance.
         print(f"{caught} of {total} sampled mutants caught; {unexplained} survive without a known reason, and none may")
-        sys.exit(2 if invalid else 0 if caught and not unexplained else 1)
+        sys.exit(max(removed, 2 if invalid else 0 if caught and not unexplained else 1))
     share = 100 * caught / total if total else 0
     print(f"{caught} of {total} mutants caught, {share:.1f} %; at least {asked.least:g} % are wanted")
-    sys.exit(2 if invalid else 0 if total and share >= asked.least else 1)
+    sys.exit(max(removed, 2 if invalid else 0 if total and share >= asked.least else 1))
 
 
 if __name__ == "__main__":

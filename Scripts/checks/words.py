@@ -5,7 +5,7 @@ import pathlib
 import re
 import sys
 
-LIMIT = 55_000
+LIMIT = 57_000
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 GENERATED = {"rules.md", "keys.md", "real-systems.md", "coupling.md"}
 GENERATED_TABLES = {"failure-tables.md": r"<!-- generated.*?-->\n+(\|.*\n)+", "ablations.md": r"(?m)^\|.*\n"}

@@ -158,13 +158,14 @@ package enum ActionCode {
     func recovery(_ verb: Substring) -> Action<LabMachine>? {
       let numbers = words.compactMap { UInt64($0) }
       guard numbers.count == words.count, !words.isEmpty, let machine = machine(of: words.count) else { return nil }
+      let (node, isBroker) = (cluster[machine].machine.node, cluster[machine].machine.broker != nil)
       let operation: RecoveryOperation? =
-        switch (verb, cluster[machine].machine, words.count) {
-        case ("recover", .node, 1): .begin
-        case ("fix", .node, 1), ("fix", .broker, 1): .fix
-        case ("unsuspend", .node, 1): .resume
-        case ("redrive", .broker, 2): UInt16(words[1]).map { .redrive(NodeID(raw: $0)) }
-        case ("rerun", .node(let node), 5...6): rerun(numbers, at: node.shared)
+        switch (verb, words.count) {
+        case ("recover", 1) where node != nil: .begin
+        case ("fix", 1) where node != nil || isBroker: .fix
+        case ("unsuspend", 1) where node != nil || isBroker: .resume
+        case ("redrive", 2) where isBroker: UInt16(words[1]).map { .redrive(NodeID(raw: $0)) }
+        case ("rerun", 5...6): node.flatMap { rerun(numbers, at: $0) }
         default: nil
         }
       return operation.map { .invoke(machine, .recover($0)) }

@@ -15,9 +15,9 @@ final class Excuses {
   private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
   /// The first work of any trigger that is parked or waiting.
   private lazy var anyPendingWork = evidence.ledger.roots.lazy.compactMap { self.pendingWork(under: $0.root) }.first
-  private lazy var expiredEffects = expiredRoots.flatMap { root in gaps[root].filter { state(of: $0, root) == .expired }
-  }
-  .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
+  private lazy var expiredEffects = evidence.ledger.roots.map(\.root).filter(expiredRoots.contains)
+    .flatMap { root in gaps[root].filter { state(of: $0, root) == .expired } }
+    .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
   private lazy var hasTimer = catalogue.hasRows && graph.handlers.contains { $0.isFiredByTimer || $0.isRepair }
 
   private var graph: Graph { _read { yield evidence.graph } }

@@ -86,7 +86,7 @@ extension FaultMenu {
     // The delay of a slow node adds to its outage.
     if case .slow = long.fault.kind { divisor = 2 }
     let known = tried.compactMap(\.fault.length)
-    let lengths = Set(outages.map { SimDuration.milliseconds($0.microseconds / 1_000 / divisor) }).sorted()
+    let lengths = outages.map { SimDuration.milliseconds($0.microseconds / 1_000 / divisor) }.sorted().withoutRepeats
     return lengths.filter { $0 > .zero && $0 < longest && !known.contains($0) }.enumerated().map {
       offer(long, lasting: $1, variant: tried.count + $0 + 2)
     }

@@ -4,7 +4,7 @@ import LabEngine
 public import Remedies
 public import Results
 
-/// The result of `headway fix` as one JSON object, `headway.fix/1` (docs/commands.md#fix).
+/// The result of `headway fix` as one JSON object, `headway.fix/1` (docs/json.md#fix).
 public enum FixJSON {
   /// Encodes the plan as JSON. `applied` is the index of the fix that was written to the design's file, if any.
   public static func bytes(of plan: FixPlan, linted: GraphReport? = nil, applied: Int?) -> [UInt8] {

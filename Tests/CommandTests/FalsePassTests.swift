@@ -27,7 +27,7 @@ import Testing
     Fixture("a failure, then designs that hold", ["check", "wrong.yaml", "sound.yaml", "--faults", "0"], 1, "FAIL"),
     Fixture("a tolerance for another effect", ["check", "tolerant.yaml"], 1, "`once charge` does not hold"),
     // A bound is reached first; it hides no failure.
-    Fixture("a bound reached", ["check", "sound.yaml", "--budget", "1"], 3, "INCONCLUSIVE"),
+    Fixture("a bound reached", ["check", "sound.yaml", "--budget", "1"], 3, "INCOMPLETE"),
     Fixture("a bound after a failure", ["check", "wrong.yaml", "--budget", "1"], 1, "FAIL"),
     // Nothing could be judged, or not all.
     Fixture("an unknown budget", ["check", "typo.yaml", "--faults", "0"], 2, "sync_dept"),

@@ -183,7 +183,7 @@ struct FolderScanTests {
     for name in ["gone.yaml", "gone.tf"] { #expect(symlink("nowhere", "\(folder.url.path)/\(name)") == 0) }
     let run = try Program.run(["lint", "."], in: folder.url)
     #expect(run.status == 0 && run.output.contains("gone.tf and gone.yaml: the link leads nowhere"))
-    #expect(run.output.contains("PARTLY CHECKED") && !run.output.contains("pipe.yaml"))
+    #expect(run.output.contains("INCOMPLETE") && !run.output.contains("pipe.yaml"))
     #expect(symlink("nowhere", folder.url.path + "/headway.yaml") == 0)
     #expect(try Program.run(["lint", "."], in: folder.url).status == 2)
   }

@@ -33,7 +33,7 @@ import Testing
   @Test func `every view can be read`() throws {
     let views = ["compare", "why", "check", "time", "coupling"]
     let output = try learn("1", "--plain", typing: ["step 3"] + views.map { "show \($0)" }).output
-    for text in ["web", "nothing is violated at this step", "no check has finished yet", "needs up"] {
+    for text in ["web", "nothing is broken at this step", "no check has finished yet", "needs up"] {
       #expect(output.contains(text), "\(text) is not in\n\(output)")
     }
   }

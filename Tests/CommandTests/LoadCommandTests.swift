@@ -98,6 +98,6 @@ struct LoadCommandTests {
     try terminal.wait(for: "branch load")
     try terminal.wait(for: "in time")
     terminal.type("G")
-    try terminal.wait(for: "'answers app' violated")
+    try terminal.wait(for: "'answers app' broken")
   }
 }

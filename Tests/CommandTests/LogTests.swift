@@ -178,7 +178,7 @@ import Testing
   @Test func timeIsABoundToo() throws {
     let run = try log(Self.vast + ["--budget", "1ms"])
     #expect(run.status == 3)
-    #expect(run.output.contains("\nINCONCLUSIVE  "))
+    #expect(run.output.contains("\nINCOMPLETE  "))
   }
 
   @Test func aSmallSpaceIsSeenWhole() throws {

@@ -79,7 +79,7 @@ import Testing
       """
     #expect(try run("check", design).output.contains("FAIL  1 error in"))
     let page = try run("fix", design).output
-    #expect(page.hasPrefix("a.yaml has 1 problem and") && page.contains("declared failure"), "\(page)")
+    #expect(page.hasPrefix("a.yaml has 1 problem and") && page.contains("known failure"), "\(page)")
   }
 
   @Test func `an ignored error is reported, also as the last event of its run`() throws {
@@ -91,7 +91,7 @@ import Testing
       """
     #expect(try run("check", nodes + "expect: {eventually: [payout]}").status == 1)
     let page = try run("run", nodes + "expect: {}", "--fault", "{drop: job -> bank}").output
-    #expect(page.contains("EXCUSED") && !page.contains("Nothing was lost"), "\(page)")
+    #expect(page.contains("\nPASS  ") && !page.contains("Nothing was lost"), "\(page)")
   }
 
   @Test func `two causes that need different edits are two problems, the milder first`() throws {
@@ -114,7 +114,9 @@ import Testing
     #expect(stuck["kind"]?.text == "waiting" && check.output.contains("`never STUCK`"), "\(check.output)")
     let fault = try #require(check.output.firstMatch(of: /headway lab a\.yaml --fault '([^']+)'/)).1
     let shown = try run("run", Self.saga, "--fault", String(fault))
-    #expect(shown.status == 0 && shown.output.contains("\nEXCUSED: ") && shown.output.contains(/`never\s+STUCK`/))
+    #expect(
+      shown.status == 0 && shown.output.contains("\nPASS  no expectation is broken (")
+        && shown.output.contains(/`never\s+STUCK`/))
     let again = try list("excused", in: run("run", Self.saga, "--fault", String(fault), "--format", "json"))
     #expect(again.contains { $0["expectation"]?.text == "never STUCK" })
   }
@@ -127,6 +129,6 @@ import Testing
 
   @Test func `an expectation that was not tested rules out a plain PASS`() throws {
     let result = try run("check", Self.saga, "--faults", "0", "-v")
-    #expect(result.status == 0 && result.output.contains("\nPARTLY CHECKED: ") && !result.output.contains("PASS"))
+    #expect(result.status == 0 && result.output.contains("\nINCOMPLETE  ") && !result.output.contains("PASS"))
   }
 }

@@ -92,7 +92,7 @@ import Testing
     let first = try open(Self.race + ["--fault", "{deploy: shop, at: 5s}"])
     try first.wait(for: "step 0/")
     first.type("G")
-    try first.wait(for: "violated at step")
+    try first.wait(for: "broken at step")
     first.type("q")
     #expect(try first.waitForExit() == 0)
     let second = try open(["--resume"])

@@ -48,7 +48,7 @@ import Testing
     for command in [["check", "shop.yaml", "--rule", "HW202=off"], ["run", "shop.yaml", "--scenario", "twice"]] {
       let result = try run(command, on: design)
       #expect(result.status == 0 && !result.output.contains("PASS"))
-      #expect(result.output.split(separator: "\n").last?.hasPrefix("AS DECLARED: ") == true)
+      #expect(result.output.split(separator: "\n").last?.hasPrefix("KNOWN  ") == true)
     }
   }
 

@@ -27,7 +27,7 @@ import Testing
       ("replay logruns/raft-persist_vote-R-I7.json", 0, "The same run: R-I7 is broken at step 7."),
       ("show logruns/raft-persist_vote-R-I7.json --step 5", 0, "down t2"),
       ("check try.yaml --faults 0", 1, "order-events-PARTIAL-shop.json still shows PARTIAL"),
-      ("lint try.yaml --baseline baseline.json", 0, "AS DECLARED: 1 known failure in"),
+      ("lint try.yaml --baseline baseline.json", 0, "KNOWN  1 known failure in"),
       ("config show", 0, "step_forward = [\".\", \"n\"]"),
       ("learn 3 --plain", 0, "as you left it; --fresh starts over\n\nStep 2 of 4"),
     ])
@@ -56,7 +56,7 @@ import Testing
     ("0.3.0", "lint try.yaml --baseline baseline.json", 0, "known"),
     ("0.3.0", "check stock.yaml --baseline baseline-check.json", 0, "known"),
     ("0.3.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
-    ("0.3.0", "observe shop.yaml spans.jsonl --baseline baseline-observe.json", 0, "2 accepted findings"),
+    ("0.3.0", "observe shop.yaml spans.jsonl --baseline baseline-observe.json", 0, "KNOWN  2 known findings"),
     ("0.3.0", "run measured.yaml --scenario observed --quiet", 0, "PASS"),
     ("0.3.0", "check infra/template.yaml", 0, "the one expectation holds"),
     ("0.3.0", "config show", 0, "fault_deploy = [\"D\"]"),

@@ -23,7 +23,7 @@ struct StrictCheckTests {
   @Test(arguments: ["check", "lint"])
   func `only a strict check fails, until a baseline lists the part`(command: String) throws {
     let lenient = try run("\(command) . -q")
-    #expect(lenient.status == 0 && lenient.output == "PARTLY CHECKED: t.yaml; 1 part not read\n")
+    #expect(lenient.status == 0 && lenient.output == "INCOMPLETE  t.yaml; 1 part not read\n")
     let strict = try run("\(command) . --strict")
     #expect(strict.status == 1 && strict.output.contains("not read     t.yaml:3: `Billing`"))
     #expect(try run("\(command) . --strict --write-baseline known.json").status == 0)

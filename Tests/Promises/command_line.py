@@ -206,6 +206,9 @@ def loads(program):
 
 
 def codes(program):
+    # No report prints these verdicts any more, so they are not listed. They can still be looked up.
+    former = ["AS DECLARED", "INCONCLUSIVE", "PARTLY CHECKED"]
+    yield from (f"code {word}" for word in former if program.status(f"explain '{word}'") == 0)
     yield from (f"code {code}" for code in re.findall(r"^  (\S+(?: \S+)*)  ", program.output("explain"), re.M))
     yield from (f"value headway learn #1 {lesson['id']}" for lesson in program.json("learn --format json")["lessons"])
 

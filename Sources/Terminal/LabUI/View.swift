@@ -166,7 +166,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     let place = broken.step.map { " at step \($0)" } ?? ""
     let key = state.keys.keyName(of: .explain)
     let noun = state.graph.logAlone == nil ? "expectation" : "invariant"
-    line.append("\(noun) '\(broken.name)' violated\(place): \(key) explains it", Style(.bad, bold: true))
+    line.append("\(noun) '\(broken.name)' broken\(place): \(key) explains it", Style(.bad, bold: true))
   } else if let fault = state.moment.activeFaults.first {
     line.append(state.machineNames(fault.text), Style(.warning))
   } else if !state.history.weakened.isEmpty {

@@ -206,7 +206,7 @@ extension Practice {
 
   private mutating func explain() throws(LessonMistake) {
     guard session.moment.properties.contains(where: { $0.verdict == .violated }) else {
-      throw LessonMistake(line: 1, "nothing is violated at this step")
+      throw LessonMistake(line: 1, "nothing is broken at this step")
     }
     open(.why)
   }

@@ -16,11 +16,12 @@ struct Delivery {
   /// Nil for the standard output.
   private let file: OutputFile?
   private var omitsSuppressed = false
+  private var inputs: [String] = []
 
   init(_ options: OutputOptions, isVerbose: Bool = false, sparing files: inout TakenFiles) throws(CommandFailure) {
     let detail = try options.detail(isVerbose: isVerbose)
     try self.init(to: options.output, format: options.format, colour: options.color, sparing: &files)
-    (form.detail, omitsSuppressed) = (detail, options.omitSuppressed)
+    (form.detail, omitsSuppressed, inputs) = (detail, options.omitSuppressed, files.paths)
   }
 
   init(
@@ -55,6 +56,12 @@ struct Delivery {
     case .junit: try deliver(ReportJUnit.bytes(of: report))
     case .github: try deliver(ReportGitHub.bytes(of: report))
     case .markdown: try deliver(ReportMarkdown.bytes(of: report))
+    case .concise:
+      let folders = FileNames.omittedFolders(of: inputs)
+      try deliver(
+        ReportConcise.bytes(of: report) { file, design in
+          folders[design].map { GraphPaths.relative($0 + file) } ?? file
+        })
     }
   }
 

@@ -11,7 +11,7 @@ extension GraphReport {
   ) {
     guard var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
-    case (.json, _), (.text, .verdict): return
+    case (.json, _), (.concise, _), (.text, .verdict): return
     case (.text, .short):
       let wanted = printedRuns(withAdvice: false)
       tracer.isBrief = true
@@ -26,7 +26,7 @@ extension GraphReport {
     pace: @escaping @Sendable () -> Pace
   ) {
     switch (delivery.format, delivery.detail) {
-    case (.json, _), (.text, .verdict): return
+    case (.json, _), (.concise, _), (.text, .verdict): return
     case (.text, .short): adviseOnEntries(of: loaded, options.run, pace: pace)
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
       Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)

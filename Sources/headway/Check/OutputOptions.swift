@@ -4,7 +4,7 @@ import Reporting
 /// How a report is printed and where it goes.
 struct OutputOptions: ParsableArguments {
   enum Format: String, CaseIterable {
-    case text, json, sarif, junit, github, markdown
+    case text, json, sarif, junit, github, markdown, concise
   }
 
   @Flag(
@@ -16,7 +16,8 @@ struct OutputOptions: ParsableArguments {
   var hidesNotes = false
 
   @Option(
-    help: ArgumentHelp("The output format. (default: text)", valueName: "text|json|sarif|junit|github|markdown"),
+    help: ArgumentHelp(
+      "The output format. (default: text)", valueName: "text|json|sarif|junit|github|markdown|concise"),
     transform: Self.parse)
   var format: Format = .text
 

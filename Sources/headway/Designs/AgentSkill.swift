@@ -163,6 +163,7 @@ enum AgentSkill {
     `headway run designs/FLOW.yaml --fault '{poison: NODE/STEP}'`. Read `Unfinished work` even after a PASS: under a
     fault that outlasts all retries, a visible failure breaks no expectation.
 
+    The last line begins with PASS, KNOWN (broken, as the file says), FAIL, INCOMPLETE or ERROR. Report its reason too.
     Never add a key, a `work` or a waiver just to get a PASS.
 
     ## 5. Fix

@@ -22,6 +22,17 @@ struct FileNames {
 
   subscript(path: String) -> String { longer[path] ?? GraphPaths.shown(path) }
 
+  /// The start of the absolute path that each display name leaves out, keyed by that name.
+  static func omittedFolders(of paths: [String]) -> [String: String] {
+    let names = FileNames(paths.map { .file(path: $0) })
+    var folders: [String: String] = [:]
+    for path in paths {
+      let (name, place) = (names[path], place(of: path))
+      if place.hasSuffix("/" + name) { folders[name] = String(place.dropLast(name.count)) }
+    }
+    return folders
+  }
+
   /// The absolute path. Symbolic links are resolved only before a `..`, which is relative to the link's target.
   private static func place(of path: String) -> String {
     let folder = path.split(separator: "/").contains("..") ? GraphPaths.real(GraphPaths.folder(of: path)) : nil

@@ -11,6 +11,8 @@ struct TakenFiles {
     case name(String, in: DeviceID, Inode)
   }
 
+  /// The inputs, as the command named them.
+  let paths: [String]
   /// By all that each is known as, as they are to be printed.
   private var inputs: [Identity: String] = [:]
   /// By all that each is known as, the option that named them.
@@ -20,6 +22,7 @@ struct TakenFiles {
 
   /// - Parameter inputs: the paths of all that the command reads. The project's settings are always among them.
   init(reading inputs: [String] = []) {
+    paths = inputs
     unexpanded = inputs
     protect(inputs + [ConfigFiles.current.project].compactMap(\.self))
   }

@@ -257,7 +257,7 @@ struct PlainLesson {
 
   private func explain() {
     guard let broken = session.moment.properties.first(where: { $0.verdict == .violated }) else {
-      return say("nothing is violated at this step")
+      return say("nothing is broken at this step")
     }
     let explanation = session.explain(.property(broken.name))
     let story = Story(explanation)

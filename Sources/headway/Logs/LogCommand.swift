@@ -265,6 +265,6 @@ extension BenchFinding {
     let states = distinctStates > 0 ? "\(distinctStates) states, " : ""
     let schedules = schedules > 0 ? "\(schedules) schedules, " : ""
     let end = isComplete || violation != nil ? "" : ", stopped before the end"
-    return "\(verdict.rawValue), \(schedules)\(states)\(transitions) steps, depth \(depth)\(end)"
+    return "\(verdictWord.rawValue.lowercased()), \(schedules)\(states)\(transitions) steps, depth \(depth)\(end)"
   }
 }

@@ -85,7 +85,7 @@ import Testing
     #expect(terminal.screen.text.contains("seed 7"))
     #expect(terminal.screen.text.contains("branch faults"))
     terminal.type("G")
-    try terminal.wait(for: "1 violated")
+    try terminal.wait(for: "1 broken")
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
     // A line said what went on before there was a screen.

@@ -97,7 +97,7 @@ import Testing
 
   @Test func everyPaneHasItsRoomFromTheStart() throws {
     let lab = try lab(Self.dies, 200, 60)
-    lab.expect("v check", "retries", "│ payment-dies-after-charging  0", "2 Inspector", "9 Problems", not: "s met")
+    lab.expect("v check", "retries", "│ payment-dies-after-charging  0", "2 Inspector", "9 Problems", not: "s hold")
     try lab.press(Self.right, until: "2 Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
     try lab.press("G", until: "e explain")

@@ -144,7 +144,7 @@ import Testing
       let terminal = try open([path], in: folder)
       try press("G", in: terminal)
       let numbered = terminal.screen.lines.filter { $0.contains(/^│ \d\.\s/) }
-      guard let verdict = bench.output.firstMatch(of: /(?:FAIL|BEYOND)  (\S+ \S+) in (\d+) steps/) else {
+      guard let verdict = bench.output.firstMatch(of: /(?:FAIL|KNOWN)  (\S+ \S+) in (\d+) steps/) else {
         #expect(bench.status == 0 && numbered.isEmpty, "\(name)")
         continue
       }

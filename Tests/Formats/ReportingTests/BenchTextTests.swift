@@ -74,14 +74,14 @@ import Testing
     var report = BenchSample.report(broken: false)
     report.finding.verdict = .inconclusive
     report.finding.isComplete = false
-    let end = "\nINCONCLUSIVE  no invariant is broken so far; it was stopped before the end\n"
+    let end = "\nINCOMPLETE  no invariant is broken so far; it was stopped before the end\n"
     #expect(text(BenchOutcome(report)).hasSuffix(end))
     var beyond = BenchSample.report()
     beyond.finding.verdict = .inconclusive
     beyond.finding.violation?.isWithinTolerance = false
     #expect(
       text(BenchOutcome(beyond)).hasSuffix(
-        "\nINCONCLUSIVE  R-I4 LeaderCompleteness in 3 steps, beyond the tolerated faults; "
+        "\nINCOMPLETE  R-I4 LeaderCompleteness in 3 steps, beyond the tolerated faults; "
           + "it was stopped before the end\n"))
   }
 

@@ -65,21 +65,22 @@ import Testing
   // MARK: Verdicts
 
   @Test(arguments: [
-    (Diagnostic.Topic.unread, "partly checked", "1 part not read"),
-    (.undeployed, "not deployed yet", "1 value not deployed"),
+    (Diagnostic.Topic.unread, "1 part not read"),
+    (.undeployed, "1 value not deployed"),
   ])
-  func `a blind spot is no plain pass in any format`(topic: Diagnostic.Topic, word: String, count: String) throws {
+  func `a blind spot is no plain pass in any format`(topic: Diagnostic.Topic, count: String) throws {
     let report = report(try lint(Self.clean, notes: [note(topic)]))
     #expect(report.verdict == .pass)
     for detail in [ReportText.Detail.verdict, .short, .full] {
       let text = text(report, detail)
-      #expect(lastLine(text) == "\(word.uppercased()): t.yaml; \(count)" && !text.contains("PASS"))
+      #expect(lastLine(text) == "INCOMPLETE  t.yaml; \(count)" && !text.contains("PASS"))
       #expect(detail == .verdict || text.contains("t.yaml:7") && text.contains("supply it"))
     }
     let markdown = string(ReportMarkdown.bytes(of: report))
-    #expect(markdown.hasPrefix("# Headway: \(word)\n") && markdown.contains("| **\(word)** |"))
+    #expect(
+      markdown.hasPrefix("# Headway: INCOMPLETE\n\nt.yaml; \(count)\n") && markdown.contains("| **INCOMPLETE** |"))
     #expect(markdown.contains("- `t.yaml:7:1`: the module") && markdown.contains("Help: supply it"))
-    #expect(lastLine(string(ReportGitHub.bytes(of: report))).contains("::\(word), 1 design"))
+    #expect(lastLine(string(ReportGitHub.bytes(of: report))).contains("::INCOMPLETE, 1 design"))
     #expect(string(ReportJUnit.bytes(of: report)).contains("<skipped message=\"t.yaml:7:1: the module"))
     #expect(string(ReportSARIF.bytes(of: report)).contains("\"\(count)\""))
   }
@@ -94,19 +95,23 @@ import Testing
     let network = try lint(Self.network, as: "net.yaml")
     let alone = report(network, isStrict: true)
     #expect(alone.verdict == .pass)
-    #expect(lastLine(text(alone)) == "NOTHING CHECKED: net.yaml; no function, queue or state machine found")
+    #expect(lastLine(text(alone)) == "INCOMPLETE  net.yaml; no function, queue or state machine found")
     let junit = string(ReportJUnit.bytes(of: alone))
     #expect(junit.contains("<skipped message=\"nothing to check") && !junit.contains("rules HW1xx"))
     let both = report(network, try lint(Self.clean))
     #expect(lastLine(text(both)) == "PASS  2 designs: 1 pass and 1 with nothing to check")
     let unread = report(network, try lint(Self.network, notes: [note(.unread)]))
     #expect(
-      lastLine(text(unread)) == "NOTHING CHECKED: 2 designs: 1 not read and 1 with nothing to check; 1 part not read")
+      lastLine(text(unread)) == "INCOMPLETE  2 designs: 1 incomplete and 1 with nothing to check; 1 part not read")
   }
 
-  @Test(arguments: [Reservation.partlyChecked, .notDeployed, .nothingChecked])
-  func `each verdict has an article`(reservation: Reservation) {
-    #expect(Article.find(reservation.rawValue.uppercased())?.code == "PARTLY CHECKED")
+  @Test(arguments: VerdictWord.allCases) func `each verdict has an article`(word: VerdictWord) {
+    #expect(Article.find(word.rawValue)?.sections.first?.text.hasPrefix("The verdict when") == true)
+  }
+
+  @Test(arguments: ["partly checked", "not deployed yet", "nothing checked", "inconclusive"])
+  func `a former verdict leads to its successor`(word: String) {
+    #expect(Article.find(word.uppercased())?.code == "INCOMPLETE")
   }
 
   @Test func `a skipped input is listed with its reason, and is no plain pass`() throws {
@@ -121,8 +126,8 @@ import Testing
 
       """
     #expect(text(report).hasPrefix(opening))
-    #expect(lastLine(text(report, .verdict)) == "PARTLY CHECKED: t.yaml; 2 inputs not read")
-    #expect(lastLine(text(self.report(skipped: [azure]))) == "INCONCLUSIVE  0 designs; 1 input not read")
+    #expect(lastLine(text(report, .verdict)) == "INCOMPLETE  t.yaml; 2 inputs not read")
+    #expect(lastLine(text(self.report(skipped: [azure]))) == "INCOMPLETE  0 designs; 1 input not read")
   }
 
   @Test(arguments: [false, true])
@@ -135,7 +140,7 @@ import Testing
     #expect(string(ReportMarkdown.bytes(of: report)).contains("- **error**: "))
     let baseline = try Baseline.read(Baseline(of: report, file: "b.json").bytes, file: "b.json")
     baseline.apply(to: &report)
-    #expect(report.verdict == .pass && lastLine(text(report)).hasPrefix("PARTLY CHECKED: "))
+    #expect(report.verdict == .pass && lastLine(text(report)).hasPrefix("INCOMPLETE  "))
     #expect(text(report).contains("(in the baseline)"))
     var worse = self.report(try lint(Self.clean, notes: [note(.unread, "other")]), isStrict: true)
     baseline.apply(to: &worse)
@@ -178,7 +183,7 @@ import Testing
     let short = text(report)
     #expect(short.ranges(of: "queue.tf:2").count == 1 && short.ranges(of: "queue.tf:7").count == 1)
     #expect(short.contains("= from: dev/main.tf and prod/main.tf") && !short.contains("also:"))
-    #expect(lastLine(short).hasPrefix("PARTLY CHECKED: 1 warning in 2 designs: 2 partly checked; 1 part not read"))
+    #expect(lastLine(short).hasPrefix("INCOMPLETE  1 warning in 2 designs: 2 incomplete; 1 part not read"))
     #expect(string(ReportGitHub.bytes(of: report)).ranges(of: "::warning ").count == 1)
     #expect(string(ReportMarkdown.bytes(of: report)).ranges(of: "**warning HW103**").count == 1)
     #expect(string(ReportSARIF.bytes(of: report)).ranges(of: /"ruleId": ?"HW103"/).count == 1)

@@ -21,7 +21,7 @@ import Testing
         ::warning file=Graphs/naive.yaml,line=3,col=5,endColumn=8,title=HW030::nothing triggers 'crm'%0Ahelp: give it a \
         `trigger`
         ::notice title=version::headway \(RunFile.engineVersion)
-        ::notice title=headway::fail, 1 graph, 2 errors, 1 warning
+        ::notice title=headway::FAIL, 1 graph, 2 errors, 1 warning, 1 known
 
         """)
   }
@@ -38,14 +38,15 @@ import Testing
     #expect(lines.allSatisfy { !$0.hasPrefix("::error::") })
     #expect(lines[0].contains("::1%0A::error::forged%0D%0A100%25"))
     #expect(
-      try #require(lines.last).hasPrefix("::notice title=headway::error, 1 graph, 27 errors, 17 more than are shown"))
+      try #require(lines.last).hasPrefix("::notice title=headway::ERROR, 1 graph, 27 errors, 17 more than are shown"))
   }
 
   @Test func everythingCheckedIsACaseOfJUnit() throws {
     let page = text(ReportJUnit.bytes(of: Sample.check()))
     #expect(
       page.contains("<testsuite name=\"Graphs/naive.yaml\" tests=\"9\" failures=\"2\" errors=\"0\" skipped=\"1\">"))
-    #expect(page.contains("name=\"expect once email\">\n      <skipped message=\"broken, as the design declares\"/>"))
+    #expect(
+      page.contains("name=\"expect once email\">\n      <skipped message=\"known: broken, as the design declares\"/>"))
     for name in ["scenario payment-dies", "expect once reserved", "every fault was tried"] {
       #expect(page.contains("name=\"\(name)\"/>"), "\(name) passes")
     }
@@ -71,8 +72,8 @@ import Testing
     report.graphs = [graph]
     #expect(report.verdict == .inconclusive)
     #expect(text(ReportJUnit.bytes(of: report)).contains("errors=\"1\""))
-    #expect(text(ReportGitHub.bytes(of: report)).contains("::inconclusive"))
-    #expect(text(ReportMarkdown.bytes(of: report)).contains("# Headway: inconclusive"))
+    #expect(text(ReportGitHub.bytes(of: report)).contains("::INCOMPLETE"))
+    #expect(text(ReportMarkdown.bytes(of: report)).contains("# Headway: INCOMPLETE"))
     let sarif = text(ReportSARIF.bytes(of: report))
     #expect(sarif.contains("\"exitCode\": 3") && sarif.contains("\"level\": \"warning\""))
   }
@@ -92,7 +93,7 @@ import Testing
 
   @Test func markdownShowsTheRunAsADiagram() {
     let page = text(ReportMarkdown.bytes(of: Sample.check()))
-    #expect(page.contains("| `Graphs/naive.yaml` | **fail** | 2 of 2 | 212 | 3 |"))
+    #expect(page.contains("| `Graphs/naive.yaml` | **FAIL** | 2 of 2 | 212 | 3 |"))
     #expect(page.contains("```mermaid\nsequenceDiagram\n  participant P0 as web\n  participant P1 as pay"))
     #expect(page.contains("P0->>P1: 3 performs charge"))
     #expect(page.contains("**error DUP**: `charge` happened twice for order-1; `once charge` does not hold"))

@@ -79,7 +79,7 @@ import Testing
         help: make repeats harmless (a `key` on step `charge` of
         `pay`).
 
-        AS DECLARED: 2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
+        KNOWN  2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
 
         """))
   }
@@ -88,7 +88,7 @@ import Testing
     var report = Sample.run()
     report.command = .replay
     report.graphs[0].replay = ReplayReport(steps: 57, hashes: 4)
-    #expect(text(report).contains("The same run: 57 steps, 4 state hashes equal.\nAS DECLARED: "))
+    #expect(text(report).contains("The same run: 57 steps, 4 state hashes equal.\nKNOWN  "))
     report.graphs[0].replay = ReplayReport(steps: 57, hashes: 2, divergedAt: 31, difference: "The state differs.")
     #expect(text(report).contains("Not the same run: it differs at step 31. The state differs.\nFAIL  "))
   }

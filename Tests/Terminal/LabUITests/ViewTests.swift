@@ -59,7 +59,7 @@ import Testing
   @Test func theVerdictStays() throws {
     for width in [60, 70, 80, 100, 160, 200] {
       let title = try Checkout.state(step: 31, width: width).drawn().lines()[0]
-      #expect(title.contains("PAUSED") && title.contains(width < 200 ? "violated" : "1 of 2 expectations"), "\(title)")
+      #expect(title.contains("PAUSED") && title.contains(width < 200 ? "broken" : "1 of 2 expectations"), "\(title)")
       #expect(title.contains("step 31/40"))
     }
   }
@@ -67,7 +67,7 @@ import Testing
   /// Method: what only the end decides is not counted as held before the end.
   @Test func whatIsUndecidedDoesNotHold() throws {
     #expect(try !Checkout.state(step: 2).drawn().lines()[0].contains(" met"))
-    #expect(try Checkout.state(step: Checkout.tip).drawn().lines()[0].contains("1 violated"))
+    #expect(try Checkout.state(step: Checkout.tip).drawn().lines()[0].contains("1 broken"))
   }
 
   /// Method: what changed in a step is shown with the value before.

@@ -148,8 +148,8 @@ public struct BenchText {
     }
     if !isReplay { line("again", [report.order.again(finding.violation).command], to: &text) }
     if let run = outcome.run { line("saved", ["headway replay \(quoted(run))"], to: &text) }
-    text.add(finding.verdict.rawValue.uppercased(), finding.verdict.ink)
-    text.line("  \(conclusion)")
+    text.add(verdict: finding.verdictWord)
+    text.line(conclusion)
   }
 
   private var lookedAt: [String] {
@@ -181,7 +181,11 @@ public struct BenchText {
     let seed = violation.seed.map { ", seed \($0)" } ?? ""
     let shrunk = report.order.mode == .run || violation.seed == nil ? "" : " (shortened)"
     let law = "\(violation.law.id) \(violation.law.name) in \(steps)\(shrunk)\(seed)"
-    return finding.verdict == .inconclusive ? "\(law), beyond the tolerated faults; it was stopped before the end" : law
+    return switch finding.verdict {
+    case .pass, .fail: law
+    case .beyond: "\(law), beyond the tolerated faults"
+    case .inconclusive: "\(law), beyond the tolerated faults; it was stopped before the end"
+    }
   }
 }
 
@@ -196,14 +200,6 @@ extension BenchOrder.Mode {
 }
 
 extension BenchFinding.Verdict {
-  var ink: Ink {
-    switch self {
-    case .pass: .good
-    case .fail: .bad
-    case .beyond, .inconclusive: .warning
-    }
-  }
-
   /// What the program ends with: 0 all that was asked holds, or breaks only beyond what is claimed; 1 a law is broken;
   /// 3 a bound was reached first.
   public var exitCode: Int32 {

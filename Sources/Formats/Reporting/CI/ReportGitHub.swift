@@ -27,13 +27,16 @@ public enum ReportGitHub {
     }
     if let folded = all.foldedWords { counts.append("not shown: \(folded)") }
     counts += report.blindSpotWords
-    if report.knownCount > 0 { counts.append("\(report.knownCount) known") }
-    let unjudged = report.graphs.reduce(0) { $0 + $1.unjudgedCount }
+    if report.hasNothingToCheck { counts.append("nothing to check") }
+    let known = all.count { $0.suppression != nil && !$0.isRepeat }
+    if known > 0 { counts.append("\(known) known") }
+    let unjudged = report.unjudgedCount
     if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not tested") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }
     let graphs = counted(report.graphs.count, report.hasInfrastructure ? "design" : "graph")
-    var verdict = ([report.verdictWords, graphs] + counts).joined(separator: ", ")
+    var verdict = ([report.verdictWord.rawValue, graphs] + counts).joined(separator: ", ")
     for spans in report.graphs.compactMap(\.spans) { verdict += "; not judged: \(spans.gapWords)" }
+    if report.isComplete, report.graphs.contains(where: { $0.isOpen && $0.spans == nil }) { verdict += "; cut short" }
     if !report.isComplete { verdict += "; stopped before the end" }
     lines.append("::notice title=version::\(programVersion)")
     lines.append("::notice title=headway::\(escaped(verdict))")

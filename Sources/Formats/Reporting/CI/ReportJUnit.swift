@@ -153,7 +153,7 @@ public enum ReportJUnit {
   private static func unbroken(_ expectation: ExpectationReport) -> Case.Result {
     if let reason = expectation.notJudged { return .skipped("not tested: \(reason)") }
     if expectation.holds { return .passed }
-    return .skipped(expectation.scenario.map { "broken in scenario \($0)" } ?? "broken, as the design declares")
+    return .skipped(expectation.scenario.map { "broken in scenario \($0)" } ?? "known: broken, as the design declares")
   }
 
   // MARK: Lines

@@ -11,7 +11,8 @@ public enum ReportMarkdown {
   private static let mostBlindSpots = 50
 
   public static func bytes(of report: Report) -> [UInt8] {
-    var lines = ["# Headway: \(report.verdictWords)", ""]
+    var lines = ["# Headway: \(report.verdictWord.rawValue)", ""]
+    if !report.isOneRun, report.command != .observe { lines += [markdown(VerdictLine(closing: report).reason), ""] }
     if !report.isComplete { lines += ["**\(ReportText.stopped)**", ""] }
     let empty = report.graphs.filter(isEmpty).map(\.file)
     if report.hasInfrastructure { lines += [opening(of: report, empty: empty), ""] }
@@ -81,11 +82,11 @@ public enum ReportMarkdown {
   }
 
   private static func row(of graph: GraphReport, _ report: Report) -> String {
-    let verdict = graph.verdict(failOn: report.failOn).words(with: graph.reservation)
+    let verdict = report.only(graph).verdictWord
     let passed = graph.scenarios.count(where: \.passed)
-    let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", not complete")" } ?? "–"
+    let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", cut short")" } ?? "–"
     return markdownRow([
-      markdownCode(graph.file), verdict == Verdict.pass.rawValue ? verdict : "**\(verdict)**",
+      markdownCode(graph.file), verdict == .pass ? verdict.rawValue : "**\(verdict.rawValue)**",
       "\(passed) of \(graph.scenarios.count)", runs,
       "\(graph.problems.count { $0.isOpen && $0.severity != .note })",
     ])

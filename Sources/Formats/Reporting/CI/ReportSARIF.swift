@@ -100,7 +100,7 @@ public enum ReportSARIF {
       notes.append("\(counted(unjudged.count - mostNamedOpen, "more design")): expectations were not tested")
     }
     notes += report.blindSpotWords + report.graphs.compactMap(\.spans).map { "not judged: \($0.gapWords)" }
-    if report.reservation == .nothingChecked { notes.append(Diagnostic.nothingToCheck.message) }
+    if report.hasNothingToCheck { notes.append(Diagnostic.nothingToCheck.message) }
     notes += leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }
     if let off = report.rulesOffWords { notes.append(off) }

@@ -64,7 +64,7 @@ public struct FixText {
     let broken = plan.problems.flatMap(\.expectations).withoutRepeats.map { "`\($0)`" }
     let codes = plan.problems.map(\.code).filter { !$0.isEmpty }.withoutRepeats
     let known = plan.verdict == .pass ? 0 : plan.problems.count(where: \.isDeclared)
-    let more = known == 0 ? "" : " and \(counted(known, "declared failure"))"
+    let more = known == 0 ? "" : " and \(counted(known, "known failure"))"
     let found =
       "has \(counted(plan.problems.count - known, "problem"))\(more)" + (codes.isEmpty ? "" : " (\(few(codes)))")
     let what = found + (broken.isEmpty ? "" : ", and breaks \(few(broken))")

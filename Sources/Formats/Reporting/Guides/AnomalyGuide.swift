@@ -8,10 +8,13 @@ struct AnomalyGuide {
   var what: String
   var why: String
   var example: Article.Example
+  /// What the code means on the last line of a report, if it is a verdict too.
+  var asVerdict: String?
 
   var article: Article {
     let rules = RuleBook.guides.filter { $0.anomalies.contains { $0.rawValue == code } }
     var sections = [Article.Section(heading: "What it is", text: what), .init(heading: "Why it matters", text: why)]
+    if let asVerdict { sections.insert(.init(heading: "As a verdict", text: asVerdict), at: 0) }
     if let anomaly = AnomalyCode(rawValue: code) {
       sections.append(.init(heading: "What helps", text: "Usually: \(AnomalyWording(code: anomaly).remedy)."))
     }
@@ -126,6 +129,9 @@ struct AnomalyGuide {
       code: "FAIL", title: "clean failure",
       what: "The caller got an error and no effect remains. This is not an anomaly, and is counted separately.",
       why: "The caller can safely try again. If the workflow is `must_complete`, it still counts as LOST.",
-      example: Article.example(of: "HW307", "{down: shop, at: 0s, for: 10m}")),
+      example: Article.example(of: "HW307", "{down: shop, at: 0s, for: 10m}"),
+      asVerdict: "The verdict when a problem was found that is not known: a broken expectation or invariant, a rule's "
+        + "error, an outcome other than the declared one, or an exceeded budget. The exit code is 1. "
+        + "Within a run, the word marks a clean failure, which the rest of this entry is about."),
   ]
 }

@@ -11,17 +11,15 @@ struct AnomalyTable {
     case none = ""
     /// Seen, and violates nothing.
     case seen
-    /// Declared by the file.
-    case declared = "decl"
-    /// Listed by the baseline.
-    case known = "know"
+    /// Declared by the file, or listed by the baseline.
+    case known
     case failed = "FAIL"
 
     var ink: Ink {
       switch self {
       case .none: .plain
-      case .seen, .known: .muted
-      case .declared: .good
+      case .seen: .muted
+      case .known: .warning
       case .failed: .bad
       }
     }
@@ -33,7 +31,7 @@ struct AnomalyTable {
       report.graphs.contains { cell(code, of: $0) != .none }
     }
     guard !codes.isEmpty else { return }
-    let widths = codes.map { max(4, $0.rawValue.utf8.count) + 1 }
+    let widths = codes.map { max(Cell.known.rawValue.count, $0.rawValue.utf8.count) + 1 }
     let room = text.style.width - widths.reduce(0, +) - 2
     let names = min(max(12, room), widest(report.graphs.labels()))
     text.line()
@@ -49,11 +47,7 @@ struct AnomalyTable {
       }
       text.line()
     }
-    let known = report.knownCount > 0 ? "know: the baseline lists it; " : ""
-    text.paragraph(
-      "FAIL: breaks an expectation, and is not declared; decl: the file declares it; "
-        + "\(known)seen: allowed or excused.",
-      .muted)
+    text.paragraph("FAIL: breaks an expectation; known: the file or the baseline says so; seen: breaks none.", .muted)
   }
 
   private func fitting(_ name: String, _ width: Int) -> String {
@@ -72,8 +66,8 @@ struct AnomalyTable {
     let failed = scenarios.filter { !$0.passed && !($0.expected ?? []).contains(code) }
     if violations.contains(where: { !$0.isDeclared && !$0.isKnown }) { return .failed }
     if failed.contains(where: { !$0.isKnown }) { return .failed }
-    if !failed.isEmpty || violations.contains(where: { !$0.isDeclared }) { return .known }
-    if !violations.isEmpty || scenarios.contains(where: { $0.expected?.contains(code) ?? false }) { return .declared }
+    let isDeclared = scenarios.contains { $0.expected?.contains(code) ?? false }
+    if isDeclared || !failed.isEmpty || !violations.isEmpty { return .known }
     let isSeen = !scenarios.isEmpty || graph.search?.observed.contains { $0.code == code } ?? false
     return isSeen ? .seen : .none
   }

@@ -26,7 +26,10 @@ struct Glossary {
     "remedies": "remedy", "database": "row", "edit": "remedy", "edits": "remedy", "half points": "injection point",
     "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
     "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
-    "not deployed yet": "partly checked", "nothing checked": "partly checked",
+    "known failure": "known", "declared": "known", "cut short": "incomplete",
+    // The verdicts of earlier releases.
+    "as declared": "known", "beyond": "known", "inconclusive": "incomplete", "partly checked": "incomplete",
+    "not deployed yet": "incomplete", "nothing checked": "incomplete",
   ]
 
   private static let work = [
@@ -154,21 +157,24 @@ struct Glossary {
       "PASS", "The verdict when everything that was asked for ran, and nothing failed. The exit code is 0.",
       .command("headway log raft")),
     Glossary(
-      "AS DECLARED",
-      "The verdict when a design fails only in ways that its file declares. A scenario's `outcome` or `tolerate` "
-        + "lists each anomaly. The exit code is 0, but the failures are real: `headway fix` looks for edits.",
+      "KNOWN",
+      "The verdict when something is broken, but only in ways that are already known. A scenario's `outcome`, a "
+        + "baseline or the saved run lists each failure. The exit code is 0, but the failures are real: `headway fix` "
+        + "looks for edits. In `headway log`, an invariant breaks only under more faults than the protocol tolerates.",
       retried),
     Glossary(
-      "PARTLY CHECKED",
-      "The verdict when nothing failed, but an expectation was not tested, or a part of the infrastructure was not "
-        + "read. It is NOT DEPLOYED YET while an overlay overrides a deployed value, and NOTHING CHECKED if no "
-        + "function, queue or state machine was found. "
-        + "The exit code is 0. With `--strict`, what is not read or not deployed fails, unless a baseline lists it.",
+      "INCOMPLETE",
+      "The verdict when nothing failed, but not everything was checked. The reason follows the word. If a limit cut "
+        + "the search short, the exit code is 3: raise `--budget`. It is also 3 if no input could be read, or spans "
+        + "could not be judged. It is 0 if an expectation was not tested, a part of the infrastructure was not read, "
+        + "an overlay overrides a deployed value, or no function, queue or state machine was found. "
+        + "With `--strict`, what is not read or not deployed fails, unless a baseline lists it.",
       .commands(["headway explain HW907 --example try.yaml", "headway check try.yaml"])),
     Glossary(
-      "INCONCLUSIVE",
-      "The verdict when nothing failed, but a limit ended the search early. The exit code is 3. Raise `--budget`.",
-      .command("headway log raft --exhaustive --elections 2 --budget 100")),
+      "ERROR",
+      "The verdict when a design could not be checked, because its file is missing or invalid. The exit code is 2. "
+        + "A problem with the severity `error` in a valid design gives FAIL instead.",
+      .command("headway check absent.yaml")),
     Glossary(
       "expectation",
       "A property that every run must have, such as `once charge`. It is broken if a run violates it, and holds if "

@@ -35,7 +35,7 @@ struct InputList {
       let clean = graph.hasNothingToCheck ? "nothing to check" : "no findings"
       let words = summary + (status.isEmpty ? clean : status.joined(separator: ", "))
       let verdict = graph.verdict(failOn: report.failOn)
-      let ink = verdict == .pass ? .muted : ReportText.ink(of: verdict)
+      let ink = verdict == .pass ? .muted : VerdictWord(verdict).ink
       text.add(graph.file, indent: 2, padded: width)
       if max(width, displayWidth(graph.file)) + displayWidth(words) + 4 <= text.style.width {
         text.line("  " + words, ink)
@@ -59,10 +59,10 @@ struct InputList {
     let verdict = graph.verdict(failOn: report.failOn)
     guard verdict != .error else { return ["cannot be checked"] }
     var words = VerdictLine.counts(of: graph.problems)
-    let accepted = graph.problems.count { !$0.isOpen && !$0.isBlindSpot }
-    if accepted > 0 { words.append("\(accepted) accepted") }
+    let known = graph.problems.count { !$0.isOpen && !$0.isBlindSpot }
+    if known > 0 { words.append("\(known) known") }
     if !graph.blindSpots.isEmpty { words += graph.reservationWords.prefix(graph.hasNothingToCheck ? 1 : 2) }
-    return words + (graph.isOpen ? ["not complete"] : [])
+    return words + (graph.isOpen ? ["cut short"] : [])
   }
 
   private func writeSkipped(to text: inout StyledText) {

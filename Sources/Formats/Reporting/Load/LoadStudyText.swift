@@ -200,9 +200,8 @@ public struct LoadStudyText {
       let parts = enumerated(study.unfinished.map(\.words))
       text.paragraph("Stopped before the end; `--budget` gives more time. Not finished: \(parts).\(faults)", .warning)
     }
-    if study.at != nil || study.verdict != .pass {
-      text.add(study.verdict.rawValue.uppercased() + "  ", ReportText.ink(of: study.verdict))
-    }
+    if study.at != nil || study.verdict != .pass { text.add(verdict: VerdictWord(study.verdict)) }
+    if study.verdict == .inconclusive { text.add("cut short after ", .muted) }
     let options = "seed \(study.options.seed), with --logs \(study.options.logs.rawValue)"
     text.line("\(counted(study.runs, "run")); \(options)", .muted)
   }

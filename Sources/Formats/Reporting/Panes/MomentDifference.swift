@@ -71,7 +71,7 @@ public struct MomentDifference: Equatable, Sendable {
       let verdict =
         switch property.verdict {
         case .holds: "holds"
-        case .violated: "violated"
+        case .violated: "broken"
         case .open: "not yet decided"
         case .notJudged: "not tested"
         case .observed: "seen"

@@ -250,7 +250,7 @@ public struct MomentText {
   private func words(for verdict: PropertyStatus.Verdict) -> (String, Ink) {
     switch verdict {
     case .holds: ("holds", .good)
-    case .violated: ("VIOLATED", .bad)
+    case .violated: ("BROKEN", .bad)
     case .open: ("open", .muted)
     case .notJudged: ("untested", .muted)
     case .observed: ("seen", .warning)

@@ -22,9 +22,9 @@ struct ObserveText {
       if !report.isComplete { text.paragraph(ReportText.stopped, .warning) }
       if let off = report.rulesOffWords { text.paragraph(off, .warning) }
     }
-    let word = report.verdict.rawValue.uppercased() + "  "
-    text.add(word, ReportText.ink(of: report.verdict))
-    text.hanging(conclusion, indent: word.count)
+    let word = report.verdictWord
+    text.add(verdict: word)
+    text.hanging(conclusion, indent: word.rawValue.count + 2)
   }
 
   private func rows(_ label: String, _ lines: [String], _ ink: Ink = .plain, to text: inout StyledText) {
@@ -77,17 +77,17 @@ struct ObserveText {
     guard let spans = graph.spans else { return "the spans were not judged" }
     let problems = graph.problems.filter { $0.severity != .note }
     var counts = VerdictLine.counts(of: problems)
-    let accepted = problems.count { !$0.isOpen }
-    if accepted > 0 { counts.append(counted(accepted, "accepted finding")) }
+    let known = problems.count { !$0.isOpen }
+    if known > 0 { counts.append(counted(known, "known finding")) }
     var details = counts.isEmpty ? [] : ["\(counts.joined(separator: ", ")) in \(graph.file)"]
     if report.verdict == .inconclusive {
-      details.append(report.isComplete ? spans.blockingWords.map { "not judged: " + $0 } ?? "" : "not complete")
-    } else if report.verdict == .pass, problems.count > accepted {
+      details.append(report.isComplete ? spans.blockingWords.map { "not judged: " + $0 } ?? "" : "cut short")
+    } else if report.verdict == .pass, problems.count > known {
       details.append("only errors fail, unless you pass --fail-on warning")
     } else if report.verdict == .pass {
-      details.append("nothing \(accepted > 0 ? "else " : "")seen contradicts the design")
+      details.append("nothing \(known > 0 ? "else " : "")seen contradicts the design")
     }
     if spans.isComplete, spans.open > 0 { details.append("\(counted(spans.open, "trigger")) still open") }
-    return details.joined(separator: "; ")
+    return (details + report.blindSpotWords).joined(separator: "; ")
   }
 }

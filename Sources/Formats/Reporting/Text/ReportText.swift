@@ -56,12 +56,10 @@ public enum ReportText {
       CheckText(graphs: imported.graphs, problems: imported.problems.ranked, report: report).write(detail, to: &text)
     }
     if detail != .verdict { summarise(report, detail, to: &text) }
-    let verdict =
-      isAlone ? VerdictLine(of: report.graphs[0], in: report, isLast: true) : VerdictLine(of: report)
-    verdict.write(to: &text)
+    VerdictLine(closing: report).write(to: &text)
   }
 
-  /// True for a graph file that passes or is as declared, in the short report of a check of several designs.
+  /// True for a graph file with exit code 0, in the short report of a check of several designs.
   private static func isOneLine(_ graph: GraphReport, in report: Report, _ detail: Detail) -> Bool {
     detail == .short && report.command == .check && report.graphs.count > 1 && graph.imported == nil
       && graph.verdict(failOn: report.failOn) == .pass
@@ -83,13 +81,5 @@ public enum ReportText {
     }
     text.paragraph(programVersion + (more.map { "; \($0)" } ?? ""), .muted)
     if let off = report.rulesOffWords { text.paragraph(off, .warning) }
-  }
-
-  static func ink(of verdict: Verdict) -> Ink {
-    switch verdict {
-    case .pass: .good
-    case .inconclusive: .warning
-    case .fail, .error: .bad
-    }
   }
 }

@@ -37,7 +37,7 @@ extension AppState {
       Menu.Item(
         key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",
         effect: .command(.check(faults: 2))))
-    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", not complete")" } ?? ""
+    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", cut short")" } ?? ""
     return Menu(title: "What the check found: \(extent)", items: items)
   }
 

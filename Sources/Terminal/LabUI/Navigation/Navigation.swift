@@ -61,7 +61,7 @@ extension AppState {
     case .properties:
       guard moment.properties.indices.contains(propertyCursor), let step = moment.properties[propertyCursor].step
       else {
-        notice = "not violated so far"
+        notice = "not broken so far"
         return []
       }
       return seek(step)

@@ -46,18 +46,19 @@ struct TitleLine {
     // What only the end of the run decides does not hold yet.
     let held = properties.filter { $0.verdict == .holds }.count
     let total = counted(properties.count, "expectation")
+    let hold = held == 1 ? "holds" : "hold"
     if !hasViews {
       verdict =
         broken > 0
         ? (StyledLine("BROKEN", Style(.bad, bold: true)), StyledLine("INVARIANT BROKEN", Style(.bad, bold: true))) : nil
     } else if broken > 0 {
       let style = Style(.bad, bold: true)
-      verdict = (StyledLine("\(broken) violated", style), StyledLine("\(broken) of \(total) violated", style))
+      verdict = (StyledLine("\(broken) broken", style), StyledLine("\(broken) of \(total) broken", style))
     } else if held > 0, held < properties.count {
       // A fraction would read as if the others had failed.
-      verdict = (StyledLine("\(held) met"), StyledLine("\(held) met, \(properties.count - held) not tested"))
+      verdict = (StyledLine("\(held) \(hold)"), StyledLine("\(held) \(hold), \(properties.count - held) not tested"))
     } else if held > 0 {
-      verdict = (StyledLine("\(held)/\(properties.count) met"), StyledLine("\(held) of \(total) met"))
+      verdict = (StyledLine("\(held)/\(properties.count) \(hold)"), StyledLine("\(held) of \(total) \(hold)"))
     } else {
       verdict = nil
     }

@@ -82,7 +82,7 @@ public struct ProblemList: Sendable {
   }
 
   private static func item(_ position: Int, _ problem: Problem) -> Menu.Item {
-    let label = problem.headline + (problem.suppression == .declared ? " (declared)" : "")
+    let label = problem.headline + (problem.suppression == .declared ? " (known)" : "")
     let style = Style(problem.isOpen && problem.severity == .error ? .bad : .warning)
     guard let detail = problem.runWords else {
       return Menu.Item(label: label, effect: nil, refusal: problem.message, style: style)

@@ -52,7 +52,7 @@ extension AppState {
     let broken = moment.properties.filter { $0.verdict == .violated }.map { "'\($0.name)'" }
     guard !faults.isEmpty || !broken.isEmpty else { return nil }
     var line = StyledLine(
-      broken.isEmpty ? "" : "Expectation\(broken.count > 1 ? "s" : "") \(broken.joined(separator: ", ")) violated.  ",
+      broken.isEmpty ? "" : "Expectation\(broken.count > 1 ? "s" : "") \(broken.joined(separator: ", ")) broken.  ",
       Style(.bad, bold: true))
     if let event = faults.first?.start {
       let more = faults.count > 1 ? ", and \(faults.count - 1) more" : ""

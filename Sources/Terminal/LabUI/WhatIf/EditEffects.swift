@@ -34,7 +34,7 @@ struct ProblemTally: Sendable {
   /// False if a limit cut the check short, so that there may be more.
   let isComplete: Bool
   /// The word that `check` ends with, such as PASS.
-  let verdict: String
+  let verdict: VerdictWord
 
   /// How many faults at a time the check tried.
   let faults: Int

@@ -70,8 +70,8 @@ struct WhatIfPanel {
       let words = isChecking ? "checking ..." : "\(state.keys.keyName(of: .check)) checks the design"
       return StyledLine(words, Style(.muted))
     }
-    let role: Style.Role = now.verdict == "PASS" ? .good : now.verdict == "FAIL" ? .bad : .warning
-    var line = StyledLine(now.verdict + "  ", Style(role, bold: true))
+    let role: Style.Role = now.verdict == .pass ? .good : now.verdict == .fail ? .bad : .warning
+    var line = StyledLine(now.verdict.rawValue + "  ", Style(role, bold: true))
     line.append("problems: \(now.count)" + (hasEdits ? " (was \(was?.count ?? "..."))" : ""))
     if !now.isComplete { line.append("  the check was cut short by a limit", Style(.warning)) }
     return line

@@ -22,6 +22,7 @@ import Testing
     let run = try Program.run(["coupling", "designs/naive.yaml", "--all"], in: folder.url)
     #expect(run.status == 0 && run.messages.isEmpty)
     #expect(run.output.contains("web can reply only while shop, stock and pay are all up."))
+    #expect(run.output.contains("Row down for 10s"))
     #expect(run.output.contains("After a crash nothing retries the effect"))
     #expect(!run.output.split(separator: "\n").contains { $0.count > 100 || $0.hasSuffix(" ") })
   }
@@ -29,8 +30,16 @@ import Testing
   @Test func `only marked metrics are printed, with their units`() throws {
     let folder = try designs()
     let marked = try Program.run(["coupling", "designs/naive.yaml"], in: folder.url).output
+    #expect(marked.contains(/\n  stock +web and shop fail/) && !marked.contains("Row down"))
     #expect(marked.contains(/~ temporal coupling +3 nodes\s/) && !marked.contains("No table."))
     #expect(try Program.run(["coupling", "designs/naive.yaml", "--all"], in: folder.url).output.contains("No table."))
+  }
+
+  @Test func `the outages of 28 nodes are a short list that counts what it leaves out`() throws {
+    let design = Repository.path("Graphs/marketplace/durable-saga.yaml")
+    let parts = try Program.run(["coupling", design, "--logs", "ideal"]).output.split(separator: "\n\n")
+    let list = try #require(parts.first { $0.hasPrefix("Who suffers") })
+    #expect(list.split(separator: "\n").count <= 20 && list.contains(/And \d+ more outages/))
   }
 
   @Test func `several designs stand side by side`() throws {

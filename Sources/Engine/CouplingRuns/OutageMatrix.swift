@@ -15,6 +15,8 @@ public struct OutageMatrix: Sendable {
     var side: Int { mark % 2 }
 
     public init() {}
+
+    init(row: Int, column: Int, side: Int) { (self.row, mark) = (row, 2 * column + side) }
   }
 
   /// A stretch of a line.
@@ -25,18 +27,18 @@ public struct OutageMatrix: Sendable {
     public internal(set) var isSelected = false
   }
 
-  private struct Row {
+  struct Row {
     let name: String
     let group: String
     /// By side; nil where that design lacks it.
     var places: [Edge.End?] = [nil, nil]
   }
 
-  private let sides: [(study: CouplingStudy, length: OutageLength)]
+  let sides: [(study: CouplingStudy, length: OutageLength)]
   /// The nodes, which are also the columns, then the channels.
-  private let rows: [Row]
+  let rows: [Row]
   public let columns: Int
-  private let isComparison: Bool
+  let isComparison: Bool
   private let labelWidths: (group: Int, name: Int, number: Int)
 
   public init(_ study: CouplingStudy, against other: CouplingStudy? = nil) {
@@ -73,7 +75,7 @@ public struct OutageMatrix: Sendable {
   // MARK: Claims
 
   /// Indexed by column; nil for a client's row, on the diagonal, and where the design lacks either place.
-  private func claims(inRow row: Int, side: Int) -> [ImpactClaim?] {
+  func claims(inRow row: Int, side: Int) -> [ImpactClaim?] {
     let (study, length) = sides[side]
     guard let place = rows[row].places[side], study.graph.canBeDown(place) else {
       return Array(repeating: nil, count: columns)
@@ -121,7 +123,7 @@ public struct OutageMatrix: Sendable {
     return opening + "\(first). Second design: \(second)."
   }
 
-  private func isEstimate(_ row: Int) -> Bool {
+  func isEstimate(_ row: Int) -> Bool {
     zip(sides, rows[row].places).contains { side, place in
       place.map { side.study.graph.canBeDown($0) && !side.study.isMeasured($0) } ?? false
     }

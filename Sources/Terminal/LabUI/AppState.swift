@@ -82,6 +82,8 @@ public struct AppState: Sendable {
   /// In the Replicas view; nil follows the machine that orders.
   var selectedReplica: MachineID?
   public internal(set) var view = LabView.run
+  /// Whether the Outages view shows the full matrix in place of the ranked list.
+  var showsFullMatrix = false
   public var look = GraphLook()
   public var playback = Playback()
   public var views = ViewHistory()

@@ -205,7 +205,7 @@ extension AppState {
     case .minimap: look.hasMap.toggle()
     case .fold: foldOrUnfold()
     case .lessAround, .moreAround: showAround(action == .lessAround ? -1 : 1)
-    case .listView: toggleTree()
+    case .listView: if view == .matrix { showsFullMatrix.toggle() } else { toggleTree() }
     case .dimOthers: look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
     case .matrix: switchView(to: view == .matrix ? .coupling : .matrix)

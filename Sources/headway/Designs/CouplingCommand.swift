@@ -11,7 +11,7 @@ struct CouplingCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway coupling checkout.yaml
-        headway coupling checkout.yaml --all             also the metrics that look fine
+        headway coupling checkout.yaml --all             the full matrix, and all metrics
         headway coupling call.yaml queue.yaml            what the second design changes
         headway coupling Graphs/checkout                 four designs side by side
         headway coupling checkout.yaml --format json
@@ -26,7 +26,7 @@ struct CouplingCommand: ParsableCommand {
 
   @Flag(
     name: [.long, .customShort("v"), .customLong("verbose")],
-    help: "Print all metrics, not only those that are marked for review.")
+    help: "Print the full matrix of outages, and also the metrics that are not marked for review.")
   var all = false
 
   @OptionGroup(title: "Simulation") var engine: EngineOptions

@@ -3,7 +3,7 @@ import LabEngine
 import LabUI
 import Stepping
 
-/// The outages and retries behind the Coupling, Safe and Matrix views.
+/// The outages and retries behind the Coupling, Safe and Outages views.
 extension LabLoop {
   func lookAfterCoupling() {
     while let work = measuring ?? startMeasuring() {

@@ -91,6 +91,7 @@ func load(_ text: String) throws -> (loaded: LoadedGraph, graph: Graph) {
       let matrix = OutageMatrix(study)
       let cursor = matrix.cursor(near: study.graph.nodes[1].name)
       #expect(matrix.sentence(at: cursor).hasPrefix("Estimate") && matrix.sentence(at: cursor).hasSuffix("fails."))
+      #expect(OutageRanking(matrix).entries.first?.name.hasSuffix("?") == true)
       #expect(matrix.witness(at: cursor) == nil && study.retry(of: NodeID(1)).witness == nil)
     }
   }
@@ -101,5 +102,28 @@ func load(_ text: String) throws -> (loaded: LoadedGraph, graph: Graph) {
     #expect(
       matrix.sentence(at: matrix.cursor(near: "pay"))
         == "If pay is down for 10m, web fails. Second design: is unaffected.")
+    let lines = OutageRanking(matrix).entries.map { "\($0.name): \($0.words)" }
+    #expect(lines.first == "pay: web and shop no longer fail" && lines.last == "shop: no change")
+    #expect(lines.contains { $0.hasPrefix("jobs: new: ") })
+  }
+
+  @Test func `the ranking puts the worst outage first, and only counts nodes downstream`() throws {
+    let ranking = OutageRanking(OutageMatrix(try study(shop: "do: [{call: pay}]")))
+    #expect(ranking.entries.map(\.name) == ["pay", "shop"])
+    #expect(ranking.entries.map(\.words) == ["web and shop fail", "web fails; 1 misses work"])
+  }
+
+  @Test func `outages that only delay work share a line`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{send: first}]}
+        a: {trigger: first, do: [{send: second}]}
+        b: {trigger: second, do: [{send: third}]}
+        c: {trigger: third, do: [{effect: mail}]}
+      """
+    let study = CouplingStudy(measuring: try load(text).graph, RunOptions(logs: .ideal))
+    let lines = OutageRanking(OutageMatrix(study)).folded
+    let delaying = try #require(lines.first { $0.words == "only nodes downstream fall behind" })
+    #expect(delaying.names.contains("a") && delaying.names.contains("b") && lines.last?.names == ["c"])
   }
 }

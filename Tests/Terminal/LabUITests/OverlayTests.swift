@@ -50,8 +50,20 @@ import Testing
     #expect(update(&state, .input(.key(.enter))) == [.showWitness(witness)] && state.view == .run)
   }
 
-  @Test func `the cursor of the matrix reads each cell, and stops at its edges`() throws {
+  @Test func `the list of outages steps through who suffers, and shares its cursor with the matrix`() throws {
     var state = try overlaid("X", on: "stock")
+    #expect(says("stock", "web and shop fail", in: state) && !says("Row down", "mark", in: state))
+    _ = Checkout.press("l", on: &state)
+    #expect(state.headline.text == "If stock is down for 10m, shop fails.")
+    _ = Checkout.press("a", on: &state)
+    #expect(state.headline.text == "If stock is down for 10m, shop fails." && says("Row down", "mark", in: state))
+    _ = Checkout.press("a" + String(repeating: "j", count: 30), on: &state)
+    #expect(state.headline.text.hasSuffix("is unaffected."))
+    #expect(state.witness?.plan.faults[0].text.contains("stock") == false)
+  }
+
+  @Test func `the cursor of the matrix reads each cell, and stops at its edges`() throws {
+    var state = try overlaid("Xa", on: "stock")
     #expect(state.headline.text == "If stock is down for 10m, web fails.")
     _ = Checkout.press("hhh", on: &state)
     #expect(state.headline.text == "If stock is down for 10s, web fails.")

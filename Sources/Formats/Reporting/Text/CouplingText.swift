@@ -7,6 +7,8 @@ import Text
 
 /// The coupling of graphs for people: of one what it means, of several their figures side by side.
 public enum CouplingText {
+  private static let mostOutageRows = 12
+
   public static func bytes(of designs: [CoupledDesign], showsAll: Bool, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
     for var design in designs.map(\.design) {
@@ -20,28 +22,46 @@ public enum CouplingText {
     case 1: write(known[0], showsAll: showsAll, to: &text)
     default:
       let labels = designs.filter { $0.study != nil }.map(\.design).labels { clipped($0, to: 24) }
-      if known.count == 2 { write(OutageMatrix(known[0], against: known[1]), to: &text) }
+      if known.count == 2 { write(OutageMatrix(known[0], against: known[1]), showsAll: showsAll, to: &text) }
       compare(known.map(\.report), labels: labels, showsAll: showsAll, to: &text)
     }
     return text.bytes
   }
 
-  private static func write(_ matrix: OutageMatrix, to text: inout StyledText) {
+  private static func write(_ matrix: OutageMatrix, showsAll: Bool, to text: inout StyledText) {
     defer { text.line() }
     guard matrix.height <= CouplingStudy.mostPlaces else {
       return text.line("Too large to run: all is estimated.", .warning)
     }
+    guard showsAll else { return write(OutageRanking(matrix), to: &text) }
     let isASCII = text.style.glyphs == .ascii
     text.paragraph(matrix.caption, .strong)
     for page in matrix.pages(width: text.style.width) {
       for line in matrix.lines(0..<matrix.height, page: page, width: text.style.width, isASCII: isASCII) {
-        for piece in line {
-          text.add(piece.text, piece.impact.map { $0 > .waits ? .bad : $0 > .unaffected ? .warning : .muted } ?? .plain)
-        }
+        for piece in line { text.add(piece.text, piece.impact?.ink ?? .plain) }
         text.line()
       }
     }
     for line in matrix.legend(width: text.style.width, isASCII: isASCII) { text.line(line, .muted) }
+  }
+
+  private static func write(_ ranking: OutageRanking, to text: inout StyledText) {
+    text.paragraph(ranking.caption, .strong)
+    let all = ranking.folded
+    let rows = all.prefix(mostOutageRows)
+    let labels = rows.map { enumerated($0.names.map { clipped($0) }, limit: 4) }
+    let width = widest(labels.filter { displayWidth($0) <= text.style.width / 4 }) + 2
+    for (row, label) in zip(rows, labels) {
+      let fits = displayWidth(label) + 2 <= width
+      if !fits { text.paragraph(label, indent: 2) }
+      text.add(fits ? label : "", indent: 2, padded: width)
+      text.hanging(row.words, indent: 2 + width, row.impact.ink)
+    }
+    let left = all.dropFirst(rows.count)
+    let severe = left.filter { $0.impact > .waits }.flatMap(\.names).count
+    let harm = severe > 0 ? "; in \(severe), a node fails or gives up" : ""
+    let more = left.isEmpty ? "" : "And \(counted(left.flatMap(\.names).count, "more outage"))\(harm). "
+    text.paragraph("\(more)Worst first; --all prints the full matrix.", .muted)
   }
 
   // MARK: One graph
@@ -52,7 +72,7 @@ public enum CouplingText {
     text.add(graph.name, .strong)
     text.line("  \(counted(graph.nodes.count, "node")), \(counted(graph.channels.count, "channel"))", .muted)
     text.line()
-    write(OutageMatrix(study), to: &text)
+    write(OutageMatrix(study), showsAll: showsAll, to: &text)
     text.line("Safe to retry?", .strong)
     for line in study.retrySummary { text.paragraph(line, indent: 2) }
     let all = zip(coupling.metrics, coupling.readings).map { (card: type(of: $0).card, reading: $1) }
@@ -141,6 +161,10 @@ extension CouplingReport {
     "M15": ("dependent", "dependents"), "M17": ("reader", "readers"), "M20": ("non-core", "non-core"),
     "M23": ("delivery", "deliveries"), "M27": ("copy", "copies"),
   ]
+}
+
+extension Impact {
+  fileprivate var ink: Ink { self > .waits ? .bad : self > .unaffected ? .warning : .muted }
 }
 
 extension MetricReading {

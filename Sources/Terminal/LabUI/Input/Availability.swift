@@ -51,7 +51,7 @@ extension AppState {
     case .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut, .zoomFit, .dimOthers:
       return showsDrawing ? nil : "the graph is shown as a list"
     case .listView:
-      return size >= .narrow ? nil : "the screen is too small for a drawing"
+      return size >= .narrow || view == .matrix ? nil : "the screen is too small for a drawing"
     case .enlargePane: return size >= .standard ? nil : "one pane has the whole screen already"
     case .open:
       switch focus {

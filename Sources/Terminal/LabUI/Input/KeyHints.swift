@@ -8,7 +8,8 @@ extension AppState {
     let isBroken = moment.properties.contains { $0.verdict == .violated }
     let wanted: [Action] =
       switch focus {
-      case .graph where view.showsCoupling: (witness == nil ? [] : [.open]) + [view == .matrix ? .sideBySide : .matrix]
+      case .graph where view.showsCoupling:
+        (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix])
       case .graph where view == .replicas:
         [.nextNotable, .faultMenu, .right, .nextMessage] + (isBroken ? [.explain] : [])
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
@@ -32,12 +33,16 @@ extension AppState {
     for action in order where !hints.contains(where: { $0.0 == action }) {
       guard refusal(of: action) == nil, let binding = keys.binding(of: action), let key = binding.keys.first
       else { continue }
-      let name =
-        action == .playPause && playback.isPlaying
-        ? "pause" : [.down: "next problem", .right: "select"][action] ?? binding.name
-      hints.append((action, KeyBar.Hint(key: key.name, name: name)))
+      hints.append((action, KeyBar.Hint(key: key.name, name: hintName(of: action) ?? binding.name)))
     }
     return hints
+  }
+
+  /// What the key does now, where its usual name does not say that.
+  private func hintName(of action: Action) -> String? {
+    if action == .playPause, playback.isPlaying { return "pause" }
+    if action == .listView, !showsFullMatrix { return "matrix" }
+    return [.down: "next problem", .right: "select"][action]
   }
 
   /// A pane's title, after the key that focuses it.

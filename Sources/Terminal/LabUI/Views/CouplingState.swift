@@ -2,13 +2,15 @@ import CouplingRuns
 import LabGraph
 public import ProgressGraph
 
-/// What the Coupling, Safe and Matrix views show: at first an estimate, and then the result of the runs.
+/// What the Coupling, Safe and Outages views show: at first an estimate, and then the result of the runs.
 struct CouplingState: Sendable {
   var study: CouplingStudy
   /// Of the second design of a split screen.
   var other: CouplingStudy?
-  /// Nil until the Matrix view is open.
+  /// Nil until the Outages view is open.
   var matrix: OutageMatrix?
+  /// Of that matrix.
+  var ranking: OutageRanking?
   /// Nil until the user moves it.
   var cursor: OutageMatrix.Cursor?
 }
@@ -32,7 +34,10 @@ extension AppState {
     if state.other?.graph != split?.other.graph {
       state = CouplingState(study: state.study, other: split.map { CouplingStudy(estimating: $0.other.graph) })
     }
-    if view == .matrix, state.matrix == nil { state.matrix = OutageMatrix(state.study, against: state.other) }
+    if view == .matrix, state.matrix == nil {
+      state.matrix = OutageMatrix(state.study, against: state.other)
+      state.ranking = state.matrix.map { OutageRanking($0) }
+    }
     coupling = state
   }
 

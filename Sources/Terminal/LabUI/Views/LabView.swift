@@ -13,7 +13,7 @@ public enum LabView: String, CaseIterable, Sendable {
     case .requests: "Requests"
     case .load: "Load"
     case .replicas: "Replicas"
-    case .matrix: "Matrix"
+    case .matrix: "Outages"
     }
   }
 

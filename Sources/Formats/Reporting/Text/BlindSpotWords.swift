@@ -1,6 +1,7 @@
 public import Results
 import Text
 
+/// The reasons for INCOMPLETE that come from what was not read or not deployed.
 extension GraphReport {
   /// What keeps a check from a PASS, such as `2 parts not read`; empty if nothing does.
   public var reservationWords: [String] {
@@ -24,6 +25,7 @@ extension Report {
   }
 }
 
+/// `1 value not deployed`, `2 parts not read`.
 private func blindSpotCounts(of problems: [Problem]) -> [String] {
   func words(_ topic: Diagnostic.Topic, _ noun: String, _ state: String) -> String? {
     let count = problems.count { $0.topic == topic && !$0.isRepeat }

@@ -157,6 +157,11 @@ public final class GraphIndex: Sendable {
     return Arcs(vertices: graph.handlers.count + graph.channels.count, pairs)
   }
 
+  /// The handlers among these vertices of `flow`, and all that they lead to.
+  public func handlers(below vertices: [Int], in flow: Arcs? = nil) -> [HandlerID] {
+    (flow ?? self.flow()).reached(from: vertices).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
+  }
+
   /// Arcs from each channel to the tables, subscribing queues and dead-letter queues that get its records directly.
   public func forwarding() -> Arcs {
     let origins = graph.channelIDs.map { id in

@@ -79,7 +79,7 @@ public struct RowFlow: Sendable {
 
   /// These handlers and all that they lead to, by calls, messages and scans.
   public func handlers(from starts: [HandlerID]) -> [HandlerID] {
-    (arcs ?? index.flow()).reached(from: starts.map(\.index)).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
+    index.handlers(below: starts.map(\.index), in: arcs)
   }
 
   /// The handlers of the scans that select a row in this state, at whatever age.

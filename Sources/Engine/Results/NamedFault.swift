@@ -2,7 +2,7 @@
 public struct NamedFault: Hashable, Codable, Sendable {
   /// A fault's kind, target and injection point, without its duration, which the fault search derives per design.
   public struct Site: Hashable, Codable, Sendable {
-    private let keyword: String
+    fileprivate let keyword: String
     private let names: [String]
     private let point: String
 
@@ -26,6 +26,10 @@ public struct NamedFault: Hashable, Codable, Sendable {
   }
 
   public var isHold: Bool { site == nil }
+  package var isRedrive: Bool { site?.keyword == "redrive" }
+
+  /// A clause for a fault that had no effect on its run.
+  package var unstruckWords: String { "\(text) \(isRedrive ? "found no dead letters" : "was never injected")" }
 }
 
 extension [NamedFault] {
@@ -33,12 +37,4 @@ extension [NamedFault] {
   /// That of the harshest fault.
   public var cause: Cause { map(\.cause).max() ?? .noFault }
   public var withoutHolds: [NamedFault] { filter { !$0.isHold } }
-}
-
-/// Of the text of a fault.
-extension String {
-  package var isRedrive: Bool { split { "{, ".contains($0) }.contains("redrive:") }
-
-  /// What to say of a fault that came to nothing.
-  package var unstruckWords: String { isRedrive ? "found no dead letters" : "was never injected" }
 }

@@ -61,8 +61,8 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var isEndless = false
   /// True for an endless run in which somebody calls itself, through others or at once, every time.
   public var isBottomless = false
-  /// Faults that never struck, as texts. What a run shows without them it does not show of them.
-  public var unstruck: [String] = []
+  /// Faults that never struck. What a run shows without them it does not show of them.
+  public var unstruck: [NamedFault] = []
   /// How far each trigger has come; empty where nobody asked for it.
   public var progress: [WorkflowReport] = []
   /// In the order in which things happened; empty where nobody asked for it.

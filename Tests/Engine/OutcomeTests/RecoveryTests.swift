@@ -170,13 +170,13 @@ import Testing
 
   @Test func `a redrive that finds no dead letters fails the run`() throws {
     let run = try run(Self.keyed, under: "{redrive: jobs}")
-    #expect(run.unstruck == ["{redrive: jobs}"] && !run.passed)
+    #expect(run.unstruck.texts == ["{redrive: jobs}"] && !run.passed)
   }
 
   @Test(arguments: ["{redrive: jobs}", "{redrive: jobs, at: 1h}"])
   func `a second redrive of one dead letter finds none`(second: String) throws {
     let run = try run(Self.keyed, under: "{poison: worker/mail}", "{redrive: jobs, at: 30m}", second)
-    #expect(run.unstruck == [second])
+    #expect(run.unstruck.texts == [second])
   }
 
   @Test func `a dead letter that has expired does not come back`() throws {

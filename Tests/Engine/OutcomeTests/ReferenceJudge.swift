@@ -165,8 +165,8 @@ struct ReferenceJudge {
 
   func groupExcuse(lacking: [StepID], done: [AppliedEffect], _ root: UInt64) -> Excuse? {
     let expired = openGaps(root).filter { longFaultExcuse($0) == .expired }
-    let mending = lacking + done.compactMap { compensation(of: $0.name).flatMap(step) }
-    if mending.contains(where: { step in expired.contains { leads($0.holder, to: step) } }) { return .expired }
+    let repairs = lacking + done.compactMap { compensation(of: $0.name).flatMap(step) }
+    if repairs.contains(where: { step in expired.contains { leads($0.holder, to: step) } }) { return .expired }
     return isLong(root) ? pendingWork(root) ?? timer(root) : nil
   }
 

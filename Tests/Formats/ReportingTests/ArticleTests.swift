@@ -135,6 +135,6 @@ import Testing
     }
     let report = Lab.run(loaded, plan, RunOptions())
     let scenario = try #require(report.scenarios.first)
-    return (scenario.outcome, scenario.failed, scenario.unstruck)
+    return (scenario.outcome, scenario.failed, scenario.unstruck.texts)
   }
 }

@@ -27,7 +27,7 @@ import Testing
   @Test func `a failure without an anomaly gives its reason`() {
     #expect(failure { $0.violated = ["eventually email"] }.contains("\nFAIL  1 broken expectation, "))
     #expect(failure { $0.expected = [.dup] }.contains("\nFAIL  the declared DUP did not occur, "))
-    #expect(failure { $0.unstruck = $0.faults.texts }.contains("\nFAIL  a fault was never injected, "))
+    #expect(failure { $0.unstruck = $0.faults }.contains("\nFAIL  a fault was never injected, "))
   }
 
   @Test func `the wordings of earlier releases stay available to lessons`() {

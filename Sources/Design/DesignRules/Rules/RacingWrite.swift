@@ -48,8 +48,8 @@ enum RacingWrite: Rule {
     }
     guard writes == [race.write], design.guards.isGuarded(race.write, by: race.read) else { return false }
     let later = design.index.steps(of: graph[race.write].handler).filter { $0 > race.read }
-    let callees = design.index.flow().reached(from: later.compactMap { graph[$0].verb.callee?.index })
-    let called = callees.filter { $0 < graph.handlers.count }.flatMap { design.index.steps(of: HandlerID($0)) }
+    let callees = design.index.handlers(below: later.compactMap { graph[$0].verb.callee?.index })
+    let called = callees.flatMap(design.index.steps(of:))
     return (later + called).allSatisfy { step in
       switch graph[step].verb {
       case .write, .effect: graph[step].verb.identity == race.field

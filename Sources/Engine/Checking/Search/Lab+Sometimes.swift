@@ -15,7 +15,7 @@ extension Lab {
     return scenario.unstruck.map { fault in
       Diagnostic(
         code: unstruckFaultCode, severity: .warning,
-        message: "\(fault) \(fault.unstruckWords) in scenario `\(scenario.name)`: the run shows nothing about it",
+        message: "\(fault.unstruckWords) in scenario `\(scenario.name)`: the run shows nothing about it",
         hint: fault.isRedrive
           ? "add a fault that parks a record before it, such as `poison`"
           : "name a point that the run reaches, or a lower `nth`", span: span)

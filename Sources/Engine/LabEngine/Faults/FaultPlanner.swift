@@ -66,8 +66,7 @@ package struct FaultPlanner {
   /// First fixes every node that the records can reach, or poison would park them again.
   private func plan(_ fault: Fault, redriveOf channel: ChannelID) -> PlannedFault<LabMachine> {
     let index = GraphIndex(graph)
-    let handlers = index.flow().reached(from: [index.vertex(of: channel)]).filter { $0 < graph.handlers.count }
-    let nodes = eachOnce(handlers.map { graph[HandlerID($0)].node })
+    let nodes = eachOnce(index.handlers(below: [index.vertex(of: channel)]).map { graph[$0].node })
     let operations: [(MachineID, RecoveryOperation)] =
       nodes.map { (deployment.machine(of: $0), .fix) }
       + deployment.consumers[channel.index].map { (deployment.broker(of: channel), .redrive($0)) }

@@ -8,7 +8,7 @@ import Simulation
 extension Execution {
   /// The run's measurements under load (latency, queues, throughput); nil for a run that is not measured.
   package var loadReport: LoadReport? {
-    // What an operator does after the load says nothing about how the design bears it.
+    // What an operator does after the load says nothing about how the design handles the load.
     guard recoveryStep == nil else { return recovery?.wrappedValue.load }
     guard var meter else { return nil }
     meter.startTriggers(until: simulator.now)

@@ -123,7 +123,7 @@ extension Lab {
     (report.faults, report.violatingCodes) = (file.faults(in: run.deployment.graph), judgement.violatingCodes)
     let isMet = file.expected.isMet(outcome: judgement.outcome, failed: judgement.failed)
     // A file does not say which faults were injected when it was saved, so this only explains another outcome.
-    let unstruck = file.byHand == nil && !isMet ? report.unstruck : []
+    let unstruck = file.byHand == nil && !isMet ? report.unstruck.texts : []
     let gone = file.load.starts.filter { loaded.graph?.starts(named: [$0]) == [] }
     let obstacles =
       gone.map { "`\($0)` is no longer an entry point" } + recipe.obstacles

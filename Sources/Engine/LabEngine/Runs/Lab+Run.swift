@@ -153,7 +153,7 @@ package struct FinishedRun {
     report.span = plan.position.map {
       SourceSpan(loaded.decoded.sources.span(ofScenario: $0), in: loaded.decoded.source)
     }
-    report.unstruck = isStopped ? [] : execution.unstruck.map(\.text)
+    report.unstruck = isStopped ? [] : execution.unstruck.map(FaultText(graph: deployment.graph).named)
     report.isEndless = execution.isEndless && (!execution.facts.neverHeals || execution.recoveryStep != nil)
     report.isBottomless = report.isEndless && execution.isBottomless
     report.load = execution.loadReport

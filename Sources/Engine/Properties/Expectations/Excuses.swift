@@ -168,7 +168,7 @@ final class Excuses {
       return mayWait(hasEnded ? nil : anomaly.handler, under: root) ? excuse(.waiting) : nil
     case .lost:
       return anomaly.reason == .recordGone && expiredRoots.contains(root) ? excuse(.expired) : timer(repairing: root)
-    case .partial, .saga: return unfinishedWork(of: [root], excusing: anomaly) { self.mends(anomaly, $0) }
+    case .partial, .saga: return unfinishedWork(of: [root], excusing: anomaly) { self.repairs(anomaly, $0) }
     case .dup, .ooo, .orphan, .overload, .diverge, .stale, .state: return nil
     }
   }
@@ -185,7 +185,7 @@ final class Excuses {
   }
 
   /// True if the step belongs to the half-done work, applies a member that its group lacks, or compensates.
-  private func mends(_ halfDone: Anomaly, _ step: StepID) -> Bool {
+  private func repairs(_ halfDone: Anomaly, _ step: StepID) -> Bool {
     let names = catalogue.names[step.index]
     if catalogue.isCompensating[step.index] || names.contains(where: catalogue.compensatingNames.contains) {
       return true

@@ -79,7 +79,7 @@ extension GraphIndex {
   fileprivate func isCounted(_ step: StepID, by field: NameID) -> Bool {
     let expected = graph.expectations
     guard let vertex = vertex(after: step) else { return graph[step].effect.flatMap(expected.countingField) == field }
-    let handlers = flow().reached(from: [vertex]).filter { $0 < graph.handlers.count }.map { HandlerID($0) }
+    let handlers = handlers(below: [vertex])
     let own = [
       graph[step].verb.callee.map { graph[graph[$0].node].name }, graph[step].verb.output.map { graph[$0].name },
     ]

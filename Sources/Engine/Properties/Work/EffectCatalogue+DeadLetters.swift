@@ -18,7 +18,7 @@ extension EffectCatalogue {
       expected.compensatedBy.map(\.undoneBy) + expected.exclusive.joined() + expected.allOrNone.joined()
       + expected.implies.flatMap(\.terms).map(graph.name(in:))
     func steps(below vertices: [Int]) -> [StepID] {
-      flow.reached(from: vertices).filter { $0 < graph.handlers.count }.flatMap { index.steps(of: HandlerID($0)) }
+      index.handlers(below: vertices, in: flow).flatMap(index.steps(of:))
     }
     return IdentifierSet(
       queues.filter { queue in

@@ -189,7 +189,7 @@ struct Standard: Sendable {
       + added.withoutRepeats.map {
         Defect(source: source, code: $0.code.rawValue, subject: $0.subject, faults: run.faults)
       }
-      + run.unstruck.map { Defect(source: source, code: Lab.unstruckFaultCode, subject: $0) }
+      + run.unstruck.texts.map { Defect(source: source, code: Lab.unstruckFaultCode, subject: $0) }
   }
 }
 

@@ -194,7 +194,7 @@ public enum ReportJSON {
     if let step = scenario.recoveryStep { writer.field("recoveryAfter", step) }
     writer.field("complete", scenario.isComplete)
     writer.field("endless", scenario.isEndless)
-    writer.words("unstruck", scenario.unstruck)
+    writer.words("unstruck", scenario.unstruck.texts)
     writer.field(hash: "stateHash", scenario.stateHash)
     writer.progress(scenario.progress)
     if let load = scenario.load { writer.object("load") { $0.fields(of: load) } }

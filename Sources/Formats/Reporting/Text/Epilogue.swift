@@ -62,7 +62,7 @@ struct Epilogue {
       let order = holds.isEmpty ? "" : "\(fault.isEmpty ? "" : ",") in the order set by \(enumerated(holds))"
       sentences.append("Nothing was lost, doubled or left half done\(fault)\(order).")
     }
-    for fault in run.unstruck { sentences.append("\(fault) \(fault.unstruckWords): the run shows nothing about it.") }
+    for fault in run.unstruck { sentences.append("\(fault.unstruckWords): the run shows nothing about it.") }
     if run.failed > 0 {
       let requests = run.failed == 1 ? "One request" : "\(thousands(run.failed)) requests"
       sentences.append("\(requests) failed or timed out, and left no effect (FAIL).")
@@ -93,7 +93,7 @@ struct Epilogue {
 
   // MARK: What did it
 
-  private var causes: RunCauses { RunCauses(run.faults.filter { !run.unstruck.contains($0.text) }) }
+  private var causes: RunCauses { RunCauses(run.faults.filter { !run.unstruck.contains($0) }) }
   private var injected: [String] { causes.faults }
   private var holds: [String] { causes.holds }
 

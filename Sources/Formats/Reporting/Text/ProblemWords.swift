@@ -86,7 +86,7 @@ extension ScenarioReport {
   /// it is.
   var complaint: String {
     if !unstruck.isEmpty {
-      return "scenario \(clipped(name)) tests nothing: \(enumerated(unstruck.map { "\($0) \($0.unstruckWords)" }))"
+      return "scenario \(clipped(name)) tests nothing: \(enumerated(unstruck.map(\.unstruckWords)))"
     }
     guard let expected else {
       return "scenario \(clipped(name)) violates \(enumerated(violated.map { "`\(clipped($0))`" }))"

@@ -205,8 +205,10 @@ import Testing
 
   @Test func `a fault that was never injected is not blamed`() {
     var run = ScenarioReport(name: "x")
-    run.unstruck = ["{drop: a -> b, nth: 9}"]
-    run.faults = [NamedFault(text: run.unstruck[0], site: .init(keyword: "drop", names: ["a", "b"], point: ""))]
+    run.faults = [
+      NamedFault(text: "{drop: a -> b, nth: 9}", site: .init(keyword: "drop", names: ["a", "b"], point: ""))
+    ]
+    run.unstruck = run.faults
     run.anomalies = [AnomalyReport(code: .dup, subject: "row", key: "a-1", count: 2, step: 4)]
     #expect(Epilogue(run).sentences.contains("No fault was needed: the design does this by itself."))
   }

@@ -29,7 +29,7 @@ import Testing
   func `a fault that never strikes fails its scenario, and the finding points at it`(fault: String) throws {
     let report = try Self.check(Self.shop(fault))
     let scenario = try #require(report.scenarios.first)
-    #expect(scenario.outcome == [] && scenario.expected == [] && !scenario.passed && scenario.unstruck == [fault])
+    #expect(scenario.outcome == [] && scenario.expected == [] && !scenario.passed && scenario.unstruck.texts == [fault])
     let finding = try #require(report.diagnostics.first { $0.code == Lab.unstruckFaultCode })
     #expect(finding.severity == .warning && finding.span.line == 7 && finding.message.contains("was never injected"))
     #expect(report.verdict(failOn: .error) == .fail)

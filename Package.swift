@@ -103,16 +103,18 @@ let layers: [[Module]] = [
   ],
   [
     cold(
-      "Engine/Checking",
-      """
-      ClusterModel CouplingAnalysis DesignDiff DesignRules Documents Exploration GraphFile GraphNodes Infrastructure
-      LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching Simulation
-      Spans Text
-      """),
-    cold(
       "Engine/CouplingRuns",
       "CouplingAnalysis GraphNodes LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Text"
-    ),
+    )
+  ],
+  [
+    cold(
+      "Engine/Checking",
+      """
+      ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Exploration GraphFile GraphNodes
+      Infrastructure LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching
+      Simulation Spans Text
+      """)
   ],
   [
     cold(

@@ -28,7 +28,7 @@ extension DesignDiff {
         listed(demand.subjects), .safe(demand.kind.order, because: "the check is stricter", by: demand.kind.rule),
         at: demand.place)
     }
-    return dropped + raised + toleranceChanges() + compensationChanges(known, unknown) + loadExpectationChanges()
+    return dropped + raised + ratedChanges() + compensationChanges(known, unknown) + loadExpectationChanges()
       + impliedGroupChanges()
   }
 
@@ -42,34 +42,6 @@ extension DesignDiff {
         : .risky("may now apply only some of its effects", because: "the check is weaker: this no longer fails a run"),
       at: .path(["expect", "all_or_none"]), inOld: isStricter)
     return [change]
-  }
-
-  private func toleranceChanges() -> [DesignChange] {
-    func isCovered(_ tolerance: Expectations.Tolerance, of graph: Graph, in other: Graph) -> Bool {
-      other.expectations.tolerate.contains { wider in
-        wider.anomaly == tolerance.anomaly
-          && (wider.subject == nil || wider.subject.map { other[$0] } == tolerance.subject.map { graph[$0] })
-      }
-    }
-    func subject(_ tolerance: Expectations.Tolerance, in graph: Graph) -> String {
-      tolerance.subject.map { graph[$0] } ?? "everything"
-    }
-    let added = new.expectations.tolerate.enumerated().filter { !isCovered($0.element, of: new, in: old) }
-    let gone = old.expectations.tolerate.enumerated().filter { !isCovered($0.element, of: old, in: new) }
-    return added.map { index, tolerance in
-      DesignChange(
-        subject(tolerance, in: new),
-        .risky(
-          "is now allowed to show \(tolerance.anomaly.rawValue)",
-          because: "the check is weaker; the file's reason: \(tolerance.because)"
-        ), at: .path(["expect", "tolerate", "\(index)"]))
-    }
-      + gone.map { index, tolerance in
-        DesignChange(
-          subject(tolerance, in: old),
-          .safe("is no longer allowed to show \(tolerance.anomaly.rawValue)", because: "the check is stricter"),
-          at: .path(["expect", "tolerate", "\(index)"]), inOld: true)
-      }
   }
 
   /// An effect that counts as undone satisfies what it would break. A compensation that is new itself is no weakening.

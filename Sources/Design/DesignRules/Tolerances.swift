@@ -2,6 +2,8 @@ import Primitives
 import ProgressGraph
 
 /// Accepts the findings whose whole risk the design already lists under `tolerate`.
+///
+/// Only runs can tell which faults a finding needs, so the check applies the entries with `under`.
 struct Tolerances {
   private let design: Design
   private let flow: Arcs
@@ -25,7 +27,7 @@ struct Tolerances {
   }
 
   private func reason(toAccept code: AnomalyCode, of finding: Finding) -> String? {
-    let entries = graph.expectations.tolerate.filter { $0.anomaly == code }
+    let entries = graph.expectations.tolerate.filter { $0.anomaly == code && $0.under.isEmpty }
     guard !entries.isEmpty else { return nil }
     let handlers = handlers(of: finding)
     let whole = entries.first { entry in

@@ -69,7 +69,7 @@ extension SourceMap {
   /// The reason that `tolerate` gives for accepting this anomaly for one of these names; nil if it is not tolerated.
   public func reason(toTolerate code: String, of names: [String]) -> String? {
     root.all("expect", "tolerate").first {
-      $0["anomaly"]?.text == code && $0["of"]?.text.map(names.contains) ?? true
+      $0["under"] == nil && $0["anomaly"]?.text == code && $0["of"]?.text.map(names.contains) ?? true
     }?["because"]?.text
   }
 }

@@ -128,14 +128,17 @@ extension Graph {
       .init(effect: own($0.effect), undoneBy: own($0.undoneBy))
     }
     for ordering in all.ordered {
-      let place: Edge.End? =
-        switch ordering.place {
-        case .node(let id): node(named: whole[id].name).map { .node($0) }
-        case .channel(let id): channel(named: whole[id].name).map { .channel($0) }
-        }
-      if let place { kept.ordered.append(.init(place: place, field: own(ordering.field))) }
+      guard let place = counterpart(of: ordering.place, in: whole) else { continue }
+      kept.ordered.append(.init(place: place, field: own(ordering.field)))
     }
-    kept.tolerate = all.tolerate.map { .init(anomaly: $0.anomaly, subject: $0.subject.map(own), because: $0.because) }
+    kept.optional = all.optional.filter(concerns).map(own)
+    kept.ridesOut = all.ridesOut.compactMap { limit in
+      guard let place = limit.place else { return limit }
+      return counterpart(of: place, in: whole).map { RidesOut($0, length: limit.length) }
+    }
+    kept.tolerate = all.tolerate.map {
+      .init(anomaly: $0.anomaly, subject: $0.subject.map(own), under: $0.under, because: $0.because)
+    }
     (kept.never, kept.isDeclared) = (all.never, all.isDeclared)
     kept.impliesOnce = all.impliesOnce
     kept.impliesEventually = all.impliesEventually

@@ -25,6 +25,14 @@ public struct Edge: Hashable, Sendable {
 }
 
 extension Graph {
+  /// The node or channel that has the name of this place of another graph.
+  public func counterpart(of place: Edge.End, in other: Graph) -> Edge.End? {
+    switch place {
+    case .node(let id): node(named: other[id].name).map { .node($0) }
+    case .channel(let id): channel(named: other[id].name).map { .channel($0) }
+    }
+  }
+
   /// Every edge once, in the order of the steps and triggers that imply it.
   public func edges() -> [Edge] {
     let routes = SignalRoutes(self)

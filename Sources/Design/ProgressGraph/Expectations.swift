@@ -26,6 +26,8 @@ public struct Expectations: Equatable, Sendable {
   public var oncePerValue: [PerValue] = []
   /// Effects that happen at most once: listed, off the main path, or a compensation.
   public var atMostOnce: [NameID] = []
+  /// Those of them that the file lists. A request is done without them.
+  public var optional: [NameID] = []
   /// Groups whose members agree at the end. Declared ones only; the default, the effects of one handler, is judged
   /// per work unit as PARTIAL.
   public var allOrNone: [[NameID]] = []
@@ -39,6 +41,7 @@ public struct Expectations: Equatable, Sendable {
   public var implies: [Implication] = []
   public var answers: [Answers] = []
   public var drains: [Drains] = []
+  public var ridesOut: [RidesOut] = []
   public var never: [AnomalyCode] = []
   public var tolerate: [Tolerance] = []
   /// True when the file has an `expect` key.
@@ -54,6 +57,9 @@ public struct Expectations: Equatable, Sendable {
 
   /// True where something is expected that only a run under load can break.
   public var concernsLoad: Bool { !answers.isEmpty || !drains.isEmpty }
+
+  /// True if a tolerance depends on the faults of a run.
+  public var toleratesByFault: Bool { tolerate.contains { !$0.under.isEmpty } }
 
   /// How callers are to be served: the triggers of a client, or each attempt to call another node.
   public struct Answers: Hashable, Sendable {
@@ -108,15 +114,25 @@ public struct Expectations: Equatable, Sendable {
     }
   }
 
-  public struct Tolerance: Equatable, Sendable {
-    public var anomaly: AnomalyCode
+  public struct Tolerance: Hashable, Sendable {
+    /// Nil for all.
+    public var anomaly: AnomalyCode?
     /// The effect, node or channel; nil for all.
     public var subject: NameID?
+    /// Empty for every run.
+    public var under: [FaultCondition]
     public var because: String
-    public init(anomaly: AnomalyCode, subject: NameID?, because: String) {
+    public init(anomaly: AnomalyCode?, subject: NameID?, under: [FaultCondition] = [], because: String) {
       self.anomaly = anomaly
       self.subject = subject
+      self.under = under
       self.because = because
+    }
+
+    public func covers(_ code: AnomalyCode) -> Bool { anomaly ?? code == code }
+
+    public func applies(under conditions: [FaultCondition]) -> Bool {
+      under.isEmpty || under.contains(where: conditions.contains)
     }
   }
 }

@@ -8,6 +8,17 @@ public struct Scenario: Equatable, Sendable {
   public var faults: [Fault] = []
   /// The codes that the run shows, sorted; nil where the file declares none.
   public var outcome: [AnomalyCode]?
+  /// Its `result` and `effects`.
+  public var claims: [Claim] = []
+
+  /// One statement about what happens in the run.
+  public enum Claim: Hashable, Sendable {
+    case everyResult(RequestResult)
+    /// How many requests have each result. A result that is left out has none. For lookup only.
+    case results([RequestResult: Int])
+    /// How often the effect is applied, for all requests together.
+    case effect(NameID, count: Int)
+  }
 
   public init(name: String) { self.name = name }
 }
@@ -117,5 +128,21 @@ public enum FaultPoint: Hashable, Sendable {
     case step(StepID)
     /// Only `during`: the checkpoint of a stream job is stored, and its output not yet committed.
     case checkpoint(NodeID)
+  }
+}
+
+extension Scenario.Claim {
+  /// The key of the scenario that states it.
+  public var key: String { if case .effect = self { "effects" } else { "result" } }
+
+  /// Its value, as a file writes it.
+  public func text(in graph: Graph) -> String {
+    switch self {
+    case .everyResult(let result): return result.rawValue
+    case .effect(let name, let count): return "{\(graph[name]): \(count)}"
+    case .results(let counts):
+      let entries = RequestResult.allCases.compactMap { result in counts[result].map { "\(result.rawValue): \($0)" } }
+      return "{\(entries.joined(separator: ", "))}"
+    }
   }
 }

@@ -11,7 +11,7 @@ import Searching
 ///
 /// The limits count steps and not time, so that what is measured is the same on every machine.
 struct Experiments {
-  private struct Baseline {
+  struct Baseline {
     let run: ObservedRun
     let results: WorkResults
 
@@ -25,11 +25,12 @@ struct Experiments {
     }
   }
 
-  private let graph: Graph
-  private let deployment: Deployment
+  let graph: Graph
+  let deployment: Deployment
   private let index: GraphIndex
   private let seed: UInt64
-  private let baselines: [Baseline]
+  let baselines: [Baseline]
+  private let blankJudge: WorkJudge
   private let pace: () -> Pace
   private var stepsLeft = Self.mostSteps
 
@@ -37,8 +38,9 @@ struct Experiments {
   private static let mostStepsOfRun = 200_000
   private static let mostRounds = 100
 
-  /// Nil if the runs without faults do not end, or are too long to repeat for every place.
+  /// Nil if the design is too large, or its runs without faults do not end or are too long to repeat for every place.
   init?(_ graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+    guard graph.nodes.count + graph.channels.count <= CouplingStudy.mostPlaces else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let index = GraphIndex(deployment.graph)
     let share = min(Self.mostStepsOfRun, Self.mostSteps / max(1, graph.nodes.count + graph.channels.count))
@@ -50,20 +52,32 @@ struct Experiments {
     self.index = index
     self.pace = pace
     seed = options.seed
+    blankJudge = WorkJudge(graph: deployment.graph, same: runs.first?.plan.load.same ?? [])
     baselines = runs.map { Baseline(run: $0, results: WorkResults($0, index)) }
   }
+
+  /// True once no further run can be made.
+  var isStopped: Bool { stepsLeft <= 0 || pace() == .stop }
 
   /// Nil if a limit or `pace` cut the run.
   ///
   /// A fault shifts the random draws, and a retry draws again. So the run is repeated, with more choices forced, until
   /// it takes the branches of the baseline.
-  private mutating func run(_ fault: Fault, on baseline: Baseline, named name: String) -> ObservedRun? {
+  ///
+  /// - Parameter isObserved: false where only the judgement is read.
+  mutating func run(_ fault: Fault, on baseline: Baseline, named name: String, isObserved: Bool = true) -> ObservedRun?
+  {
     var plan = baseline.run.plan
     plan.name = name
     plan.faults = [fault]
     plan.faults[0].text = FaultText(graph: deployment.graph).text(of: fault)
     for _ in 0..<Self.mostRounds where stepsLeft > 0 {
-      let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+      let run =
+        isObserved || !baseline.run.execution.judge.decisions.isEmpty
+        ? ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+        : ObservedRun(
+          unobserved: plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: Self.mostStepsOfRun,
+          pace: pace)
       stepsLeft -= run.steps
       guard run.execution.isComplete else { return nil }
       for (ordinal, option) in WorkResults(run, index).corrections(toward: baseline.results) {
@@ -81,14 +95,9 @@ struct Experiments {
   /// Indexed by node: the worst impact on any path. Nil if a run was cut.
   mutating func takeDown(_ place: Edge.End, for length: SimDuration) -> [ImpactClaim]? {
     var claims = Array(repeating: ImpactClaim(), count: graph.nodes.count)
-    let kind: FaultKind =
-      switch place {
-      case .node(let node): .down(node, for: length)
-      case .channel(let channel): .crash(.channel(channel), restart: length, disk: .keep)
-      }
     for (baseline, start) in baselines.flatMap({ one in one.starts(at: place, for: length).map { (one, $0) } }) {
       let name = "\(graph.name(of: place))-down-\(length.written)"
-      guard let run = run(Fault(kind: kind, point: .at(start), text: ""), on: baseline, named: name) else { return nil }
+      guard let run = run(.outage(of: place, at: start, for: length), on: baseline, named: name) else { return nil }
       let results = WorkResults(run, index)
       for healthy in baseline.results.works where healthy.arrival != nil && .node(healthy.unit.node) != place {
         let node = healthy.unit.node.index
@@ -152,5 +161,16 @@ struct Experiments {
     let expected = (graph.expectations.once + graph.expectations.atMostOnce).map { graph[$0] }
     return !expected.contains(anomaly.subject.name(in: deployment.graph))
       && index.outputs(of: handler).allSatisfy { !index.recipients(of: $0).isEmpty }
+  }
+}
+
+extension Fault {
+  static func outage(of place: Edge.End, at start: SimInstant, for length: SimDuration) -> Fault {
+    let kind: FaultKind =
+      switch place {
+      case .node(let node): .down(node, for: length)
+      case .channel(let channel): .crash(.channel(channel), restart: length, disk: .keep)
+      }
+    return Fault(kind: kind, point: .at(start), text: "")
   }
 }

@@ -33,7 +33,9 @@ struct WorkResults {
 
   private struct Route: Hashable {
     let path: UInt64
-    let step: StepID
+    /// Nil for the delivery of a record.
+    let step: StepID?
+    var consumer: NodeID?
   }
 
   private struct Key: Hashable {
@@ -114,6 +116,9 @@ struct WorkResults {
       update(unit) { $0.failure = entry }
     } else if case .stored(let record) = entry.observation {
       use(.channel(record.channel), entry)
+    } else if case .delivered(let record, _) = entry.observation, let consumer = record.consumer {
+      // A consumer that acknowledges or journals first has taken the record long before its work arrives.
+      use(.node(consumer), entry, by: Route(path: record.path, step: nil, consumer: consumer))
     }
   }
 

@@ -1,3 +1,4 @@
+public import ProgressGraph
 public import Properties
 
 /// The details of one anomaly beyond its code and subject, using the design's names.
@@ -42,9 +43,12 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var expected: String?
   /// Nil unless only the recovery has shown that it breaks an expectation.
   public var recovery: RecoveryRole?
+  /// For a violation of `rides_out`: what became of the request.
+  public var result: RequestResult?
 
   public init(_ failure: CleanFailure) {
     (reason, recovery) = (failure.reason, failure.followsRecovery ? .survived : nil)
+    result = failure.result
   }
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }

@@ -10,19 +10,13 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
   /// Poison or a lost disk.
   case poisonOrLostDisk
 
-  /// Fixed rather than derived from a design's timeouts, so that causes can be compared before and after an edit.
-  private static let longestShortFault = SimDuration.seconds(5)
-
   package init(_ fault: FaultKind) {
     switch fault {
     case .redrive: self = .noFault
     case .hold: self = .race
     case .poison, .crash(_, _, .wipe): self = .poisonOrLostDisk
-    case .crash(_, nil, _): self = .longOutage
-    case .crash(_, let length?, _), .pause(_, let length), .down(_, let length), .slow(_, let length, _),
-      .partition(_, _, _, let length), .message(.delay(let length), _):
-      self = length > Self.longestShortFault ? .longOutage : .shortFault
-    case .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .skew, .deploy: self = .shortFault
+    case .crash, .pause, .down, .slow, .partition, .message, .skew, .deploy:
+      self = fault.isLong ? .longOutage : .shortFault
     }
   }
 
@@ -50,4 +44,7 @@ public enum Mechanism: String, Codable, Sendable {
 
 extension ViolationReport {
   public var cause: Cause { max(faults.cause, path == nil ? .noFault : .race) }
+
+  /// Such a violation can be neither declared nor tolerated.
+  public var breaksRidesOut: Bool { account?.result != nil }
 }

@@ -3,7 +3,7 @@ public struct NamedFault: Hashable, Codable, Sendable {
   /// A fault's kind, target and injection point, without its duration, which the fault search derives per design.
   public struct Site: Hashable, Codable, Sendable {
     fileprivate let keyword: String
-    private let names: [String]
+    fileprivate let names: [String]
     private let point: String
 
     package var isPoison: Bool { keyword == "poison" }
@@ -26,6 +26,9 @@ public struct NamedFault: Hashable, Codable, Sendable {
   }
 
   public var isHold: Bool { site == nil }
+  public var isPoison: Bool { site?.isPoison == true }
+  /// The nodes, channels and steps that it names, its target first.
+  public var names: [String] { site?.names ?? [] }
   package var isRedrive: Bool { site?.keyword == "redrive" }
 
   /// A clause for a fault that had no effect on its run.

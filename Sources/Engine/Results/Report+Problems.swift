@@ -68,18 +68,21 @@ extension GraphReport {
 
   private func problem(_ index: Int, _ run: ScenarioReport) -> Problem {
     let isOverloaded = run.overloadSpan != nil && run.expected?.contains(.overload) != true
-    let code = (isOverloaded ? .overload : run.outcome.first)?.rawValue ?? "OUTCOME"
+    let anomaly = run.mismatches.isEmpty ? run.outcome.first : nil
+    let code = (isOverloaded ? .overload : anomaly)?.rawValue ?? "OUTCOME"
     return Problem(
       source: .scenario(run), index: index, design: file,
       code: run.unstruck.isEmpty ? code : ScenarioReport.unstruckFaultCode, subject: "scenario \(run.name)",
-      marks: run.outcome.map(\.rawValue) + run.violated, span: isOverloaded ? run.overloadSpan : run.span,
+      marks: run.outcome.map(\.rawValue) + run.violated + run.mismatches.map(\.actual),
+      span: isOverloaded ? run.overloadSpan : run.span,
       suppression: run.passed ? .declared : run.isKnown ? .baseline : nil)
   }
 
   private func problem(_ index: Int, _ violation: ViolationReport) -> Problem {
     Problem(
       source: .violation(violation), index: index, design: file, code: violation.code.rawValue,
-      subject: violation.subject, marks: violation.isCleanFailure ? ["told"] : [], span: violation.span,
+      subject: violation.subject,
+      marks: violation.breaksRidesOut ? ["rides_out"] : violation.isCleanFailure ? ["told"] : [], span: violation.span,
       suppression: violation.isDeclared ? .declared : violation.isKnown ? .baseline : nil, witness: (index, violation))
   }
 
@@ -123,7 +126,9 @@ extension [Problem] {
   /// Merges each scenario that fails only by anomalies that the search found too, with a cause that is as mild.
   fileprivate func mergingScenarios() -> [Problem] {
     merging { problem in
-      guard let run = problem.scenario, run.expected == nil || run.passed, let cause = problem.cause else { return nil }
+      guard let run = problem.scenario, run.expected == nil || run.passed, run.mismatches.isEmpty,
+        let cause = problem.cause
+      else { return nil }
       let shown = Set(run.anomalies.map { Advice.Symptom($0.code, $0.subject) })
       let hosts = indices.filter { index in
         guard let found = self[index].violation, self[index].suppression == problem.suppression else { return false }

@@ -132,6 +132,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var regressions: [RegressionReport] = []
   /// How much of the graph the search has been through; nil where no search was made.
   public var coverage: CoverageReport?
+  /// Nil where they were not measured.
+  public var limits: OutageLimits?
   /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.
   public var isOnPlatform: Bool?
   /// What was read; nil for a graph file.

@@ -32,6 +32,11 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var outcome: [AnomalyCode] = []
   /// What the file declares, sorted; nil where it declares nothing and the expectations judge.
   public var expected: [AnomalyCode]?
+  /// What became of the requests at the first rest; empty for a run that did not get there.
+  public var requests: [RequestReport] = []
+  public var mismatches: [ClaimMismatch] = []
+  /// True if an effect is missing that no anomaly explains, which `outcome` lists only if the file declares LOST.
+  public var hasUnexplainedLoss = false
   public var passed = true
   /// True when the baseline lists that it fails in just this way.
   public var isKnown = false
@@ -114,6 +119,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var observed: [ObservedAnomaly]
   /// The mildest run per expectation and kind of excuse.
   public var excused: [ExcusedRun] = []
+  /// The mildest run of each.
+  public var incidents: [Incident] = []
   /// How many random schedules were asked for; their runs are among `runs`.
   public var seeds = 0
   /// Nil where no interleavings were explored.
@@ -185,6 +192,10 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
   public var brokenHere: [String]?
   public var mechanism = Mechanism.usual
+  /// The narrowest `under` that describes all runs which show it; nil if one of them needs no fault.
+  public var conditions: [FaultCondition]?
+  /// The tolerance that accepted its run; nil until one was looked for.
+  public var offer: ToleranceOffer?
   /// True if an earlier violation has the same code and subject, and another mechanism.
   public var isVariant = false
   /// Nil until `Lab.advise` has looked for some.

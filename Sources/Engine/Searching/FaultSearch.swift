@@ -104,7 +104,7 @@ struct FaultSearch {
     reportFindings()
     guard let races, run.isComplete, !run.isEndless else { return }
     let result = races.explore(judged, within: .withoutFault, crew: crew, pace: pace)
-    raceCandidates.markSearched(run.judge.raceProfile)
+    raceCandidates.markSearched(run.raceProfile)
     tally.merge(result.tally)
     raceReport = raceReport ?? RaceReport()
     raceReport?.merge(result.report)

@@ -98,7 +98,7 @@ struct CheckCommand: ParsableCommand {
     if strictness.strict { report.makeStrict() }
     line.finish(summary(of: report, asked: designs.count))
     if limit.hasCutHelp, !limit.hasStopped, !output.quiet, Interruption.signal == nil {
-      Console.message("note: the check is complete, but --budget ended the search for advice and traces")
+      Console.message("note: the check is complete, but --budget ended the search for limits, advice and traces")
     }
     if let shard {
       let part = try part(shard, of: checked, designs, known: desk.known, in: report)
@@ -206,7 +206,15 @@ struct CheckCommand: ParsableCommand {
         return limit.paceOfTraces()
       }
     }
-    guard report.verdict(failOn: verdict.failOn) == .fail else { return }
+    // A baseline is applied later, and may turn a failure into a report that has the limits.
+    let hasFailed = report.verdict(failOn: verdict.failOn) == .fail
+    if form.printsLimits(ofFailure: hasFailed && !baseline.isInUse) {
+      report.measureLimits(of: loaded, engine.run) { [file = loaded.file] in
+        line.update("\(file): measuring outage limits")
+        return limit.paceOfTraces()
+      }
+    }
+    guard hasFailed else { return }
     report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn) { [file = loaded.file] in
       line.update("\(file): looking for a fix")
       return limit.paceOfHelp()

@@ -9,6 +9,16 @@ struct Delivery {
   struct Form {
     var format = OutputOptions.Format.text
     var detail = ReportText.Detail.short
+
+    /// Outage limits cost further runs, so they are measured only where the report has them.
+    func printsLimits(ofFailure: Bool) -> Bool {
+      switch format {
+      case .json: true
+      case .text: !ofFailure || detail == .full
+      case .markdown: !ofFailure
+      case .sarif, .junit, .github, .concise: false
+      }
+    }
   }
 
   private(set) var form = Form()

@@ -31,6 +31,7 @@ extension GraphReport {
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
       Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
     }
+    if delivery.format == .text { offerTolerances(of: loaded, options.run, pace: pace) }
     if [.text, .sarif].contains(delivery.format) { lookForFix(of: loaded, options, failOn: failOn, pace: pace) }
   }
 

@@ -58,6 +58,9 @@ struct MergeCommand: ParsableCommand {
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
       if let loaded {
+        if delivery.form.printsLimits(ofFailure: false) {
+          graph.measureLimits(of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
+        }
         graph.addHelp(
           for: delivery.form, of: loaded, options, failOn: parts.order.failOn, pace: WorkLimit(nil).paceOfHelp)
         saving.save(failuresIn: &graph, of: loaded, parts.order.options.run)

@@ -1,5 +1,6 @@
 public import ArgumentParser
 import Checking
+import CouplingRuns
 public import DesignDiff
 import LabEngine
 import Reporting
@@ -16,7 +17,7 @@ struct DiffCommand: ParsableCommand {
         git show main:checkout.yaml >before.yaml && headway diff before.yaml checkout.yaml --fail-on risky
 
       Exit code 1: a change is at least as severe as --fail-on. The text report also checks both \
-      versions, which does not affect the exit code.
+      versions. Neither that nor a shorter outage limit affects the exit code; `rides_out` makes `check` hold one.
       Weaker expectations (`expect`, `workflow`, `budgets`, `allow`, `scenarios`) count as risky.
       """)
 
@@ -49,20 +50,26 @@ struct DiffCommand: ParsableCommand {
     let delivery = try Delivery(to: output.place, sparing: &files)
     let (before, after) = (try load(old), try load(new))
     guard let report = Lab.diff(from: before, to: after) else { throw CommandFailure.verdict(2) }
+    let designs = [before, after]
+    let outages = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.measure(designs[$0], limits[$0]) }
     switch output.format {
     case .text:
       let line = ProgressLine(isSilent: output.place.quiet)
-      let designs = [before, after]
       let checks = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.check(designs[$0], limits[$0], line) }
-      let versions = zip(designs, checks).map { DiffText.Version($0, check: $1) }
+      let versions = designs.indices.map { DiffText.Version(designs[$0], check: checks[$0], limits: outages[$0]) }
       line.erase()
       try delivery.deliver(
         DiffText.bytes(of: report, from: versions[0], to: versions[1], isVerbose: verbose, style: delivery.style))
-    case .json: try delivery.deliver(DiffJSON.bytes(of: report))
+    case .json: try delivery.deliver(DiffJSON.bytes(of: report, from: outages[0], to: outages[1]))
     }
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     let worst = report.changes.map(\.change.weight).min()
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
+  }
+
+  private static func measure(_ loaded: LoadedGraph, _ limit: WorkLimit) -> OutageLimits? {
+    guard let graph = loaded.graph, !loaded.searchesForEvidence else { return nil }
+    return OutageLimits(measuring: graph, RunOptions()) { limit.allowsMore() ? .goOn : .stop }
   }
 
   private static func check(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> GraphReport {

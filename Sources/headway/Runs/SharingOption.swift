@@ -25,7 +25,7 @@ extension RunPlan {
     if load == .single { plan.load = Load(count: 2, every: .milliseconds(1)) }
     plan.load.same = graph.keyFields.filter { names.contains(graph[$0]) }
     let isAsDeclared = plan.load.count == load.count && Set(plan.load.same) == Set(load.same)
-    if !isAsDeclared { plan.outcome = nil }
+    if !isAsDeclared { plan.dropDeclarations() }
     return plan
   }
 
@@ -39,7 +39,7 @@ extension RunPlan {
     }
     var plan = self
     plan.load = load
-    plan.outcome = nil
+    plan.dropDeclarations()
     return plan
   }
 

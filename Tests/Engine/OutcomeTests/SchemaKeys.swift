@@ -52,9 +52,10 @@ struct SchemaKeys {
   }
 
   /// Keys that affect no run, nor does anything under them. `managed` and `max_outage` only limit a search.
+  /// The keys on results have random designs of their own, in `FaultDemandTests`.
   private static let inert: Set = [
     "headway", "name", "summary", "team", "availability", "redrive", "schema", "compat", "budgets", "spans", "allow",
-    "outcome", "managed", "max_outage",
+    "outcome", "managed", "max_outage", "result", "effects", "rides_out", "under",
   ]
 
   private static func variant(of item: Item, _ variants: Variants) -> String? {

@@ -15,7 +15,7 @@ extension GraphAssembly {
   }
 
   /// Effect, write and event names, and channels: what an expectation can be about.
-  private func producedNames() -> Set<NameID> {
+  func producedNames() -> Set<NameID> {
     let produced = graph.steps.compactMap { $0.effect ?? $0.verb.event }
     return Set(produced + graph.channels.compactMap { nameIDs[$0.name] })
   }
@@ -24,6 +24,7 @@ extension GraphAssembly {
     readOnce(item["once"], known)
     let once = graph.expectations.once
     graph.expectations.atMostOnce = names(item["at_most_once"]?.elements, known).filter { !once.contains($0) }
+    graph.expectations.optional = graph.expectations.atMostOnce
     graph.expectations.eventually = names(item["eventually"]?.elements, known)
     for group in item["all_or_none"]?.elements ?? [] {
       graph.expectations.allOrNone.append(names(group.elements, known))
@@ -44,6 +45,7 @@ extension GraphAssembly {
     }
     readRowExpectations(item, known)
     readLoadExpectations(item)
+    if let limits = item["rides_out"] { readRidesOut(limits) }
     graph.expectations.never = (item["never"]?.elements ?? []).compactMap { $0.word(AnomalyCode.self) }
     for element in item["tolerate"]?.elements ?? [] { readTolerance(element, known) }
   }
@@ -76,14 +78,53 @@ extension GraphAssembly {
     }
   }
 
+  private mutating func readRidesOut(_ item: Item) {
+    guard let pairs = item.pairs else { return addRidesOut(item, of: [nil]) }
+    for pair in pairs {
+      // A node and a channel may share a name.
+      let places = [nodeIDs[pair.name].map(Edge.End.node), channelIDs[pair.name].map(Edge.End.channel)]
+      if places == [nil, nil], !unread.mayInclude(pair.name) {
+        findings.unknown(
+          .unknownNode, at: pair.key, "node or channel", named: pair.name,
+          among: graph.nodes.map(\.name) + graph.channels.map(\.name))
+      } else if nodeIDs[pair.name].map({ graph[$0].kind }) == .client {
+        findings.error(
+          .misplacedKey, at: pair.key, "`\(shortened(pair.name))` is a client, which a check never takes down",
+          hint: "name a node or channel that does the work")
+      }
+      addRidesOut(pair.value, of: places.filter { $0 != nil })
+    }
+  }
+
+  private mutating func addRidesOut(_ item: Item, of places: [Edge.End?]) {
+    guard let length = item.duration else { return }
+    if length < .milliseconds(1) {
+      findings.error(.outOfRange, at: item, "`rides_out` must be at least 1ms", hint: "raise it, or leave it out")
+    } else if let longest = graph.maxOutage, length > longest {
+      findings.error(
+        .conflictingKeys, at: item,
+        "`rides_out` is \(length.written), but `max_outage` limits the check to outages of \(longest.written)",
+        hint: "raise `max_outage`, or lower `rides_out`")
+    }
+    // Faults last whole milliseconds.
+    graph.expectations.ridesOut += places.map { RidesOut($0, length: .milliseconds(length.microseconds / 1_000)) }
+  }
+
   private mutating func readTolerance(_ item: Item, _ known: Set<NameID>) {
-    guard let code = item["anomaly"]?.word(AnomalyCode.self), let because = item["because"]?.text else { return }
+    if item.pairs != nil, item["anomaly"] == nil, item["under"] == nil {
+      findings.error(
+        .missingKey, at: item, "a tolerance needs `anomaly` or `under`",
+        hint: "name what it accepts, such as `anomaly: DUP` or `under: [poison]`")
+    }
+    let code = item["anomaly"]?.word(AnomalyCode.self)
+    let under = (item["under"].map { $0.elements ?? [$0] } ?? []).compactMap { $0.word(FaultCondition.self) }
+    guard code != nil || !under.isEmpty, let because = item["because"]?.text else { return }
     var subject: NameID?
     if let of = item["of"], let text = of.text {
       if nodeIDs[text] == nil, rowPositions[text] == nil, name(of, known, alsoNodes: true) == nil { return }
       subject = intern(of)
     }
-    graph.expectations.tolerate.append(.init(anomaly: code, subject: subject, because: because))
+    graph.expectations.tolerate.append(.init(anomaly: code, subject: subject, under: under, because: because))
   }
 
   private mutating func names(_ list: [Item]?, _ known: Set<NameID>, also branches: Set<String> = []) -> [NameID] {

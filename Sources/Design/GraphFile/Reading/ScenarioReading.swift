@@ -7,6 +7,7 @@ extension GraphAssembly {
   mutating func readScenarios() {
     guard root["scenarios"]?.pairs?.isEmpty == false else { return }
     let reader = FaultReader(graph: graph, unread: unread)
+    let effects = producedNames()
     for pair in root["scenarios"]?.pairs ?? [] {
       var scenario = Scenario(name: pair.name)
       let item = pair.value
@@ -16,6 +17,11 @@ extension GraphAssembly {
         if let fault = reader.read(fault, &findings) { scenario.faults.append(fault) }
       }
       if let codes = item["outcome"]?.elements { scenario.outcome = outcome(codes) }
+      if let result = item["result"].flatMap({ claim(onResult: $0) }) { scenario.claims = [result] }
+      for pair in item["effects"]?.pairs ?? [] {
+        guard let effect = name(pair.key, effects), let count = pair.value.count else { continue }
+        scenario.claims.append(.effect(effect, count: count))
+      }
       graph.scenarios.append(scenario)
       sources.scenarios.append(pair)
     }
@@ -45,6 +51,22 @@ extension GraphAssembly {
       append(field, named: text, to: &fields, at: item)
     }
     return fields
+  }
+
+  private mutating func claim(onResult item: Item) -> Scenario.Claim? {
+    guard let pairs = item.pairs else { return item.word(RequestResult.self).map { .everyResult($0) } }
+    var counts: [RequestResult: Int] = [:]
+    for pair in pairs {
+      guard let result = RequestResult(rawValue: pair.name) else {
+        let all = RequestResult.allCases.map(\.rawValue)
+        findings.unknown(
+          .unknownWord, at: pair.key, "no result is named `\(shortened(pair.name))`", word: pair.name, candidates: all,
+          otherwise: "the results are \(all.joined(separator: ", "))")
+        continue
+      }
+      if pair.value.count != 0 { counts[result] = pair.value.count }
+    }
+    return .results(counts)
   }
 
   private mutating func outcome(_ items: [Item]) -> [AnomalyCode] {

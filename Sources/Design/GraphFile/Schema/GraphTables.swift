@@ -103,6 +103,11 @@ enum Tables {
         "Groups of names or branches, of which at most one may happen.", default: "the branches of each `choose`",
         details: "Reported as `DIVERGE`."),
       RowTables.ends, RowTables.implies, LoadTables.answers, LoadTables.drains,
+      .init(
+        "rides_out", .mixed(scalar: [.duration], list: nil, map: .names(.other, .duration, minimum: 1)),
+        "The longest outage after which accepted work must still get done, without a person.",
+        details: "For all nodes and channels, or by name: `{pay: 1m}`. See [outages](pass.md#riding-out-an-outage).",
+        rating: Rating(stricter: "must now ride out", weaker: "no longer has to ride out")),
       .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
       .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
     ])
@@ -110,8 +115,13 @@ enum Tables {
   static let tolerance = Table(
     "a tolerance",
     [
-      .init("anomaly", .scalar([.anomaly]), required: true, "The code."),
+      .init("anomaly", .scalar([.anomaly]), "The code.", default: "required; with `under`, all"),
       .init("of", .anyName, "The effect, row, node or channel.", default: "all"),
+      .init(
+        "under", .oneOrMore([.word(FaultCondition.allCases.map(\.rawValue))]),
+        "Limits it to runs with one of these kinds of fault, a `race` or a `long_outage`.", default: "every run",
+        details: "See [accepting a risk](pass.md#accepting-a-risk).",
+        rating: Rating(stricter: "is no longer allowed to show", weaker: "is now allowed to show")),
       .init("because", .reason, required: true, "Why it is acceptable."),
     ])
 
@@ -155,6 +165,18 @@ enum Tables {
           `[]` means none of the [codes](semantics.md#anomaly-codes). Without `outcome`, the scenario passes if all \
           expectations hold.
           """),
+      .init(
+        "result",
+        .mixed(
+          scalar: [.word(RequestResult.allCases.map(\.rawValue))], list: nil,
+          map: .names(.other, .count(0...Int.max), minimum: 1)),
+        "What becomes of every request, or how many have each result.",
+        details: "Such as `undone` or `{done: 7, parked: 2}`. See [the results](pass.md#results).",
+        rating: Rating(stricter: "now requires the result", weaker: "no longer requires the result")),
+      .init(
+        "effects", .names(.other, .count(0...Int.max), minimum: 1), "How often each of these effects happens.",
+        details: "For all requests together, also if it is undone later: `{charged: 1, shipment: 0}`.",
+        rating: Rating(stricter: "now requires the effect count", weaker: "no longer requires the effect count")),
     ])
 
   static let log = Shape.mixed(scalar: [.name(.other)], list: nil, map: .variants(LogTables.protocols))

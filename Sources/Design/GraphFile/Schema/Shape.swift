@@ -70,10 +70,12 @@ struct Table: Sendable {
     var details: String?
     /// Several if the key is valid in several maps, or has several forms. The first with a value counts.
     var fields: [Field]
+    /// Nil unless the key says what a check demands.
+    var rating: Rating?
 
     init(
       _ name: String, _ shape: Shape, required: Bool = false, _ summary: String, default defaultValue: String? = nil,
-      details: String? = nil, in fields: Field...
+      details: String? = nil, rating: Rating? = nil, in fields: Field...
     ) {
       self.name = name
       self.shape = shape
@@ -81,6 +83,7 @@ struct Table: Sendable {
       self.summary = summary
       self.defaultValue = defaultValue
       self.details = details
+      self.rating = rating
       self.fields = fields
     }
   }

@@ -83,6 +83,7 @@ public struct ComparedRun: Equatable, Sendable {
   public var isComplete: Bool
   /// Nil for a load that is not measured.
   public var load: LoadReport?
+  public var requests: [RequestReport] = []
 }
 
 public struct AnswerCount: Equatable, Sendable {

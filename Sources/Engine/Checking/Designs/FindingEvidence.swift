@@ -37,8 +37,8 @@ struct FindingEvidence {
   private func hasCause(of finding: Diagnostic, in violation: ViolationReport) -> Bool {
     let faults = violation.faults.withoutHolds.compactMap { try? $0.bound(in: graph).get().kind }
     let reason = violation.account?.reason
-    // A path without the effect is no rule's cause.
-    guard reason != .skipped else { return false }
+    // Neither a path without the effect nor a missed `rides_out` is a rule's cause.
+    guard reason != .skipped, reason != .notRiddenOut else { return false }
     switch RuleBook.guide(to: finding.code)?.cause {
     case .failure, nil:
       // A log that loses a record is HW105, whatever its consumer does.

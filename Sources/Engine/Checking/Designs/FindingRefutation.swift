@@ -107,7 +107,7 @@ struct FindingRefutation {
   /// waiting, and can still be finished. That is not so after a `fail`, which a redrive would only repeat.
   private func isOnlyDelayed(_ code: AnomalyCode, in handlers: [HandlerID]) -> Bool {
     guard !graph.steps.contains(where: { $0.verb.endsHandler && !$0.verb.isStop }),
-      !graph.expectations.tolerate.contains(where: { $0.anomaly == code })
+      !graph.expectations.tolerate.contains(where: { $0.covers(code) })
     else { return false }
     let held = report.expectations.filter(\.holds).map(\.name)
     func holds(_ expectation: Expectation) -> Bool { held.contains(expectation.name(in: graph)) }

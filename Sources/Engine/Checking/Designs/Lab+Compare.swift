@@ -210,7 +210,8 @@ private struct TimedRun {
       acceptance: longest(roots, load) { $0.answer == .accepted ? $0.answeredAt : nil },
       completion: longest(roots, load, \.completedAt),
       steps: execution.simulator.steps, stateHash: execution.stateHash,
-      isComplete: execution.isComplete, load: execution.loadReport)
+      isComplete: execution.isComplete, load: execution.loadReport,
+      requests: judgement.requestReports(in: execution.deployment.graph))
   }
 
   private func longest(_ roots: [RootOutcome], _ load: Load, _ event: (RootOutcome) -> Int?) -> SimDuration? {

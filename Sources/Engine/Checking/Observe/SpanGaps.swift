@@ -36,8 +36,9 @@ struct SpanGaps {
         ? [Gap("everything", reason, isBlocking: true)] + promise.filter(\.isBlocking) : oversized
     }
     let general = Gap("STALE, OVERLOAD", "spans do not show them")
+    let limits = graph.expectations.ridesOut.isEmpty ? [] : [Gap("`rides_out`", "spans do not show outages")]
     return promise + unfinishedWork + oversized + unknownStatements + invisibleEffects + uncountedEffects + orders
-      + rows + joins + [general]
+      + rows + joins + limits + [general]
   }
 
   private var tally: Tally { analysis.tally }

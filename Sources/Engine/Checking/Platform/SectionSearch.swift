@@ -135,7 +135,7 @@ struct SectionSearch: Sendable {
     slice.found = slice.found.enumerated().map { number, found in
       var violation = found.violation
       violation.isDeclared =
-        violation.isEvidence == true || self.deployment.graph.declares(violation.code)
+        violation.isEvidence == true || self.deployment.graph.declares(violation.code) && !violation.breaksRidesOut
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
         first: SearchTally.Place(section: job.position, position: number), violation: violation)
@@ -146,6 +146,7 @@ struct SectionSearch: Sendable {
 
   /// Identifies a violation by names, because several sections can show the same one.
   private func thing(shownBy violation: ViolationReport) -> String {
+    if violation.breaksRidesOut { return "\(violation.code.rawValue) after an outage \(violation.subject)" }
     if violation.isCleanFailure { return "failure" }
     let worker = violation.isEvidence == true || !hasGoals ? " of \(violation.account?.worker ?? "")" : ""
     return "\(violation.code.rawValue) \(violation.subject)\(worker)\(violation.isEvidence == true ? " evidence" : "")"
@@ -161,6 +162,7 @@ struct SectionSearch: Sendable {
     whole.found += slice.found
     whole.observed += slice.observed
     whole.excused += slice.excused
+    whole.risks += slice.risks
     whole.coverage.merge(slice.coverage, of: section, into: deployment.graph)
   }
 }

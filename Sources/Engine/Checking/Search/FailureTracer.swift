@@ -67,7 +67,8 @@ package struct FailureTracer {
     violation.trace = places.located(run.trace)
     // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
     let shown = SearchTally.findings(in: judgement).first { finding in
-      finding.anomaly?.code == (found.isCleanFailure ? nil : found.code) && finding.subject(in: graph) == found.subject
+      finding.code == found.code && (finding.anomaly == nil) == found.isCleanFailure
+        && (finding.failure?.result != nil) == found.breaksRidesOut && finding.subject(in: graph) == found.subject
     }
     guard let shown, found.isEvidence != true else { return violation }
     violation.describe(shown, in: graph)

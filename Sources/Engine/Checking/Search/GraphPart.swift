@@ -1,4 +1,6 @@
 import LabEngine
+import Primitives
+import ProgressGraph
 public import Results
 import Searching
 
@@ -42,7 +44,9 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var found: [FoundViolation]
   /// As `SearchReport.isEndless`.
   var isEndless = false
-  var excused: [FoundExcuse] = []
+  var excused: [FoundRun<ExcusedRun>] = []
+  var incidents: [FoundRun<Incident>] = []
+  var risks: [FoundRisk] = []
 }
 
 /// A violation with what decides whether it is the one that is told.
@@ -64,8 +68,30 @@ struct FoundViolation: Equatable, Codable, Sendable {
     let expectations = violation.expectations
     best.violation.expectations =
       expectations + other.violation.expectations.filter { !expectations.contains($0) }
+    best.violation.conditions = FaultCondition.union(violation.conditions, other.violation.conditions)
     return best
   }
+}
+
+/// What one run showed, with what decides whether it is reported among those with its key.
+struct FoundRun<Value: Equatable & Codable & Sendable>: Equatable, Codable, Sendable {
+  let key: String
+  let standing: SearchTally.Standing
+  let value: Value
+
+  /// Sorted by key, so that the order does not depend on the shards.
+  static func mildest(of all: [Self]) -> [Value] {
+    all.sorted { $0.key < $1.key }.grouped(by: \.key).compactMap { same in
+      same.min { $0.standing.isBetter(than: $1.standing) }?.value
+    }
+  }
+}
+
+/// A `SearchTally.Risk`, by names.
+struct FoundRisk: Equatable, Codable, Sendable {
+  let code: AnomalyCode
+  let names: [String]
+  let tolerance: Int?
 }
 
 /// Hashes of the states that runs came to, each once.

@@ -1,3 +1,4 @@
+import CouplingRuns
 public import DesignRules
 import GraphNodes
 public import LabEngine
@@ -124,7 +125,9 @@ extension Lab {
     }
     if let coverage = part.search?.coverage {
       reached.formUnion(searched)
-      let runs = RunExtent(nodes: coverage.nodes, steps: coverage.steps, reached: searched, load: graph.usualLoad)
+      let limits = options.faults > 0 ? coverage.reachedLimits(of: graph) : []
+      let runs = RunExtent(
+        nodes: coverage.nodes, steps: coverage.steps, reached: searched, load: graph.usualLoad, measured: limits)
       part.testedBySearch = WorkJudge(graph: deployment.graph).tested(by: runs).map { $0.name(in: deployment.graph) }
     }
     let all = Sometimes.all(in: deployment.graph)
@@ -163,6 +166,7 @@ extension Lab {
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
+    if isAll { acceptFindings(shownBy: slices.flatMap(\.risks), about: deployment.graph, in: &report) }
     if isAll { FindingRefutation.apply(to: &report, about: deployment.graph, options.rules) }
     if isAll, let rules = options.rules, report.search?.violations.isEmpty == true {
       noteHiddenRaces(in: loaded, rules, &report)
@@ -211,7 +215,27 @@ extension Lab {
   }
 }
 
+extension SearchCoverage {
+  /// The entries of `rides_out` whose places some work has come to.
+  fileprivate func reachedLimits(of graph: Graph) -> [Expectation] {
+    graph.expectations.ridesOut.enumerated().filter { _, limit in
+      switch limit.place {
+      case nil: nodes.contains(true)
+      case .node(let node): nodes[node.index]
+      case .channel(let channel): channels[(graph[channel].source ?? channel).index]
+      }
+    }.map { .ridesOut($0.offset) }
+  }
+}
+
 extension GraphReport {
+  /// Measures how long an outage of each part the design rides out. No verdict depends on that.
+  public mutating func measureLimits(of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace) {
+    // The steps of a template without expectations are guesses.
+    guard let graph = loaded.graph, search?.faults ?? 0 > 0, !loaded.searchesForEvidence else { return }
+    limits = OutageLimits(measuring: graph, options, pace: pace)
+  }
+
   /// Where an expectation stands in the list: at its end, if only a run that broke it told of it.
   mutating func position(ofExpectation name: String) -> Int {
     if let known = expectations.firstIndex(where: { $0.name == name }) { return known }

@@ -13,7 +13,7 @@ struct SearchSummary {
   let loaded: LoadedGraph
   let options: CheckOptions
 
-  private var graph: Graph { deployment.graph }
+  var graph: Graph { deployment.graph }
 
   /// What one search found, in words: nothing of it needs the search any more.
   func slice(of result: WholeSearch.Result) -> SearchSlice {
@@ -26,7 +26,8 @@ struct SearchSummary {
       coverage: result.tally.coverage, interleavings: result.interleavings, races: result.races,
       found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
-      isEndless: result.isEndless, excused: excused(in: result.tally))
+      isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
+      risks: risks(in: result.tally))
   }
 
   /// Which of these repeat the best run of their anomaly is known only once all shards are joined.
@@ -37,18 +38,6 @@ struct SearchSummary {
       return FoundViolation(
         thing: "\(finding.thing.text) \(variant.mechanism.rawValue)", distance: 0, standing: standing,
         first: standing.place, violation: report)
-    }
-  }
-
-  private func excused(in tally: SearchTally) -> [FoundExcuse] {
-    let texts = FaultText(graph: graph)
-    return tally.excused.entries.map { _, found, standing in
-      var run = RunReference(faults: found.faults.map(texts.named))
-      run.choices = found.choices
-      run.same = found.same?.map { graph[$0] }
-      if !found.starts.isEmpty { run.starts = graph.names(ofStarts: found.starts) }
-      run.seed = found.seed == options.run.seed ? nil : found.seed
-      return FoundExcuse(standing: standing, run: ExcusedRun(ExcuseReport(found.violation, in: graph), in: run))
     }
   }
 
@@ -108,7 +97,8 @@ struct SearchSummary {
     summary.races = slices.compactMap(\.races).first
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))
-    summary.excused = FoundExcuse.mildest(of: slices.flatMap(\.excused))
+    summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
+    summary.incidents = FoundRun.mildest(of: slices.flatMap(\.incidents))
     for found in best where found.violation.isEvidence != true {
       var violation = found.violation
       let undeclared = violation.expectations.filter { !names.contains($0) }
@@ -173,14 +163,13 @@ struct SearchSummary {
   }
 
   func violation(_ finding: SearchTally.Finding) -> ViolationReport {
-    // A caller told "failed" where the work must complete is lost work
-    // (docs/pass.md#expectations).
-    let code = finding.anomaly?.code ?? .lost
+    let code = finding.code
     let subject = finding.subject(in: graph)
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
       steps: finding.steps,
-      isDeclared: graph.declares(code))
+      isDeclared: graph.declares(code) && finding.failure?.result == nil)
+    report.conditions = finding.conditions
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil
@@ -197,6 +186,7 @@ struct SearchSummary {
   /// The step that names the effect, or the handler.
   private func span(of finding: SearchTally.Finding) -> SourceSpan? {
     let sources = loaded.decoded.sources
+    if case .notRiddenOut(_, let node) = finding.thing { return node.map(span(of:)) }
     guard let anomaly = finding.anomaly else { return finding.failure?.abandonedBy.map(span(of:)) }
     switch anomaly.subject {
     case .effect(let name):
@@ -244,21 +234,6 @@ struct SearchSummary {
   }
 }
 
-/// An excused run, with what decides whether it is the one that is reported.
-struct FoundExcuse: Equatable, Codable, Sendable {
-  let standing: SearchTally.Standing
-  let run: ExcusedRun
-
-  private var key: String { "\(run.excuse.expectation) \(run.excuse.kind?.rawValue ?? "")" }
-
-  /// Sorted by name, so that the order does not depend on the shards.
-  static func mildest(of all: [FoundExcuse]) -> [ExcusedRun] {
-    all.sorted { $0.key < $1.key }.grouped(by: \.key).compactMap { same in
-      same.min { $0.standing.isBetter(than: $1.standing) }?.run
-    }
-  }
-}
-
 extension ViolationReport {
   mutating func describe(_ finding: SearchTally.Finding, in graph: Graph) {
     let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
@@ -273,6 +248,7 @@ extension SearchTally.Thing {
   fileprivate var text: String {
     switch self {
     case .failure(let node): "failure \(node?.index ?? -1)"
+    case .notRiddenOut(let code, let node): "\(code.rawValue) after an outage \(node?.index ?? -1)"
     case .silentLoss(let node): "silent loss \(node.index)"
     case .anomaly(let code, .effect(let name)): "\(code.rawValue) effect \(name.index)"
     case .anomaly(let code, .group(let position)): "\(code.rawValue) group \(position)"

@@ -39,6 +39,9 @@ extension RunFacts {
     self.init(
       neverHeals: faults.contains(where: \.kind.isPoison) || outage == .forever, outage: outage, missing: missing)
     isFaultless = faults.allSatisfy { $0.kind.isHold || $0.kind.isRedrive }
+    let limits = graph.expectations.ridesOut
+    ridesOut = limits.indices.filter { limits[$0].applies(to: faults.map(\.kind)) }
+    conditions = graph.toleratedConditions(of: faults)
   }
 }
 
@@ -54,6 +57,17 @@ extension Fault {
     case .crash(_, let restart, _): restart ?? .forever
     case .deploy(let node, let grace, _): graph[node].machineCount > 1 ? .zero : grace + .seconds(1)
     case .pause, .partition, .message, .poison, .hold, .redrive: length ?? .zero
+    }
+  }
+}
+
+extension Graph {
+  /// The conditions of a run with these faults that some tolerance names. Runs that differ in them are judged apart,
+  /// so a search must not take one for the other.
+  package func toleratedConditions(of faults: [Fault]) -> [FaultCondition] {
+    guard expectations.toleratesByFault else { return [] }
+    return FaultCondition.all(of: faults.map(\.kind)).filter { condition in
+      expectations.tolerate.contains { $0.under.contains(condition) }
     }
   }
 }

@@ -14,7 +14,7 @@ package struct FaultWitness: Sendable {
   private var planned: [(fault: Fault, number: Int?)] = []
   /// By channel, the messages that its log took, each once.
   private var stored: [[UInt64]]
-  private let countsRecords: Bool
+  private var countsRecords = false
   /// The redrives that brought a dead letter back, by number.
   private var redriven: [Int] = []
   /// What the recovery does is no part of the plan.
@@ -23,11 +23,11 @@ package struct FaultWitness: Sendable {
   init(_ deployment: Deployment, faults: [(fault: Fault, isPlanned: Bool)]) {
     self.deployment = deployment
     stored = Array(repeating: [], count: deployment.graph.channels.count)
-    countsRecords = faults.contains { Self.doubledChannel(of: $0.fault) != nil }
     for (fault, isPlanned) in faults { add(fault, isPlanned: isPlanned) }
   }
 
   mutating func add(_ fault: Fault, isPlanned: Bool) {
+    if Self.doubledChannel(of: fault) != nil { countsRecords = true }
     planned.append((fault, isPlanned ? planned.count { $0.number != nil } : nil))
   }
 

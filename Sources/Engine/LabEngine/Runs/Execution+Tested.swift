@@ -18,7 +18,7 @@ extension Execution {
     return judge.tested(
       by: RunExtent(
         nodes: nodes, steps: steps, reached: Set(judgement.reached), load: load,
-        measured: measures.map(measured) ?? []))
+        measured: (measures.map(measured) ?? []) + facts.ridesOut.map { .ridesOut($0) }))
   }
 
   /// The expectations that this run did not test, each with the reason why not. For lookup only.

@@ -337,6 +337,7 @@ package struct Execution: Sendable {
       fingerprinter.feed(sweeps.renewedAt == simulator.endOfFaults)
     }
     let facts = plannedFacts
+    facts.feedDemands(into: &fingerprinter)
     fingerprinter.feed(facts.neverHeals)
     fingerprinter.feed(Int(clamping: facts.outage.microseconds))
     return fingerprinter.value
@@ -351,7 +352,7 @@ package struct Execution: Sendable {
   package var unstruck: [Fault] { witness.unstruck(in: simulator) }
 
   /// The facts once every fault has been injected.
-  var plannedFacts: RunFacts { RunFacts(of: judgedFaults, in: deployment.graph, missing: []) }
+  package var plannedFacts: RunFacts { RunFacts(of: judgedFaults, in: deployment.graph, missing: []) }
 
   package var facts: RunFacts {
     let missing = judging.dependsOnLogs ? promises.missing(in: simulator.cluster) : []

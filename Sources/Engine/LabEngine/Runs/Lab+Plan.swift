@@ -37,7 +37,8 @@ extension Lab {
     if case .success(var load) = load {
       if scenario == nil { plan.name = "load" } else { load.same = plan.load.same }
       if scenario == nil, load == .single, !graph.contendedFields.isEmpty { load = graph.usualLoad(sharing: []) }
-      (plan.load, plan.outcome) = (load, nil)
+      plan.load = load
+      plan.dropDeclarations()
     }
     return .plan(plan)
   }
@@ -46,9 +47,8 @@ extension Lab {
     guard var plan = plan(graph, scenario: scenario, faults: faults) else { return nil }
     if scenario == nil, !faults.isEmpty, faults.allSatisfy(\.kind.isHold) { plan.name = "race" }
     if !choices.isEmpty {
-      // Another run than the one whose outcome the file declares.
       plan.choices = choices
-      plan.outcome = nil
+      plan.dropDeclarations()
     }
     return plan
   }

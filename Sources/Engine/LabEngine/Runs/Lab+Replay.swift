@@ -166,6 +166,8 @@ extension Lab {
     {
       facts.neverHeals = again.facts.neverHeals
       facts.outage = again.facts.outage
+      facts.conditions = again.facts.conditions
+      facts.ridesOut = again.facts.ridesOut
       judgement = replay.verdict(facts)
     }
     report.replay = replay.report(judgement, faults)
@@ -292,6 +294,7 @@ private struct Replay {
     report.violatingCodes = judgement.violatingCodes
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed
+    report.requests = judgement.requestReports(in: deployment.graph)
     (report.steps, report.recoveryStep) = (steps, firstRest?.step)
     report.stateHash = stateHash
     return report

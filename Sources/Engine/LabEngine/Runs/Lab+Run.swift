@@ -15,6 +15,7 @@ public struct RunPlan: Equatable, Sendable {
   public var choices: ForcedChoices
   /// What the file declares for a scenario that is run as it stands; nil otherwise.
   public var outcome: [AnomalyCode]?
+  public var claims: [Scenario.Claim] = []
   /// The position among the file's scenarios.
   public var position: Int?
 
@@ -28,6 +29,12 @@ public struct RunPlan: Equatable, Sendable {
     self.choices = choices
     self.outcome = outcome
     self.position = position
+  }
+
+  /// Makes it another run than the one that the file describes.
+  public mutating func dropDeclarations() {
+    outcome = nil
+    claims = []
   }
 
   /// False for more triggers than anybody would read the trace of.
@@ -50,9 +57,11 @@ extension Lab {
     }
     guard let position = graph.scenarios.firstIndex(where: { $0.name == scenario }) else { return nil }
     let found = graph.scenarios[position]
-    return RunPlan(
-      name: found.name, load: found.load, faults: found.faults + faults,
-      outcome: faults.isEmpty ? found.outcome : nil, position: position)
+    var plan = RunPlan(
+      name: found.name, load: found.load, faults: found.faults + faults, outcome: found.outcome, position: position)
+    plan.claims = found.claims
+    if !faults.isEmpty { plan.dropDeclarations() }
+    return plan
   }
 
   /// One seeded run, judged.
@@ -160,9 +169,19 @@ package struct FinishedRun {
     guard let judgement else { return report }
     report.overloadSpan = judgement.anomalies.lazy.compactMap(\.expectation).first.flatMap(loaded.span)
     report.outcome = judgement.outcome
+    report.hasUnexplainedLoss = judgement.hasUnexplainedLoss && !report.outcome.contains(.lost)
+    // Only if declared: files from before 0.5.0 leave this LOST out, and keep passing.
+    if report.hasUnexplainedLoss, plan.outcome?.contains(.lost) == true {
+      report.outcome = (report.outcome + [.lost]).sorted()
+    }
+    report.requests = judgement.requestReports(in: deployment.graph)
+    if report.isComplete {
+      report.mismatches = plan.claims.compactMap { ClaimMismatch($0, judgement, in: deployment.graph) }
+    }
     report.violated = judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployment.graph) }
-    let isAsWanted = plan.outcome.map { $0.sorted() == judgement.outcome } ?? report.violated.isEmpty
-    report.passed = isAsWanted && report.unstruck.isEmpty
+    let isAsWanted = plan.outcome.map { $0.sorted() == report.outcome } ?? report.violated.isEmpty
+    let ridesOut = judgement.violations.allSatisfy { $0.cause.failure?.result == nil }
+    report.passed = isAsWanted && ridesOut && report.unstruck.isEmpty && report.mismatches.isEmpty
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed
     report.excused = judgement.outcome.filter { code in

@@ -27,22 +27,5 @@ extension RunFile {
 
 extension FaultKind {
   /// The key that a file writes it with.
-  public var keyword: String {
-    switch self {
-    case .crash: "crash"
-    case .pause: "pause"
-    case .down: "down"
-    case .slow: "slow"
-    case .skew: "skew"
-    case .deploy: "deploy"
-    case .hold: "hold"
-    case .redrive: "redrive"
-    case .poison: "poison"
-    case .partition: "partition"
-    case .message(.drop, _): "drop"
-    case .message(.duplicate, _): "duplicate"
-    case .message(.delay, _): "delay"
-    case .message(.reorder, _): "reorder"
-    }
-  }
+  public var keyword: String { isHold ? "hold" : condition?.rawValue ?? "redrive" }
 }

@@ -129,7 +129,7 @@ package struct SeenFailure: Equatable, Sendable {
     switch cause {
     case .anomaly(let anomaly): self.init(code: anomaly.code, subject: anomaly.subject.name(in: graph))
     // A caller told "failed" where the work must complete is lost work.
-    case .failure: self.init(code: .lost, subject: "work")
+    case .failure(let failure): self.init(code: failure.code, subject: "work")
     }
   }
 
@@ -142,7 +142,7 @@ package struct SeenFailure: Equatable, Sendable {
     judgement.violations.contains { violation in
       switch violation.cause {
       case .anomaly(let anomaly): anomaly.code == code && anomaly.subject.name(in: graph) == subject
-      case .failure: code == .lost
+      case .failure(let failure): code == failure.code
       }
     }
   }

@@ -18,7 +18,7 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
   /// The steps that a run without faults has reached.
   private var calmSteps: [Bool]
   private var halfPoints: [Bool]
-  private var channels: [Bool]
+  package private(set) var channels: [Bool]
   private var kinds = Array(repeating: false, count: Kind.allCases.count)
 
   package init(_ graph: Graph) {

@@ -31,5 +31,5 @@ extension WorkJudge {
 extension Judgement {
   /// Of the anomalies that violate an expectation, sorted, each once. A caller told "failed" where the work must
   /// complete is lost work.
-  var violatingCodes: [AnomalyCode] { Set(violations.map { $0.cause.anomaly?.code ?? .lost }).sorted() }
+  var violatingCodes: [AnomalyCode] { Set(violations.map(\.cause.code)).sorted() }
 }

@@ -30,6 +30,7 @@ extension EffectCatalogue {
     case .answers, .drains, .ends, .implies, .inRange: return anomaly.expectation == expectation
     case .never(let forbidden): return code == forbidden
     case .settles: return code == .stuck
+    case .ridesOut: return false
     }
   }
 
@@ -37,11 +38,14 @@ extension EffectCatalogue {
   ///
   /// - Parameter channels: those whose records led to its work.
   package func tolerance(
-    of anomaly: Anomaly, after channels: [ChannelID], isMissing: (NameID) -> Bool
+    of anomaly: Anomaly, after channels: [ChannelID], under conditions: [FaultCondition] = [],
+    isMissing: (NameID) -> Bool
   ) -> Expectations.Tolerance? {
     var codes = [anomaly.code]
     if case .group(let position) = anomaly.subject, isLocalGroup[position] { codes.append(.partial) }
-    let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
+    let entries = graph.expectations.tolerate.filter {
+      codes.contains(where: $0.covers) && $0.applies(under: conditions)
+    }
     func entry(_ name: NameID) -> Expectations.Tolerance? { entries.first { $0.subject == name } }
     var absent: [NameID]?
     if case .group(let position) = anomaly.subject, !anomaly.standing.isEmpty {

@@ -22,6 +22,7 @@ final class Excuses {
 
   private var graph: Graph { _read { yield evidence.graph } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
+  private var conditions: [FaultCondition] { evidence.facts.conditions }
 
   init(_ outcome: Outcome) {
     evidence = outcome.evidence
@@ -93,7 +94,7 @@ final class Excuses {
   }
 
   /// Work is as good as expired if it waits for a record that has.
-  private func state(of gap: Gap, _ root: UInt64) -> Gap.State {
+  func state(of gap: Gap, _ root: UInt64) -> Gap.State {
     gap.state == .stuck && expiredRoots.contains(root) ? .expired : gap.state
   }
 
@@ -131,7 +132,7 @@ final class Excuses {
 
   /// A fault that never ends also stops the timers that repair rows. They get their turn in the recovery, unless work
   /// is blocked where no operator sees it.
-  private func timer(repairing root: UInt64) -> Excuse? {
+  func timer(repairing root: UInt64) -> Excuse? {
     guard evidence.facts.neverHeals, !evidence.isRecovered, hasTimer,
       !gaps[root].contains(where: { $0.state == .stuck && !mayWait($0.handler, under: root) })
     else { return nil }
@@ -144,7 +145,7 @@ final class Excuses {
   func excuse(for anomaly: Anomaly) -> Excuse? {
     if evidence.isSuperseded(anomaly) { return Excuse(kind: .superseded, handler: anomaly.handler, step: anomaly.step) }
     return longFault(excusing: anomaly)
-      ?? (isTolerated(anomaly) ? Excuse(kind: .tolerated, handler: anomaly.handler, step: anomaly.step) : nil)
+      ?? tolerance(of: anomaly).map { _ in Excuse(kind: .tolerated, handler: anomaly.handler, step: anomaly.step) }
   }
 
   /// The excuse for an anomaly that no design could have avoided, because a fault outlasted the retries.
@@ -217,7 +218,8 @@ final class Excuses {
     let codes: [AnomalyCode] = isStuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
     let channels = gaps.channels(above: gap.work, record: gap.record)
     func accepts(_ code: AnomalyCode, in handler: HandlerID) -> Bool {
-      catalogue.tolerance(of: Anomaly(code, about: .effect(name), in: handler), after: channels) { _ in true } != nil
+      let anomaly = Anomaly(code, about: .effect(name), in: handler)
+      return catalogue.tolerance(of: anomaly, after: channels, under: conditions) { _ in true } != nil
     }
     // Work that a caller goes on without is also lost work of the node that has the effect.
     let owners = [.handled, .ignored].contains(gap.state) ? graph.handlerIDs.filter { catalogue.does($0, name) } : []
@@ -225,18 +227,19 @@ final class Excuses {
       || !owners.isEmpty && owners.allSatisfy { accepts(.lost, in: $0) }
   }
 
-  private func isTolerated(_ anomaly: Anomaly) -> Bool {
-    guard !graph.expectations.tolerate.isEmpty else { return false }
+  /// The position of the entry that accepts the anomaly.
+  func tolerance(of anomaly: Anomaly) -> Int? {
+    guard !graph.expectations.tolerate.isEmpty else { return nil }
     let gap = gaps[anomaly.root].first { $0.handler == anomaly.handler }
     let work = anomaly.unit.flatMap(evidence.ledger.position)
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
-    let tolerance = catalogue.tolerance(of: anomaly, after: channels) { name in
+    let tolerance = catalogue.tolerance(of: anomaly, after: channels, under: conditions) { name in
       if case .group(let position) = anomaly.subject {
         return !evidence.isSuperseded(name, in: graph.expectations.allOrNone[position], under: anomaly.root)
       }
       let own = gaps[anomaly.root].filter { $0.effects.contains(name) }
       return own.isEmpty ? !evidence.exists(name, under: anomaly.root) : own.contains { $0.state != .skipped }
     }
-    return tolerance != nil
+    return tolerance.flatMap(graph.expectations.tolerate.firstIndex)
   }
 }

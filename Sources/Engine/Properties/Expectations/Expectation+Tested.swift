@@ -7,7 +7,7 @@ package struct RunExtent {
   let nodes, steps: [Bool]
   let reached: Set<Sometimes>
   let load: Load
-  /// The `answers` (latency) and `drains` (backlog) expectations that the runs measured under load.
+  /// The `answers` and `drains` that the runs measured under load, and the `rides_out` whose outages they had.
   let measured: [Expectation]
 
   package init(nodes: [Bool], steps: [Bool], reached: Set<Sometimes>, load: Load, measured: [Expectation] = []) {
@@ -62,12 +62,12 @@ extension EffectCatalogue {
       let condition = graph.expectations.implies[position].condition
       if case .row(let row, let states) = condition, states.contains(graph.rows[row].initial) { return true }
       return begun.contains { index.establishes(condition, $0, names: self.names[$0.index]) }
-    case .answers, .drains: return runs.measured.contains(expectation)
+    case .answers, .drains, .ridesOut: return runs.measured.contains(expectation)
     case .mustComplete, .settles: return runs.nodes.contains(true)
     case .never(let code):
       switch code {
       case .stale: return begun.contains { boundedTable(of: $0) != nil || rewritesRow($0) }
-      case .overload: return !runs.measured.isEmpty
+      case .overload: return runs.measured.contains { if case .ridesOut = $0 { false } else { true } }
       case .state:
         return expectations.contains { $0.isAboutState && isTested($0, by: runs, begun: begun, names: names) }
       case .ooo:
@@ -150,6 +150,7 @@ extension Expectation {
     case .never(.stale): "no table was read with `max_age`, and no row was read and written"
     case .answers, .drains: "not measured under load"
     case .never(.overload): "no `answers` or `drains` was measured under load"
+    case .ridesOut: "no run had such an outage"
     case .never: "no work was started"
     }
   }

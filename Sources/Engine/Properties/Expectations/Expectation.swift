@@ -31,6 +31,8 @@ public enum Expectation: Hashable, Sendable {
   /// By position in `Expectations.answers`.
   case answers(Int)
   case drains(ChannelID)
+  /// By position in `Expectations.ridesOut`.
+  case ridesOut(Int)
   case never(AnomalyCode)
   /// What no file has to declare: once nothing is broken any more, everything comes to rest. Listed only where a run
   /// does not.
@@ -64,6 +66,9 @@ public enum Expectation: Hashable, Sendable {
       let earlier = graph.expectations.answers[..<position].count { $0.node == node }
       return "answers \(graph[node].name)" + (earlier > 0 ? " (\(earlier + 1))" : "")
     case .drains(let channel): return "drains \(graph[channel].name)"
+    case .ridesOut(let position):
+      let limit = graph.expectations.ridesOut[position]
+      return "rides_out " + (limit.place.map { "\(graph.name(of: $0)) " } ?? "") + limit.length.written
     case .never(let code): return "never \(code.rawValue)"
     }
   }
@@ -93,6 +98,7 @@ public enum Expectation: Hashable, Sendable {
     }
     all += graph.nodeIDs.filter { graph[$0].lockLease == .forever }.map { .unlocks($0) }
     all += expected.answers.indices.map { .answers($0) } + expected.drains.map { .drains($0.channel) }
+    all += expected.ridesOut.indices.map { .ridesOut($0) }
     all += expected.never.map { .never($0) }
     return all
   }
@@ -129,6 +135,13 @@ public enum ViolationCause: Equatable, Sendable {
 
   package var anomaly: Anomaly? { if case .anomaly(let anomaly) = self { anomaly } else { nil } }
   package var failure: CleanFailure? { if case .failure(let failure) = self { failure } else { nil } }
+
+  package var code: AnomalyCode {
+    switch self {
+    case .anomaly(let anomaly): anomaly.code
+    case .failure(let failure): failure.code
+    }
+  }
 
   package var step: Int {
     switch self {

@@ -9,6 +9,7 @@ import ProgressGraph
 struct ExpectationJudge {
   private let outcome: Outcome
   private let excuses: Excuses
+  private let requests: [RequestGroup]
   private var anomalies: [Anomaly]
   /// By root, the anomalies that can explain a missing effect or a split group, and have no excuse.
   private var explanations: [UInt64: [Anomaly]] = [:]
@@ -20,6 +21,7 @@ struct ExpectationJudge {
     self.outcome = outcome
     self.anomalies = anomalies.inReportOrder
     excuses = Excuses(outcome)
+    requests = outcome.evidence.isRecovered ? [] : RequestResults(outcome, excuses, anomalies: anomalies).groups
     for (position, anomaly) in self.anomalies.enumerated()
     where [.lost, .stuck, .partial, .saga, .parked].contains(anomaly.code) || anomaly.reason == .consequenceMissing {
       if let excuse = excuses.excuse(for: anomaly) {
@@ -28,6 +30,10 @@ struct ExpectationJudge {
         explanations[anomaly.root, default: []].append(anomaly)
       }
     }
+    guard !evidence.graph.expectations.tolerate.isEmpty else { return }
+    for (position, anomaly) in self.anomalies.enumerated() {
+      self.anomalies[position].tolerance = excuses.tolerance(of: anomaly)
+    }
   }
 
   /// Has one result per expectation, in the order of `Expectation.all`; last, where the run broke it, that it settles.
@@ -35,7 +41,8 @@ struct ExpectationJudge {
     let goesOn = evidence.facts.isEndless && (!evidence.facts.neverHeals || evidence.isRecovered)
     let results = (catalogue.expectations + (goesOn ? [.settles] : [])).map(result)
     return Judgement(
-      anomalies: anomalies, failures: outcome.failures, expectations: results, reached: evidence.reached())
+      anomalies: anomalies, failures: outcome.failures, expectations: results, reached: evidence.reached(),
+      requests: requests, effectCounts: evidence.effectCounts)
   }
 
   private func result(of expectation: Expectation) -> ExpectationResult {
@@ -49,6 +56,8 @@ struct ExpectationJudge {
     case .allOrNone: forbid(outcome.splits, in: &result)
     case .wholeHandler: forbid(outcome.halfDone, in: &result)
     case .exclusive: forbid(outcome.conflicts, in: &result)
+    case .ridesOut(let position):
+      if evidence.facts.ridesOut.contains(position) { result.violatedBy = unfinishedRequests }
     case .ends(let row):
       forbid(anomalies, in: &result)
       for breach in anomalies where breach.expectation == .inRange(row) {
@@ -102,6 +111,16 @@ struct ExpectationJudge {
         }
         result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes
       }
+    }
+  }
+
+  /// No excuse and no tolerance applies to these: the file has asked for this work in spite of the outage.
+  private var unfinishedRequests: [ViolationCause] {
+    requests.filter { $0.outcome.result != .done && $0.outcome.isAccepted && !$0.outcome.isDeclined }.map { group in
+      let node = group.outcome.holder.map { evidence.graph[$0].node } ?? evidence.graph.startNode(ofRoot: group.root)
+      return .failure(
+        CleanFailure(
+          root: group.root, step: group.step, reason: .notRiddenOut, subject: node, result: group.outcome.result))
     }
   }
 

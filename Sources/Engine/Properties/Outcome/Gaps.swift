@@ -21,7 +21,17 @@ struct Gap {
     }
   }
 
+  /// What did not happen.
+  enum Omitted {
+    /// The work of this handler never began, or never finished.
+    case work(HandlerID)
+    /// A step of the work at this position in `WorkLedger.works`.
+    case step(StepID, work: Int)
+  }
+
   var state: State
+  /// Nil until the gap is recorded.
+  var omitted: Omitted?
   /// The holder: the handler whose work determines the state, such as the outermost caller of a failed chain.
   var handler: HandlerID
   /// The holder's position in `WorkLedger.works`, or that of its caller if it never began.
@@ -66,11 +76,16 @@ struct Gaps {
       guard let handler = evidence.entryPoint(of: root) else { continue }
       let state = isBlocked && catalogue.queuedHandler(of: root) != nil ? .stuck : state(ofEntry: root)
       let gap = Gap(state: state, handler: handler, step: root.startedAt)
-      add(gap, catalogue.flow.effects(of: handler, event: nil), to: root.root)
+      add(gap, .work(handler), catalogue.flow.effects(of: handler, event: nil), to: root.root)
     }
   }
 
   subscript(root: UInt64) -> [Gap] { byRoot[root] ?? [] }
+
+  /// The channel whose record the holder consumes.
+  func channel(of gap: Gap) -> ChannelID? {
+    (gap.record ?? gap.work.flatMap { records[$0].first }).map { ledger.stored[$0].channel }
+  }
 
   /// The channels whose records led to this work or record, at whatever distance.
   func channels(above work: Int?, record: Int?) -> [ChannelID] {
@@ -91,8 +106,9 @@ struct Gaps {
     return channels
   }
 
-  private mutating func add(_ gap: Gap, _ effects: IdentifierSet<NameID>, to root: UInt64) {
+  private mutating func add(_ gap: Gap, _ omitted: Gap.Omitted, _ effects: IdentifierSet<NameID>, to root: UInt64) {
     var gap = gap
+    gap.omitted = omitted
     gap.effects = effects
     byRoot[root, default: []].append(gap)
   }
@@ -118,7 +134,7 @@ struct Gaps {
       }
     }
     for gap in unstarted {
-      add(gap, catalogue.flow.effects(of: gap.handler, event: event(of: position)), to: record.root)
+      add(gap, .work(gap.handler), catalogue.flow.effects(of: gap.handler, event: event(of: position)), to: record.root)
     }
   }
 
@@ -181,7 +197,7 @@ struct Gaps {
       let holder = holder(of: position)
       holders[position] = holder
       // Work with no forward step left may still have to undo something.
-      add(holder, IdentifierSet(), to: work.unit.root)
+      add(holder, .work(work.unit.handler), IdentifierSet(), to: work.unit.root)
     }
     let event = records[position].first.flatMap(event)
     var done = IdentifierSet<StepID>()
@@ -199,7 +215,8 @@ struct Gaps {
       {
         continue
       }
-      add(gap(atCall: call, callee: nil), catalogue.flow.effects(of: step, hasBegun: true), to: work.unit.root)
+      let effects = catalogue.flow.effects(of: step, hasBegun: true)
+      add(gap(atCall: call, callee: nil), .step(step, work: position), effects, to: work.unit.root)
     }
     for step in catalogue.index.steps(of: work.unit.handler) where !done.contains(step) {
       if graph[step].isTransition, ledger.rows.has(position, step, .wrote) { continue }
@@ -209,7 +226,7 @@ struct Gaps {
       if work.rare.recognised.contains(step), !work.rare.outdated.contains(step), evidence.isKnown(step, in: work) {
         continue
       }
-      add(gap(at: step, in: position), effects, to: work.unit.root)
+      add(gap(at: step, in: position), .step(step, work: position), effects, to: work.unit.root)
     }
   }
 

@@ -85,7 +85,7 @@ extension Evidence {
   func isOutside(_ handler: HandlerID) -> Bool { [.client, .external].contains(graph[graph[handler].node].kind) }
 
   /// True if the work took another branch, or stopped before the step, and not because of a misleading row.
-  private func isOffPath(_ step: StepID, in position: Int) -> Bool {
+  func isOffPath(_ step: StepID, in position: Int) -> Bool {
     let work = ledger.works[position]
     func misleads(_ test: StepID) -> Bool {
       meetsOwnClaim(at: test, in: position, of: position) || isCountedApart(step, from: test)
@@ -125,7 +125,7 @@ extension Evidence {
   }
 
   /// True if this read, conditional write or call met a row that an earlier attempt of `owner` had written.
-  private func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
+  func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
     let work = ledger.works[position]
     guard let row = graph[step].rowName else {
       return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }.contains {

@@ -34,7 +34,7 @@ func stuckRows(_ evidence: Evidence) -> [Anomaly] {
 /// violates `ends`.
 func isOutOfRange(_ history: RowHistory, _ graph: Graph) -> Bool {
   graph.rows[history.row].range?.contains(history.last.state.raw) == false
-    && !graph.expectations.tolerate.contains { $0.anomaly == .state }
+    && !graph.expectations.tolerate.contains { $0.covers(.state) }
 }
 
 /// The write or the effect that made a term true; its work is a position in `WorkLedger.works`.

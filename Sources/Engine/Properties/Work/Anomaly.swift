@@ -71,6 +71,8 @@ public struct Anomaly: Equatable, Sendable {
   public var isForgotten = false
   /// It breaks no expectation, because no design could have avoided it under these faults.
   public var isExcused = false
+  /// The entry of `Expectations.tolerate` that accepts it, by position, whether or not an expectation forbids it.
+  public var tolerance: Int?
   /// Nil unless only the recovery has shown that it breaks an expectation.
   public var recovery: RecoveryRole?
   /// OVERLOAD, and an anomaly of a declared row: the expectation that it breaks.
@@ -159,6 +161,18 @@ public struct CleanFailure: Equatable, Sendable {
   public var subject: NodeID?
   /// True if only the recovery has shown that it breaks an expectation.
   public var followsRecovery = false
+  /// Set for a violation of `rides_out`.
+  public var result: RequestResult?
+
+  /// The code under which it is reported.
+  public var code: AnomalyCode {
+    switch result {
+    case .parked: .parked
+    case .waiting: .stuck
+    case .partial: .partial
+    case .done, .refused, .undone, .failed, .lost, nil: .lost
+    }
+  }
 }
 
 /// What the judge knows of a run from outside the stream of observations.
@@ -178,6 +192,10 @@ public struct RunFacts: Equatable, Sendable {
   public var missing: Set<UInt64>
   /// What the measures of a run under load show.
   public var overloads: [Anomaly] = []
+  /// What the `under` of a tolerance is compared with; empty if no tolerance has one.
+  public var conditions: [FaultCondition] = []
+  /// The entries of `Expectations.ridesOut` that apply to the faults, by position.
+  public var ridesOut: [Int] = []
 
   public init(
     neverHeals: Bool = false, outage: SimDuration = .zero, isEndless: Bool = false, missing: Set<UInt64> = []
@@ -186,6 +204,12 @@ public struct RunFacts: Equatable, Sendable {
     self.outage = outage
     self.isEndless = isEndless
     self.missing = missing
+  }
+
+  /// Feeds which tolerances and limits apply, and nothing where none does.
+  public func feedDemands(into fingerprinter: inout Fingerprinter) {
+    for condition in conditions { fingerprinter.feed(condition.caseIndex) }
+    for position in ridesOut { fingerprinter.feed(~position) }
   }
 }
 
@@ -199,6 +223,10 @@ public struct Judgement: Equatable, Sendable {
   public var expectations: [ExpectationResult]
   /// What the run came to of what some run has to.
   public var reached: [Sometimes]
+  /// What became of the requests at the first rest; empty before it.
+  public var requests: [RequestGroup] = []
+  /// As `Evidence.effectCounts`, at the first rest. For lookup only.
+  var effectCounts: [NameID: Int] = [:]
 
   /// Callers told FAIL.
   public var failed: Int { failures.count }
@@ -206,6 +234,11 @@ public struct Judgement: Equatable, Sendable {
   /// Each code of the first rest once, sorted: what a scenario's `outcome` is compared with.
   public var outcome: [AnomalyCode] {
     anomalies.isEmpty ? [] : anomalies.compactMap { $0.recovery == .appeared ? nil : $0.code }.withoutRepeats
+  }
+
+  /// True if an effect is missing at the first rest, and no anomaly explains it. That is reported as LOST.
+  public var hasUnexplainedLoss: Bool {
+    violations.compactMap(\.cause.failure).contains { $0.result == nil && !$0.followsRecovery }
   }
 
   /// True if there is any violation, with or without an excuse.

@@ -40,6 +40,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case omitted
   /// A call or a branch failed before an effect that `eventually` requires, and the work finished without an error.
   case swallowed
+  /// Accepted work is not done after an outage that `rides_out` covers. Its result decides the code.
+  case notRiddenOut
 
   // A channel still holds an unprocessed record. This case and the next eight are reasons for a STUCK anomaly.
   case recordKept

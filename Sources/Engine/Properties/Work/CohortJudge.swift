@@ -11,7 +11,7 @@ public struct CohortJudge: Sendable {
   private struct Cohort {
     /// The expectation checker for this group of triggers; nil once the group has finished and its state is freed.
     var judge: WorkJudge?
-    /// The verdict saved when this trigger group's checker was freed; nil if there was nothing to report.
+    /// The verdict saved when this trigger group's checker was freed.
     var verdict: Judgement?
 
     /// Returns what `CohortJudge` tracks of the ledger; nil if the judge was freed.
@@ -40,9 +40,8 @@ public struct CohortJudge: Sendable {
   private var lastIgnored = 0
   /// The simulator steps of the last two `sweep` passes, which free the checkers of finished trigger groups.
   private var sweeps = (last: 0, before: 0)
-  /// A hash of the effects applied by trigger groups that are already freed. `reached` has their reached conditions.
+  /// A hash of the effects applied by trigger groups that are already freed.
   private var applied: UInt64 = 0
-  private var reached: Set<Sometimes> = []
 
   public private(set) var isMistaken = false
   /// The length of the longest call chain so far, as in `WorkJudge.deepestCalls`.
@@ -140,14 +139,11 @@ public struct CohortJudge: Sendable {
         let verdict = judge.verdict(settled: true, facts: facts)
         // A recovery would come back to it.
         guard !verdict.needsRecovery, !verdict.outcome.contains(.parked) else { continue }
-        if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty || !verdict.violations.isEmpty {
-          guard isQuiet else { continue }
-          cohorts[cohort].verdict = verdict
-        } else if !verdict.excused.isEmpty {
-          cohorts[cohort].verdict = verdict
+        guard isQuiet || verdict.anomalies.isEmpty && verdict.failures.isEmpty && verdict.violations.isEmpty else {
+          continue
         }
+        cohorts[cohort].verdict = verdict
         applied &+= judge.appliedEffects
-        reached.formUnion(verdict.reached)
         cohorts[cohort].judge = nil
       }
     }
@@ -206,12 +202,14 @@ public struct CohortJudge: Sendable {
       }
     whole.anomalies = parts.flatMap(\.anomalies).inReportOrder
     whole.failures = parts.flatMap(\.failures)
+    whole.requests = parts.flatMap(\.requests).merged
+    whole.effectCounts = parts.reduce(into: [:]) { $0.merge($1.effectCounts, uniquingKeysWith: +) }
     for position in whole.expectations.indices {
       whole.expectations[position].violatedBy = parts.flatMap { $0.expectations[position].violatedBy }
         .sorted(by: ViolationCause.precedes)
       for excuse in parts.flatMap({ $0.expectations[position].excuses }) { whole.expectations[position].add(excuse) }
     }
-    whole.reached = blank.catalogue.sometimes.filter(reached.union(parts.flatMap(\.reached)).contains)
+    whole.reached = blank.catalogue.sometimes.filter(Set(parts.flatMap(\.reached)).contains)
     return whole
   }
 }

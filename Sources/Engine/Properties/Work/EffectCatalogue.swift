@@ -64,6 +64,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
+  let requests: RequestCatalogue
   /// `Expectation.all`, which every verdict needs.
   package private(set) var expectations: [Expectation] = []
   /// Indexed by `all_or_none` group: `isLocal`.
@@ -103,6 +104,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     nestings = graph.stepIDs.map { graph.nesting(of: $0) }
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
+    requests = RequestCatalogue(index, names: names, flow: flow)
     requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
       rows.commonEffects.contains)
     indexSteps()

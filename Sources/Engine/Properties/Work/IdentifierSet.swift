@@ -70,6 +70,19 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
     return union.count < count + other.count
   }
 
+  /// In ascending order.
+  var elements: [Element] {
+    var all: [Element] = []
+    for word in 0...rest.count {
+      var bits = word == 0 ? first : rest[word - 1]
+      while bits != 0 {
+        all.append(Element((base + word) * 64 + bits.trailingZeroBitCount))
+        bits &= bits - 1
+      }
+    }
+    return all
+  }
+
   var count: Int { rest.reduce(first.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
   var isEmpty: Bool { first == 0 }
 }

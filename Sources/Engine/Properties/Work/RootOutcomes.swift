@@ -38,7 +38,7 @@ extension WorkJudge {
 }
 
 extension Evidence {
-  fileprivate func answer(to root: RootRecord) -> (RootOutcome.Answer, EventStep?) {
+  func answer(to root: RootRecord) -> (RootOutcome.Answer, EventStep?) {
     guard let work = root.work.map({ ledger.works[$0] }) else { return (.unanswered, nil) }
     if let told = toldFailed(root) {
       let hasTimedOut = work.calls.contains { ledger.calls[$0].outcome == .failed(.timedOut) }
@@ -80,7 +80,7 @@ extension Evidence {
   }
 
   /// True for a step in a branch that the work did not take.
-  private func isPassedBy(_ step: StepID, _ work: WorkRecord) -> Bool {
+  func isPassedBy(_ step: StepID, _ work: WorkRecord) -> Bool {
     catalogue.decisions[step.index].contains { place in
       let taken = work.rare.decisions.filter { $0.choose == place.choose }
       return !taken.isEmpty && !taken.contains { $0.option == place.option }

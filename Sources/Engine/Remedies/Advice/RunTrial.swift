@@ -52,7 +52,7 @@ struct RunTrial: Trial {
     }
     // Under `must_complete`, a trigger that ends in an error reply is a violation, so list it as LOST work.
     for failure in judgement.violations.compactMap(\.cause.failure) {
-      let refusal = Advice.Symptom(.lost, failure.subject.map { graph[$0].name } ?? graph.name)
+      let refusal = Advice.Symptom(failure.code, failure.subject.map { graph[$0].name } ?? graph.name)
       if !symptoms.contains(refusal) { symptoms.append(refusal) }
     }
   }

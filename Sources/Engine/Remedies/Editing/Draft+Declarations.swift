@@ -3,6 +3,7 @@ import Documents
 import GraphFile
 import Infrastructure
 import LabEngine
+import Primitives
 import ProgressGraph
 import Results
 
@@ -26,13 +27,29 @@ extension Draft {
   ///   - failing: the sources of remaining defects. A new `outcome` would declare their failure.
   func settled(by report: GraphReport, keeping kept: [Int], except failing: [Defect.Source]) -> Draft {
     let outcomes = report.scenarios.filter { $0.expected != nil && $0.expected != $0.outcome }
-      .filter { !failing.contains(.scenario($0.name)) }.map {
-        Change.Operation.set(.path(["scenarios", $0.name]), "outcome", .list($0.outcome.map { .word($0.rawValue) }))
-      }
+      .filter { !failing.contains(.scenario($0.name)) }.flatMap(\.updates)
     let idle = idleWaivers(in: report).filter { !kept.contains($0) }
     let waivers: [Change.Operation] =
       idle.count == graph.waivers.count && !idle.isEmpty
       ? [.remove(.path([]), "allow")] : idle.reversed().map { .remove(.path(["allow"]), String($0)) }
     return performing(outcomes + waivers) ?? self
+  }
+}
+
+extension ScenarioReport {
+  /// True if its `outcome` lists an anomaly that is gone. Its `result` and `effects` then described that failure, and
+  /// follow the fix. Those of any other scenario are requirements.
+  var describesFixedFailure: Bool { expected?.allSatisfy(outcome.contains) == false }
+
+  /// The edits that make the scenario say what its run shows.
+  fileprivate var updates: [Change.Operation] {
+    let path = ["scenarios", name]
+    let counts = requests.grouped(by: \.result).map { ($0[0].result.rawValue, $0.reduce(0) { $0 + $1.count }) }
+    return [.set(.path(path), "outcome", .list(outcome.map { .word($0.rawValue) }))]
+      + (describesFixedFailure ? mismatches : []).map { mismatch in
+        if let effect = mismatch.effect { return .set(.path(path + ["effects"]), effect, .count(mismatch.count ?? 0)) }
+        let byResult = YamlValue.map(counts.map { .init(key: $0, value: .count($1)) })
+        return .set(.path(path), "result", counts.count == 1 ? .word(counts[0].0) : byResult)
+      }
   }
 }

@@ -110,6 +110,14 @@ struct Standard: Sendable {
     known = Set(original.unmergedProblems.compactMap(Self.finding).map(\.identity))
     let major = original.unmergedProblems.filter { $0.severity >= failOn }
     minor = known.subtracting(major.compactMap(Self.finding).map(\.identity))
+    // Only a full check has the runs by which a tolerance with `under` accepts a finding.
+    if draft.graph.expectations.toleratesByFault {
+      let accepted = original.unmergedProblems.filter(\.isWaived).map {
+        Defect.Identity(source: .finding, code: $0.code, subject: $0.subject)
+      }
+      known.formUnion(accepted)
+      minor.formUnion(accepted)
+    }
     // A broken saga must be fixed completely: a longer timeout would only hide the race from one fault. Nodes without
     // steps, such as externals, are exempt, because there is nothing to edit.
     guard breaksSaga(original) else { return }
@@ -159,7 +167,7 @@ struct Standard: Sendable {
       let defect = Defect(
         source: .search, code: problem.code, subject: found.subject, expectations: found.expectations,
         faults: found.faults, choices: found.choices, same: found.same, starts: found.starts)
-      return countsDeclared || !staysDeclared ? [defect] : []
+      return countsDeclared || !staysDeclared || found.breaksRidesOut ? [defect] : []
     case .scenario(let run): return defects(of: run)
     case .savedRun(let saved):
       let defect = Defect(source: .savedRun, code: saved.codes.first?.rawValue ?? "", subject: saved.run)
@@ -188,6 +196,9 @@ struct Standard: Sendable {
     return broken.map { Defect(source: source, code: "", subject: $0, expectations: [$0], faults: run.faults) }
       + added.withoutRepeats.map {
         Defect(source: source, code: $0.code.rawValue, subject: $0.subject, faults: run.faults)
+      }
+      + (run.describesFixedFailure ? [] : run.mismatches).map {
+        Defect(source: source, code: "", subject: "\($0.key): \($0.declared)", faults: run.faults)
       }
       + run.unstruck.texts.map { Defect(source: source, code: Lab.unstruckFaultCode, subject: $0) }
   }

@@ -81,6 +81,7 @@ extension Problem {
 
 extension ScenarioReport {
   fileprivate var isBetterThanDeclared: Bool {
-    violated.isEmpty && unstruck.isEmpty && expected.map { Set(outcome).isSubset(of: $0) } == true
+    violated.isEmpty && unstruck.isEmpty && (mismatches.isEmpty || describesFixedFailure)
+      && expected.map { Set(outcome).isSubset(of: $0) } == true
   }
 }

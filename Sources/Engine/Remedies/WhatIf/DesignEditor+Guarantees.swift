@@ -1,6 +1,6 @@
 import Checking
 import DesignRules
-import Documents
+package import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -80,16 +80,18 @@ extension WhatIfDraft {
   /// Asks why these problems are acceptable, and writes that under `tolerate`. A finding that no tolerance covers gets
   /// a waiver under `allow`.
   public func accepting(_ problems: [Problem]) -> EditDialog {
-    let parts = problems.flatMap { [$0] + $0.merged }
+    guard !problems.contains(where: { $0.violation?.breaksRidesOut == true }) else {
+      return .refused("no tolerance applies to `rides_out`: lower it instead")
+    }
+    let offers = problems.map { problem in
+      problem.violation.flatMap { $0.offer ?? $0.narrowestTolerance(in: draft.loaded, RunOptions()) { .goOn } }
+    }
+    let parts = zip(problems, offers).filter { $1 == nil }.flatMap { problem, _ in [problem] + problem.merged }
     let question = EditDialog.Question("why is this acceptable?", sample: "it is rare") { reason in
       guard !reason.isEmpty else { return .refused("a risk needs a reason") }
-      let risks = parts.flatMap(risks).withoutRepeats
-      var operations = risks.map { risk -> Change.Operation in
-        let entry: YamlValue = [
-          "anomaly": .word(risk.code.rawValue), "of": .string(risk.subject), "because": .string(reason),
-        ]
-        return .append(.path(["expect"]), "tolerate", entry)
-      }
+      let everyday = parts.flatMap(risks).map { ToleranceOffer(anomaly: $0.code, subject: $0.subject, under: []) }
+      let risks = (offers.compactMap(\.self) + everyday).withoutRepeats
+      var operations = risks.map { Change.Operation.append(.path(["expect"]), "tolerate", $0.entry(because: reason)) }
       let open = draft.loading(operations).map { Lab.lint($0, RuleOptions()) }
       let findings = parts.filter { part in
         !part.isAboutFile && part.diagnostic != nil && open.map(part.isMissing) != true
@@ -100,7 +102,7 @@ extension WhatIfDraft {
             .path([]), "allow",
             ["rule": .word(finding.code), "on": .string(finding.subject), "because": .string(reason)])
         }.withoutRepeats
-      let names = risks.map { "\($0.code.rawValue) of \($0.subject)" } + findings.map { "\($0.code) at \($0.subject)" }
+      let names = risks.map(\.words) + findings.map { "\($0.code) at \($0.subject)" }
       let title = "accept \(enumerated(names.withoutRepeats, limit: 3))"
       return making([Change(.setting, title, operations)], title)
     }
@@ -135,4 +137,19 @@ extension WhatIfDraft {
 
 extension Graph {
   fileprivate var effectsAtMostOnce: [String] { (expectations.once + expectations.atMostOnce).map { self[$0] } }
+}
+
+extension ToleranceOffer {
+  package func entry(because reason: String) -> YamlValue {
+    let values: [(String, YamlValue?)] = [
+      ("anomaly", anomaly.map { .word($0.rawValue) }), ("of", subject.map { .string($0) }),
+      ("under", under.isEmpty ? nil : .list(under.map { .word($0.rawValue) })), ("because", .string(reason)),
+    ]
+    return .map(values.compactMap { key, value in value.map { .init(key: key, value: $0) } })
+  }
+
+  fileprivate var words: String {
+    (anomaly?.rawValue ?? "any anomaly") + (subject.map { " of \($0)" } ?? "")
+      + (under.isEmpty ? "" : " under \(enumerated(under.map(\.rawValue)))")
+  }
 }

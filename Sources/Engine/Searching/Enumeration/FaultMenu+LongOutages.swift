@@ -92,6 +92,29 @@ extension FaultMenu {
     }
   }
 
+  /// Versions of a fault at the lengths where the file's demands change: each `rides_out`, and the end of a short
+  /// fault. Otherwise a longer fault that is excused or tolerated would stand for one that is not.
+  func boundaryVariants(of base: FaultSite.Offer, besides tried: [FaultSite.Offer]) -> [FaultSite.Offer] {
+    let expected = deployment.graph.expectations
+    // A prolonged fault leaves these to its short version.
+    guard let length = base.fault.length, !base.isLong || base.shortLength ?? .zero == .zero else { return [] }
+    var lengths = expected.ridesOut.filter { $0.outage(by: base.fault.kind) != nil }.map(\.length)
+    if expected.toleratesByFault { lengths.append(min(longOutage, FaultCondition.longestShortFault)) }
+    if case .pause(.node(let node), _) = base.fault.kind { lengths = lengths.map { onPlatform($0, of: node) } }
+    return lengths.withoutRepeats.filter { new in new != length && !tried.contains { $0.fault.length == new } }
+      .enumerated().map { offer(base, lasting: $1, variant: tried.count + $0 + 2) }
+  }
+
+  /// True if `rides_out` asks for outages of the place, even where the search has no other reason to try them.
+  func mustRideOut(_ place: Edge.End) -> Bool {
+    let graph = deployment.graph
+    guard graph.expectations.ridesOut.contains(where: { $0.includes(place) }) else { return false }
+    return switch place {
+    case .node(let node): graph[node].kind != .client && !deployment.isTableJob(node)
+    case .channel(let channel): channel != deployment.engine
+    }
+  }
+
   /// - Parameter variant: a number, from 1, that distinguishes versions of one fault with different durations.
   func offer(_ other: FaultSite.Offer, lasting length: SimDuration, slowBy delay: SimDuration? = nil, variant: Int)
     -> FaultSite.Offer
@@ -119,17 +142,24 @@ extension FaultMenu {
       (offer.rank.variant, offer.isLong, offer.shortLength) = (1, isLong, short)
       offers.append(offer)
     }
-    if !isFirst, canCut(link) {
+    let hasBoundary =
+      deployment.graph.expectations.toleratesByFault || [link.from, link.to].contains { mustRideOut(end($0).place) }
+    // An outage from the start that ends at a boundary may be over before the first message.
+    let isNew = !isFirst || hasBoundary
+    if isNew, canCut(link) {
       // `short: .zero` skips the shortest duration, because a short partition is the same as a dropped message.
       add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2, short: .zero)
     }
-    if !isFirst, kind == .record || kind == .ack, case .channel(let channel) = end(link.to), losesStateWithTime(channel)
+    if kind == .record || kind == .ack, case .channel(let channel) = end(link.to),
+      !isFirst && losesStateWithTime(channel) || mustRideOut(.channel(channel))
     {
       add(.crash(.channel(channel), restart: longOutage, disk: .keep), .outage, place: 4)
     }
-    guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
-    if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
-    guard kind != .signal else { return offers }
+    guard kind.carriesWork, let node = end(link.to).node else { return offers }
+    if isWorker[node.index] && isNew || mustRideOut(.node(node)) {
+      add(.down(node, for: longOutage), .outage, place: 3)
+    }
+    guard isWorker[node.index], kind != .signal else { return offers }
     // Try two kinds of slow node: one on which work hangs, and one on which all work finishes too late.
     add(.slow(node, by: onPlatform(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: onPlatform(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)

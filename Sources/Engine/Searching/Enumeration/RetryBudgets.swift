@@ -1,6 +1,6 @@
 import LabEngine
-import Primitives
-import ProgressGraph
+package import Primitives
+package import ProgressGraph
 
 /// How long callers and channels keep retrying. The search derives its outage lengths from these budgets.
 struct RetryBudgets {
@@ -139,4 +139,12 @@ struct RetryBudgets {
 extension Channel {
   /// True where expiry is part of the design: the retention is short, or an expired record starts other work.
   var hasRetentionDeadline: Bool { retention.map { $0 < Self.longRetention || parksExpired } ?? false }
+}
+
+extension Graph {
+  /// An outage after which every retry has given up and every record has expired.
+  package var outageBeyondAllDeadlines: SimDuration {
+    let retention = channels.filter { $0.parksFor == nil }.compactMap(\.retention).max() ?? .zero
+    return min(max(RetryBudgets(graph: self).beyondAllDeadlines, retention * 2), TypedDuration.longest)
+  }
 }

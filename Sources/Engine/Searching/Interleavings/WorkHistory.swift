@@ -3,6 +3,7 @@ import GraphNodes
 import LabEngine
 import MachineContract
 import Primitives
+import ProgressGraph
 import Properties
 
 /// The state of the expectation checker (`WorkJudge`) along one path of an exhaustive state-space search.
@@ -13,6 +14,8 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   private var judge: WorkJudge
   private var promises = LogPromises()
   private var steps = 0
+  /// Only set where a tolerance depends on it, so that it tells no other states apart.
+  private var hasCrashed = false
   /// A cached fingerprint of the checker and the acknowledged log records, which most actions do not change.
   private var digest: UInt64 = 0
   /// True if the last action applied an effect, wrote a row or dead-lettered a record. No other action can cause a
@@ -34,6 +37,7 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
     hasNews = false
     guard events.contains(where: Self.reads) else { return }
     for event in events {
+      if case .crashed = event, deployment.graph.expectations.toleratesByFault { hasCrashed = true }
       guard let observation = judge.take(event, in: deployment, step: steps, at: .start) else { continue }
       promises.observe(observation)
       if case .effect = observation { hasNews = true }
@@ -45,12 +49,14 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
 
   /// - Parameter cluster: the cluster once no work is left in it; nil while work remains.
   func verdict(atRest cluster: Cluster<LabMachine>?) -> Judgement {
-    judge.verdict(settled: cluster != nil, facts: RunFacts(missing: cluster.map(promises.missing) ?? []))
+    var facts = RunFacts(missing: cluster.map(promises.missing) ?? [])
+    facts.conditions = [hasCrashed ? .crash : .race]
+    return judge.verdict(settled: cluster != nil, facts: facts)
   }
 
   func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(digest) }
 
   static func == (left: Self, right: Self) -> Bool { (left.digest, left.hasNews) == (right.digest, right.hasNews) }
 
-  private mutating func renewDigest() { digest = judge.fingerprint &+ promises.fingerprint }
+  private mutating func renewDigest() { digest = judge.fingerprint &+ promises.fingerprint &+ (hasCrashed ? 1 : 0) }
 }

@@ -83,7 +83,9 @@ struct FaultRunner: Sendable {
       return result.outcomes.last?.kinds
     }
     result.tally.omissions.add(.outageLength, count: untried)
-    for offer in setup.menu.shortVariants(of: site.offer, besides: offers, outages: result.shortLengths) {
+    let shorter = setup.menu.shortVariants(of: site.offer, besides: offers, outages: result.shortLengths)
+    let tried = (untried == 0 ? offers : []) + shorter
+    for offer in shorter + setup.menu.boundaryVariants(of: site.offer, besides: tried) {
       var short = site
       short.offer = offer
       if result.tally.isComplete { _ = attempt(short, from: snapshot, visited, &result, pace: pace) }
@@ -123,7 +125,7 @@ struct FaultRunner: Sendable {
     let hasRunAway =
       judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }
       && !setup.deployment.graph.scenarios.contains { $0.outcome?.contains(.state) == true }
-    lazy var raceProfile = trail.run.judge.raceProfile
+    lazy var raceProfile = trail.run.raceProfile
     if setup.deployment.hasRows, trail.run.firstRest == .settled, !hasRunAway {
       result.reorderable.append((raceProfile, judged))
     } else if setup.deployment.hasRows {

@@ -20,7 +20,7 @@ extension Lab {
     (options.onlySites, options.mostSteps) = (sites, budget)
     var search = FaultSearch(deployment, load: load, options)
     let isWanted: @Sendable (SearchTally.Finding) -> Bool = {
-      symptoms.contains(Advice.Symptom($0.anomaly?.code ?? .lost, $0.subject(in: deployment.graph)))
+      symptoms.contains(Advice.Symptom($0.code, $0.subject(in: deployment.graph)))
     }
     let isFound = Atomic(false)
     search.onFindings = { isFound.store($0.contains(where: isWanted), ordering: .relaxed) }

@@ -4,6 +4,7 @@ package import LabEngine
 package import MachineContract
 package import Primitives
 import ProgressGraph
+package import Properties
 package import Results
 import Simulation
 
@@ -22,6 +23,18 @@ package struct ObservedRun {
   package private(set) var entries: [Entry] = []
   package var steps: Int { execution.simulator.steps }
   package var end: SimInstant { execution.simulator.now }
+
+  /// A run without `entries`, which is several times as fast.
+  package init(
+    unobserved plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge, seed: UInt64, mostSteps: Int,
+    pace: () -> Pace
+  ) {
+    self.plan = plan
+    execution = Execution(
+      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blankJudge: blankJudge)
+    execution.recoveryMode = .never
+    execution.finish(atStep: mostSteps, pace: pace)
+  }
 
   package init(_ plan: RunPlan, in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) {
     var branches = BranchVariations?.none

@@ -14,6 +14,8 @@ package struct SearchTally: Sendable {
     case failure(NodeID?)
     /// An effect that this node left out, with no anomaly and no error.
     case silentLoss(NodeID)
+    /// Accepted work that ends at this node, in spite of `rides_out`.
+    case notRiddenOut(AnomalyCode, NodeID?)
   }
 
   /// The run that shows one thing best: with the fewest faults, then the mildest, the most plausible and the shortest.
@@ -38,6 +40,10 @@ package struct SearchTally: Sendable {
     /// The first faults in the order of the file that show it, whichever run is kept.
     package fileprivate(set) var first: Place
     package var expectations: [Expectation]
+    /// As `ViolationReport.conditions`.
+    package fileprivate(set) var conditions: [FaultCondition]?
+
+    package var code: AnomalyCode { anomaly?.code ?? failure?.code ?? .lost }
 
     /// The consumer, where the thing is about a channel.
     package var reader: HandlerID? { if case .anomaly(_, .channel) = thing { anomaly?.handler } else { nil } }
@@ -55,19 +61,16 @@ package struct SearchTally: Sendable {
     package let mechanism: Mechanism
   }
 
-  /// A run in which a violation was excused.
-  package struct Excused: Sendable {
-    package struct Key: Hashable, Sendable {
-      let expectation: Expectation
-      let kind: Excuse.Kind
-    }
+  /// An anomaly that the design could have avoided, and the tolerance that accepted it in some run, if any.
+  package struct Risk: Hashable, Sendable {
+    let thing: Thing
+    let handler: HandlerID?
+    let tolerance: Int?
+  }
 
-    package let violation: ExcusedViolation
-    package let faults: [Fault]
-    package let seed: UInt64
-    package let choices: ForcedChoices
-    package let starts: [Int]
-    package var same: [NameID]?
+  package struct ExcuseKey: Hashable, Sendable {
+    let expectation: Expectation
+    let kind: Excuse.Kind
   }
 
   /// A finished run as the tally needs it.
@@ -162,15 +165,20 @@ package struct SearchTally: Sendable {
   package private(set) var byReader: [Finding] = []
   /// The best run for each thing and mechanism, of those with at most one fault, which need no shrinking.
   package private(set) var byMechanism = BestRuns<Variant, Finding>()
-  package private(set) var excused = BestRuns<Excused.Key, Excused>()
+  package private(set) var excused = BestRuns<ExcuseKey, Sighting<ExcusedViolation>>()
+  package private(set) var incidents = BestRuns<RunIncident.Key, Sighting<RunIncident>>()
+  /// Empty unless a tolerance has `under`.
+  package private(set) var risks = BestRuns<Risk, Anomaly>()
   package var coverage: SearchCoverage
   private let channels: [Channel]
   private let hasDeclaredRows: Bool
+  private let toleratesByFault: Bool
 
   init(_ graph: Graph) {
     coverage = SearchCoverage(graph)
     channels = graph.channels
     hasDeclaredRows = !graph.rows.isEmpty
+    toleratesByFault = graph.expectations.toleratesByFault
   }
 
   /// In the order of the faults that show them.
@@ -198,9 +206,16 @@ package struct SearchTally: Sendable {
     }
     let standing = Standing(run)
     for violation in run.judgement.excused {
-      excused.keep(
-        Excused(violation: violation, faults: run.faults, seed: run.seed, choices: run.choices, starts: run.starts),
-        for: Excused.Key(expectation: violation.expectation, kind: violation.excuse.kind), standing)
+      let key = ExcuseKey(expectation: violation.expectation, kind: violation.excuse.kind)
+      excused.keep(Sighting(violation, in: run), for: key, standing)
+    }
+    for incident in RunIncident.all(in: run) {
+      incidents.keep(Sighting(incident, in: run), for: incident.key, standing)
+    }
+    guard toleratesByFault else { return }
+    for anomaly in run.judgement.anomalies where !anomaly.isExcused || anomaly.tolerance != nil {
+      let risk = Risk(thing: Thing(.anomaly(anomaly)), handler: anomaly.handler, tolerance: anomaly.tolerance)
+      if anomaly.code != .ooo || !run.hasNoOrder { risks.keep(anomaly, for: risk, standing) }
     }
   }
 
@@ -223,9 +238,7 @@ package struct SearchTally: Sendable {
     var findings: [Finding] = []
     for violation in run.judgement.violations {
       let anomaly = violation.cause.anomaly
-      let silent = violation.cause.failure.flatMap { $0.reason == .abandoned ? nil : $0.abandonedBy }
-      let failure = silent.map(Thing.silentLoss) ?? .failure(violation.cause.failure?.subject)
-      let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? failure
+      let thing = Thing(violation.cause)
       if anomaly?.code == .ooo, run.hasNoOrder { continue }
       if let known = findings.firstIndex(where: { $0.thing == thing }) {
         if !findings[known].expectations.contains(violation.expectation) {
@@ -238,7 +251,7 @@ package struct SearchTally: Sendable {
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
           seed: run.seed, choices: run.choices, starts: run.starts, path: run.path, standing: standing,
-          first: standing.place, expectations: [violation.expectation]))
+          first: standing.place, expectations: [violation.expectation], conditions: run.rarestCondition.map { [$0] }))
     }
     return findings
   }
@@ -258,6 +271,8 @@ package struct SearchTally: Sendable {
     for finding in other.byReader { keepForReader(finding.sharing(same)) }
     byMechanism.merge(other.byMechanism) { $0.same = same ?? $0.same }
     excused.merge(other.excused) { $0.same = same ?? $0.same }
+    incidents.merge(other.incidents) { $0.same = same ?? $0.same }
+    risks.merge(other.risks) { _ in }
     coverage.merge(other.coverage)
   }
 
@@ -279,7 +294,9 @@ package struct SearchTally: Sendable {
     var kept = found[position]
     let expectations = (kept.expectations + finding.expectations).withoutRepeats
     let first = finding.first.precedes(kept.first) ? finding.first : kept.first
+    let conditions = FaultCondition.union(kept.conditions, finding.conditions)
     if finding.standing.isBetter(than: kept.standing) { kept = finding }
+    kept.conditions = conditions
     kept.expectations = expectations
     kept.first = first
     found[position] = kept
@@ -290,6 +307,26 @@ package struct SearchTally: Sendable {
     guard let position = positions[thing] else { return }
     found[position].faults = faults
     found[position].steps = steps
+  }
+}
+
+extension SearchTally.Thing {
+  fileprivate init(_ cause: ViolationCause) {
+    switch cause {
+    case .anomaly(let anomaly): self = .anomaly(anomaly.code, anomaly.subject)
+    case .failure(let failure) where failure.result != nil: self = .notRiddenOut(failure.code, failure.subject)
+    case .failure(let failure):
+      let silent = failure.reason == .abandoned ? nil : failure.abandonedBy
+      self = silent.map(Self.silentLoss) ?? .failure(failure.subject)
+    }
+  }
+}
+
+extension FaultCondition {
+  /// Nil stands for runs without a fault, which no condition describes.
+  package static func union(_ left: [Self]?, _ right: [Self]?) -> [Self]? {
+    guard let left, let right else { return nil }
+    return right.allSatisfy(left.contains) ? left : allCases.filter((left + right).contains)
   }
 }
 
@@ -337,6 +374,10 @@ extension FaultKind {
 }
 
 extension SearchTally.Run {
+  fileprivate var rarestCondition: FaultCondition? {
+    FaultCondition.all(of: faults.map(\.kind)).max { $0.caseIndex < $1.caseIndex }
+  }
+
   init(_ run: Execution, faults: [Fault], ranks: [FaultMenu.Rank], seed: UInt64, choices: ForcedChoices, way: Int) {
     self.init(
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,

@@ -1,3 +1,9 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+
 /// Chooses the runs with a fault that are reordered: the shortest one of each `WorkJudge.raceProfile`.
 ///
 /// The first run of a profile can be an outage of an hour, which each of its orders would simulate again.
@@ -22,4 +28,16 @@ struct RaceCandidates {
   }
 
   var shortest: [SearchTally.Run] { best.map { $0.run } }
+}
+
+extension Execution {
+  /// Runs under different tolerances or `rides_out` limits have different verdicts, however alike their work is.
+  var raceProfile: UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(judge.raceProfile)
+    plannedFacts.feedDemands(into: &fingerprinter)
+    // The orders of a run without faults are tolerated under `race`, and those of a run with one are not.
+    if deployment.graph.expectations.toleratesByFault { fingerprinter.feed(plannedFacts.isFaultless) }
+    return fingerprinter.value
+  }
 }

@@ -9,12 +9,12 @@ struct DesignStructure: Sendable {
   typealias Part = Symmetry.Part
 
   enum Label: Hashable, Sendable {
-    case node(Node, isStart: Bool, isCore: Bool)
-    case channel(Channel)
+    case node(Node, isStart: Bool, isCore: Bool, ridesOut: SimDuration?)
+    case channel(Channel, ridesOut: SimDuration?)
     case handler([Trigger], [Reader])
     case step(Verb, RowAccess?, isRecorded: Bool, Isolation?)
     /// `unique` is the name itself, if `rows` or `implies` has it: those parts have no symmetry.
-    case name(isFresh: Bool, isExpected: [Bool], tolerated: [AnomalyCode], unique: NameID?)
+    case name(isFresh: Bool, isExpected: [Bool], tolerated: [Expectations.Tolerance], unique: NameID?)
     case allOrNone, exclusive
   }
 
@@ -61,7 +61,9 @@ struct DesignStructure: Sendable {
       (node.name, node.team, node.handlers, node.serial) = ("", "", [], blank(node.serial))
       // Ignore the availability when comparing nodes: only metrics read it.
       node.availability = 1
-      return .node(node, isStart: graph.workflow.start == id, isCore: graph.workflow.core.contains(id))
+      return .node(
+        node, isStart: graph.workflow.start == id, isCore: graph.workflow.core.contains(id),
+        ridesOut: ridesOut(.node(id)))
     case .channel(let id):
       var channel = graph[id]
       refer(to: graph.expectations.ordered.filter { $0.place == .channel(id) }.map { .name($0.field) })
@@ -70,7 +72,7 @@ struct DesignStructure: Sendable {
       (channel.source, channel.parksFor) = (blank(channel.source), blank(channel.parksFor))
       refer(to: channel.subscriptions.map(Part.channel))
       channel.subscriptions = []
-      return .channel(channel)
+      return .channel(channel, ridesOut: ridesOut(.channel(id)))
     case .handler(let id):
       _ = blank([graph[id].steps])
       let readers = graph[id].readers.map { reader in
@@ -96,6 +98,10 @@ struct DesignStructure: Sendable {
     }
   }
 
+  private func ridesOut(_ place: Edge.End) -> SimDuration? {
+    index.graph.expectations.ridesOut.first { $0.place == place }?.length
+  }
+
   private mutating func label(_ name: NameID, in graph: Graph) -> Label {
     let expected = graph.expectations
     // An expectation can name a channel, a node or a handler (`psp.charge`), so link this name to what it spells.
@@ -111,7 +117,9 @@ struct DesignStructure: Sendable {
     return .name(
       isFresh: graph.isFresh(name),
       isExpected: [expected.once, expected.atMostOnce, expected.eventually].map { $0.contains(name) },
-      tolerated: expected.tolerate.filter { $0.subject == name }.map(\.anomaly),
+      tolerated: expected.tolerate.filter { $0.subject == name }.map {
+        .init(anomaly: $0.anomaly, subject: nil, under: $0.under, because: "")
+      },
       unique: (graph.rows.flatMap { [$0.name, $0.field] } + expected.implies.flatMap(\.terms).map(graph.name)).first {
         $0 == name
       })

@@ -56,7 +56,7 @@ extension Symmetry {
         case .channel(let channel): .channel(first(like: channel))
         }
       return .ordered(Expectations.Ordering(place: place, field: first(like: ordering.field)))
-    case .ends, .implies, .inRange, .mustComplete, .answers, .drains, .never, .settles: return expectation
+    case .ends, .implies, .inRange, .mustComplete, .answers, .drains, .ridesOut, .never, .settles: return expectation
     }
   }
 }

@@ -156,10 +156,10 @@ public struct PropertyStatus: Equatable, Sendable {
     let place = step.map { " at step \($0)" } ?? ""
     let detail = detail.isEmpty ? "" : ": \(detail)"
     return switch verdict {
-    case .holds: "held for \(now) steps\(detail)"
+    case .holds: "holds after \(now) steps\(detail)"
     case .open: "undecided after \(now) steps\(detail)"
     case .notJudged: "not tested\(detail)"
-    case .violated: "violated\(place)\(detail)"
+    case .violated: "broken\(place)\(detail)"
     case .observed: "seen\(place)\(detail)"
     }
   }

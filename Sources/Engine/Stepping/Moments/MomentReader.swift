@@ -7,6 +7,7 @@ import ProgressGraph
 import Properties
 import Results
 import Simulation
+import Text
 
 /// Reads what there is to see from a state of a branch.
 ///
@@ -212,14 +213,21 @@ final class MomentReader: Sendable {
       if listed[anomaly.code, default: 0] > Self.mostOfOneCode { continue }
       guard !violating[anomaly.step, default: []].contains(.anomaly(anomaly)) else { continue }
       let report = anomaly.report(in: deployment.graph)
-      let isForbidden = anomaly.isExcused || deployment.graph.expectations.never.contains(anomaly.code)
-      let standing = isForbidden ? "excused" : branch.judgement.excused.isEmpty ? "not forbidden" : "no failure"
+      let standing = anomaly.tolerance == nil ? "no failure" : "known"
       properties.append(
         PropertyStatus(
           "\(report.code.rawValue) \(report.subject)", .observed, detail: "\(report.key), \(standing)",
           step: min(anomaly.step, branch.tip)))
     }
-    return properties
+    return properties + (isOver ? unfinishedRequests : [])
+  }
+
+  private var unfinishedRequests: [PropertyStatus] {
+    let requests = branch.judgement.requests.filter { $0.outcome.result != .done }
+    return requests.grouped { [$0.outcome.result.rawValue, $0.outcome.told.rawValue] }.map { alike in
+      let detail = "\(counted(alike.reduce(0) { $0 + $1.count }, "request")), told \(alike[0].outcome.told.rawValue)"
+      return PropertyStatus("result \(alike[0].outcome.result.rawValue)", .observed, detail: detail, step: branch.tip)
+    }
   }
 
   private func detail(of result: ExpectationResult) -> String {
@@ -233,7 +241,8 @@ final class MomentReader: Sendable {
     var positions: [String: Int] = [:]
     for cause in result.violatedBy {
       let report = cause.anomaly?.report(in: deployment.graph)
-      let text = report.map { "\($0.code.rawValue) \($0.subject)" } ?? "FAIL"
+      let text =
+        report.map { "\($0.code.rawValue) \($0.subject)" } ?? cause.failure?.result?.rawValue ?? cause.code.rawValue
       if let known = positions[text] {
         causes[known].others += 1
       } else {

@@ -32,8 +32,11 @@ public enum ReportMarkdown {
       let measured = graph.scenarios.filter {
         $0.load != nil && (report.command == .run || !$0.passed && !$0.isKnown && $0.trace.isEmpty)
       }
-      guard !problems.isEmpty || !measured.isEmpty || graph.unjudgedCount > 0 else { continue }
-      lines += ["", "## \(markdown(label))"]
+      // A table for each of many designs would not fit into a comment.
+      let survives = report.graphs.count <= limit && graph.verdict(failOn: report.failOn) == .pass
+      let survival = survives ? SurvivalText(graph: graph, report: report, isFull: false).markdownLines : []
+      guard !survival.isEmpty || !problems.isEmpty || !measured.isEmpty || graph.unjudgedCount > 0 else { continue }
+      lines += ["", "## \(markdown(label))"] + survival
       for words in graph.unjudgedWords { lines += ["", "**Not tested**: \(markdownSentence(words))"] }
       for problem in problems.prefix(limit) { lines += section(on: problem) }
       for scenario in measured.prefix(limit) { lines += measures(of: scenario) }

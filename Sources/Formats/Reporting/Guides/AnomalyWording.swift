@@ -21,6 +21,7 @@ struct AnomalyWording {
   /// The smallest change of the file that usually ends it: for guides. A finding has its own `Advice`.
   var remedy: String {
     switch code {
+    case _ where account?.reason == .notRiddenOut: "retry or redeliver for longer than the outage, or lower `rides_out`"
     case .dup:
       "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`. "
         + "Against a race, write a row with `if: unchanged` before the step"

@@ -17,7 +17,7 @@ struct Glossary {
       example: example)
   }
 
-  static let all = (work + rows + channels + logs + reports).sorted { $0.word < $1.word }
+  static let all = (work + rows + channels + logs + reports + results).sorted { $0.word < $1.word }
 
   /// Other spellings that reports and screens use, in lower case, with the term that explains each.
   static let synonyms = [
@@ -27,6 +27,11 @@ struct Glossary {
     "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
     "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
     "known failure": "known", "declared": "known", "cut short": "incomplete",
+    "done": "result", "refused": "result", "undone": "result", "failed": "result", "waiting": "result",
+    "told": "result", "accepted": "result", "needs a person": "result", "can also happen": "result",
+    "rides_out": "rides out", "outage limit": "rides out", "any outage": "rides out", "not measured": "rides out",
+    "long_outage": "long outage", "short fault": "long outage", "tolerated": "tolerance", "under": "tolerance",
+    "excused": "excuse", "compensated": "compensation", "not checked": "incomplete",
     // The verdicts of earlier releases.
     "as declared": "known", "beyond": "known", "inconclusive": "incomplete", "partly checked": "incomplete",
     "not deployed yet": "incomplete", "nothing checked": "incomplete",

@@ -22,7 +22,9 @@ public enum CouplingJSON {
             write(type(of: metric).card.id, metric.value(in: coupling.graph), to: &writer)
           }
         }
-        if let study = design.study { write(study, to: &writer) }
+        guard let study = design.study else { return }
+        write(study, to: &writer)
+        writer.fields(of: study.limits, on: design.design.file, in: design.settings)
       }
     }
   }

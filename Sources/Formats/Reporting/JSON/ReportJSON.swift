@@ -4,7 +4,7 @@ import ProgressGraph
 import Properties
 public import Results
 
-/// A report as one JSON object, `headway.report/1`: the contract of docs/commands.md#json.
+/// A report as one JSON object, `headway.report/1`: the contract of docs/json.md.
 ///
 /// Keys beyond that page, all additions: `logs`, `complete`, `rulesOff` where design rules are switched off and,
 /// within a graph, `checks`, `replay` and `weakened`, the logs with the knobs that the file has weakened; within a
@@ -103,6 +103,9 @@ public enum ReportJSON {
       writer.object("replay") { write(replay, to: &$0) }
     }
     write(problemsOf: graph, in: report, to: &writer)
+    guard let limits = graph.limits else { return }
+    writer.fields(of: limits, on: graph.file, in: report)
+    writer.incidents(graph.search?.incidents ?? [], on: graph.file, in: report)
   }
 
   private static func write(problemsOf graph: GraphReport, in report: Report, to writer: inout JSONWriter) {
@@ -197,6 +200,14 @@ public enum ReportJSON {
     writer.words("unstruck", scenario.unstruck.texts)
     writer.field(hash: "stateHash", scenario.stateHash)
     writer.progress(scenario.progress)
+    writer.results(scenario.requests)
+    if !scenario.mismatches.isEmpty {
+      writer.list("mismatches", scenario.mismatches) { writer, mismatch in
+        writer.field("key", mismatch.key)
+        writer.field("declared", mismatch.declared)
+        writer.field("actual", mismatch.actual)
+      }
+    }
     if let load = scenario.load { writer.object("load") { $0.fields(of: load) } }
   }
 

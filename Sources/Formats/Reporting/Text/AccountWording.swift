@@ -1,3 +1,4 @@
+import ProgressGraph
 import Properties
 import Results
 import Text
@@ -44,6 +45,7 @@ struct AccountWording {
     case .skipped: "\(subject) finished without an error\(about), but skipped an effect that must eventually happen"
     case .swallowed: "\(subject) went on after a failure\(about), so an effect that must eventually happen never does"
     case .omitted: "\(subject) left out an effect that must happen\(about), and nothing will retry it"
+    case .notRiddenOut: "accepted work\(about) \(account.result?.predicate ?? "is not done") at \(subject)"
     case .lockHeld: "\(subject) never releases the lock that it took\(about), so no later work with that key can start"
     case .recordKept: "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored")
     case .notAcknowledged: "\(worker) did its work, but never acknowledges \(message) in time"

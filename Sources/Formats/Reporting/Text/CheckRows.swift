@@ -3,7 +3,7 @@ import ProgressGraph
 import Results
 import Text
 
-/// The labelled rows of a check: what is broken, accepted, excused, checked and not checked.
+/// The labelled rows of a check: what the design survives, and what is broken, known, checked and not checked.
 struct CheckRows {
   let graphs: [GraphReport]
   let problems: [Problem]
@@ -11,23 +11,22 @@ struct CheckRows {
   /// True for `-v`, which prints one design at a time.
   let isFull: Bool
 
-  /// In the short report; the others are counted.
-  private static let mostExcuses = 3
-
   private var checked: [GraphReport] { graphs.filter { !$0.hasNothingToCheck } }
   private var namesDesigns: Bool { !isFull && graphs[0].imported != nil && report.graphs.count > 1 }
 
   func write(to text: inout StyledText) {
     if isFull { writeDetails(of: graphs[0], to: &text) }
+    if graphs.count == 1, isFull || graphs[0].verdict(failOn: report.failOn) == .pass {
+      SurvivalText(graph: graphs[0], report: report, isFull: isFull).write(to: &text)
+    }
     text.row("WEAKENED", parts { $0.weakened.map(\.clippedWords) }, .bad)
     text.row("broken", parts(broken), .bad)
-    text.row("declared", parts(declared), .warning)
-    text.row(
-      "accepted",
-      accepted(\.isWaived, "waived under `allow` or `tolerate`") + accepted(\.isKnown, "known from the baseline"),
-      .muted)
-    writeExcused(to: &text)
-    text.row("also seen", parts(alsoSeen), .muted)
+    let permitted = known(\.isWaived, "under `allow` or `tolerate`") + known(\.isKnown, "in the baseline")
+    text.row("known", parts(declared) + permitted, parts(declared).isEmpty ? .muted : .warning)
+    if isFull {
+      writeExcused(to: &text)
+      text.row("also seen", parts(alsoSeen), .muted)
+    }
     text.row("fixed", parts { $0.regressions.filter { $0.state == .fixed }.map { "the saved run \($0.run)" } }, .good)
     text.row("not checked", gaps, .warning)
     text.row("checked", checked.isEmpty ? [] : [extent], .muted)
@@ -57,10 +56,11 @@ struct CheckRows {
   private func declared(in graph: GraphReport) -> [String] {
     let declared = problems.filter { $0.suppression == .declared && $0.design == graph.file }
     return list(declared.flatMap { [$0.headline] + ($0.violation.map { $0.alike.map($0.code.headline) } ?? []) })
+      .map { "\($0), by the `outcome` of a scenario" }
   }
 
-  private func accepted(_ isAccepted: (Problem) -> Bool, _ how: String) -> [String] {
-    let codes = problems.filter(isAccepted).map(\.code)
+  private func known(_ isKnown: (Problem) -> Bool, _ how: String) -> [String] {
+    let codes = problems.filter(isKnown).map(\.code)
     return codes.isEmpty ? [] : ["\(codes.count) \(how) (\(Set(codes).sorted().joined(separator: ", ")))"]
   }
 
@@ -69,24 +69,15 @@ struct CheckRows {
     let all = checked.flatMap { graph in
       graph.excused.map { (excuse: $0.excuse, command: $0.run.command("lab", on: graph.file, in: report)) }
     }
-    let rows = all.filter { isFull || !$0.excuse.isRoutine }.grouped { [$0.excuse.reason, $0.command] }
-    // The short report shows each reason once before it shows any twice.
-    let inTurn = rows.grouped { $0[0].excuse.reason }.flatMap { $0.enumerated() }.sorted { $0.offset < $1.offset }
-    let shown = isFull ? rows : inTurn.prefix(Self.mostExcuses).map(\.element)
-    for (position, row) in shown.enumerated() {
-      text.row(position == 0 ? "excused" : "", [row.map(\.excuse).words(limit: isFull ? .max : 4)], .warning)
+    for (position, row) in all.grouped(by: { [$0.excuse.reason, $0.command] }).enumerated() {
+      text.row(position == 0 ? "excused" : "", [row.map(\.excuse).words(limit: .max)], .warning)
       text.line(row[0].command, indent: StyledText.rowIndent + 2, .muted)
     }
-    let left = all.count - shown.joined().count
-    guard left > 0 else { return }
-    let routine = "\(counted(left, "routine case")), such as \([all[0].excuse].words())"
-    text.row(shown.isEmpty ? "excused" : "", [shown.isEmpty ? routine : "and \(left) more", "-v lists all"], .muted)
   }
 
   private func alsoSeen(in graph: GraphReport) -> [String] {
     let seen = (graph.search?.observed ?? []).map { "\($0.code.rawValue) in \(counted($0.count, "run"))" }
-    // Without expectations, no run of an imported design can fail.
-    guard !seen.isEmpty, isFull || graph.imported == nil || !graph.expectations.isEmpty else { return [] }
+    guard !seen.isEmpty else { return [] }
     return ["\(enumerated(seen)), without failing the check"]
   }
 
@@ -127,7 +118,7 @@ struct CheckRows {
     if let search = graph.search, !graph.hasNothingToCheck { write(search, of: graph, to: &text) }
     for budget in graph.budgets {
       guard let value = budget.value, let holds = budget.holds else { continue }
-      let verdict = holds ? "" : budget.isWaived ? ", exceeded and waived" : ", exceeded"
+      let verdict = holds ? "" : budget.isWaived ? ", exceeded and known" : ", exceeded"
       let words = "\(budget.name): \(figure(value)), limit \(figure(budget.limit))\(verdict)"
       text.row("budget", [words], holds ? .plain : .bad)
     }
@@ -145,12 +136,18 @@ struct CheckRows {
   }
 
   private func mark(of scenario: ScenarioReport) -> (String, Ink) {
-    if !scenario.passed { return scenario.isKnown ? ("known", .muted) : ("FAIL", .bad) }
-    return scenario.isComplete ? ("ok", .good) : ("open", .warning)
+    if !scenario.passed { return scenario.isKnown ? ("KNOWN", .muted) : ("FAIL", .bad) }
+    guard scenario.isComplete else { return ("INCOMPLETE", .warning) }
+    return scenario.showsFailure ? ("KNOWN", .warning) : ("PASS", .good)
   }
 
   private func judgement(of scenario: ScenarioReport) -> String {
-    guard let expected = scenario.expected else {
+    if let mismatch = scenario.mismatches.first {
+      return "\(mismatch.key): \(mismatch.actual), not \(mismatch.declared)"
+    }
+    guard let expected = scenario.expected,
+      scenario.passed || expected != scenario.outcome || !scenario.unstruck.isEmpty
+    else {
       if scenario.passed { return "breaks no expectation" }
       return scenario.violated.isEmpty ? "its fault was never injected" : "breaks \(enumerated(scenario.violated))"
     }

@@ -64,9 +64,15 @@ struct CheckText {
   private func writeEntries(within room: Int, to text: inout StyledText) {
     // A mistyped name may be the cause of all other entries.
     let isTypo = { (problem: Problem) in problem.isAboutFile && problem.help?.hasPrefix("did you mean") == true }
-    let entries = ProblemEntry.folding(problems.filter(isTypo) + problems.filter { !isTypo($0) }, isImported: false)
+    let all = ProblemEntry.folding(problems.filter(isTypo) + problems.filter { !isTypo($0) }, isImported: false)
+    let entries = all.filter { !$0.isRare } + all.filter(\.isRare)
     var isSpaced = true
     for (entry, size) in zip(entries, sizes(of: entries, within: room, text.style)) {
+      if entry === all.first(where: \.isRare) {
+        if !isSpaced { text.line() }
+        text.line("only with a long outage or poison", .strong)
+        isSpaced = true
+      }
       let isExcerpt = size == .withSource || size == .withoutSource
       if isExcerpt, !isSpaced { text.line() }
       entry.write(size, in: report, to: &text)
@@ -86,9 +92,11 @@ struct CheckText {
     func lines(_ index: Int, _ size: ProblemEntry.Size) -> Int {
       height(in: style) { entries[index].write(size, in: report, to: &$0) }
     }
-    var sizes = entries.map { _ in ProblemEntry.Size.withSource }
-    var heights = entries.indices.map { lines($0, .withSource) }
-    var total = heights.reduce(0, +)
+    // Without an everyday error, the first rare one is what the reader has to understand.
+    let lead = entries.first { $0.lead.severity == .error }
+    var sizes: [ProblemEntry.Size] = entries.map { $0.isRare && $0 !== lead ? .rare : .withSource }
+    var heights = entries.indices.map { lines($0, sizes[$0]) }
+    var total = heights.reduce(entries.contains(where: \.isRare) ? 2 : 0, +)
     // A diagnostic about the file may be the cause of all the others, so it shrinks no sooner than an error.
     let isMajor = entries.map(\.lead).map { $0.severity == .error || $0.isAboutFile && $0.severity == .warning }
     let steps: [(isMajor: Bool, size: ProblemEntry.Size)] = [
@@ -98,6 +106,7 @@ struct CheckText {
       for index in entries.indices.reversed() where isMajor[index] == step.isMajor {
         // All minor entries shrink together, so that they read as one list.
         if total <= room, step.isMajor || index == isMajor.lastIndex(of: false) { return sizes }
+        if sizes[index] == .rare, step.size == .withoutSource { continue }
         let shorter = lines(index, step.size)
         total += shorter - heights[index]
         (sizes[index], heights[index]) = (step.size, shorter)

@@ -118,7 +118,7 @@ extension ComparedRun {
   public var completionWords: String {
     let words =
       switch (completed, triggers) {
-      case (0, _): "never complete"
+      case (0, _): requests.isEmpty ? "never complete" : enumerated(requests.map(\.result.rawValue).withoutRepeats)
       case (triggers, 1): "complete"
       default: "\(completed) of \(triggers) complete"
       }

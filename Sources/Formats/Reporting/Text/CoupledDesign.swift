@@ -7,9 +7,13 @@ public struct CoupledDesign: Sendable {
   public var design: GraphReport
   /// Nil for a graph that could not be read.
   public var study: CouplingStudy?
+  /// The seed and logs that commands need to repeat its runs.
+  var settings = Report(command: .check, seed: 1, logs: .replicated)
 
   public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping (Int, Int) -> Pace) {
     design = Lab.report(on: loaded)
+    settings.seed = options.seed
+    settings.logs = options.logs
     study = loaded.graph.map { CouplingStudy(measuring: $0, options, pace: pace) }
   }
 

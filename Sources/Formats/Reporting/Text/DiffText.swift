@@ -13,9 +13,14 @@ public enum DiffText {
   public struct Version {
     let graph: Graph?
     let check: GraphReport?
+    let limits: OutageLimits?
 
     /// - Parameter check: nil if the version was not checked.
-    public init(_ loaded: LoadedGraph, check: GraphReport?) { (graph, self.check) = (loaded.graph, check) }
+    public init(_ loaded: LoadedGraph, check: GraphReport?, limits: OutageLimits? = nil) {
+      graph = loaded.graph
+      self.check = check
+      self.limits = limits
+    }
 
     fileprivate func names(_ isWanted: (ExpectationReport) -> Bool) -> [String] {
       (check?.expectations ?? []).filter(isWanted).map(\.name)
@@ -35,6 +40,7 @@ public enum DiffText {
       return text.bytes
     }
     writeExpectations(from: old, to: new, to: &text)
+    writeLimits(from: old, to: new, to: &text)
     writeRules(of: report, to: &text)
     text.line()
     let entries = isVerbose ? report.changes : report.edits(from: before, to: after)
@@ -76,6 +82,14 @@ public enum DiffText {
     row("expectations", ["none is broken, \(holds.count) tested"], holds.isEmpty ? .warning : .good, to: &text)
   }
 
+  private static func writeLimits(from old: Version, to new: Version, to text: inout StyledText) {
+    let changes = LimitChange.all(from: old.limits, to: new.limits)
+    row("lower limit", changes.filter(\.isShorter).map(\.words), .warning, to: &text)
+    row("higher limit", changes.filter { !$0.isShorter }.map(\.words), .good, to: &text)
+    let omitted = [old, new].flatMap { $0.limits?.omitted ?? [] }.withoutRepeats
+    if !omitted.isEmpty { row("not measured", ["outages of \(abridged(omitted))"], .muted, to: &text) }
+  }
+
   private static func writeRules(of report: DiffReport, to text: inout StyledText) {
     let fixed = report.changes.map(\.change).filter { $0.isAboutRule && $0.isInOld }
     let items = fixed.compactMap(\.basis).withoutRepeats.map { code in
@@ -107,7 +121,8 @@ public enum DiffText {
 
 /// The same for programs: `headway.diff/1`.
 public enum DiffJSON {
-  public static func bytes(of report: DiffReport) -> [UInt8] {
+  public static func bytes(of report: DiffReport, from old: OutageLimits? = nil, to new: OutageLimits? = nil) -> [UInt8]
+  {
     JSONWriter.document(schema: "headway.diff/1") { writer in
       writer.field("old", report.old)
       writer.field("new", report.new)
@@ -123,6 +138,13 @@ public enum DiffJSON {
         writer.field("file", located.file)
         writer.field("line", located.span.line)
         writer.field("column", located.span.column)
+      }
+      writer.list("limits", LimitChange.all(from: old, to: new)) { writer, change in
+        writer.field("of", change.new.place)
+        writer.field("shorter", change.isShorter)
+        writer.field("oldMs", change.old.ridesOutMs)
+        writer.field("newMs", change.new.ridesOutMs)
+        writer.field("result", change.new.request.result.rawValue)
       }
     }
   }

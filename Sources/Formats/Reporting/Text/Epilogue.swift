@@ -56,6 +56,7 @@ struct Epilogue {
       sentences.append(
         "\(enumerated(run.gaveUp.map { "`\(clipped($0))`" })) ended without an effect that must happen.")
     } else if run.anomalies.isEmpty, run.violated.isEmpty,
+      run.requests.allSatisfy({ [.done, .refused].contains($0.result) }),
       !run.excuses.contains(where: { $0.kind == .ignored || $0.kind == .tolerated })
     {
       let fault = injected.isEmpty ? "" : " in spite of \(enumerated(injected))"
@@ -65,7 +66,7 @@ struct Epilogue {
     for fault in run.unstruck { sentences.append("\(fault.unstruckWords): the run shows nothing about it.") }
     if run.failed > 0 {
       let requests = run.failed == 1 ? "One request" : "\(thousands(run.failed)) requests"
-      sentences.append("\(requests) failed or timed out, and left no effect (FAIL).")
+      sentences.append("\(requests) failed or timed out, and left no effect.")
     }
     return sentences
   }
@@ -138,6 +139,7 @@ struct Epilogue {
         sentences.append("The \(declarer) declares \(codes) instead.")
       }
     }
+    sentences += run.mismatches.map { "The scenario \($0.words)." }
     sentences += run.excuses.grouped(by: \.reason).map { "Excused for \($0.words())." }
     if run.isRecoveryConfirmed {
       sentences.append(

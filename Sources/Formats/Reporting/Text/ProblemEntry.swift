@@ -1,6 +1,9 @@
 import DesignRules
+import Documents
 import Primitives
 import ProgressGraph
+import Properties
+import Remedies
 import Results
 import Text
 
@@ -9,6 +12,8 @@ final class ProblemEntry {
   /// How much of an entry is printed. Every size names every place.
   enum Size {
     case full, withSource, withoutSource, placesAndFix, places
+    /// For an entry that `isRare`: what happens, the edit, and the tolerance.
+    case rare
   }
 
   let problems: [Problem]
@@ -22,6 +27,9 @@ final class ProblemEntry {
 
   /// The problem that is shown in full.
   var lead: Problem { problems[0] }
+
+  /// True if it takes a long outage or poison, and the file has not asked to ride that out.
+  var isRare: Bool { lead.violation.map { $0.cause >= .longOutage && !$0.breaksRidesOut } ?? false }
 
   /// Lines of a trace among others; `headway run` prints all.
   private static let traceLimit = 80
@@ -42,6 +50,13 @@ final class ProblemEntry {
       writeRun(to: &text)
     case .withSource, .withoutSource:
       excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
+    case .rare:
+      text.heading(lead.severity, lead.code, (lead.violation?.complaint ?? lead.message) + lead.causeSuffix, .plain)
+      var notes = [Excerpt.Note(label: "at", text: places)]
+      notes.add("fix", fix)
+      notes += offers
+      notes.add("look", lead.run?.command("lab", on: lead.design, in: report), isCommand: true)
+      Excerpt.write(notes, gutter: 1, to: &text)
     case .placesAndFix, .places:
       let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
       let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
@@ -81,7 +96,7 @@ final class ProblemEntry {
     notes.add("again", lead.run?.command("run", on: lead.design, in: report), isCommand: true)
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
     notes.add("help", lead.scenario == nil ? lead.help.map { $0 + explain } : nil)
-    return notes
+    return notes + offers
   }
 
   private func writeRun(to text: inout StyledText) {
@@ -108,6 +123,7 @@ final class ProblemEntry {
     notes.add("seen", story?.joined(separator: glyphs == .ascii ? " -> " : " → "))
     notes.add("row", history(glyphs))
     notes.add("fix", fix)
+    notes += offers
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
     notes.add("look", lead.run?.command("lab", on: lead.design, in: report) ?? explain, isCommand: true)
     guard isImported else { return notes }
@@ -116,6 +132,13 @@ final class ProblemEntry {
       + NamedPlace.lists(of: others).enumerated().map {
         Excerpt.Note(label: $0 == 0 ? "also" : "", text: $1, isListItem: true)
       }
+  }
+
+  /// The entries for `tolerate` that were tried on the runs of these problems.
+  private var offers: [Excerpt.Note] {
+    problems.compactMap(\.violation?.offer).withoutRepeats.map {
+      Excerpt.Note(label: "or", text: "tolerate: [\($0.entry(because: "WHY").text(isJSON: false))]", isCommand: true)
+    }
   }
 
   private func history(_ glyphs: TextStyle.Glyphs) -> String? {
@@ -154,6 +177,7 @@ final class ProblemEntry {
       return help + (help != hint && problems.count > 1 ? ", and likewise at the other places" : "")
     }
     if lead.scenario?.unstruck.isEmpty == false { return "name a point that the run reaches, or a lower `nth`" }
+    if let key = lead.scenario?.mismatches.first?.key { return "change the design, or the scenario's `\(key)`" }
     guard let code = lead.witness?.violation.code ?? undeclared?.code else {
       return lead.scenario?.expected == nil ? nil : "set the scenario's `outcome` to what it shows"
     }
@@ -177,6 +201,9 @@ extension Problem {
     case .file(let found): severity == .note || token.isEmpty ? message : found.hint ?? message
     // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.
     case .finding: span?.file != nil && code.hasPrefix("HW9") ? message : ""
+    case .violation(let violation) where violation.breaksRidesOut: "rides_out"
+    // A request that fails in sight of its caller must not stand for work that is lost in silence.
+    case .violation(let violation) where [.requestFailed, .requestTimedOut].contains(violation.account?.reason): "told"
     case .violation(let violation): violation.mechanism.rawValue
     case .scenario: "scenario"
     case .budget, .savedRun, .replay, .skippedInput: "other"

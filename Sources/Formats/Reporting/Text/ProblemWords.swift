@@ -41,7 +41,7 @@ extension Problem {
 
   private var causeWords: String {
     let count = run?.faults.withoutHolds.count ?? 0
-    let hasPoison = run?.faults.contains { $0.site?.isPoison == true } == true
+    let hasPoison = run?.faults.contains(where: \.isPoison) == true
     let others = count > 1 ? ", among \(count) faults" : ""
     return switch cause {
     case .noFault, nil: "no fault"
@@ -88,11 +88,16 @@ extension ScenarioReport {
     if !unstruck.isEmpty {
       return "scenario \(clipped(name)) tests nothing: \(enumerated(unstruck.map(\.unstruckWords)))"
     }
-    guard let expected else {
-      return "scenario \(clipped(name)) violates \(enumerated(violated.map { "`\(clipped($0))`" }))"
+    if !mismatches.isEmpty { return "scenario \(clipped(name)) \(enumerated(mismatches.map(\.words)))" }
+    guard let expected, passed || expected != outcome else {
+      return "scenario \(clipped(name)) breaks \(enumerated(violated.map { "`\(clipped($0))`" }))"
     }
     return "scenario \(clipped(name)) shows \(words(of: outcome)), but declares \(words(of: expected))"
   }
+}
+
+extension ClaimMismatch {
+  var words: String { "shows `\(key): \(clipped(actual))`, but declares `\(clipped(declared))`" }
 }
 
 extension ViolationReport {
@@ -107,7 +112,7 @@ extension ViolationReport {
     }
     let here = expectations.filter { brokenHere?.contains($0) ?? true }
     let elsewhere = expectations.filter { !here.contains($0) }
-    let others = elsewhere.isEmpty ? "" : ", and other runs violate \(listed(elsewhere))"
+    let others = elsewhere.isEmpty ? "" : ", and other runs break \(listed(elsewhere))"
     return "\(clause); \(listed(here)) \(here.count == 1 ? "does" : "do") not hold\(others)"
   }
 }

@@ -10,11 +10,16 @@ extension RunReference {
     let logs = report.logs == .ideal ? " --logs ideal" : ""
     // No option names an interleaving, so it has to be found again and saved.
     if isInterleaving { return "headway check \(quotedPath(file)) --exhaustive --save runs\(logs)" }
+    return (["headway", verb, quotedPath(file)] + options(seed: report.seed)).joined(separator: " ") + logs
+  }
+
+  /// - Parameter usual: the seed of the report.
+  func options(seed usual: UInt64) -> [String] {
     var options = scenario.map { ["--scenario \(quoted($0))"] } ?? faults.texts.map { "--fault \(quoted($0))" }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
     options += (starts ?? []).map { "--start \(quoted($0))" }
     if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }
-    if seed ?? report.seed != 1 { options.append("--seed \(seed ?? report.seed)") }
-    return (["headway", verb, quotedPath(file)] + options).joined(separator: " ") + logs
+    if seed ?? usual != 1 { options.append("--seed \(seed ?? usual)") }
+    return options
   }
 }

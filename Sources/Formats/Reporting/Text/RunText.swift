@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 import Properties
 import Results
 import Text
@@ -49,6 +50,12 @@ struct RunText {
       ProgressText(workflows: unfinished).write(to: &text)
       text.line()
     }
+    let alike = run.requests.grouped(by: \.words)
+    for (position, same) in alike.enumerated() {
+      let count = same.reduce(0) { $0 + $1.count }
+      let number = count == 1 && alike.count == 1 ? "" : "\(thousands(count)) "
+      text.row(position == 0 ? "result" : "", [number + same[0].words], same[0].result == .done ? .good : .warning)
+    }
   }
 
   /// The anomalies of a run or, if it fails without one, the reason.
@@ -56,6 +63,8 @@ struct RunText {
     let later = run.anomalies.filter { $0.account?.recovery == .appeared }.map(\.code).withoutRepeats
     let parts = [words(of: run.outcome), "after the recovery " + words(of: later)]
     if !later.isEmpty { return parts.dropFirst(run.outcome.isEmpty ? 1 : 0).joined(separator: "; ") }
+    if let mismatch = run.mismatches.first { return "not the declared `\(mismatch.key)`" }
+    if run.hasUnexplainedLoss { return words(of: Set(run.outcome + [.lost]).sorted()) }
     if !run.outcome.isEmpty { return parts[0] }
     if run.passed { return "no anomaly" }
     if let fault = run.unstruck.first { return fault.isRedrive ? "nothing to redrive" : "a fault was never injected" }

@@ -15,6 +15,7 @@ struct VerdictLine {
     let reservations = isLast && !report.blindSpotWords.isEmpty ? report.blindSpotWords : graph.reservationWords
     self.init(of: part, subject: graph.file, [graph.expectationWords].compactMap(\.self) + reservations)
     if graph.isOpen, part.isComplete { details.append("cut short") }
+    if part.verdict == .pass, let weakest = graph.limits?.weakestWords { details.append(weakest) }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
   }
 
@@ -81,17 +82,15 @@ struct VerdictLine {
       // A bare code after PASS would read as a contradiction.
       reason = "no expectation is broken (\(result))"
     }
-    details = ["\(reason), \(end)"]
+    details = ["\(reason), \(end)"] + [run.requests.headline].compactMap(\.self)
     if word == .incomplete { details += verdict == .pass ? graph.reservationWords : ["cut short"] }
   }
 
   var reason: String { details.joined(separator: "; ") }
 
-  /// Adds what was excused or not checked, for a design of which the report prints only this line.
+  /// Adds what was not checked, for a design of which the report prints only this line.
   func summarizing(_ graph: GraphReport) -> VerdictLine {
     var line = self
-    let excused = graph.excused.map(\.excuse).filter { !$0.isRoutine && $0.kind != nil }.map(\.expectation)
-    if !excused.isEmpty { line.details.append("\(Set(excused).count) with an excuse") }
     let gaps = graph.gaps(for: .check)
     let more = gaps.count > 1 ? ", and \(counted(gaps.count - 1, "more gap"))" : ""
     if let first = gaps.first { line.details.append("not checked: \(first)\(more)") }

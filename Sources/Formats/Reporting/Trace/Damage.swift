@@ -179,6 +179,7 @@ struct Damage {
     case .keyShared, .runShared: "\(node) skips \(name): its key was used before"
     case .requestFailed, .requestTimedOut: "\(name) fails and its work is never done"
     case .abandoned, .skipped, .omitted, .swallowed: "\(short) never completes \(name)"
+    case .notRiddenOut: "\(name) was accepted, and \(account?.result?.predicate ?? "is not done")"
     case .recordKept: "\(name) stays in \(short) forever"
     case .notAcknowledged: "\(consumer) never acknowledges \(name) in time"
     case .triggerKept, .waiting, .endless: account?.waits.last.map(wait) ?? "\(short) never finishes \(name)"

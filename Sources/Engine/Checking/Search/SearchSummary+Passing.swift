@@ -1,0 +1,56 @@
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Searching
+
+/// What the runs showed that breaks no expectation.
+extension SearchSummary {
+  func excused(in tally: SearchTally) -> [FoundRun<ExcusedRun>] {
+    tally.excused.entries.map { _, found, standing in
+      let excuse = ExcuseReport(found.value, in: graph)
+      return FoundRun(
+        key: "\(excuse.expectation) \(found.value.excuse.kind.rawValue)", standing: standing,
+        value: ExcusedRun(excuse, in: reference(to: found)))
+    }
+  }
+
+  func risks(in tally: SearchTally) -> [FoundRisk] {
+    tally.risks.entries.map { _, anomaly, _ in
+      let names = [anomaly.subject.name(in: graph)] + anomaly.account(in: graph).names
+      return FoundRisk(code: anomaly.code, names: names, tolerance: anomaly.tolerance)
+    }
+  }
+
+  func incidents(in tally: SearchTally) -> [FoundRun<Incident>] {
+    tally.incidents.entries.map { _, found, standing in
+      switch found.value {
+      case .request(let outcome, let tolerance):
+        let request = RequestReport(outcome, in: graph)
+        let because = tolerance.map { graph.expectations.tolerate[$0].because }
+        // Whatever the caller was told, the same person has to act.
+        let isStored = request.result == .parked || request.result == .waiting
+        let key = [request.result.rawValue, request.holder, request.channel, isStored ? nil : "\(request.told == .ok)"]
+        return FoundRun(
+          key: key.compactMap(\.self).joined(separator: " "), standing: standing,
+          value: Incident(.request(request), because: because, run: reference(to: found)))
+      case .anomaly(let anomaly):
+        let report = anomaly.report(in: graph)
+        let because = anomaly.tolerance.map { graph.expectations.tolerate[$0].because }
+        return FoundRun(
+          key: "\(report.code.rawValue) \(report.subject)", standing: standing,
+          value: Incident(.anomaly(report), because: because, run: reference(to: found)))
+      }
+    }
+  }
+
+  private func reference<Value>(to found: Sighting<Value>) -> RunReference {
+    var run = RunReference(faults: found.faults.map(FaultText(graph: graph).named))
+    run.choices = found.choices
+    run.same = found.same?.map { graph[$0] }
+    if !found.starts.isEmpty { run.starts = graph.names(ofStarts: found.starts) }
+    run.seed = found.seed == options.run.seed ? nil : found.seed
+    return run
+  }
+}

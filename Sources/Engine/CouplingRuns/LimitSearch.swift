@@ -1,0 +1,152 @@
+import GraphNodes
+package import LabEngine
+import Primitives
+package import ProgressGraph
+import Properties
+package import Results
+import Searching
+
+/// Finds the longest outage of a place after which a request is still done (docs/pass.md#riding-out-an-outage).
+///
+/// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing. Only the
+/// fault search decides `rides_out`.
+private struct LimitSearch {
+  /// A moment just before a successful request uses the place.
+  private struct Use {
+    let place: Edge.End
+    let baseline: Experiments.Baseline
+    let start: SimInstant
+  }
+
+  /// One outage, and the request that it hurt, or else the first.
+  private struct Trial {
+    let length: SimDuration
+    let plan: RunPlan
+    let request: RequestOutcome
+
+    var isDone: Bool { request.result == .done }
+  }
+
+  private struct Limit {
+    /// The longest harmless outage.
+    let length: SimDuration
+    let bound: OutageLimit.Bound
+    let shown: Trial
+  }
+
+  private var experiments: Experiments
+  private let successes: [Experiments.Baseline]
+  /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
+  private let ladder: [SimDuration]
+  private let isCapped: Bool
+
+  private var graph: Graph { experiments.deployment.graph }
+
+  init(_ experiments: Experiments) {
+    self.experiments = experiments
+    successes = experiments.baselines.filter { baseline in
+      let requests = baseline.run.execution.judgement.requests
+      return !requests.isEmpty && requests.allSatisfy { $0.outcome.result == .done }
+    }
+    let enough = experiments.deployment.graph.outageBeyondAllDeadlines
+    let longest = min(enough, experiments.graph.maxOutage ?? .forever)
+    isCapped = longest < enough
+    ladder = [.milliseconds(10), .seconds(10), .seconds(600), .hours(6)].filter { $0 < longest } + [longest]
+  }
+
+  mutating func add(_ place: Edge.End, to limits: inout OutageLimits) {
+    let uses = successes.flatMap { baseline in
+      baseline.starts(at: place, for: .zero).map { Use(place: place, baseline: baseline, start: $0) }
+    }
+    guard let first = uses.first else { return limits.unused.append(graph.name(of: place)) }
+    var shortest = climb(ladder, at: first)
+    for use in uses.dropFirst() {
+      // A later caller may give up sooner. One that differs only by its jitter is not worth a second figure.
+      guard let known = shortest, known.length > .zero else { break }
+      let length = known.bound == .result ? known.length.lessATenth : known.length
+      guard trial(use, for: length)?.isDone != true else { continue }
+      shortest = climb(ladder.filter { $0 < length } + [length], at: use)
+    }
+    guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
+    limits.measured.append(
+      OutageLimit(
+        of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shortest.shown.plan),
+        request: RequestReport(shortest.shown.request, in: graph)))
+  }
+
+  private mutating func climb(_ lengths: [SimDuration], at use: Use) -> Limit? {
+    var harmless: Trial?
+    for length in lengths {
+      guard let next = trial(use, for: length) else {
+        return harmless.map { Limit(length: $0.length, bound: .steps, shown: $0) }
+      }
+      guard next.isDone else { return bisect(from: harmless?.length ?? .zero, to: next, at: use) }
+      harmless = next
+    }
+    return harmless.map { Limit(length: $0.length, bound: isCapped ? .maxOutage : .none, shown: $0) }
+  }
+
+  private mutating func bisect(from harmless: SimDuration, to harmful: Trial, at use: Use) -> Limit? {
+    var low = harmless
+    var high = harmful
+    while let length = SimDuration.between(low, high.length) {
+      guard let middle = trial(use, for: length) else { return nil }
+      if middle.isDone { low = length } else { high = middle }
+    }
+    // A shorter outage can hurt where a longer one does not, as when it ends between two retries.
+    if low.lessATenth > .zero, let shorter = trial(use, for: low.lessATenth), !shorter.isDone {
+      return bisect(from: harmless < shorter.length ? harmless : .zero, to: shorter, at: use)
+    }
+    return Limit(length: low, bound: .result, shown: high)
+  }
+
+  /// Nil if the run was cut.
+  private mutating func trial(_ use: Use, for length: SimDuration) -> Trial? {
+    let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)))
+    guard let run = experiments.run(fault, on: use.baseline, named: "faults", isObserved: false) else { return nil }
+    let requests = run.execution.judgement.requests.map(\.outcome)
+    guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
+    return Trial(length: length, plan: run.plan, request: request)
+  }
+
+  private func reference(to plan: RunPlan) -> RunReference {
+    var run = RunReference(faults: plan.faults.map(FaultText(graph: graph).named))
+    run.choices = plan.choices
+    if graph.usualLoad.count > 1 { run.same = [] }
+    if !plan.load.starts.isEmpty { run.starts = graph.names(ofStarts: plan.load.starts) }
+    return run
+  }
+}
+
+extension OutageLimits {
+  package init(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }) {
+    self.init(of: graph, by: Experiments(graph, options, pace: pace))
+  }
+
+  /// - Parameter experiments: nil where none can be made. It works on a copy, and so has the whole budget of steps.
+  init(of graph: Graph, by experiments: Experiments?) {
+    self.init()
+    // Nothing flows to a dead-letter queue without another fault.
+    let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
+    guard var search = experiments.map(LimitSearch.init) else {
+      omitted = places.map(graph.name(of:))
+      return
+    }
+    for place in places { search.add(place, to: &self) }
+  }
+}
+
+extension SimDuration {
+  fileprivate var lessATenth: SimDuration { .milliseconds(microseconds / 1_000 * 9 / 10) }
+
+  /// A round length near the geometric mean; nil if the two are within 5% or a millisecond of each other.
+  fileprivate static func between(_ low: SimDuration, _ high: SimDuration) -> SimDuration? {
+    guard high - low > .milliseconds(1), (high - low) * 20 > low else { return nil }
+    func mean(_ left: SimDuration, _ right: SimDuration) -> SimDuration {
+      SimDuration(microseconds: Int64((Double(max(500, left.microseconds)) * Double(right.microseconds)).squareRoot()))
+    }
+    let middle = mean(low, high)
+    let round = roundest(above: mean(low, middle), below: mean(middle, high))
+    return max(low + .milliseconds(1), .milliseconds(round.microseconds / 1_000))
+  }
+}

@@ -1,0 +1,34 @@
+import Primitives
+import ProgressGraph
+
+/// What the graph says about the results of requests, before anything runs.
+struct RequestCatalogue: Sendable {
+  /// Messages that somebody consumes. They carry work, and are not the work.
+  private(set) var carriers = IdentifierSet<NameID>()
+  /// The effects that the file lists as required, in a group, or with a compensation.
+  private(set) var listed = IdentifierSet<NameID>()
+  /// The timers whose firings are requests. The others only look for the work of other requests, or have none.
+  private(set) var timers = IdentifierSet<HandlerID>()
+  /// The effects that scenarios count.
+  private(set) var counted: [NameID] = []
+  /// The arcs of the steps that need no decision or failure; nil in a design without declared rows.
+  let certainFlow: Arcs?
+
+  init(_ index: GraphIndex, names: [[NameID]], flow: EffectFlow) {
+    let graph = index.graph
+    let expected = graph.expectations
+    for step in graph.stepIDs where graph[step].verb.output != nil && !index.receivers(of: step).isEmpty {
+      carriers.formUnion(IdentifierSet(names[step.index]))
+    }
+    listed = IdentifierSet(expected.once + expected.allOrNone.joined() + expected.compensatedBy.map(\.effect))
+    if !expected.impliesEventually { listed.formUnion(IdentifierSet(expected.eventually)) }
+    for handler in graph.handlerIDs where graph[handler].isFiredByTimer {
+      let isPolling = index.steps(of: handler).contains { graph[$0].readsRow || graph[$0].isScan }
+      if !isPolling, !flow.effects(of: handler, event: nil).isEmpty { timers.insert(handler) }
+    }
+    for case .effect(let name, _) in graph.scenarios.flatMap(\.claims) where !counted.contains(name) {
+      counted.append(name)
+    }
+    certainFlow = graph.rows.isEmpty ? nil : index.flow { index[$0].isCertain && !graph[$0].isScan }
+  }
+}

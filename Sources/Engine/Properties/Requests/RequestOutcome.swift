@@ -1,0 +1,61 @@
+public import Primitives
+public import ProgressGraph
+
+/// What became of a request, and what its caller knows of that (docs/pass.md#results).
+public struct RequestOutcome: Hashable, Sendable {
+  public var result = RequestResult.done
+  public var told: Told
+  /// Nil for the firing of a timer, and for a record from outside.
+  public var caller: NodeID?
+  /// True if its caller was told ok, or the design has stored it.
+  public var isAccepted: Bool
+  /// True if the design itself chose not to do it, as when a card is declined.
+  public var isDeclined = false
+  /// True if one of its records outlived its retention.
+  public var hasExpired = false
+  /// The handler in which its work ended or still waits.
+  public var holder: HandlerID?
+  /// The channel that has its record, or had it last.
+  public var channel: ChannelID?
+  /// The names of effects and rows. All are empty for a request that is done.
+  public var missing: [NameID] = []
+  public var undone: [NameID] = []
+  public var remaining: [NameID] = []
+}
+
+/// The requests of one run that ended alike.
+public struct RequestGroup: Equatable, Sendable {
+  public let outcome: RequestOutcome
+  /// The first of them, and the last event of its unfinished work.
+  public let root: UInt64
+  let step: EventStep
+  public var count = 1
+}
+
+extension [RequestGroup] {
+  /// Each outcome once, in the order of their first requests.
+  var merged: [RequestGroup] {
+    guard count > 1 else { return self }
+    var groups: [RequestGroup] = []
+    for group in sorted(by: { $0.root < $1.root }) {
+      if let known = groups.firstIndex(where: { $0.outcome == group.outcome }) {
+        groups[known].count += group.count
+      } else {
+        groups.append(group)
+      }
+    }
+    return groups
+  }
+}
+
+extension Judgement {
+  /// What the run shows about the subject of a claim. The claim holds if the two are equal.
+  public func fact(about claim: Scenario.Claim) -> Scenario.Claim {
+    let counts = Dictionary(requests.map { ($0.outcome.result, $0.count) }, uniquingKeysWith: +)
+    return switch claim {
+    case .everyResult: counts.count == 1 ? .everyResult(requests[0].outcome.result) : .results(counts)
+    case .results: .results(counts)
+    case .effect(let name, _): .effect(name, count: effectCounts[name, default: 0])
+    }
+  }
+}

@@ -1,0 +1,134 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Reads the result of each request from the outcome of a settled run (docs/judge.md#results).
+final class RequestResults {
+  private let outcome: Outcome
+  private let excuses: Excuses
+  /// By root. For lookup only.
+  private let anomalies: [UInt64: [Anomaly]]
+  private lazy var works = Dictionary(grouping: ledger.works.indices) { ledger.works[$0].unit.root }
+  private lazy var storedRoots = Set(ledger.stored.map(\.root))
+
+  private var evidence: Evidence { outcome.evidence }
+  private var ledger: WorkLedger { outcome.evidence.ledger }
+  private var catalogue: EffectCatalogue { outcome.evidence.catalogue }
+  private var graph: Graph { _read { yield outcome.evidence.graph } }
+
+  init(_ outcome: Outcome, _ excuses: Excuses, anomalies: [Anomaly]) {
+    self.outcome = outcome
+    self.excuses = excuses
+    self.anomalies = Dictionary(grouping: anomalies.filter { $0.code != .dup && $0.code != .orphan }, by: \.root)
+  }
+
+  var groups: [RequestGroup] {
+    // Most runs of a search end like this, and need no look at their gaps.
+    let isClean =
+      anomalies.isEmpty && evidence.unfinished.isEmpty && !evidence.isUndone.contains(true) && !catalogue.hasRows
+      && ledger.calls(where: \.hasFailed).isEmpty
+    let requests = outcome.rows.indices.filter { isRequest(ledger.roots[$0]) }
+    return (requests.isEmpty ? Array(outcome.rows.indices) : requests).map { position in
+      let root = ledger.roots[position]
+      let row = outcome.rows[position]
+      var all = row.remaining
+      all.formUnion(row.owed)
+      guard isClean, root.work != nil, all.count == row.remaining.count else { return examine(root, row) }
+      return RequestGroup(outcome: answer(to: root), root: root.root, step: 0)
+    }.merged
+  }
+
+  private func isRequest(_ root: RootRecord) -> Bool {
+    if let timer = root.timer { return catalogue.requests.timers.contains(timer.handler) || !root.effects.isEmpty }
+    return root.work.map { !graph[ledger.works[$0].unit.handler].isRepair } ?? true
+  }
+
+  /// The outcome of the request if it is done.
+  private func answer(to root: RootRecord) -> RequestOutcome {
+    guard root.timer == nil, let entry = evidence.entryPoint(of: root), !graph[entry].isFiredByTimer else {
+      return RequestOutcome(told: .nothing, isAccepted: true)
+    }
+    var told: Told =
+      switch evidence.answer(to: root).0 {
+      case .accepted: .ok
+      case .failed: .error
+      case .timedOut, .unanswered: .nothing
+      }
+    if !evidence.isOutside(entry), let work = root.work.map({ ledger.works[$0] }) {
+      // A service hides the errors that it handles from its own caller.
+      if work.hasAnswered || work.isFinished { told = .ok } else if work.lastAttemptFailed { told = .error }
+    }
+    return RequestOutcome(
+      told: told, caller: graph[entry].node, isAccepted: told == .ok || storedRoots.contains(root.root))
+  }
+
+  private func examine(_ root: RootRecord, _ row: Outcome.Row) -> RequestGroup {
+    var request = answer(to: root)
+    let open = OpenWork(of: row, works: works[root.root] ?? [], anomalies[root.root] ?? [], excuses, evidence)
+    let undone = root.effects.filter { evidence.isUndone[$0] }
+    let isRefused = !request.isAccepted && root.effects.isEmpty && !open.hasMovedRow
+    guard !open.isEmpty || !undone.isEmpty || isRefused else {
+      return RequestGroup(outcome: request, root: root.root, step: 0)
+    }
+    let standing = root.effects.filter { effect in
+      evidence.stands(effect) && !catalogue.requests.carriers.contains(ledger.effects[effect].identity.name)
+    }
+    let hasEnded = open.isRecorded || !undone.isEmpty
+    let left = hasEnded && !open.isHalfDone ? standing.filter { !isRecord($0) } : standing
+    // A run may give up, and compensate, after all its effects have happened.
+    let gap = open.gaps.min { $0.state < $1.state } ?? excuses.gaps[root.root].first { $0.state == .gaveUp }
+    request.result =
+      if gap?.state == .parked {
+        .parked
+      } else if open.isWaiting {
+        .waiting
+      } else if !left.isEmpty && (!open.isEmpty || open.isHalfDone)
+        || open.hasStuckRow && (!request.isAccepted || !undone.isEmpty)
+      {
+        .partial
+      } else if !undone.isEmpty {
+        .undone
+      } else if !request.isAccepted {
+        .refused
+      } else {
+        open.isRecorded ? .failed : .lost
+      }
+    request.isDeclined = open.isDeclined
+    request.holder = gap?.handler
+    request.channel = gap.flatMap(channel)
+    request.hasExpired = gap?.state == .expired
+    request.missing = open.missing.elements
+    request.undone = evidence.names(ofEffects: undone)
+    request.remaining = evidence.names(ofEffects: standing)
+    return RequestGroup(outcome: request, root: root.root, step: gap?.step ?? root.startedAt)
+  }
+
+  /// Nil for a durable run that is still open: its journal has the work.
+  private func channel(holding gap: Gap) -> ChannelID? {
+    guard let work = gap.work.map({ ledger.works[$0] }) else { return excuses.gaps.channel(of: gap) }
+    guard !evidence.isUnfinishedRun(work) else { return nil }
+    let outputs = work.effects.compactMap { graph[ledger.effects[$0].step].verb.output }
+    return outputs.first { work.isFinished && catalogue.isOperatorQueue($0) } ?? excuses.gaps.channel(of: gap)
+  }
+
+  /// True for an effect that only records the request or its failure: no work is half done because it remains.
+  private func isRecord(_ effect: Int) -> Bool {
+    let record = ledger.effects[effect]
+    let name = record.identity.name
+    let isOwed = ledger.root(record.identity.root).flatMap(evidence.entryPoint).map { catalogue.reaches($0, name) }
+    guard catalogue.index[record.step].role == .forward, isOwed != false else { return true }
+    if case .effect = graph[record.step].verb { return false }
+    return !catalogue.requests.listed.contains(name)
+  }
+}
+
+extension Evidence {
+  /// How often each effect that a scenario counts was applied.
+  var effectCounts: [NameID: Int] {
+    var counts: [NameID: Int] = [:]
+    for name in catalogue.requests.counted {
+      counts[name] = ledger.effects.indices.reduce(0) { $0 + (isNamed(name, $1) ? ledger.effects[$1].count : 0) }
+    }
+    return counts
+  }
+}

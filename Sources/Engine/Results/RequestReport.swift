@@ -1,0 +1,75 @@
+import Primitives
+public import ProgressGraph
+package import Properties
+
+/// What became of some requests of one run, in the design's names. The fields are those of `RequestOutcome`.
+public struct RequestReport: Hashable, Codable, Sendable {
+  public let result: RequestResult
+  public let told: Told
+  public let count: Int
+  public let isAccepted: Bool
+  public let hasExpired: Bool
+  /// Who was told: a client, or "the caller of api". Nil if the request has no caller.
+  public let caller: String?
+  public let holder: String?
+  public let channel: String?
+  /// The `redrive` owner of a dead letter, or else the holder's team; nil if the file names neither.
+  public let owner: String?
+  public let missing: [String]
+  public let undone: [String]
+  public let remaining: [String]
+
+  package init(_ outcome: RequestOutcome, count: Int = 1, in graph: Graph) {
+    let node = outcome.holder.map { graph[graph[$0].node] }
+    result = outcome.result
+    told = outcome.told
+    self.count = count
+    isAccepted = outcome.isAccepted
+    hasExpired = outcome.hasExpired
+    caller = outcome.caller.map { graph[$0] }.map {
+      [.client, .external].contains($0.kind) ? $0.name : "the caller of \($0.name)"
+    }
+    holder = node?.name
+    channel = outcome.channel.map { graph[$0].name }
+    owner = outcome.redriveOwner(in: graph) ?? node.flatMap { $0.team == "default" ? nil : $0.team }
+    missing = outcome.missing.map { graph[$0] }
+    undone = outcome.undone.map { graph[$0] }
+    remaining = outcome.remaining.map { graph[$0] }
+  }
+}
+
+extension RequestOutcome {
+  fileprivate func redriveOwner(in graph: Graph) -> String? {
+    guard result == .parked, let channel, let holder else { return nil }
+    let deadLetters = graph[holder].readers.first { $0.channel == channel }?.deadLetters ?? graph[channel].deadLetters
+    return graph[channel].redrive ?? deadLetters.flatMap { graph[$0].redrive }
+  }
+}
+
+extension Judgement {
+  package func requestReports(in graph: Graph) -> [RequestReport] {
+    requests.map { RequestReport($0.outcome, count: $0.count, in: graph) }
+  }
+}
+
+/// A `result` or `effects` of a scenario that its run contradicts. The values are as a file writes them.
+public struct ClaimMismatch: Equatable, Codable, Sendable {
+  public let key: String
+  public let declared: String
+  public let actual: String
+  /// The name and the actual count, for an entry of `effects`.
+  public private(set) var effect: String?
+  public private(set) var count: Int?
+
+  /// Nil if the claim holds.
+  package init?(_ claim: Scenario.Claim, _ judgement: Judgement, in graph: Graph) {
+    let fact = judgement.fact(about: claim)
+    guard fact != claim else { return nil }
+    key = claim.key
+    declared = claim.text(in: graph)
+    actual = fact.text(in: graph)
+    guard case .effect(let name, let applied) = fact else { return }
+    effect = graph[name]
+    count = applied
+  }
+}

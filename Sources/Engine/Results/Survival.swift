@@ -1,0 +1,84 @@
+public import Primitives
+public import ProgressGraph
+
+/// How long one node or channel can be down before a request suffers (docs/pass.md#riding-out-an-outage).
+public struct OutageLimit: Equatable, Codable, Sendable {
+  /// Why no longer outage is known to be harmless.
+  public enum Bound: String, Codable, Sendable {
+    /// One that is at most 5% longer changes the result.
+    case result
+    /// This one outlasts every timeout, retry and retention of the design.
+    case none
+    case maxOutage
+    /// A longer one takes too many steps to simulate.
+    case steps
+  }
+
+  public let place: String
+  public let isChannel: Bool
+  /// The longest outage that was run, and after which every request was done.
+  public let length: SimDuration
+  public let bound: Bound
+  /// The outage just beyond the limit or, without one, the longest; and what it did.
+  public let run: RunReference
+  public let request: RequestReport
+
+  package init(
+    of place: Edge.End, in graph: Graph, length: SimDuration, bound: Bound, run: RunReference, request: RequestReport
+  ) {
+    self.place = graph.name(of: place)
+    isChannel = if case .channel = place { true } else { false }
+    self.length = length
+    self.bound = bound
+    self.run = run
+    self.request = request
+  }
+}
+
+/// The limits of all nodes and channels that a successful request uses, in the order of the file.
+public struct OutageLimits: Equatable, Codable, Sendable {
+  public var measured: [OutageLimit] = []
+  /// The names of those that a budget left out.
+  public var omitted: [String] = []
+  /// The names of those that no request uses on its way to `done`.
+  public var unused: [String] = []
+
+  public init() {}
+}
+
+/// Something that a run of the search did without breaking an expectation, and that its owners should know.
+public struct Incident: Equatable, Codable, Sendable {
+  public enum Subject: Equatable, Codable, Sendable {
+    case request(RequestReport)
+    case anomaly(AnomalyReport)
+  }
+
+  public let subject: Subject
+  /// The reason of the tolerance that accepts it, if one does.
+  public let because: String?
+  public let run: RunReference
+
+  package init(_ subject: Subject, because: String?, run: RunReference) {
+    self.subject = subject
+    self.because = because
+    self.run = run
+  }
+
+  public var request: RequestReport? { if case .request(let request) = subject { request } else { nil } }
+
+  /// True if the work stays where it is until somebody fixes or redrives it.
+  public var needsPerson: Bool { request?.result == .parked || request?.result == .waiting }
+}
+
+/// An entry for `tolerate`, without its reason.
+public struct ToleranceOffer: Hashable, Codable, Sendable {
+  public let anomaly: AnomalyCode?
+  public let subject: String?
+  public let under: [FaultCondition]
+
+  package init(anomaly: AnomalyCode?, subject: String?, under: [FaultCondition]) {
+    self.anomaly = anomaly
+    self.subject = subject
+    self.under = under
+  }
+}

@@ -1,0 +1,56 @@
+import Documents
+import Primitives
+import ProgressGraph
+import Results
+
+/// The fields on results and limits (docs/json.md).
+extension JSONWriter {
+  mutating func results(_ requests: [RequestReport]) {
+    list("results", requests) { writer, request in
+      writer.fields(of: request)
+      writer.field("count", request.count)
+    }
+  }
+
+  mutating func fields(of limits: OutageLimits, on file: String, in report: Report) {
+    list("limits", limits.measured) { writer, limit in
+      let isReached = limit.bound == .result
+      writer.field("of", limit.place)
+      writer.field("kind", limit.isChannel ? "channel" : "node")
+      writer.field("ridesOutMs", limit.ridesOutMs)
+      if !isReached { writer.field("triedMs", Int(limit.length.microseconds / 1_000)) }
+      writer.field("bound", limit.bound.rawValue)
+      writer.fields(of: limit.request)
+      writer.field("fault", isReached ? limit.run.faults[0].text : nil)
+      writer.field("command", limit.run.command("run", on: file, in: report))
+    }
+    words("limitsOmitted", limits.omitted)
+  }
+
+  mutating func incidents(_ incidents: [Incident], on file: String, in report: Report) {
+    list("incidents", incidents) { writer, incident in
+      switch incident.subject {
+      case .request(let request): writer.fields(of: request)
+      case .anomaly(let anomaly):
+        writer.field("code", anomaly.code.rawValue)
+        writer.field("subject", anomaly.subject)
+      }
+      writer.field("needsPerson", incident.needsPerson)
+      if let because = incident.because { writer.field("because", because) }
+      writer.words("faults", incident.run.faults.texts)
+      writer.field("command", incident.run.command("run", on: file, in: report))
+    }
+  }
+
+  private mutating func fields(of request: RequestReport) {
+    field("result", request.result.rawValue)
+    field("told", request.told.rawValue)
+    field("accepted", request.isAccepted)
+    guard request.result != .done else { return }
+    field("node", request.holder)
+    field("owner", request.owner)
+    words("missing", request.missing)
+    words("undone", request.undone)
+    words("remaining", request.remaining)
+  }
+}

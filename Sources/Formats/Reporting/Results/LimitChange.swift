@@ -1,0 +1,34 @@
+import Primitives
+import Results
+import Text
+
+/// A node or channel of which two versions of a design ride out different outages.
+struct LimitChange {
+  let old: OutageLimit
+  let new: OutageLimit
+
+  static func all(from old: OutageLimits?, to new: OutageLimits?) -> [LimitChange] {
+    (new?.measured ?? []).compactMap { after in
+      let before = old?.measured.first { $0.place == after.place && $0.isChannel == after.isChannel }
+      guard let before, after.isBelow(before) || before.isBelow(after) else { return nil }
+      return LimitChange(old: before, new: after)
+    }
+  }
+
+  var isShorter: Bool { new.isBelow(old) }
+
+  var words: String {
+    "\(clipped(new.place)) down: rides out \(new.lengthWords) instead of \(old.lengthWords)"
+      + (new.bound == .result ? ", then \(new.request.headline)" : "")
+  }
+}
+
+extension OutageLimit {
+  /// Nil if no outage that was tried changes the result.
+  var ridesOutMs: Int? { bound == .result ? Int(length.microseconds / 1_000) : nil }
+
+  /// An unrelated edit shifts the jitter of retries, so a difference of up to a tenth is none.
+  fileprivate func isBelow(_ other: OutageLimit) -> Bool {
+    bound == .result && (other.bound == .none || !other.isNegligible && length * 10 < other.length * 9)
+  }
+}

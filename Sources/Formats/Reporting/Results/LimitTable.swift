@@ -1,0 +1,92 @@
+import Primitives
+import ProgressGraph
+import Results
+import Text
+
+/// How long each part of a design may be down, and what happens then. `check` and `coupling` print it.
+struct LimitTable {
+  struct Row {
+    let places: String
+    let length: String
+    let consequence: String
+    /// Of its first place.
+    let run: RunReference
+    let ink: Ink
+  }
+
+  let rows: [Row]
+  private let limits: OutageLimits
+
+  /// With more rows, the short report merges those that are alike.
+  private static let mostRows = 8
+
+  init(_ limits: OutageLimits, isFull: Bool) {
+    self.limits = limits
+    let sorted = limits.measured.sorted { $0.sortKey < $1.sortKey }
+    let equal = sorted.grouped { [$0.lengthWords, $0.consequence] }
+    let groups = isFull ? sorted.map { [$0] } : equal.count > Self.mostRows ? Self.alike(sorted) : equal
+    rows = groups.map { group in
+      let first = group[0]
+      let lengths = [first.lengthWords, group[group.count - 1].lengthWords].withoutRepeats
+      let isUniform = group.allSatisfy { $0.consequence == first.consequence }
+      return Row(
+        places: group.map { clipped($0.place, to: 30) }.joined(separator: ", "), length: lengths.joined(separator: "-"),
+        consequence: isUniform ? first.consequence : first.request.headline, run: first.run,
+        ink: first.bound == .result && first.request.result != .refused ? .warning : .plain)
+    }
+  }
+
+  /// Groups with one result and one person to act, whose limits are within a factor of two.
+  private static func alike(_ sorted: [OutageLimit]) -> [[OutageLimit]] {
+    var groups: [[OutageLimit]] = []
+    for limit in sorted {
+      let position = groups.firstIndex { group in
+        let first = group[0]
+        let needsPerson = [.parked, .waiting].contains(limit.request.result)
+        return first.bound == limit.bound && first.request.headline == limit.request.headline
+          && (first.isNegligible ? limit.isNegligible : limit.length <= first.length * 2)
+          && (!needsPerson || first.consequence == limit.consequence)
+      }
+      if let position { groups[position].append(limit) } else { groups.append([limit]) }
+    }
+    return groups
+  }
+
+  /// The places without a row, and why.
+  var remarks: [String] {
+    [
+      (limits.unused, "no request that ends done uses"), (limits.omitted, "the budget for limits left out"),
+    ].filter { !$0.0.isEmpty }.map { "not measured: \($1) \(abridged($0))" }
+  }
+
+  func write(seed: UInt64, to text: inout StyledText) {
+    guard !rows.isEmpty || !remarks.isEmpty else { return }
+    let heading = "if this is down"
+    let names = max(heading.count, min(widest(rows.map(\.places)) + 2, text.style.width / 3)) + 2
+    let lengths = widest(rows.map(\.length) + ["rides out"]) + 2
+    let rest = text.style.width - names - lengths
+    let isNarrow = rest < 30 || rows.isEmpty
+    text.line(
+      cells: isNarrow ? [heading] : [heading, "rides out", "after that"], padded: [names, lengths, 0], .strong)
+    for row in rows {
+      let options = row.run.options(seed: seed).joined(separator: " ")
+      guard !isNarrow else {
+        text.paragraph("\(row.places): rides out \(row.length); then \(row.consequence)", indent: 2, row.ink)
+        text.line(options, indent: 4, .muted)
+        continue
+      }
+      let left = wrapped(row.places, to: names - 4)
+      let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + [(options, .muted)]
+      for line in 0..<max(left.count, right.count) {
+        text.add(line < left.count ? left[line] : "", indent: 2, padded: names - 2)
+        text.add(line == 0 ? row.length : "", padded: lengths, .strong)
+        if line < right.count { text.line(right[line].0, right[line].1) } else { text.line() }
+      }
+    }
+    for remark in remarks { text.paragraph(remark, indent: 2, .muted) }
+  }
+}
+
+extension OutageLimit {
+  fileprivate var sortKey: SimDuration { bound != .result ? .forever : isNegligible ? .zero : length }
+}

@@ -1,0 +1,130 @@
+import Primitives
+import ProgressGraph
+import Results
+import Text
+
+/// The words for the result of a request, which all reports share.
+extension RequestReport {
+  /// The result and what the caller knows: `undone, after web was told ok`.
+  var headline: String {
+    guard let caller = caller.map({ clipped($0) }) else { return result.rawValue }
+    return switch (told, result) {
+    case (.ok, .done): "done, and \(caller) was told ok"
+    case (.ok, _): "\(result.rawValue), after \(caller) was told ok"
+    case (.error, .done), (.nothing, .done): "done, but \(caller) got \(answer)"
+    case (.error, _), (.nothing, _): "\(result.rawValue), and \(caller) got \(answer)"
+    }
+  }
+
+  private var answer: String { told == .error ? "an error" : "no answer" }
+
+  /// The headline, with what is left where.
+  var words: String { [headline, detail].compactMap(\.self).joined(separator: ": ") }
+
+  private var detail: String? {
+    if hasExpired { return "the record expires" }
+    let never = missing.isEmpty ? nil : "no \(list(missing, or: true))"
+    return switch result {
+    case .done: nil
+    case .refused: remaining.isEmpty ? nil : "only \(list(remaining)) happened"
+    case .undone: "\(list(undone)) \(undone.count == 1 ? "is" : "are") compensated"
+    case .failed: "\(worker) gives up"
+    case .parked, .waiting: task
+    case .lost: never
+    case .partial:
+      remaining.isEmpty
+        ? "a row is left unfinished" : "\(list(remaining)) happened, but \(never ?? "not the rest")"
+    }
+  }
+
+  /// Where parked or waiting work is, and who has to act.
+  var task: String {
+    let person = owner.map { "team `\(clipped($0))`" } ?? "somebody"
+    let queue = channel.map { "`\(clipped($0))`" }
+    guard result == .parked else {
+      return "\(person) must unblock \(worker)" + (queue.map { " (the record stays in \($0))" } ?? "")
+    }
+    return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
+  }
+
+  private var worker: String { holder.map { "`\(clipped($0))`" } ?? "the work" }
+
+  private func list(_ names: [String], or: Bool = false) -> String {
+    let shown = names.prefix(names.count > 3 ? 2 : 3).map { "`\(clipped($0))`" }
+    let all = shown + (names.count > 3 ? ["\(names.count - 2) more"] : [])
+    guard or, all.count > 1 else { return enumerated(all) }
+    return all.dropLast().joined(separator: ", ") + " or " + all[all.count - 1]
+  }
+}
+
+extension RequestResult {
+  /// Continues a sentence about some work.
+  var predicate: String {
+    switch self {
+    case .failed: "fails"
+    case .waiting: "keeps waiting"
+    case .partial: "stays partial"
+    case .done, .refused, .undone, .parked, .lost: "is \(rawValue)"
+    }
+  }
+}
+
+extension [RequestReport] {
+  /// The headline of a single request, or the count of each result; nil without requests.
+  var headline: String? {
+    guard let first else { return nil }
+    guard count > 1 || first.count > 1 else { return first.headline }
+    return Text.enumerated(
+      RequestResult.allCases.compactMap { result in
+        let count = filter { $0.result == result }.reduce(0) { $0 + $1.count }
+        return count == 0 ? nil : "\(thousands(count)) \(result.rawValue)"
+      })
+  }
+}
+
+extension OutageLimit {
+  /// `74s`, `any outage`, `5m or more`.
+  var lengthWords: String {
+    switch bound {
+    case .result: isNegligible ? "no outage" : length.roundedDown
+    case .none: "any outage"
+    case .maxOutage, .steps: "\(length.roundedDown) or more"
+    }
+  }
+
+  /// An outage that is over while the request is still on the network was not ridden out in any useful sense.
+  var isNegligible: Bool { length < .milliseconds(10) }
+
+  var consequence: String {
+    guard request.result == .done else { return request.words }
+    return request.told == .ok || request.caller == nil ? "done, however late" : request.words
+  }
+}
+
+extension OutageLimits {
+  /// The shortest outage that hurts accepted work, as a clause for a verdict; nil if none is known.
+  var weakestWords: String? {
+    let harmful = measured.filter { $0.bound == .result && ($0.request.isAccepted || $0.request.result == .partial) }
+    guard let limit = harmful.min(by: { $0.length < $1.length }) else { return nil }
+    let length = limit.isNegligible ? "" : " for over \(limit.length.roundedDown)"
+    let work = limit.request.isAccepted ? "accepted work" : "work"
+    return "if \(clipped(limit.place)) is down\(length), \(work) \(limit.request.result.predicate)"
+  }
+}
+
+extension SimDuration {
+  /// Rounded down to three digits of a unit that is easy to picture: `710ms`, `1.25s`, `74s`, `12.5m`.
+  var roundedDown: String {
+    let units: [(name: String, milliseconds: Int64, from: Int64)] = [
+      ("d", 86_400_000, 2), ("h", 3_600_000, 2), ("m", 60_000, 10), ("s", 1_000, 1),
+    ]
+    let milliseconds = microseconds / 1_000
+    guard written.count > 3, let unit = units.first(where: { milliseconds >= $0.milliseconds * $0.from }) else {
+      return written
+    }
+    let whole = String(milliseconds / unit.milliseconds)
+    var fraction = String(100 + milliseconds % unit.milliseconds * 100 / unit.milliseconds).dropFirst(whole.count)
+    while fraction.last == "0" { fraction.removeLast() }
+    return whole + (fraction.isEmpty ? "" : ".\(fraction)") + unit.name
+  }
+}

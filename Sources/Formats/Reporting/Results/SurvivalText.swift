@@ -1,0 +1,129 @@
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Text
+
+/// What a design that does not fail survives, what needs a person, and what else can happen.
+struct SurvivalText {
+  private struct Entry {
+    let words: String
+    let run: RunReference
+  }
+
+  let graph: GraphReport
+  let report: Report
+  let isFull: Bool
+
+  /// With more of one sort, the short report merges those that are alike.
+  private static let mostEntries = 3
+
+  private var incidents: [Incident] { graph.search?.incidents ?? [] }
+
+  func write(to text: inout StyledText) {
+    guard let limits = graph.limits else { return }
+    LimitTable(limits, isFull: isFull).write(seed: report.seed, to: &text)
+    for (heading, entries) in lists {
+      text.line(heading, .strong)
+      for entry in entries {
+        text.paragraph(entry.words, indent: 2)
+        let options = entry.run.options(seed: report.seed)
+        text.line(options.isEmpty ? "with no fault" : options.joined(separator: " "), indent: 4, .muted)
+      }
+    }
+    guard !limits.measured.isEmpty || !incidents.isEmpty else { return }
+    text.add("look", padded: StyledText.rowIndent, .muted)
+    let logs = report.logs == .ideal ? " --logs ideal" : ""
+    text.line("add a row's options to: headway lab \(quotedPath(graph.file))\(logs)", .muted)
+  }
+
+  var markdownLines: [String] {
+    guard let limits = graph.limits else { return [] }
+    let table = LimitTable(limits, isFull: isFull)
+    func command(_ run: RunReference) -> String { markdownCode(run.command("run", on: graph.file, in: report)) }
+    var lines = table.rows.isEmpty ? [] : ["", "| if this is down | rides out | after that |", "|---|---|---|"]
+    lines += table.rows.map { markdownRow([markdown($0.places), $0.length, markdownSentence($0.consequence)]) }
+    lines += table.remarks.flatMap { ["", markdownSentence($0.capitalizedFirst)] }
+    for (heading, entries) in lists {
+      lines += ["", "**\(heading.capitalizedFirst)**", ""]
+      lines += entries.map { "- \(markdownSentence($0.words)): \(command($0.run))" }
+    }
+    return lines
+  }
+
+  private var lists: [(heading: String, entries: [Entry])] {
+    [("needs a person", tasks), ("can also happen", results + anomalies)].filter { !$0.1.isEmpty }
+  }
+
+  /// The short report has one entry for all incidents of a kind, if there are many.
+  private func grouped(_ all: [Incident], by kind: (Incident) -> [String?]) -> [[Incident]] {
+    let sorted = all.sorted { $0.run.faults.cause < $1.run.faults.cause }
+    return isFull || all.count <= Self.mostEntries ? sorted.map { [$0] } : sorted.grouped(by: kind)
+  }
+
+  private var tasks: [Entry] {
+    grouped(incidents.filter(\.needsPerson)) { [$0.request?.result.rawValue] }.map { group in
+      let requests = group.compactMap(\.request)
+      let causes = group.count == 1 ? [group[0].causeWords] : group.map(\.generalCause).withoutRepeats
+      let tasks = requests.map(\.task).withoutRepeats
+      let state = "work \(requests[0].result.predicate)"
+      let words = "\(causes.joined(separator: " or ")), \(state): \(tasks.joined(separator: "; "))"
+      return Entry(words: words + (group.count == 1 ? group[0].acceptance : ""), run: group[0].run)
+    }
+  }
+
+  private var results: [Entry] {
+    // The table has these already.
+    let listed = (graph.limits?.measured ?? []).filter { $0.bound == .result }.map(\.request)
+    let all = incidents.filter { incident in
+      guard let request = incident.request, !incident.needsPerson else { return false }
+      return isFull || ![.undone, .failed].contains(request.result)
+        || !listed.contains { $0.result == request.result && $0.holder == request.holder }
+    }
+    return grouped(all) { [$0.request?.result.rawValue, $0.because] }.map { group in
+      let others = group.dropFirst().compactMap(\.request?.holder).withoutRepeats
+      let more = others.isEmpty ? "" : "; likewise at \(abridged(others))"
+      let words = "\(group[0].causeWords): \(group[0].request?.words ?? "")"
+      return Entry(words: words + more + group[0].acceptance, run: group[0].run)
+    }
+  }
+
+  private var anomalies: [Entry] {
+    let all = incidents.filter { $0.anomaly != nil }
+    return grouped(all) { [$0.anomaly?.code.rawValue, "\($0.repeatsExternal)", $0.because] }.map { group in
+      let found = group.compactMap(\.anomaly)
+      let names = enumerated(found.map { "`\(clipped($0.subject))`" }, limit: 12)
+      guard group[0].repeatsExternal, group[0].because == nil else {
+        let remark = group[0].because == nil ? ", which breaks no expectation" : group[0].acceptance
+        return Entry(words: found[0].code.headline(of: names) + remark, run: group[0].run)
+      }
+      let question = "say what \(found.count == 1 ? "it does" : "they do") under `do`, to check whether that is safe"
+      return Entry(words: "\(names) called twice: \(question)", run: group[0].run)
+    }
+  }
+}
+
+extension Incident {
+  var anomaly: AnomalyReport? { if case .anomaly(let anomaly) = subject { anomaly } else { nil } }
+
+  fileprivate var repeatsExternal: Bool { anomaly?.account?.reason == .calledTwice }
+  fileprivate var acceptance: String { because.map { " (tolerated: \"\(clipped($0, to: 100))\")" } ?? "" }
+
+  fileprivate var causeWords: String {
+    guard run.faults.count == 1, run.faults[0].isPoison, let step = run.faults[0].names.first else {
+      return generalCause
+    }
+    return "if `\(clipped(step))` always fails"
+  }
+
+  fileprivate var generalCause: String {
+    guard run.faults.withoutHolds.count < 2 else { return "after several faults" }
+    return switch run.faults.cause {
+    case .noFault: "without a fault"
+    case .race: "in a race"
+    case .shortFault: "after one short fault"
+    case .longOutage: "after a long outage"
+    case .poisonOrLostDisk: "if a step always fails"
+    }
+  }
+}

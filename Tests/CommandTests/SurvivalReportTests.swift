@@ -1,0 +1,114 @@
+import Documents
+import Foundation
+import LabTesting
+import Testing
+
+/// Method: the real program reports on what designs survive, and what it prints is run or pasted into the file.
+@Suite struct SurvivalReportTests {
+  private static func jobs(_ queue: String = "max_deliveries: 4, dlq: true, redrive: ops", expect: String = "")
+    -> String
+  {
+    """
+    channels: {jobs: {kind: queue, lease: 10s, \(queue)}}
+    nodes:
+      web: {kind: client, do: [{send: jobs, key: id}]}
+      worker: {trigger: jobs, do: [{call: pay, key: id}]}
+      pay: {do: [{effect: charge, key: id}]}
+    expect: {once: [charge], \(expect)}
+
+    """
+  }
+
+  private let folder: Folder
+
+  init() throws { folder = try Folder() }
+
+  private func run(_ command: String, _ design: String, _ options: String...) throws -> Program {
+    try folder.write("a.yaml", design)
+    return try Program.run([command, "a.yaml", "--quiet"] + options, in: folder.url)
+  }
+
+  private func limits(_ result: Program) throws -> [[String?]] {
+    let graph = try JSONReader.read(Array(result.output.utf8))["graphs"]?.elements?.first
+    return try #require(graph?["limits"]?.elements).map { limit in
+      ["of", "ridesOutMs", "result", "told", "fault"].map { limit[$0]?.text }
+    }
+  }
+
+  @Test func `a pass says how long, what then and who acts, and run agrees`() throws {
+    let report = try run("check", Self.jobs()).output
+    let row = try #require(report.firstMatch(of: /\n  pay +(29|30)s +(parked[^\n]*)\n +--fault '([^']+)'/), "\(report)")
+    #expect(row.2 == "parked, after web was told ok: team `ops` must redrive `jobs`")
+    #expect(report.contains("\nneeds a person\n") && !report.contains("excused"))
+    #expect(try run("check", Self.jobs(), "-v").output.contains("\nexcused "))
+    #expect(try run("run", Self.jobs(), "--fault", String(row.3)).output.hasSuffix("; parked, after web was told ok\n"))
+  }
+
+  @Test func `coupling has the limits of check`() throws {
+    let checked = try limits(run("check", Self.jobs(), "--format", "json"))
+    #expect(checked.map { $0[0] } == ["worker", "pay", "jobs"])
+    #expect(try limits(run("coupling", Self.jobs(), "--format", "json")) == checked)
+  }
+
+  @Test func `the report on 28 nodes fits in 40 lines`() throws {
+    let design = try #require(TextFile.read(Repository.path("Graphs/marketplace/durable-saga.yaml")))
+    let report = try run("check", design).output
+    #expect(report.hasPrefix("if this is down") && report.count { $0 == "\n" } <= 40, "\(report)")
+  }
+
+  @Test func `a repeated call to an external without steps is a question`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: bank}]}
+        bank: {kind: external}
+      expect: {}
+      """
+    #expect(try run("check", design).output.contains("`bank` called twice: say what it does"))
+  }
+
+  @Test func `the tolerance that a report offers makes it pass`() throws {
+    let report = try run("check", Self.jobs("max_deliveries: 4")).output
+    let offer = try #require(report.firstMatch(of: /only with a long outage(?s:.*)= or: +([^\n]+)/), "\(report)")
+    #expect(try run("check", Self.jobs("max_deliveries: 4", expect: String(offer.1))).status == 0)
+  }
+
+  @Test func `fix meets rides_out`() throws {
+    #expect(try run("check", Self.jobs(expect: "rides_out: 2m")).status == 1)
+    #expect(try run("fix", Self.jobs(expect: "rides_out: 2m"), "--apply", "1").status == 0)
+    #expect(try Program.run(["check", "a.yaml", "-q"], in: folder.url).output.hasPrefix("PASS"))
+  }
+
+  @Test func `fix updates the effects of a scenario whose failure it ends`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: pay, retry: 1}]}
+        pay: {do: [{effect: charge}]}
+      scenarios:
+        twice: {faults: [{drop: pay -> web}], outcome: [DUP], result: done, effects: {charge: 2}}
+      """
+    #expect(try run("fix", design, "--apply", "1").status == 0)
+    #expect(TextFile.read(folder.url.path + "/a.yaml")?.contains("result: done, effects: {charge: 1}") == true)
+  }
+
+  @Test func `diff reports a limit that got shorter`() throws {
+    try folder.write("b.yaml", Self.jobs("max_deliveries: 2, dlq: true, redrive: ops"))
+    #expect(try run("diff", Self.jobs(), "b.yaml").output.contains(/lower limit +pay down: rides out 10s instead of/))
+    #expect(try run("diff", Self.jobs(), "b.yaml", "--format", "json").output.contains("\"shorter\": true"))
+  }
+
+  @Test(arguments: [
+    ("rides_out: 20s", "rides_out: 10s"), ("rides_out: 20s", "rides_out: {pay: 20s}"), ("rides_out: {pay: 1s}", ""),
+    ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{anomaly: DUP, because: rare}]"),
+    ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{under: [poison], because: rare}]"),
+    ("tolerate: [{under: [poison], because: rare}]", "tolerate: [{under: [poison, crash], because: rare}]"),
+    ("}\nscenarios: {a: {result: done}", "}\nscenarios: {a: {}"),
+    ("}\nscenarios: {a: {effects: {charge: 1}}", "}\nscenarios: {a: {}"),
+  ])
+  func `diff rates a weaker demand as risky, and a stricter one as safe`(strict: String, weak: String) throws {
+    for (old, new, status) in [(strict, weak, 1), (weak, strict, 0)] {
+      try folder.write("b.yaml", Self.jobs(expect: new))
+      let result = try run("diff", Self.jobs(expect: old), "b.yaml", "--fail-on", "risky", "--format", "json")
+      #expect(result.status == status && result.output.contains("the check is"))
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import CouplingRuns
+import LabEngine
+import LabTesting
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: each limit is run again from the text of its fault, and a tenth shorter. Where a design has one path, the
+/// effects in the trace must also agree with the result, which is not read from a trace.
+@Suite struct LimitTests {
+  private let options = RunOptions()
+
+  @Test(arguments: 0..<UInt64(Sweep.count(300)))
+  func `every limit of a random design is true`(seed: UInt64) throws {
+    switch seed % 4 {
+    case 0: try checkLimits(RandomCalls.text(seed: seed))
+    case 1: try checkLimits(RandomWorkflow.text(seed: seed))
+    case 2: try checkLimits(RandomStates.text(seed: seed))
+    default: try checkLimits(RandomWorkflow.branchingText(seed: seed))
+    }
+  }
+
+  @Test func `every limit of the library is true`() throws {
+    let root = Repository.path("Graphs")
+    let folders = TextFile.names(in: root, ending: "").filter { $0 != ".." }.map { "\(root)/\($0)" }
+    let files = folders.flatMap { folder in TextFile.names(in: folder, ending: ".yaml").map { "\(folder)/\($0)" } }
+    let counts = try Sweep.sample(files).map { try checkLimits(try #require(TextFile.read($0))) }
+    #expect(counts.reduce(0, +) > 2 * counts.count)
+  }
+
+  @Test func `the caller that gives up first sets the limit`() throws {
+    let limits = try limits(
+      """
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        saga: {trigger: jobs, work: durable, do: [{call: pay.hold}, {wait: 10m}, {call: pay.take, retry: 3}]}
+        pay: {handlers: {hold: [{effect: held}], take: [{effect: taken}]}}
+      """)
+    let pay = try #require(limits.measured.first { $0.place == "pay" })
+    // The three waits are 100, 200 and 400 ms, each with a tenth of jitter.
+    #expect((.milliseconds(600)...SimDuration.milliseconds(780)).contains(pay.length) && pay.request.result == .partial)
+  }
+
+  @Test(arguments: [("", OutageLimit.Bound.result), ("max_outage: 1m", .maxOutage)])
+  func `a consumer is down before it takes its record`(setting: String, bound: OutageLimit.Bound) throws {
+    let limits = try limits(
+      """
+      \(setting)
+      channels: {jobs: {kind: queue, retention: 1h}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, ack: before, do: [{effect: mail}]}
+      """)
+    #expect(limits.measured.first?.bound == bound)
+  }
+
+  @Test func `a search that is stopped names what it left out`() throws {
+    let graph = try #require(Lab.load(Array(RandomCalls.text(seed: 0).utf8), file: "design.yaml").graph)
+    let limits = OutageLimits(measuring: graph, options) { .stop }
+    #expect(limits.measured.isEmpty && limits.omitted == graph.outagePlaces.map(graph.name(of:)))
+  }
+
+  private func limits(_ text: String) throws -> OutageLimits {
+    OutageLimits(measuring: try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph), options)
+  }
+
+  @discardableResult
+  private func checkLimits(_ text: String) throws -> Int {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let graph = try #require(loaded.graph)
+    let hasOnePath = !text.contains(/choose|row|on_error|join|cache|at_most_once|fails|else/)
+    let measured = try limits(text).measured
+    for limit in measured {
+      func run(_ faults: [String]) throws -> (results: [RequestResult], effects: Set<String>) {
+        var read: RunPlan?
+        if case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, choices: limit.run.choices, as: "") {
+          read = plan
+        }
+        var plan = try #require(read, "\(faults)")
+        plan.load = graph.usualLoad(sharingNamed: limit.run.same, starts: limit.run.starts)
+        let report = Lab.run(loaded, plan, options, isTold: hasOnePath).scenarios[0]
+        let events = report.trace.filter { [.did, .wrote].contains($0.verb) && $0.step <= report.recoveryStep ?? .max }
+        return (report.requests.map(\.result), Set(events.compactMap { $0.subject.map { "\($0)" } }))
+      }
+      let fault = limit.run.faults[0].text
+      let calm = try run([]).effects
+      let beyond = try run([fault])
+      #expect(beyond.results.first { $0 != .done } ?? .done == limit.request.result, "\(fault)\n\(text)")
+      #expect((limit.request.result == .done) == (limit.bound != .result))
+      #expect(limit.request.result != .done || beyond.effects.isSuperset(of: calm), "\(fault)\n\(text)")
+      guard case let length = limit.length.microseconds / 1_000 * 9 / 10, length > 0 else { continue }
+      let within = try run([fault.replacing(/\w+\}$/, with: "\(length)ms}")])
+      #expect(Set(within.results) == [.done] && within.effects.isSuperset(of: calm), "\(length)ms of \(fault)\n\(text)")
+    }
+    return measured.count
+  }
+}

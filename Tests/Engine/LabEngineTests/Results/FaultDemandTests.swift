@@ -1,0 +1,39 @@
+import EngineTesting
+import GraphNodes
+import LabEngine
+import LabTesting
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: random designs get a `rides_out` and a tolerance with `under`. Whatever their check says holds must also hold
+/// under arbitrary faults, which the search did not choose.
+@Suite struct FaultDemandTests {
+  private static let batch = 10
+
+  @Test(arguments: Array(stride(from: 0, to: Sweep.count(300), by: batch)))
+  func `no arbitrary fault breaks what a check has confirmed`(first: Int) throws {
+    var compared = 0
+    for number in first..<first + Self.batch {
+      let under = ["long_outage, poison", "drop, duplicate", "crash, long_outage"][number % 3]
+      let keys = "rides_out: \(["2s", "40s"][number % 2]), tolerate: [{under: [\(under)], because: rare}, "
+      let text = RandomWorkflow.branchingText(seed: UInt64(number)).replacing(/(\d+ms)\.\.\d+ms/) { $0.1 }
+        .replacing("tolerate: [", with: keys)
+      let design = try ResultDesign(text)
+      let graph = try #require(design.loaded.graph)
+      let report = design.check()
+      let passes = report.search?.violations.allSatisfy(\.breaksRidesOut) == true
+      let held = report.expectations.filter { $0.holds && (passes || $0.name.hasPrefix("rides_out")) }.map(\.name)
+      var faults = ArbitraryFaults(
+        Deployment(graph, logs: .ideal), calmLength: .milliseconds(80), seed: UInt64(number), isBrief: true)
+      for _ in 0..<40 where !held.isEmpty {
+        let fault = faults.next()
+        let broken = try design.run([fault.text]).violated.filter(held.contains)
+        #expect(broken == [], "design \(number), \(fault.text)\n\(text)")
+        compared += 1
+      }
+    }
+    #expect(compared > 0)
+  }
+}

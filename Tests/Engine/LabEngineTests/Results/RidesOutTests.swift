@@ -1,0 +1,68 @@
+import Checking
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: whole checks of designs whose retries last a known time, with a `rides_out` on either side of it.
+@Suite struct RidesOutTests {
+  /// Eight retries last for about 23 s.
+  private static let retrying = "work: durable, do: [{call: pay, key: id, retry: 8}]"
+
+  private func holds(_ text: String) throws -> Bool {
+    let report = try ResultDesign(text).check()
+    let limit = try #require(report.expectations.first { $0.name.hasPrefix("rides_out") })
+    #expect(limit.notJudged == nil)
+    #expect(limit.holds || report.search?.violations.contains { $0.breaksRidesOut && !$0.isDeclared } == true)
+    return limit.holds
+  }
+
+  @Test(arguments: [("18s", true), ("28s", false), ("{pay: 18s}", true), ("{pay: 28s}", false), ("{jobs: 1h}", true)])
+  func `it holds as long as the retries last`(limit: String, expected: Bool) throws {
+    #expect(try holds(ResultDesign.queued(Self.retrying, rest: "expect: {rides_out: \(limit)}")) == expected)
+  }
+
+  @Test(arguments: [
+    "expect: {rides_out: 1m, tolerate: [{anomaly: LOST, because: fine}, {under: [long_outage], because: rare}]}",
+    "expect: {rides_out: 1m}\nscenarios: {a: {outcome: [LOST, PARKED, PARTIAL]}}",
+    "expect: {rides_out: 1m}\nmax_outage: 1m",
+  ])
+  func `nothing else in the file hides a violation`(rest: String) throws {
+    #expect(try !holds(ResultDesign.queued(Self.retrying, rest: rest)))
+  }
+
+  @Test func `an outage counts wherever it begins`() throws {
+    let worker = "work: durable, do: [{wait: 1h}, {call: pay, key: id, retry: 3}]"
+    #expect(try !holds(ResultDesign.queued(worker, rest: "expect: {rides_out: {pay: 2s}}")))
+  }
+
+  @Test func `a managed node is taken down too`() throws {
+    let text = ResultDesign.queued(
+      "work: durable, do: [{call: store, retry: 3}, {call: pay}]",
+      nodes: "store: {managed: true, do: [{write: row, key: id}]}", rest: "expect: {rides_out: {store: 2s}}")
+    #expect(try !holds(text))
+  }
+
+  @Test(arguments: [("forever", true), ("1", false)])
+  func `a request that the design declines is no violation`(retry: String, expected: Bool) throws {
+    let text = ResultDesign.queued(
+      "work: durable, do: [{call: risk, key: id, retry: \(retry)}, {call: pay, key: id}]",
+      nodes: "risk: {do: [{choose: {fine: [{compute: score}], fraud: [{fail: declined}]}}]}",
+      rest: "expect: {rides_out: 1m}")
+    #expect(try holds(text) == expected)
+  }
+
+  @Test func `a refused request was never accepted`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: pay}]}
+        pay: {do: [{effect: charge, key: id}]}
+      expect: {rides_out: 1h}
+      """
+    #expect(try holds(text))
+  }
+
+  @Test func `it is not tested without a search of faults`() throws {
+    let report = try ResultDesign(ResultDesign.queued(Self.retrying, rest: "expect: {rides_out: 1h}")).check(faults: 0)
+    #expect(report.expectations.last?.name == "rides_out 1h" && report.expectations.last?.notJudged != nil)
+  }
+}

@@ -1,5 +1,6 @@
 import LabEngine
 import LabUI
+import Primitives
 import ProgressGraph
 import Screen
 import Testing

@@ -68,7 +68,7 @@ public enum ComparisonJSON {
     writer.field("steps", run.steps)
     writer.field(hash: "stateHash", run.stateHash)
     writer.field("complete", run.isComplete)
-    writer.results(run.requests)
+    writer.results(run.requests, key: "requests")
   }
 
   private static func milliseconds(_ duration: SimDuration) -> Double { Double(duration.microseconds) / 1_000 }

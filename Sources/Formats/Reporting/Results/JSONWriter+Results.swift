@@ -5,8 +5,8 @@ import Results
 
 /// The fields on results and limits (docs/json.md).
 extension JSONWriter {
-  mutating func results(_ requests: [RequestReport]) {
-    list("results", requests) { writer, request in
+  mutating func results(_ requests: [RequestReport], key: String = "results") {
+    list(key, requests) { writer, request in
       writer.fields(of: request)
       writer.field("count", request.count)
     }

@@ -1,6 +1,8 @@
 public import Primitives
 
 /// A word of a tolerance's `under`: a kind of fault, or one of the two causes that span kinds.
+///
+/// The rarest come last: a run that has several is described by the last of them.
 public enum FaultCondition: String, CaseIterable, Codable, Sendable {
   case crash, pause, down, slow, skew, deploy, partition, drop, duplicate, delay, reorder, race
   case longOutage = "long_outage"

@@ -14,7 +14,7 @@ public struct Scenario: Equatable, Sendable {
   /// One statement about what happens in the run.
   public enum Claim: Hashable, Sendable {
     case everyResult(RequestResult)
-    /// How many requests have each result. A result that is left out has none. For lookup only.
+    /// How many requests have each result. A result that is left out has none. Never iterated.
     case results([RequestResult: Int])
     /// How often the effect is applied, for all requests together.
     case effect(NameID, count: Int)
@@ -145,4 +145,9 @@ extension Scenario.Claim {
       return "{\(entries.joined(separator: ", "))}"
     }
   }
+}
+
+extension Graph {
+  /// A code that an `outcome` of a scenario lists is not a failure. Tolerances are up to the judge.
+  public func declares(_ code: AnomalyCode) -> Bool { scenarios.contains { $0.outcome?.contains(code) ?? false } }
 }

@@ -16,6 +16,8 @@ private struct LimitSearch {
     let place: Edge.End
     let baseline: Experiments.Baseline
     let start: SimInstant
+    /// If set, any other outcome than this one hurts, even if the request is done.
+    var usual: RequestOutcome?
   }
 
   /// One outage, and the request that it hurt, or else the first.
@@ -23,8 +25,7 @@ private struct LimitSearch {
     let length: SimDuration
     let plan: RunPlan
     let request: RequestOutcome
-
-    var isDone: Bool { request.result == .done }
+    let isHarmless: Bool
   }
 
   private struct Limit {
@@ -64,14 +65,23 @@ private struct LimitSearch {
       // A later caller may give up sooner. One that differs only by its jitter is not worth a second figure.
       guard let known = shortest, known.length > .zero else { break }
       let length = known.bound == .result ? known.length.lessATenth : known.length
-      guard trial(use, for: length)?.isDone != true else { continue }
+      guard trial(use, for: length)?.isHarmless != true else { continue }
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
     guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
-    limits.measured.append(
-      OutageLimit(
-        of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shortest.shown.plan),
-        request: RequestReport(shortest.shown.request, in: graph)))
+    var limit = OutageLimit(
+      of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shortest.shown.plan),
+      request: RequestReport(shortest.shown.request, in: graph))
+    if shortest.bound != .result { limit.unnoticed = longestUnnoticed(below: shortest.shown, at: first) }
+    limits.measured.append(limit)
+  }
+
+  /// A request can be done although its caller has given up, or its record was parked meanwhile.
+  private mutating func longestUnnoticed(below longest: Trial, at use: Use) -> SimDuration? {
+    var use = use
+    use.usual = use.baseline.run.execution.judgement.requests.first?.outcome
+    guard longest.request != use.usual else { return nil }
+    return climb(ladder, at: use).flatMap { $0.bound == .result ? $0.length : nil }
   }
 
   private mutating func climb(_ lengths: [SimDuration], at use: Use) -> Limit? {
@@ -80,7 +90,7 @@ private struct LimitSearch {
       guard let next = trial(use, for: length) else {
         return harmless.map { Limit(length: $0.length, bound: .steps, shown: $0) }
       }
-      guard next.isDone else { return bisect(from: harmless?.length ?? .zero, to: next, at: use) }
+      guard next.isHarmless else { return bisect(from: harmless?.length ?? .zero, to: next, at: use) }
       harmless = next
     }
     return harmless.map { Limit(length: $0.length, bound: isCapped ? .maxOutage : .none, shown: $0) }
@@ -91,10 +101,10 @@ private struct LimitSearch {
     var high = harmful
     while let length = SimDuration.between(low, high.length) {
       guard let middle = trial(use, for: length) else { return nil }
-      if middle.isDone { low = length } else { high = middle }
+      if middle.isHarmless { low = length } else { high = middle }
     }
     // A shorter outage can hurt where a longer one does not, as when it ends between two retries.
-    if low.lessATenth > .zero, let shorter = trial(use, for: low.lessATenth), !shorter.isDone {
+    if low.lessATenth > .zero, let shorter = trial(use, for: low.lessATenth), !shorter.isHarmless {
       return bisect(from: harmless < shorter.length ? harmless : .zero, to: shorter, at: use)
     }
     return Limit(length: low, bound: .result, shown: high)
@@ -106,7 +116,9 @@ private struct LimitSearch {
     guard let run = experiments.run(fault, on: use.baseline, named: "faults", isObserved: false) else { return nil }
     let requests = run.execution.judgement.requests.map(\.outcome)
     guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
-    return Trial(length: length, plan: run.plan, request: request)
+    return Trial(
+      length: length, plan: run.plan, request: request,
+      isHarmless: use.usual.map { $0 == request } ?? (request.result == .done))
   }
 
   private func reference(to plan: RunPlan) -> RunReference {

@@ -1,6 +1,6 @@
 import Primitives
 public import ProgressGraph
-package import Properties
+public import Properties
 
 /// What became of some requests of one run, in the design's names. The fields are those of `RequestOutcome`.
 public struct RequestReport: Hashable, Codable, Sendable {
@@ -8,7 +8,8 @@ public struct RequestReport: Hashable, Codable, Sendable {
   public let told: Told
   public let count: Int
   public let isAccepted: Bool
-  public let hasExpired: Bool
+  public let isDeclined: Bool
+  public let circumstance: RequestOutcome.Circumstance?
   /// Who was told: a client, or "the caller of api". Nil if the request has no caller.
   public let caller: String?
   public let holder: String?
@@ -25,7 +26,8 @@ public struct RequestReport: Hashable, Codable, Sendable {
     told = outcome.told
     self.count = count
     isAccepted = outcome.isAccepted
-    hasExpired = outcome.hasExpired
+    isDeclined = outcome.isDeclined
+    circumstance = outcome.circumstance
     caller = outcome.caller.map { graph[$0] }.map {
       [.client, .external].contains($0.kind) ? $0.name : "the caller of \($0.name)"
     }

@@ -22,6 +22,8 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   /// The outage just beyond the limit or, without one, the longest; and what it did.
   public let run: RunReference
   public let request: RequestReport
+  /// Where every outage ends `done`, but a long one is noticed: the longest that is not.
+  public package(set) var unnoticed: SimDuration?
 
   package init(
     of place: Edge.End, in graph: Graph, length: SimDuration, bound: Bound, run: RunReference, request: RequestReport

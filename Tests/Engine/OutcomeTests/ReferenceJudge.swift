@@ -218,7 +218,7 @@ struct ReferenceJudge {
         steps.allSatisfy { channels(above: $0).contains(name) }
       }
     }
-    let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
+    let entries = graph.expectations.tolerate.filter { $0.anomaly.map(codes.contains) == true }
     return entries.contains { $0.subject.map { names.contains(graph[$0]) } ?? true } ? .tolerated : nil
   }
 

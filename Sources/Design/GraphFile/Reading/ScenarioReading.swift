@@ -19,7 +19,12 @@ extension GraphAssembly {
       if let codes = item["outcome"]?.elements { scenario.outcome = outcome(codes) }
       if let result = item["result"].flatMap({ claim(onResult: $0) }) { scenario.claims = [result] }
       for pair in item["effects"]?.pairs ?? [] {
-        guard let effect = name(pair.key, effects), let count = pair.value.count else { continue }
+        // The call to an external without steps is an effect, under the name of that node.
+        let handlers = nodeIDs[pair.name].map { graph[$0].handlers } ?? []
+        let isExternal = handlers.contains { graph[$0].steps.isEmpty }
+        guard let effect = isExternal ? intern(pair.key) : name(pair.key, effects), let count = pair.value.count else {
+          continue
+        }
         scenario.claims.append(.effect(effect, count: count))
       }
       graph.scenarios.append(scenario)
@@ -57,7 +62,7 @@ extension GraphAssembly {
     guard let pairs = item.pairs else { return item.word(RequestResult.self).map { .everyResult($0) } }
     var counts: [RequestResult: Int] = [:]
     for pair in pairs {
-      guard let result = RequestResult(rawValue: pair.name) else {
+      guard let result = pair.key.word(RequestResult.self) else {
         let all = RequestResult.allCases.map(\.rawValue)
         findings.unknown(
           .unknownWord, at: pair.key, "no result is named `\(shortened(pair.name))`", word: pair.name, candidates: all,

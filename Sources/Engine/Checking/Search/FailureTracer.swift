@@ -68,7 +68,7 @@ package struct FailureTracer {
     // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
     let shown = SearchTally.findings(in: judgement).first { finding in
       finding.code == found.code && (finding.anomaly == nil) == found.isCleanFailure
-        && (finding.failure?.result != nil) == found.breaksRidesOut && finding.subject(in: graph) == found.subject
+        && finding.breaksRidesOut == found.breaksRidesOut && finding.subject(in: graph) == found.subject
     }
     guard let shown, found.isEvidence != true else { return violation }
     violation.describe(shown, in: graph)

@@ -3,9 +3,6 @@ import ProgressGraph
 import Results
 
 extension Graph {
-  /// A code that an `outcome` of a scenario lists is not a failure. Tolerances are up to the judge.
-  func declares(_ code: AnomalyCode) -> Bool { scenarios.contains { $0.outcome?.contains(code) ?? false } }
-
   /// True if the file declares everything that violates an expectation in this run.
   func declaresViolations(of run: ScenarioReport) -> Bool { run.violatingCodes.allSatisfy(declares) }
 

@@ -53,7 +53,7 @@ extension ViolationReport {
         deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed ?? options.seed)
       run.finishSkippingLoops(pace: pace)
       guard run.isComplete else { return nil }
-      return SearchTally.findings(in: run.judgement).filter { $0.failure?.result == nil }.map {
+      return SearchTally.findings(in: run.judgement).filter { !$0.breaksRidesOut }.map {
         Advice.Symptom($0.code, $0.subject(in: deployment.graph))
       }
     }

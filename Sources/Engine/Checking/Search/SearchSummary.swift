@@ -168,7 +168,7 @@ struct SearchSummary {
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
       steps: finding.steps,
-      isDeclared: graph.declares(code) && finding.failure?.result == nil)
+      isDeclared: graph.declares(code) && !finding.breaksRidesOut)
     report.conditions = finding.conditions
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     report.describe(finding, in: graph)

@@ -180,7 +180,7 @@ package struct FinishedRun {
     }
     report.violated = judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployment.graph) }
     let isAsWanted = plan.outcome.map { $0.sorted() == report.outcome } ?? report.violated.isEmpty
-    let ridesOut = judgement.violations.allSatisfy { $0.cause.failure?.result == nil }
+    let ridesOut = judgement.violations.allSatisfy { $0.cause.failure?.breaksRidesOut != true }
     report.passed = isAsWanted && ridesOut && report.unstruck.isEmpty && report.mismatches.isEmpty
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed

@@ -42,6 +42,8 @@ struct Gap {
   var effects = IdentifierSet<NameID>()
   /// True at a step that a shared row guards, which any trigger may do for all.
   var isGuarded = false
+  /// True in a branch that its `join` did not need.
+  var isSpare = false
 }
 
 /// Finds the gaps of a settled run. Every state but `lost` needs evidence, so that what is not understood is reported.
@@ -241,6 +243,7 @@ struct Gaps {
       state == .handled
       && records[work].contains { !catalogue.index.channels(parkingIn: ledger.stored[$0].channel).isEmpty }
     var gap = gap(isAlert ? .forwarded : state, in: work)
+    gap.isSpare = state == .handled && graph.isLeftBehind(step)
     gap.isGuarded = catalogue.rows.guarded.contains(step)
     return gap
   }

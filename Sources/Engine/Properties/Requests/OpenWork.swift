@@ -10,15 +10,15 @@ struct OpenWork {
 
   private let row: Outcome.Row
   /// Positions in `WorkLedger.works`.
-  private let works: [Int]
+  let works: [Int]
   private let anomalies: [Anomaly]
   private let excuses: Excuses
-  private let evidence: Evidence
+  let evidence: Evidence
   private let allGaps: [Gap]
 
-  private var ledger: WorkLedger { evidence.ledger }
-  private var catalogue: EffectCatalogue { evidence.catalogue }
-  private var graph: Graph { _read { yield evidence.graph } }
+  var ledger: WorkLedger { evidence.ledger }
+  var catalogue: EffectCatalogue { evidence.catalogue }
+  var graph: Graph { _read { yield evidence.graph } }
 
   init(of row: Outcome.Row, works: [Int], _ anomalies: [Anomaly], _ excuses: Excuses, _ evidence: Evidence) {
     self.row = row
@@ -33,7 +33,7 @@ struct OpenWork {
       explained.formUnion(gap.effects)
       if gap.state == .superseded { superseded.formUnion(gap.effects) }
     }
-    for var gap in allGaps where isOnPath(gap) {
+    for var gap in allGaps + missedVisits where isOnPath(gap) {
       let names = missingEffects(at: gap).filter { !superseded.contains($0) } + unmovedRows(at: gap)
       guard !names.isEmpty || isOpenWithoutEffects(gap) else { continue }
       gap.state = gap.state == .skipped ? .gaveUp : excuses.state(of: gap, row.root)
@@ -71,22 +71,25 @@ struct OpenWork {
   // MARK: Gaps
 
   private func isOnPath(_ gap: Gap) -> Bool {
-    guard gap.state != .superseded else { return false }
+    guard gap.state != .superseded, !gap.isSpare else { return false }
     guard case .step(let step, let work) = gap.omitted else { return gap.state != .skipped }
     guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work) else {
       return true
     }
     // A path that a failure has forced on the work is not one that the design chose.
     return catalogue.index[step].role == .forward && !evidence.isPassedBy(step, ledger.works[work])
-      && (hasStoppedInFallback(work, before: step) || wasOvertakenByTimer(work))
+      && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
   }
 
   private func missingEffects(at gap: Gap) -> [NameID] {
     let all = gap.effects.elements
     let effects = all.filter { !catalogue.requests.carriers.contains($0) }
     return (effects.isEmpty ? all : effects).filter { name in
-      if graph.expectations.optional.contains(name) { return false }
-      if catalogue.copied.contains(name), gap.state != .skipped { return true }
+      // An optional effect is not so where it is all that the request was for.
+      if graph.expectations.optional.contains(name), hasRequiredEffect || [.ignored, .handled].contains(gap.state) {
+        return false
+      }
+      if gap.state != .skipped, catalogue.copied.contains(name) || lacksOwnEffect(named: name, at: gap) { return true }
       guard !row.applied.contains(name), evidence.effects(named: name, for: row.root).isEmpty else { return false }
       // A sweep has started the same work again, and that took another branch.
       let wasRepeated = gap.state == .lost && catalogue.hasRows && hasFinished(gap.handler, besides: gap.work)
@@ -94,16 +97,63 @@ struct OpenWork {
     }
   }
 
-  /// The rows that the omitted work would certainly have moved, and nothing else has.
-  private func unmovedRows(at gap: Gap) -> [NameID] {
-    guard let flow = catalogue.requests.certainFlow, let omitted = gap.omitted else { return [] }
+  private var hasRequiredEffect: Bool {
+    row.applied.elements.contains {
+      !graph.expectations.optional.contains($0) && !catalogue.requests.carriers.contains($0)
+    }
+  }
+
+  /// True if the name was applied only by steps that had to run as well, such as another call to the same external.
+  /// A fallback, a sweep or a step with the same key stands in for the one behind the gap.
+  private func lacksOwnEffect(named name: NameID, at gap: Gap) -> Bool {
+    guard let steps = catalogue.requests.sameNamed[name], !catalogue.rows.commonEffects.contains(name) else {
+      return false
+    }
+    let behind = certainHandlers(behind: gap)
+    let own = steps.filter { step in
+      if case .step(step, _) = gap.omitted { true } else { behind.contains(graph[step].handler) }
+    }
+    let first = works.prefix(1).map { ledger.works[$0].unit.handler.index }
+    let usual = catalogue.index.handlers(below: first, in: catalogue.requests.certainFlow)
+    let applied = evidence.effects(named: name, under: row.root).map { ledger.effects[$0].step }
+    return applied.allSatisfy { steps.contains($0) && usual.contains(graph[$0].handler) }
+      && own.contains { step in
+        let key = graph[step].verb.identity.flatMap { graph.isFresh($0) || graph[step].verb.callee != nil ? nil : $0 }
+        return !applied.contains { $0 == step || key != nil && graph[$0].verb.identity == key }
+      }
+  }
+
+  private func certainHandlers(behind gap: Gap) -> [HandlerID] {
     let start: Int? =
-      switch omitted {
+      switch gap.omitted {
       case .work(let handler): handler.index
       case .step(let step, _): catalogue.index.vertex(after: step)
+      case nil: nil
       }
-    let handlers = catalogue.index.handlers(below: [start].compactMap(\.self), in: flow).filter { !hasFinished($0) }
-    return handlers.flatMap(catalogue.index.steps(of:)).compactMap { step in
+    return catalogue.index.handlers(below: [start].compactMap(\.self), in: catalogue.requests.certainFlow)
+  }
+
+  /// The scans that would have taken a row at once, had another sweep not closed it first.
+  private var missedVisits: [Gap] {
+    lastWrites.filter { isSweep(graph[$0.step].handler) }.flatMap { write in
+      catalogue.rows.flow.scans.compactMap { graph[$0].row }.compactMap { scan -> Gap? in
+        guard let visit = scan.visit, let declared = scan.declared, declared == graph[write.step].row?.declared,
+          scan.older ?? .zero == .zero, graph.scan(of: visit).map({ graph[graph[$0].handler].isFiredByTimer }) == true,
+          let history = evidence.history(of: declared, under: row.root), history.root == row.root,
+          history.entries.contains(where: { scan.selects($0.state) }),
+          !works.contains(where: { ledger.works[$0].unit.handler == visit })
+        else { return nil }
+        let effects = catalogue.flow.effects(of: visit, event: nil)
+        return Gap(state: .gaveUp, omitted: .work(visit), handler: visit, step: write.at, effects: effects)
+      }
+    }
+  }
+
+  /// The rows that the omitted work would certainly have moved, and nothing else has.
+  private func unmovedRows(at gap: Gap) -> [NameID] {
+    guard !graph.rows.isEmpty else { return [] }
+    return certainHandlers(behind: gap).filter { !hasFinished($0) }.flatMap(catalogue.index.steps(of:)).compactMap {
+      step in
       guard graph[step].isTransition, catalogue.index[step].isCertain, catalogue.index[step].event == nil,
         let access = graph[step].row, let declared = access.declared
       else { return nil }
@@ -119,10 +169,20 @@ struct OpenWork {
     switch gap.state {
     case .parked: true
     case .stuck: !evidence.isOutside(gap.handler)
-    case .gaveUp, .told, .lost, .forwarded:
-      if case .work = gap.omitted { gap.work.map(hasRejected) ?? false } else { false }
-    case .expired, .skipped, .handled, .ignored, .unanswered, .cancelled, .superseded: false
+    case .gaveUp, .lost, .expired: endsAtFail(gap) || dropsUndescribedWork(gap)
+    case .told, .forwarded: endsAtFail(gap)
+    case .skipped, .handled, .ignored, .unanswered, .cancelled, .superseded: false
     }
+  }
+
+  private func endsAtFail(_ gap: Gap) -> Bool {
+    if case .work = gap.omitted { gap.work.map(hasRejected) ?? false } else { false }
+  }
+
+  /// A handler that leads to no effect and no row stands for work that the design does not describe.
+  private func dropsUndescribedWork(_ gap: Gap) -> Bool {
+    catalogue.reach[gap.handler.index].isEmpty && !hasFinished(gap.handler) && !isSweep(gap.handler)
+      && !catalogue.rows.flow.followsRow(gap.handler)
   }
 
   private func hasFinished(_ handler: HandlerID, besides other: Int? = nil) -> Bool {
@@ -143,64 +203,17 @@ struct OpenWork {
     }
   }
 
+  private func isSweep(_ handler: HandlerID) -> Bool { graph[handler].isVisit || graph[handler].isFiredByTimer }
+
   /// True if a sweep or a fallback had closed a row of this work before the work ended.
-  private func wasOvertakenByTimer(_ position: Int) -> Bool {
+  func metClosedRow(_ position: Int) -> Bool {
     let handler = ledger.works[position].unit.handler
     return lastWrites.contains { write in
       let writer = graph[write.step].handler
       let own = catalogue.index.forwardSteps(of: handler).compactMap { graph[$0].row }
         .filter { $0.declared == graph[write.step].row?.declared }
-      return writer != handler && write.at < ledger.works[position].lastSeenAt && !own.isEmpty
-        && (graph[writer].isVisit || graph[writer].isFiredByTimer || catalogue.index[write.step].role != .forward)
-    }
-  }
-
-  // MARK: Decisions
-
-  /// True if only decisions of the design have left the work open or undone it, and no failure.
-  var isDeclined: Bool {
-    guard !hasStuckRow else { return false }
-    guard gaps.isEmpty else { return gaps.allSatisfy { $0.state != .stuck && $0.work.map(hasDeclined) == true } }
-    return missing.isEmpty
-      && works.allSatisfy { position in
-        let work = ledger.works[position]
-        let hasFailure = work.hasTimedOut || work.calls.contains { ledger.calls[$0].hasFailed }
-        return !graph[work.unit.handler].isVisit
-          && (!hasFailure || evidence.isOutside(work.unit.handler) || hasDeclined(position))
-      }
-  }
-
-  /// True if a decision explains every failure of this work, and there is one.
-  private func hasDeclined(_ position: Int) -> Bool {
-    let work = ledger.works[position]
-    let failed = work.calls.filter { ledger.calls[$0].hasFailed }
-    guard failed.allSatisfy({ ledger.calls[$0].callees.contains { $0 > position && hasDeclined($0) } }) else {
-      return false
-    }
-    return work.hasTimedOut ? hasWithheldSignal : !failed.isEmpty || hasRejected(position)
-  }
-
-  /// True if the work ended at a `fail` that neither an error, a sweep nor its own earlier attempt led it to.
-  private func hasRejected(_ position: Int) -> Bool {
-    let work = ledger.works[position]
-    return !work.isFinished
-      && catalogue.index.forwardSteps(of: work.unit.handler).contains { step in
-        guard case .fail = graph[step].verb, work.begun.contains(step) else { return false }
-        let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil }
-        return tests.isEmpty
-          || !wasOvertakenByTimer(position)
-            && !tests.contains { evidence.meetsOwnClaim(at: $0, in: position, of: position) }
-      }
-  }
-
-  /// True if some work chose a branch without its `signal`, as an approver does who never answers.
-  private var hasWithheldSignal: Bool {
-    works.contains { position in
-      let work = ledger.works[position]
-      let signals = catalogue.index.steps(of: work.unit.handler).filter {
-        if case .signal = graph[$0].verb { true } else { false }
-      }
-      return !signals.isEmpty && signals.allSatisfy { evidence.isPassedBy($0, work) }
+      return write.at < ledger.works[position].lastSeenAt && !own.isEmpty
+        && (writer != handler && isSweep(writer) || catalogue.index[write.step].role != .forward)
     }
   }
 }

@@ -11,8 +11,10 @@ struct RequestCatalogue: Sendable {
   private(set) var timers = IdentifierSet<HandlerID>()
   /// The effects that scenarios count.
   private(set) var counted: [NameID] = []
-  /// The arcs of the steps that need no decision or failure; nil in a design without declared rows.
-  let certainFlow: Arcs?
+  /// The arcs of the steps that need no decision or failure.
+  let certainFlow: Arcs
+  /// For the names that several such steps have, those steps. For lookup only.
+  let sameNamed: [NameID: [StepID]]
 
   init(_ index: GraphIndex, names: [[NameID]], flow: EffectFlow) {
     let graph = index.graph
@@ -29,6 +31,8 @@ struct RequestCatalogue: Sendable {
     for case .effect(let name, _) in graph.scenarios.flatMap(\.claims) where !counted.contains(name) {
       counted.append(name)
     }
-    certainFlow = graph.rows.isEmpty ? nil : index.flow { index[$0].isCertain && !graph[$0].isScan }
+    certainFlow = index.flow { index[$0].isCertain && !graph[$0].isScan }
+    let certain = graph.stepIDs.filter { index[$0].isCertain && index[$0].event == nil && !names[$0.index].isEmpty }
+    sameNamed = Dictionary(grouping: certain) { names[$0.index][0] }.filter { $0.value.count > 1 }
   }
 }

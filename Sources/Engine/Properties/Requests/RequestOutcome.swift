@@ -3,6 +3,16 @@ public import ProgressGraph
 
 /// What became of a request, and what its caller knows of that (docs/pass.md#results).
 public struct RequestOutcome: Hashable, Sendable {
+  /// What a report should add to the result.
+  public enum Circumstance: String, Codable, Sendable {
+    /// One of its records outlived its retention.
+    case expired
+    /// An `on_error` did something else instead.
+    case fellBack
+    /// It is done, but its record was parked while the last attempt still ran.
+    case strayDeadLetter
+  }
+
   public var result = RequestResult.done
   public var told: Told
   /// Nil for the firing of a timer, and for a record from outside.
@@ -11,8 +21,7 @@ public struct RequestOutcome: Hashable, Sendable {
   public var isAccepted: Bool
   /// True if the design itself chose not to do it, as when a card is declined.
   public var isDeclined = false
-  /// True if one of its records outlived its retention.
-  public var hasExpired = false
+  public var circumstance: Circumstance?
   /// The handler in which its work ended or still waits.
   public var holder: HandlerID?
   /// The channel that has its record, or had it last.

@@ -26,7 +26,8 @@ final class RequestResults {
     // Most runs of a search end like this, and need no look at their gaps.
     let isClean =
       anomalies.isEmpty && evidence.unfinished.isEmpty && !evidence.isUndone.contains(true) && !catalogue.hasRows
-      && ledger.calls(where: \.hasFailed).isEmpty
+      && ledger.calls(where: { $0.hasFailed || $0.callees.isEmpty }).isEmpty
+      && !ledger.stored.contains { $0.expiredAt >= 0 || $0.consumers.contains { $0.droppedAt >= 0 } }
     let requests = outcome.rows.indices.filter { isRequest(ledger.roots[$0]) }
     return (requests.isEmpty ? Array(outcome.rows.indices) : requests).map { position in
       let root = ledger.roots[position]
@@ -68,6 +69,8 @@ final class RequestResults {
     let undone = root.effects.filter { evidence.isUndone[$0] }
     let isRefused = !request.isAccepted && root.effects.isEmpty && !open.hasMovedRow
     guard !open.isEmpty || !undone.isEmpty || isRefused else {
+      let isParked = anomalies[root.root]?.contains { $0.code == .parked && !evidence.isDealtWith($0) }
+      if isParked == true { request.circumstance = .strayDeadLetter }
       return RequestGroup(outcome: request, root: root.root, step: 0)
     }
     let standing = root.effects.filter { effect in
@@ -96,7 +99,7 @@ final class RequestResults {
     request.isDeclined = open.isDeclined
     request.holder = gap?.handler
     request.channel = gap.flatMap(channel)
-    request.hasExpired = gap?.state == .expired
+    request.circumstance = gap?.state == .expired ? .expired : gap?.state == .handled ? .fellBack : nil
     request.missing = open.missing.elements
     request.undone = evidence.names(ofEffects: undone)
     request.remaining = evidence.names(ofEffects: standing)

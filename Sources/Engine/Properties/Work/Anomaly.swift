@@ -164,6 +164,8 @@ public struct CleanFailure: Equatable, Sendable {
   /// Set for a violation of `rides_out`.
   public var result: RequestResult?
 
+  public var breaksRidesOut: Bool { result != nil }
+
   /// The code under which it is reported.
   public var code: AnomalyCode {
     switch result {
@@ -238,7 +240,7 @@ public struct Judgement: Equatable, Sendable {
 
   /// True if an effect is missing at the first rest, and no anomaly explains it. That is reported as LOST.
   public var hasUnexplainedLoss: Bool {
-    violations.compactMap(\.cause.failure).contains { $0.result == nil && !$0.followsRecovery }
+    violations.compactMap(\.cause.failure).contains { !$0.breaksRidesOut && !$0.followsRecovery }
   }
 
   /// True if there is any violation, with or without an excuse.

@@ -85,12 +85,27 @@ struct FaultRunner: Sendable {
     result.tally.omissions.add(.outageLength, count: untried)
     let shorter = setup.menu.shortVariants(of: site.offer, besides: offers, outages: result.shortLengths)
     let tried = (untried == 0 ? offers : []) + shorter
-    for offer in shorter + setup.menu.boundaryVariants(of: site.offer, besides: tried) {
-      var short = site
-      short.offer = offer
-      if result.tally.isComplete { _ = attempt(short, from: snapshot, visited, &result, pace: pace) }
+    let further = shorter + setup.menu.boundaryVariants(of: site.offer, besides: tried)
+    func retry(with offer: FaultSite.Offer) {
+      var other = site
+      other.offer = offer
+      if result.tally.isComplete { _ = attempt(other, from: snapshot, visited, &result, pace: pace) }
+    }
+    for offer in further { retry(with: offer) }
+    if site.offer.fault.length != nil, blamesLongOutage(result.tally) {
+      let variant = offers.count + further.count + 2
+      retry(with: setup.menu.offer(site.offer, lasting: FaultCondition.longestShortFault, variant: variant))
     }
     return result
+  }
+
+  /// Before a report says that a failure takes a long outage, the longest short one has to be tried in its place.
+  private func blamesLongOutage(_ tally: SearchTally) -> Bool {
+    let graph = setup.deployment.graph
+    return !graph.isOnPlatform
+      && tally.found.contains {
+        $0.standing.faults == 1 && $0.standing.cause == .longOutage && (!graph.declares($0.code) || $0.breaksRidesOut)
+      }
   }
 
   /// - Returns: for a long outage, the shorter ones that have to be tried too.

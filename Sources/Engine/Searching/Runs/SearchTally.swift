@@ -43,6 +43,7 @@ package struct SearchTally: Sendable {
     /// As `ViolationReport.conditions`.
     package fileprivate(set) var conditions: [FaultCondition]?
 
+    package var breaksRidesOut: Bool { failure?.breaksRidesOut == true }
     package var code: AnomalyCode { anomaly?.code ?? failure?.code ?? .lost }
 
     /// The consumer, where the thing is about a channel.
@@ -314,7 +315,7 @@ extension SearchTally.Thing {
   fileprivate init(_ cause: ViolationCause) {
     switch cause {
     case .anomaly(let anomaly): self = .anomaly(anomaly.code, anomaly.subject)
-    case .failure(let failure) where failure.result != nil: self = .notRiddenOut(failure.code, failure.subject)
+    case .failure(let failure) where failure.breaksRidesOut: self = .notRiddenOut(failure.code, failure.subject)
     case .failure(let failure):
       let silent = failure.reason == .abandoned ? nil : failure.abandonedBy
       self = silent.map(Self.silentLoss) ?? .failure(failure.subject)

@@ -19,6 +19,7 @@ extension JSONWriter {
       writer.field("kind", limit.isChannel ? "channel" : "node")
       writer.field("ridesOutMs", limit.ridesOutMs)
       if !isReached { writer.field("triedMs", Int(limit.length.microseconds / 1_000)) }
+      if let unnoticed = limit.unnoticed { writer.field("unnoticedMs", Int(unnoticed.microseconds / 1_000)) }
       writer.field("bound", limit.bound.rawValue)
       writer.fields(of: limit.request)
       writer.field("fault", isReached ? limit.run.faults[0].text : nil)

@@ -31,20 +31,20 @@ struct LimitTable {
       let isUniform = group.allSatisfy { $0.consequence == first.consequence }
       return Row(
         places: group.map { clipped($0.place, to: 30) }.joined(separator: ", "), length: lengths.joined(separator: "-"),
-        consequence: isUniform ? first.consequence : first.request.headline, run: first.run,
+        consequence: isUniform ? first.consequence : first.request.generalWords, run: first.run,
         ink: first.bound == .result && first.request.result != .refused ? .warning : .plain)
     }
   }
 
-  /// Groups with one result and one person to act, whose limits are within a factor of two.
+  /// Groups with one result and one person to act, whose limits are at most half as long again as the first.
   private static func alike(_ sorted: [OutageLimit]) -> [[OutageLimit]] {
     var groups: [[OutageLimit]] = []
     for limit in sorted {
       let position = groups.firstIndex { group in
         let first = group[0]
         let needsPerson = [.parked, .waiting].contains(limit.request.result)
-        return first.bound == limit.bound && first.request.headline == limit.request.headline
-          && (first.isNegligible ? limit.isNegligible : limit.length <= first.length * 2)
+        return first.bound == limit.bound && first.request.generalWords == limit.request.generalWords
+          && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
           && (!needsPerson || first.consequence == limit.consequence)
       }
       if let position { groups[position].append(limit) } else { groups.append([limit]) }
@@ -55,7 +55,7 @@ struct LimitTable {
   /// The places without a row, and why.
   var remarks: [String] {
     [
-      (limits.unused, "no request that ends done uses"), (limits.omitted, "the budget for limits left out"),
+      (limits.unused, "no successful request uses"), (limits.omitted, "the budget for limits left out"),
     ].filter { !$0.0.isEmpty }.map { "not measured: \($1) \(abridged($0))" }
   }
 
@@ -65,9 +65,10 @@ struct LimitTable {
     let names = max(heading.count, min(widest(rows.map(\.places)) + 2, text.style.width / 3)) + 2
     let lengths = widest(rows.map(\.length) + ["rides out"]) + 2
     let rest = text.style.width - names - lengths
-    let isNarrow = rest < 30 || rows.isEmpty
+    let isNarrow = rest < 36 || rows.isEmpty
     text.line(
-      cells: isNarrow ? [heading] : [heading, "rides out", "after that"], padded: [names, lengths, 0], .strong)
+      cells: isNarrow ? [heading] : [heading, "rides out", "after that (limits vary with jitter)"],
+      padded: [names, lengths, 0], .strong)
     for row in rows {
       let options = row.run.options(seed: seed).joined(separator: " ")
       guard !isNarrow else {

@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Text
 
@@ -21,14 +22,25 @@ extension RequestReport {
   /// The headline, with what is left where.
   var words: String { [headline, detail].compactMap(\.self).joined(separator: ": ") }
 
+  /// The same without names, for several requests with this headline and circumstance.
+  var generalWords: String {
+    switch circumstance {
+    case .expired: "\(headline): the record expires, unless its owner restores the service in time"
+    case .strayDeadLetter: words
+    case .fellBack, nil: headline
+    }
+  }
+
   private var detail: String? {
-    if hasExpired { return "the record expires" }
+    if circumstance == .expired { return "the record expires, unless \(person) restores the service in time" }
+    if isDeclined, result != .parked, result != .undone { return "the design declines it" }
     let never = missing.isEmpty ? nil : "no \(list(missing, or: true))"
     return switch result {
-    case .done: nil
+    case .done: circumstance == .strayDeadLetter ? "a dead letter is left for its owner" : nil
     case .refused: remaining.isEmpty ? nil : "only \(list(remaining)) happened"
     case .undone: "\(list(undone)) \(undone.count == 1 ? "is" : "are") compensated"
-    case .failed: "\(worker) gives up"
+    case .failed:
+      circumstance == .fellBack ? "\(worker) falls back, with \(never ?? "no effect")" : "\(worker) gives up"
     case .parked, .waiting: task
     case .lost: never
     case .partial:
@@ -39,7 +51,6 @@ extension RequestReport {
 
   /// Where parked or waiting work is, and who has to act.
   var task: String {
-    let person = owner.map { "team `\(clipped($0))`" } ?? "somebody"
     let queue = channel.map { "`\(clipped($0))`" }
     guard result == .parked else {
       return "\(person) must unblock \(worker)" + (queue.map { " (the record stays in \($0))" } ?? "")
@@ -47,6 +58,7 @@ extension RequestReport {
     return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
   }
 
+  private var person: String { owner.map { "team `\(clipped($0))`" } ?? "its owner" }
   private var worker: String { holder.map { "`\(clipped($0))`" } ?? "the work" }
 
   private func list(_ names: [String], or: Bool = false) -> String {
@@ -97,7 +109,9 @@ extension OutageLimit {
 
   var consequence: String {
     guard request.result == .done else { return request.words }
-    return request.told == .ok || request.caller == nil ? "done, however late" : request.words
+    if let unnoticed, unnoticed >= .milliseconds(10) { return "beyond \(unnoticed.roundedDown): \(request.words)" }
+    let isUnnoticed = request.circumstance == nil && (request.told == .ok || request.caller == nil)
+    return isUnnoticed ? "done, however late" : request.words
   }
 }
 

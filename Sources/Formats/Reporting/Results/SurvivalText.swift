@@ -52,7 +52,9 @@ struct SurvivalText {
   }
 
   private var lists: [(heading: String, entries: [Entry])] {
-    [("needs a person", tasks), ("can also happen", results + anomalies)].filter { !$0.1.isEmpty }
+    [("needs a person", tasks), ("can also happen", (results + anomalies).grouped(by: \.words).map { $0[0] })].filter {
+      !$0.1.isEmpty
+    }
   }
 
   /// The short report has one entry for all incidents of a kind, if there are many.

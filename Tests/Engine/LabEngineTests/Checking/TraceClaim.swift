@@ -28,7 +28,7 @@ struct TraceClaim {
     case .calledTwice, .journalLost, .timerLost, .repliedEarly, .notAwaited, .runShared, .requestFailed,
       .requestTimedOut, .unfinished, .abandoned, .triggerKept, .waiting, .suspended, .partlyDone, .runAborted,
       .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted,
-      .swallowed:
+      .swallowed, .notRiddenOut:
       graph.nodes.contains { $0.name == subject }
     case .parkedAgain: (graph.channels.map(\.name) + graph.nodes.map(\.name)).contains(subject)
     case .rowStuck, .rowCycles, .outOfRange: graph.rows.contains { graph[$0.name] == account.row }
@@ -63,7 +63,7 @@ struct TraceClaim {
     case .requestFailed: !hasTimedOut && (has(.failed, by: subject) || has(.gaveUp, by: subject))
     case .requestTimedOut: hasTimedOut
     case .unfinished: has(.aborted, by: subject) || has(.failed, by: subject)
-    case .swallowed: trace.contains { $0.kind == .failure || $0.kind == .fault }
+    case .swallowed, .notRiddenOut: trace.contains { $0.kind == .failure || $0.kind == .fault }
     case .abandoned: has(.aborted, by: subject) || has(.gaveUp, by: subject)
     case .recordKept: !own.contains { $0.verb == .acknowledged && $0.isBy(worker) && $0.subject == .name(subject) }
     case .notAcknowledged: has(.leaseExpired)

@@ -1,3 +1,4 @@
+import CouplingRuns
 import EngineTesting
 import GraphNodes
 import LabEngine
@@ -8,7 +9,7 @@ import Results
 import Testing
 
 /// Method: random designs get a `rides_out` and a tolerance with `under`. Whatever their check says holds must also hold
-/// under arbitrary faults, which the search did not choose.
+/// under arbitrary faults, which the search did not choose, and agree with the measured limits.
 @Suite struct FaultDemandTests {
   private static let batch = 10
 
@@ -25,6 +26,11 @@ import Testing
       let report = design.check()
       let passes = report.search?.violations.allSatisfy(\.breaksRidesOut) == true
       let held = report.expectations.filter { $0.holds && (passes || $0.name.hasPrefix("rides_out")) }.map(\.name)
+      let promised = held.contains { $0.hasPrefix("rides_out") } ? graph.expectations.ridesOut[0].length : .zero
+      for limit in OutageLimits(measuring: graph, ResultDesign.options).measured
+      where limit.bound == .result && limit.request.isAccepted {
+        #expect(limit.length * 5 >= promised * 4, "design \(number), \(limit.run.faults.texts)\n\(text)")
+      }
       var faults = ArbitraryFaults(
         Deployment(graph, logs: .ideal), calmLength: .milliseconds(80), seed: UInt64(number), isBrief: true)
       for _ in 0..<40 where !held.isEmpty {

@@ -33,6 +33,7 @@ import Testing
     ("{reply: ok}, {call: pay}", outage, "lost ok"),
     ("{call: pay, on_error: [{write: failure}]}", outage, "failed ok"),
     ("{choose: {a: [{effect: left}], b: [{effect: right}]}}, {compute: log}", "{poison: shop/log}", "done error"),
+    ("{parallel: [[{call: pay}], [{effect: spare}]], join: any}", outage, "done ok"),
     ("{read: price}", "{down: shop, at: 0s, for: 1s}", "refused error"),
   ])
   func `the result of a call`(steps: String, fault: String, expected: String) throws {
@@ -54,9 +55,12 @@ import Testing
     #expect(try result(ResultDesign.queued(worker, queue: queue), fault) == expected)
   }
 
-  @Test func `a request is done without an optional effect`() throws {
+  @Test func `a request is done without an optional effect, unless it has no other`() throws {
     let text = Self.direct("{write: order}, {call: pay, on_error: ignore}", rest: "expect: {at_most_once: [charge]}")
     #expect(try result(text) == "done ok")
+    let only = ResultDesign.queued(
+      "do: [{call: pay}]", queue: "max_deliveries: 2", rest: "expect: {at_most_once: [charge]}")
+    #expect(try result(only) == "lost ok")
   }
 
   @Test func `work that a sweep has cancelled is not done, although its worker stops in good order`() throws {

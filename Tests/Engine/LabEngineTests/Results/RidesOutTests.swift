@@ -51,6 +51,42 @@ import Testing
     #expect(try holds(text) == expected)
   }
 
+  private static let row = "rows: {order: {by: id, states: [new, paid, closed], initial: new}}"
+
+  @Test(arguments: [
+    // A later call to the same external succeeds.
+    (
+      "work: durable, do: [{call: other, retry: 1, on_error: ignore}, {wait: 1h}, {call: other}]",
+      "other: {kind: external}", ""
+    ),
+    // The work has no effect.
+    ("work: durable, do: [{call: other, retry: 1}]", "other: {do: [{compute: score}]}", ""),
+    // A row is tested before its late write.
+    (
+      "work: durable, do: [{send: notes}, {wait: 5s}, {read: order, is: {new: [{fail: late}]}}, {call: pay}]",
+      "other: {trigger: notes, do: [{write: order, to: paid}]}", row
+    ),
+    // A fallback closes the row.
+    (
+      "do: [{call: other, on_error: [{write: order, to: closed}]}, {read: order, is: {new: [{call: pay}]}}]",
+      "other: {do: [{compute: score}]}", row
+    ),
+    // A reaper closes the row before its poller sees it.
+    (
+      "do: [{compute: nothing}]",
+      """
+      other: {trigger: every 5s, do: [{scan: order, in: [new], do: [{call: pay}, {write: order, to: paid}]}]}
+        reaper: {trigger: every 10s, do: [{scan: order, in: [new], older: 20s, do: [{write: order, to: closed}]}]}
+      """, row
+    ),
+  ])
+  func `work that an outage ends quietly is not done`(worker: String, nodes: String, rows: String) throws {
+    let text = ResultDesign.queued(worker, nodes: nodes, rest: "\(rows)\nexpect: {once: [], rides_out: {other: 1m}}")
+    let design = try ResultDesign(text)
+    #expect(try design.run([], load: "1").requests.map(\.result) == [.done])
+    #expect(try design.run(["{down: other, at: 0s, for: 1m}"], load: "1").violated.contains("rides_out other 1m"))
+  }
+
   @Test func `a refused request was never accepted`() throws {
     let text = """
       nodes:

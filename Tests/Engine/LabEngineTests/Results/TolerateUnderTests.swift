@@ -37,6 +37,12 @@ import Testing
     #expect(try ResultDesign(text).verdict == expected)
   }
 
+  @Test func `a failure is not blamed on a long outage if five seconds are enough`() throws {
+    let text = ResultDesign.queued(
+      "do: [{call: pay}]", queue: "max_deliveries: 4, backoff: 1s, max_backoff: 1s", rest: "expect: {once: [charge]}")
+    #expect(try ResultDesign(text).check().search?.violations.map(\.cause) == [.shortFault])
+  }
+
   @Test func `a record that is stored twice counts as a duplicate`() throws {
     let text = ResultDesign.queued(
       "do: [{effect: mail}, {call: pay}]",

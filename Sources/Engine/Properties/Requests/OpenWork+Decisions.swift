@@ -1,0 +1,70 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Tells the work that a design declines from the work that a failure ends. In doubt, it was a failure.
+extension OpenWork {
+  /// True if only decisions of the design have left the work open or undone it, and no failure.
+  var isDeclined: Bool {
+    guard !hasStuckRow else { return false }
+    guard gaps.isEmpty else { return gaps.allSatisfy { $0.state != .stuck && $0.work.map(hasDeclined) == true } }
+    return missing.isEmpty
+      && works.allSatisfy { position in
+        let work = ledger.works[position]
+        let hasFailure = work.hasTimedOut || work.calls.contains { ledger.calls[$0].hasFailed }
+        return !graph[work.unit.handler].isVisit
+          && (!hasFailure || evidence.isOutside(work.unit.handler) || hasDeclined(position))
+      }
+  }
+
+  /// True if a decision explains every failure of this work, and there is one.
+  private func hasDeclined(_ position: Int) -> Bool {
+    let work = ledger.works[position]
+    let failed = work.calls.filter { ledger.calls[$0].hasFailed }
+    guard failed.allSatisfy({ ledger.calls[$0].callees.contains { $0 > position && hasDeclined($0) } }) else {
+      return false
+    }
+    return work.hasTimedOut ? hasWithheldSignal : !failed.isEmpty || hasRejected(position)
+  }
+
+  /// True if the work ended at a `fail` that no error, sweep, late write or earlier attempt of its own led it to.
+  func hasRejected(_ position: Int) -> Bool {
+    let work = ledger.works[position]
+    return !work.isFinished
+      && catalogue.index.forwardSteps(of: work.unit.handler).contains { step in
+        guard case .fail = graph[step].verb, work.begun.contains(step) else { return false }
+        let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil }
+        return tests.isEmpty
+          || !metClosedRow(position)
+            && !tests.contains {
+              evidence.meetsOwnClaim(at: $0, in: position, of: position) || cameTooEarly(position, for: $0)
+            }
+      }
+  }
+
+  /// True if other work wrote the row of this step after this work had failed.
+  private func cameTooEarly(_ position: Int, for test: StepID) -> Bool {
+    let work = ledger.works[position]
+    let end = max(work.failedAt, work.abortedAt)
+    guard let declared = graph[test].row?.declared else {
+      return ledger.effects.contains { graph[$0.step].rowName == graph[test].rowName && $0.lastAt > end }
+    }
+    return evidence.history(of: declared, under: work.unit.root)?.last.at ?? never > end
+  }
+
+  /// True if some work chose a branch without its `signal`, as an approver does who never answers.
+  private var hasWithheldSignal: Bool {
+    works.contains { position in
+      let work = ledger.works[position]
+      let signals = catalogue.index.steps(of: work.unit.handler).filter {
+        if case .signal = graph[$0].verb { true } else { false }
+      }
+      return !signals.isEmpty
+        && signals.allSatisfy { signal in
+          catalogue.decisions[signal.index].contains { branch in
+            work.rare.decisions.last { $0.choose == branch.choose }?.option ?? branch.option != branch.option
+          }
+        }
+    }
+  }
+}

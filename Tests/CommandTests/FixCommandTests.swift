@@ -96,7 +96,8 @@ import Testing
     let tight = try run("check", ".", "--budget", "\(states + 1)")
     #expect(tight.status == 1 && tight.output.contains("2 graphs: 2 fail") && !tight.output.contains("Stopped"))
     #expect(
-      !tight.output.contains("has edits that make it pass") && tight.messages.contains("ended the search for advice"))
+      !tight.output.contains("has edits that make it pass")
+        && tight.messages.contains("ended the search for limits, advice"))
     #expect(try run("check", ".", "--budget", "1000000").output == run("check", ".").output)
   }
 

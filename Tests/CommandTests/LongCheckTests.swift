@@ -42,7 +42,7 @@ struct LongCheckTests {
       """
       nodes:
         web: {kind: client, do: [{send: jobs}]}
-        worker: {trigger: jobs, do: [{write: row}, {effect: mail, key: id}]}
+        worker: {trigger: jobs, do: [{write: row, key: id}, {effect: mail, key: id}]}
       expect: {eventually: [mail]}
       """)
     _ = try Program.run(["check", "empty.yaml", "--write-baseline", "none.json"], in: folder.url)

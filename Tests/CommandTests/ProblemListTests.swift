@@ -107,12 +107,14 @@ import Testing
   }
 
   @Test func `an excuse comes with the run that shows it`() throws {
-    let check = try run("check", Self.saga)
+    let check = try run("check", Self.saga, "-v")
     #expect(check.status == 0 && !check.output.contains("no expectation"))
     let excused = try list("excused", in: run("check", Self.saga, "--format", "json"))
     let stuck = try #require(excused.first { $0["expectation"]?.text == "never STUCK" })
     #expect(stuck["kind"]?.text == "waiting" && check.output.contains("`never STUCK`"), "\(check.output)")
-    let fault = try #require(check.output.firstMatch(of: /headway lab a\.yaml --fault '([^']+)'/)).1
+    let fault = try #require(
+      check.output.firstMatch(of: /`never STUCK`[^\n]*\n +headway lab a\.yaml --fault '([^']+)'/)
+    ).1
     let shown = try run("run", Self.saga, "--fault", String(fault))
     #expect(
       shown.status == 0 && shown.output.contains("\nPASS  no expectation is broken (")

@@ -46,7 +46,7 @@ import Testing
     #expect(try show(arguments + ["progress"], in: folder).output.contains("\n          pay  done, attempt 2\n"))
     #expect(try show(arguments + ["properties"], in: folder).output.contains(/\nBROKEN +once charge\b/))
     let calm = try show(["naive.yaml", "--pane", "properties", "--watch", "orders.stored"], in: folder).output
-    #expect(calm.contains(/\nholds +once charge +held for \d+ steps\n/))
+    #expect(calm.contains(/\nholds +once charge +holds after \d+ steps\n/))
     #expect(calm.contains(/\nwatched +orders.stored +1 since s\d+; before: 0 from s0\n/))
   }
 

@@ -44,6 +44,23 @@ import Testing
     #expect(try run("run", Self.jobs(), "--fault", String(row.3)).output.hasSuffix("; parked, after web was told ok\n"))
   }
 
+  @Test(arguments: [("13d", "parked"), ("15d", "lost")])
+  func `a dead letter lasts as long as the report says`(length: String, result: String) throws {
+    let design = Self.jobs().replacing("lease:", with: "keeps_age: true, lease:")
+    #expect(try run("check", design).output.contains(/dead\s+letters\s+last\s+14d/))
+    let report = try run("run", design, "--fault", "{down: pay, at: 0s, for: \(length)}").output
+    #expect(report.hasSuffix("; \(result), after web was told ok\n"))
+  }
+
+  @Test func `the report shows the worst partial work and a dead letter that expires, and who acts`() throws {
+    let design = try #require(TextFile.read(Repository.path("Graphs/ticket-sales/keys-and-outbox.yaml")))
+    let report = try run("check", design).output.replacing(/\s+/, with: " ")
+    #expect(report.contains("`seat_hold` and `charge` happened, but no `sale`"))
+    #expect(report.contains("nothing finishes partial work: the caller `fan-app` must follow up"))
+    #expect(
+      report.contains(/mails any outage beyond \w+: done[^:]+: team `[^`]+` must clear a dead letter of `tickets`/))
+  }
+
   @Test func `coupling has the limits of check`() throws {
     let checked = try limits(run("check", Self.jobs(), "--format", "json"))
     #expect(checked.map { $0[0] } == ["worker", "pay", "jobs"])

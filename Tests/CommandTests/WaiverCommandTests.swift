@@ -39,7 +39,7 @@ import Testing
     let finding = try #require(report.list("findings").first)
     #expect(finding["suppressed"] as? Bool == true && finding["because"] as? String == "a test")
     let text = try lint(allow: "{rule: HW202, because: a test}", "--format", "text").0.output
-    #expect(text.contains("1 waived under `allow` or `tolerate` (HW202)"))
+    #expect(text.contains("known        1 under `allow` or `tolerate` (HW202)"))
   }
 
   @Test func itEndsOnTheDayThatItNames() throws {

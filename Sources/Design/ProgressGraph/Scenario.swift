@@ -141,8 +141,8 @@ extension Scenario.Claim {
     case .everyResult(let result): return result.rawValue
     case .effect(let name, let count): return "{\(graph[name]): \(count)}"
     case .results(let counts):
-      let entries = RequestResult.allCases.compactMap { result in counts[result].map { "\(result.rawValue): \($0)" } }
-      return "{\(entries.joined(separator: ", "))}"
+      let listed = RequestResult.allCases.compactMap { result in counts[result].map { "\(result.rawValue): \($0)" } }
+      return "{\(listed.joined(separator: ", "))}"
     }
   }
 }

@@ -16,8 +16,10 @@ private struct LimitSearch {
     let place: Edge.End
     let baseline: Experiments.Baseline
     let start: SimInstant
-    /// If set, any other outcome than this one hurts, even if the request is done.
-    var usual: RequestOutcome?
+    /// What becomes of the request without a fault.
+    let usual: RequestOutcome
+    /// True if any other outcome hurts, even if the request is done.
+    var isStrict = false
   }
 
   /// One outage, and the request that it hurt, or else the first.
@@ -33,10 +35,12 @@ private struct LimitSearch {
     let length: SimDuration
     let bound: OutageLimit.Bound
     let shown: Trial
+    /// Set if some harmless outage here made the caller give up, or left a dead letter.
+    var noticedAt: Use?
   }
 
   private var experiments: Experiments
-  private let successes: [Experiments.Baseline]
+  private let successes: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
   /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
   private let ladder: [SimDuration]
   private let isCapped: Bool
@@ -45,9 +49,9 @@ private struct LimitSearch {
 
   init(_ experiments: Experiments) {
     self.experiments = experiments
-    successes = experiments.baselines.filter { baseline in
+    successes = experiments.baselines.compactMap { baseline in
       let requests = baseline.run.execution.judgement.requests
-      return !requests.isEmpty && requests.allSatisfy { $0.outcome.result == .done }
+      return requests.allSatisfy { $0.outcome.result == .done } ? requests.first.map { (baseline, $0.outcome) } : nil
     }
     let enough = experiments.deployment.graph.outageBeyondAllDeadlines
     let longest = min(enough, experiments.graph.maxOutage ?? .forever)
@@ -56,8 +60,8 @@ private struct LimitSearch {
   }
 
   mutating func add(_ place: Edge.End, to limits: inout OutageLimits) {
-    let uses = successes.flatMap { baseline in
-      baseline.starts(at: place, for: .zero).map { Use(place: place, baseline: baseline, start: $0) }
+    let uses = successes.flatMap { baseline, usual in
+      baseline.starts(at: place, for: .zero).map { Use(place: place, baseline: baseline, start: $0, usual: usual) }
     }
     guard let first = uses.first else { return limits.unused.append(graph.name(of: place)) }
     var shortest = climb(ladder, at: first)
@@ -69,31 +73,37 @@ private struct LimitSearch {
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
     guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
+    let unnoticed = shortest.noticedAt.flatMap { longestUnnoticed(at: $0) }
+    let shown = (unnoticed ?? shortest).shown
     var limit = OutageLimit(
-      of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shortest.shown.plan),
-      request: RequestReport(shortest.shown.request, in: graph))
-    if shortest.bound != .result { limit.unnoticed = longestUnnoticed(below: shortest.shown, at: first) }
+      of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shown.plan),
+      request: RequestReport(shown.request, in: graph))
+    limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
   }
 
   /// A request can be done although its caller has given up, or its record was parked meanwhile.
-  private mutating func longestUnnoticed(below longest: Trial, at use: Use) -> SimDuration? {
+  private mutating func longestUnnoticed(at use: Use) -> Limit? {
     var use = use
-    use.usual = use.baseline.run.execution.judgement.requests.first?.outcome
-    guard longest.request != use.usual else { return nil }
-    return climb(ladder, at: use).flatMap { $0.bound == .result ? $0.length : nil }
+    use.isStrict = true
+    return climb(ladder, at: use).flatMap { $0.bound == .result ? $0 : nil }
   }
 
   private mutating func climb(_ lengths: [SimDuration], at use: Use) -> Limit? {
     var harmless: Trial?
+    var noticedAt: Use?
     for length in lengths {
       guard let next = trial(use, for: length) else {
-        return harmless.map { Limit(length: $0.length, bound: .steps, shown: $0) }
+        return harmless.map { Limit(length: $0.length, bound: .steps, shown: $0, noticedAt: noticedAt) }
       }
       guard next.isHarmless else { return bisect(from: harmless?.length ?? .zero, to: next, at: use) }
       harmless = next
+      // The longest outage would not show a dead letter that has expired meanwhile.
+      if next.request != use.usual { noticedAt = use }
     }
-    return harmless.map { Limit(length: $0.length, bound: isCapped ? .maxOutage : .none, shown: $0) }
+    return harmless.map {
+      Limit(length: $0.length, bound: isCapped ? .maxOutage : .none, shown: $0, noticedAt: noticedAt)
+    }
   }
 
   private mutating func bisect(from harmless: SimDuration, to harmful: Trial, at use: Use) -> Limit? {
@@ -118,7 +128,7 @@ private struct LimitSearch {
     guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
     return Trial(
       length: length, plan: run.plan, request: request,
-      isHarmless: use.usual.map { $0 == request } ?? (request.result == .done))
+      isHarmless: use.isStrict ? request == use.usual : request.result == .done)
   }
 
   private func reference(to plan: RunPlan) -> RunReference {

@@ -1,4 +1,4 @@
-import Primitives
+public import Primitives
 public import ProgressGraph
 public import Properties
 
@@ -16,6 +16,8 @@ public struct RequestReport: Hashable, Codable, Sendable {
   public let channel: String?
   /// The `redrive` owner of a dead letter, or else the holder's team; nil if the file names neither.
   public let owner: String?
+  /// How long its dead letter is kept, if it has one that expires.
+  public let retention: SimDuration?
   public let missing: [String]
   public let undone: [String]
   public let remaining: [String]
@@ -33,7 +35,10 @@ public struct RequestReport: Hashable, Codable, Sendable {
     }
     holder = node?.name
     channel = outcome.channel.map { graph[$0].name }
-    owner = outcome.redriveOwner(in: graph) ?? node.flatMap { $0.team == "default" ? nil : $0.team }
+    let queues = outcome.parkingQueues(in: graph).map { graph[$0] }
+    // Otherwise no run lets it expire: the runtime assumes that a person comes in time.
+    retention = queues.dropFirst().first?.retention.flatMap { queues[0].keepsAge || $0 <= graph.horizon ? $0 : nil }
+    owner = queues.compactMap(\.redrive).first ?? node.flatMap { $0.team == "default" ? nil : $0.team }
     missing = outcome.missing.map { graph[$0] }
     undone = outcome.undone.map { graph[$0] }
     remaining = outcome.remaining.map { graph[$0] }
@@ -41,10 +46,11 @@ public struct RequestReport: Hashable, Codable, Sendable {
 }
 
 extension RequestOutcome {
-  fileprivate func redriveOwner(in graph: Graph) -> String? {
-    guard result == .parked, let channel, let holder else { return nil }
-    let deadLetters = graph[holder].readers.first { $0.channel == channel }?.deadLetters ?? graph[channel].deadLetters
-    return graph[channel].redrive ?? deadLetters.flatMap { graph[$0].redrive }
+  /// The channel that parked its record and the dead-letter queue; or only the queue to which its holder sent it.
+  fileprivate func parkingQueues(in graph: Graph) -> [ChannelID] {
+    guard result == .parked || circumstance == .strayDeadLetter, let channel, let holder else { return [] }
+    guard let reader = graph[holder].readers.first(where: { $0.channel == channel }) else { return [channel] }
+    return [channel, reader.deadLetters ?? graph[channel].deadLetters].compactMap(\.self)
   }
 }
 

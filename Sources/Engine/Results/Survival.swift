@@ -19,7 +19,7 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   /// The longest outage that was run, and after which every request was done.
   public let length: SimDuration
   public let bound: Bound
-  /// The outage just beyond the limit or, without one, the longest; and what it did.
+  /// The outage just beyond the limit, or else beyond `unnoticed`, or else the longest; and what it did.
   public let run: RunReference
   public let request: RequestReport
   /// Where every outage ends `done`, but a long one is noticed: the longest that is not.

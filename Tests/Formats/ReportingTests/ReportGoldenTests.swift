@@ -17,12 +17,12 @@ import Testing
     #expect(
       text(Sample.check()) == """
         naive  Graphs/naive.yaml  FAIL
-        ok           payment-dies  DUP ORPHAN  as declared            57 steps
-        ok           calm          none        breaks no expectation  31 steps
+        KNOWN        payment-dies  DUP ORPHAN  as declared            57 steps
+        PASS         calm          none        breaks no expectation  31 steps
         search       212 runs with 1 fault each, 9310 states, complete
         budget       availability: 0.995, limit 0.999, exceeded
         broken       once charge, once email
-        declared     email lost
+        known        email lost, by the `outcome` of a scenario
         also seen    ORPHAN in 3 runs, without failing the check
         not checked  the design rules
         checked      the file, 1 budget, 2 scenarios and 212 runs with 1 fault each (seed 1)
@@ -70,7 +70,7 @@ import Testing
       page.hasSuffix(
         """
 
-        One request failed or timed out, and left no effect (FAIL).
+        One request failed or timed out, and left no effect.
         `charge` happened twice for order-1 (DUP, step 9). `shop`
         got an error or no answer from another node for order-1,
         although effects of the call exist (ORPHAN, step 6). Caused
@@ -135,7 +135,7 @@ import Testing
     #expect(
       try keys(scenario) == [
         "name", "faults", "outcome", "expected", "passed", "violated", "anomalies", "failed", "steps", "complete",
-        "endless", "unstruck", "stateHash", "progress",
+        "endless", "unstruck", "stateHash", "progress", "results",
       ])
     #expect(try keys(first("anomalies", of: scenario)) == ["code", "subject", "key", "count", "step"])
     var fields = try JSONFields(graph)

@@ -23,7 +23,7 @@ import Testing
     state.selection = .channel(channel)
     _ = Checkout.press("f", on: &state)
     guard case .menu(let menu)? = state.layers.last,
-      let item = menu.items.first(where: { $0.label == "redrive the dead letters of \(name)" }),
+      let item = (menu.items + menu.hiddenItems).first(where: { $0.label == "redrive the dead letters of \(name)" }),
       case .intervene(.fault(let fault))? = item.effect
     else {
       Issue.record("the menu has no redrive")

@@ -62,7 +62,7 @@ extension GraphAssembly {
     guard let pairs = item.pairs else { return item.word(RequestResult.self).map { .everyResult($0) } }
     var counts: [RequestResult: Int] = [:]
     for pair in pairs {
-      guard let result = pair.key.word(RequestResult.self) else {
+      guard let result = RequestResult(rawValue: pair.name.lowercased()) else {
         let all = RequestResult.allCases.map(\.rawValue)
         findings.unknown(
           .unknownWord, at: pair.key, "no result is named `\(shortened(pair.name))`", word: pair.name, candidates: all,

@@ -30,7 +30,7 @@ extension OpenWork {
   /// True if the work ended at a `fail` that no error, sweep, late write or earlier attempt of its own led it to.
   func hasRejected(_ position: Int) -> Bool {
     let work = ledger.works[position]
-    return !work.isFinished
+    return (!work.isFinished || work.lastAttemptFailed)
       && catalogue.index.forwardSteps(of: work.unit.handler).contains { step in
         guard case .fail = graph[step].verb, work.begun.contains(step) else { return false }
         let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil }

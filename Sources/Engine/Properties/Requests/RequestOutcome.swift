@@ -64,7 +64,7 @@ extension Judgement {
     return switch claim {
     case .everyResult: counts.count == 1 ? .everyResult(requests[0].outcome.result) : .results(counts)
     case .results: .results(counts)
-    case .effect(let name, _): .effect(name, count: effectCounts[name, default: 0])
+    case .effect(let name, _): .effect(name, count: effectCounts[name] ?? 0)
     }
   }
 }

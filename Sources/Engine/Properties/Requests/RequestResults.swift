@@ -69,8 +69,11 @@ final class RequestResults {
     let undone = root.effects.filter { evidence.isUndone[$0] }
     let isRefused = !request.isAccepted && root.effects.isEmpty && !open.hasMovedRow
     guard !open.isEmpty || !undone.isEmpty || isRefused else {
-      let isParked = anomalies[root.root]?.contains { $0.code == .parked && !evidence.isDealtWith($0) }
-      if isParked == true { request.circumstance = .strayDeadLetter }
+      if let parked = anomalies[root.root]?.first(where: { $0.code == .parked && !evidence.isDealtWith($0) }) {
+        request.circumstance = .strayDeadLetter
+        request.holder = parked.handler
+        if case .channel(let channel) = parked.subject { request.channel = channel }
+      }
       return RequestGroup(outcome: request, root: root.root, step: 0)
     }
     let standing = root.effects.filter { effect in

@@ -34,6 +34,8 @@ struct FaultRunner: Sendable {
   private let isCyclic: Bool
   /// The selected faults that are injected from the start of the run.
   private let fromStart: Set<Fault>
+  /// What the path violates without a fault.
+  private let brokenAnyway: Set<SearchTally.Thing>
   private let start: Trail
   /// The path, executed up to the latest fault so far.
   private var cursor: Trail
@@ -49,6 +51,7 @@ struct FaultRunner: Sendable {
     self.path = path
     isCyclic = selection.isCyclic
     fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
+    brokenAnyway = Set(SearchTally.findings(in: path.run.judgement).map(\.thing))
     cursor = Trail(setup.start(path.plan.holds, path.plan.choices), setup.menu)
     _ = cursor.begin()
     start = cursor
@@ -104,7 +107,8 @@ struct FaultRunner: Sendable {
     let graph = setup.deployment.graph
     return !graph.isOnPlatform
       && tally.found.contains {
-        $0.standing.faults == 1 && $0.standing.cause == .longOutage && (!graph.declares($0.code) || $0.breaksRidesOut)
+        $0.standing.faults == 1 && $0.standing.cause == .longOutage && !brokenAnyway.contains($0.thing)
+          && (!graph.declares($0.code) || $0.breaksRidesOut)
       }
   }
 

@@ -10,13 +10,17 @@ package enum RunIncident: Sendable {
 
   /// A search keeps one run for each.
   package enum Key: Hashable, Sendable {
-    case request(RequestResult, isToldOK: Bool, HandlerID?)
+    /// With the number of effects that partial work leaves.
+    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: Int)
     case anomaly(AnomalyCode, AnomalySubject)
   }
 
   var key: Key {
     switch self {
-    case .request(let request, _): .request(request.result, isToldOK: request.told == .ok, request.holder)
+    case .request(let request, _):
+      .request(
+        request.result, isToldOK: request.told == .ok, request.holder,
+        remaining: request.result == .partial ? request.remaining.count : 0)
     case .anomaly(let anomaly): .anomaly(anomaly.code, anomaly.subject)
     }
   }

@@ -45,15 +45,27 @@ struct LimitTable {
         let needsPerson = [.parked, .waiting].contains(limit.request.result)
         return first.bound == limit.bound && first.request.generalWords == limit.request.generalWords
           && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
-          && (!needsPerson || first.consequence == limit.consequence)
+          && (first.unnoticed == nil && !needsPerson || first.consequence == limit.consequence)
       }
       if let position { groups[position].append(limit) } else { groups.append([limit]) }
     }
     return groups
   }
 
+  var remarks: [String] { followUps + omissions }
+
+  /// Who has to act where the rows do not say.
+  private var followUps: [String] {
+    limits.measured.map(\.request).filter(\.isAbandoned).grouped(by: \.person).map { requests in
+      let results = requests.map(\.result.rawValue).withoutRepeats.joined(separator: " or ")
+      let holders = requests.filter { !$0.isWithCaller }.compactMap(\.holder).withoutRepeats
+      let place = holders.isEmpty ? "" : " at \(abridged(holders))"
+      return "nothing finishes \(results) work\(place): \(requests[0].person) must follow up"
+    }
+  }
+
   /// The places without a row, and why.
-  var remarks: [String] {
+  private var omissions: [String] {
     [
       (limits.unused, "no successful request uses"), (limits.omitted, "the budget for limits left out"),
     ].filter { !$0.0.isEmpty }.map { "not measured: \($1) \(abridged($0))" }

@@ -25,23 +25,23 @@ extension RequestReport {
   /// The same without names, for several requests with this headline and circumstance.
   var generalWords: String {
     switch circumstance {
-    case .expired: "\(headline): the record expires, unless its owner restores the service in time"
+    case .expired: "\(headline): the record expires, unless the node's team acts in time"
     case .strayDeadLetter: words
     case .fellBack, nil: headline
     }
   }
 
   private var detail: String? {
-    if circumstance == .expired { return "the record expires, unless \(person) restores the service in time" }
+    if circumstance == .expired { return "the record expires, unless \(person) acts in time" }
     if isDeclined, result != .parked, result != .undone { return "the design declines it" }
     let never = missing.isEmpty ? nil : "no \(list(missing, or: true))"
     return switch result {
-    case .done: circumstance == .strayDeadLetter ? "a dead letter is left for its owner" : nil
+    case .done: circumstance == .strayDeadLetter ? "\(person) must clear a dead letter of \(queue ?? worker)" : nil
     case .refused: remaining.isEmpty ? nil : "only \(list(remaining)) happened"
     case .undone: "\(list(undone)) \(undone.count == 1 ? "is" : "are") compensated"
     case .failed:
       circumstance == .fellBack ? "\(worker) falls back, with \(never ?? "no effect")" : "\(worker) gives up"
-    case .parked, .waiting: task
+    case .parked, .waiting: task + (retention.map { "; dead letters last \($0.roundedDown)" } ?? "")
     case .lost: never
     case .partial:
       remaining.isEmpty
@@ -51,14 +51,26 @@ extension RequestReport {
 
   /// Where parked or waiting work is, and who has to act.
   var task: String {
-    let queue = channel.map { "`\(clipped($0))`" }
     guard result == .parked else {
       return "\(person) must unblock \(worker)" + (queue.map { " (the record stays in \($0))" } ?? "")
     }
     return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
   }
 
-  private var person: String { owner.map { "team `\(clipped($0))`" } ?? "its owner" }
+  /// True if the run came to rest with work that someone expects, and that nothing will finish.
+  var isAbandoned: Bool {
+    circumstance == nil && !isDeclined
+      && (result == .partial || isAccepted && [.failed, .undone, .lost].contains(result))
+  }
+
+  /// True if the failure went all the way up, so that no node of the design still has the work.
+  var isWithCaller: Bool { holder != nil && holder == caller }
+
+  var person: String {
+    isAbandoned && isWithCaller ? "the caller \(worker)" : owner.map { "team `\(clipped($0))`" } ?? "its owner"
+  }
+
+  private var queue: String? { channel.map { "`\(clipped($0))`" } }
   private var worker: String { holder.map { "`\(clipped($0))`" } ?? "the work" }
 
   private func list(_ names: [String], or: Bool = false) -> String {

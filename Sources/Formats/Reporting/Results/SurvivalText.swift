@@ -75,18 +75,24 @@ struct SurvivalText {
   }
 
   private var results: [Entry] {
-    // The table has these already.
-    let listed = (graph.limits?.measured ?? []).filter { $0.bound == .result }.map(\.request)
-    let all = incidents.filter { incident in
-      guard let request = incident.request, !incident.needsPerson else { return false }
-      return isFull || ![.undone, .failed].contains(request.result)
-        || !listed.contains { $0.result == request.result && $0.holder == request.holder }
-    }
-    return grouped(all) { [$0.request?.result.rawValue, $0.because] }.map { group in
-      let others = group.dropFirst().compactMap(\.request?.holder).withoutRepeats
+    let all = incidents.filter { $0.request != nil && !$0.needsPerson && (isFull || !isInTable($0)) }
+    return grouped(all) { [$0.request?.result.rawValue, "\($0.request?.told == .ok)", $0.because] }.map { group in
+      // Of partial work, that which went furthest: a charge without a sale matters more than a hold without a charge.
+      let shown = group.min { $0.partialEffects > $1.partialEffects } ?? group[0]
+      let others = group.compactMap(\.request?.holder).withoutRepeats.filter { $0 != shown.request?.holder }
       let more = others.isEmpty ? "" : "; likewise at \(abridged(others))"
-      let words = "\(group[0].causeWords): \(group[0].request?.words ?? "")"
-      return Entry(words: words + more + group[0].acceptance, run: group[0].run)
+      let words = "\(shown.causeWords): \(shown.request?.words ?? "")"
+      return Entry(words: words + more + shown.acceptance, run: shown.run)
+    }
+  }
+
+  private func isInTable(_ incident: Incident) -> Bool {
+    guard let request = incident.request else { return false }
+    let listed = (graph.limits?.measured ?? []).map(\.request)
+    return switch request.result {
+    case .undone, .failed: listed.contains { $0.result == request.result && $0.holder == request.holder }
+    case .done: incident.run.faults.cause == .longOutage && listed.contains { $0.words == request.words }
+    case .refused, .parked, .waiting, .lost, .partial: false
     }
   }
 
@@ -108,6 +114,7 @@ struct SurvivalText {
 extension Incident {
   var anomaly: AnomalyReport? { if case .anomaly(let anomaly) = subject { anomaly } else { nil } }
 
+  fileprivate var partialEffects: Int { request?.result == .partial ? request?.remaining.count ?? 0 : 0 }
   fileprivate var repeatsExternal: Bool { anomaly?.account?.reason == .calledTwice }
   fileprivate var acceptance: String { because.map { " (tolerated: \"\(clipped($0, to: 100))\")" } ?? "" }
 

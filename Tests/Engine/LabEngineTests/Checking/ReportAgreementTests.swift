@@ -117,7 +117,7 @@ import Testing
     #expect(
       violations.map(\.complaint) == [
         "`counter` never finishes the message in `clicks` for site-1, which stays stored; `eventually total` does not "
-          + "hold, and other runs violate `eventually copy`"
+          + "hold, and other runs break `eventually copy`"
       ])
   }
 

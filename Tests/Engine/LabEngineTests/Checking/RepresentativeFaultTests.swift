@@ -35,7 +35,8 @@ import Testing
     let (whole, reduced) = (Lab.check(loaded, Self.every), Lab.check(loaded, Self.few))
     let (all, few) = (try #require(whole.search), try #require(reduced.search))
     #expect(all.represented == 0 && few.represented > 0 && few.isComplete)
-    #expect(few.runs + few.represented == all.runs)
+    // An outage that breaks something is run again with a short length, which a fault that is left out cannot show.
+    #expect(few.runs + few.represented <= all.runs && few.runs + 2 * few.represented > all.runs)
     func found(_ search: SearchReport) -> Set<String> {
       Set(search.violations.flatMap { found in ([found.subject] + found.alike).map { "\(found.code) \($0)" } })
     }

@@ -8,8 +8,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Method: random designs get a `rides_out` and a tolerance with `under`. Whatever their check says holds must also hold
-/// under arbitrary faults, which the search did not choose, and agree with the measured limits.
+/// Method: random designs get a `rides_out` and a tolerance with `under`. Whatever their check says holds must also
+/// hold under arbitrary faults, which the search did not choose, and agree with the measured limits.
 @Suite struct FaultDemandTests {
   private static let batch = 10
 

@@ -35,22 +35,28 @@ public struct RequestReport: Hashable, Codable, Sendable {
     }
     holder = node?.name
     channel = outcome.channel.map { graph[$0].name }
-    let queues = outcome.parkingQueues(in: graph).map { graph[$0] }
-    // Otherwise no run lets it expire: the runtime assumes that a person comes in time.
-    retention = queues.dropFirst().first?.retention.flatMap { queues[0].keepsAge || $0 <= graph.horizon ? $0 : nil }
-    owner = queues.compactMap(\.redrive).first ?? node.flatMap { $0.team == "default" ? nil : $0.team }
+    let deadLetter = DeadLetter(of: outcome, in: graph)
+    retention = deadLetter?.retention
+    owner = deadLetter?.owner ?? node.flatMap { $0.team == "default" ? nil : $0.team }
     missing = outcome.missing.map { graph[$0] }
     undone = outcome.undone.map { graph[$0] }
     remaining = outcome.remaining.map { graph[$0] }
   }
 }
 
-extension RequestOutcome {
-  /// The channel that parked its record and the dead-letter queue; or only the queue to which its holder sent it.
-  fileprivate func parkingQueues(in graph: Graph) -> [ChannelID] {
-    guard result == .parked || circumstance == .strayDeadLetter, let channel, let holder else { return [] }
-    guard let reader = graph[holder].readers.first(where: { $0.channel == channel }) else { return [channel] }
-    return [channel, reader.deadLetters ?? graph[channel].deadLetters].compactMap(\.self)
+private struct DeadLetter {
+  let owner: String?
+  let retention: SimDuration?
+
+  init?(of outcome: RequestOutcome, in graph: Graph) {
+    guard outcome.result == .parked || outcome.circumstance == .strayDeadLetter,
+      let channel = outcome.channel, let holder = outcome.holder
+    else { return nil }
+    let source = graph[channel]
+    let queue = graph.reader(holder, of: channel).deadLetters.map { graph[$0] }
+    owner = source.redrive ?? queue?.redrive
+    // The runtime lets no other dead letter expire: it assumes that a person comes in time.
+    retention = queue?.retention.flatMap { source.keepsAge || $0 <= graph.horizon ? $0 : nil }
   }
 }
 

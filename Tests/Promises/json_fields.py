@@ -89,6 +89,8 @@ def analyses(program):
 
 def remedies(program):
     yield from printed(program, "fix", "fix sound.yaml", "fix shop.yaml --logs ideal --budget 300", "fix twice.yaml")
+    # This budget reaches a partial remedy that leaves an expectation broken.
+    yield from printed(program, "fix", "fix shop.yaml --logs ideal --budget 400")
     # This budget reaches a partial remedy that needs something of the database.
     yield from printed(program, "fix", "fix shop.yaml --logs ideal --budget 500")
     yield from printed(program, "sarif", "check twice.yaml", option="--format sarif")

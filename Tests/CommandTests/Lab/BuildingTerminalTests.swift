@@ -146,8 +146,10 @@ import Testing
     try folder.write("naive.yaml", String(Designs.naive.split(separator: "scenarios:")[0]))
     let user = try User(["lab", "naive.yaml"], in: folder)
     try user.lab.wait(for: "charge twice")
-    try user.press("9", until: "Why did shop")
-    try user.press("\u{1B}OB", until: "Why was charge")
+    try user.press("9", until: "Fix  naive.yaml")
+    try user.lab.settleWholly()
+    // The list grows while the search runs, so another problem may already stand above it.
+    if !user.lab.screen.text.contains("Why was charge") { try user.press("\u{1B}OB", until: "Why was charge") }
     try user.press("e", until: "every single fault with")
     user.lab.type("\u{1B}OB")
     try user.press("p", until: "ends: charge twice")

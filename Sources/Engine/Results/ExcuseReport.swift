@@ -9,17 +9,13 @@ public struct ExcuseReport: Equatable, Codable, Sendable {
   public let kind: Excuse.Kind?
   /// A clause: "`shop` retries a failing step forever".
   public let reason: String
-  /// True if the design worked as it is meant to, so that a short report only counts it.
-  public let isRoutine: Bool
 }
 
 extension ExcuseReport {
   package init(_ violation: ExcusedViolation, in graph: Graph) {
-    let isForbidden = if case .never = violation.expectation { true } else { false }
-    let routine: [Excuse.Kind] = [.callerTold, .compensated, .superseded, .notOnPath]
     self.init(
       expectation: violation.expectation.name(in: graph), kind: violation.excuse.kind,
-      reason: violation.excuse.text(in: graph), isRoutine: !isForbidden && routine.contains(violation.excuse.kind))
+      reason: violation.excuse.text(in: graph))
   }
 }
 
@@ -79,7 +75,7 @@ extension GraphReport {
     func excuse(_ names: [String], _ codes: [AnomalyCode], by scenario: String, in run: RunReference) -> [ExcusedRun] {
       let reason = "scenario \(scenario) has `outcome: [\(codes.map(\.rawValue).joined(separator: ", "))]`"
       return names.map {
-        ExcusedRun(ExcuseReport(expectation: $0, kind: nil, reason: reason, isRoutine: false), in: run)
+        ExcusedRun(ExcuseReport(expectation: $0, kind: nil, reason: reason), in: run)
       }
     }
     return problems.filter { $0.suppression == .declared }.flatMap { problem -> [ExcusedRun] in

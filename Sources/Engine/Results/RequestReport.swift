@@ -42,6 +42,9 @@ public struct RequestReport: Hashable, Codable, Sendable {
     undone = outcome.undone.map { graph[$0] }
     remaining = outcome.remaining.map { graph[$0] }
   }
+
+  /// True if the work is blocked until an operator fixes or redrives it.
+  public var needsPerson: Bool { result == .parked || result == .waiting }
 }
 
 private struct DeadLetter {

@@ -68,8 +68,7 @@ public struct Incident: Equatable, Codable, Sendable {
 
   public var request: RequestReport? { if case .request(let request) = subject { request } else { nil } }
 
-  /// True if the work stays where it is until somebody fixes or redrives it.
-  public var needsPerson: Bool { request?.result == .parked || request?.result == .waiting }
+  public var needsPerson: Bool { request?.needsPerson == true }
 }
 
 /// An entry for `tolerate`, without its reason.

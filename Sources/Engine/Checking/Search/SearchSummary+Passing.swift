@@ -30,11 +30,9 @@ extension SearchSummary {
         let request = RequestReport(outcome, in: graph)
         let because = tolerance.map { graph.expectations.tolerate[$0].because }
         // Whatever the caller was told, the same person has to act.
-        let isStored = request.result == .parked || request.result == .waiting
+        let told = request.needsPerson ? nil : "\(request.told == .ok)"
         let extent = request.result == .partial ? "\(request.remaining.count)" : nil
-        let key = [
-          request.result.rawValue, request.holder, request.channel, isStored ? nil : "\(request.told == .ok)", extent,
-        ]
+        let key = [request.result.rawValue, request.holder, request.channel, told, extent]
         return FoundRun(
           key: key.compactMap(\.self).joined(separator: " "), standing: standing,
           value: Incident(.request(request), because: because, run: reference(to: found)))

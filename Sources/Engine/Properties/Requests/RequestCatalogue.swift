@@ -3,7 +3,7 @@ import ProgressGraph
 
 /// What the graph says about the results of requests, before anything runs.
 struct RequestCatalogue: Sendable {
-  /// Messages that somebody consumes. They carry work, and are not the work.
+  /// Messages that have a consumer. They only trigger work, so they do not count as its effects.
   private(set) var carriers = IdentifierSet<NameID>()
   /// The effects that the file lists as required, in a group, or with a compensation.
   private(set) var listed = IdentifierSet<NameID>()

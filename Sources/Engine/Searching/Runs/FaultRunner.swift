@@ -143,7 +143,7 @@ struct FaultRunner: Sendable {
     // The check fails once a counter has left its range, and each further value would bring other races.
     let hasRunAway =
       judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }
-      && !setup.deployment.graph.scenarios.contains { $0.outcome?.contains(.state) == true }
+      && !setup.deployment.graph.declares(.state)
     lazy var raceProfile = trail.run.raceProfile
     if setup.deployment.hasRows, trail.run.firstRest == .settled, !hasRunAway {
       result.reorderable.append((raceProfile, judged))

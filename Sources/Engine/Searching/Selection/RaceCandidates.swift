@@ -35,9 +35,10 @@ extension Execution {
   var raceProfile: UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(judge.raceProfile)
-    plannedFacts.feedDemands(into: &fingerprinter)
+    let facts = plannedFacts
+    facts.feedDemands(into: &fingerprinter)
     // The orders of a run without faults are tolerated under `race`, and those of a run with one are not.
-    if deployment.graph.expectations.toleratesByFault { fingerprinter.feed(plannedFacts.isFaultless) }
+    if deployment.graph.expectations.toleratesByFault { fingerprinter.feed(facts.isFaultless) }
     return fingerprinter.value
   }
 }

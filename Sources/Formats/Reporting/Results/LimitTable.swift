@@ -42,10 +42,9 @@ struct LimitTable {
     for limit in sorted {
       let position = groups.firstIndex { group in
         let first = group[0]
-        let needsPerson = [.parked, .waiting].contains(limit.request.result)
         return first.bound == limit.bound && first.request.generalWords == limit.request.generalWords
           && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
-          && (first.unnoticed == nil && !needsPerson || first.consequence == limit.consequence)
+          && (first.unnoticed == nil && !limit.request.needsPerson || first.consequence == limit.consequence)
       }
       if let position { groups[position].append(limit) } else { groups.append([limit]) }
     }

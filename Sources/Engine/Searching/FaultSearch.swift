@@ -58,6 +58,7 @@ struct FaultSearch {
 
   mutating func run(progress: @escaping ProgressHandler = { _ in .goOn }) {
     var branches = BranchVariations(hasRows: setup.deployment.hasRows)
+    branches.variesFailures = true
     while isWithinBounds, let plan = branches.next() {
       search(plan, pathNumber, &branches, progress)
       pathNumber += 1

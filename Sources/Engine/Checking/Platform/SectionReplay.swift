@@ -134,7 +134,8 @@ struct SectionReplay {
     while budget > 0, run.advance(pace: { .goOn }) != nil {
       budget -= 1
       for decision in ordinals.decisions(in: run.simulator.events) {
-        let first = Turn(step: texts.path(of: decision.step), root: decision.root)
+        let place = decision.branch.map { texts.path(of: $0.step) } ?? deployment.name(of: decision.machine)
+        let first = Turn(step: place, root: decision.branch?.root ?? 0)
         counts[first, default: 0] += 1
         let turn = Turn(step: first.step, root: first.root, number: counts[first] ?? 0)
         if tell(turn, decision.taken, decision.ordinal) == .stop { return }

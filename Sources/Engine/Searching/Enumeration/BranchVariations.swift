@@ -25,6 +25,16 @@ struct BranchVariations {
     let rival: [Int]?
   }
 
+  /// Whether an attempt at a node with `fails` failed, after no failure or after one at `earlier`.
+  private struct Draw: Hashable {
+    let machine: MachineID
+    let earlier: MachineID?
+    let option: Int
+  }
+
+  /// True if there is also a path on which no attempt fails at random, and one for each node on which one does.
+  var variesFailures = false
+
   private let hasRows: Bool
   private var waiting: [Plan]
   private var current = Plan()
@@ -32,6 +42,9 @@ struct BranchVariations {
   private var firstDecision: (root: UInt64, step: StepID, option: Int)?
   /// Taken by some way, or about to be.
   private var reached: Set<Branch> = []
+  private var draws: Set<Draw> = []
+  /// Where attempts of the present path have failed at random.
+  private var failures: [MachineID] = []
   private var ordinals = ChoiceOrdinals()
   /// The branches that a path passed after its last forced choice, and that no path takes from there.
   private var combinations: [(base: Plan, ordinal: Int, option: Int)] = []
@@ -81,6 +94,7 @@ struct BranchVariations {
     current = plan
     ordinals = ChoiceOrdinals()
     (firstDecision, repeats) = (nil, [:])
+    failures = []
     inherited = combinations.count
     return current
   }
@@ -89,17 +103,35 @@ struct BranchVariations {
   mutating func observe(_ events: [Event<LabMachine>]) {
     for case .observed(_, .work(.recovery(.began))) in events { repeats = [:] }
     for decision in ordinals.decisions(in: events) {
+      guard let (step, root) = decision.branch else {
+        if variesFailures, !isCombining { vary(decision) }
+        continue
+      }
       if let kept {
         guard decision.ordinal > kept else { continue }
-        let key = SIMD2(decision.root, UInt64(decision.step.raw))
+        let key = SIMD2(root, UInt64(step.raw))
         repeats[key, default: 0] += 1
         guard repeats[key, default: 0] <= Self.mostRepeats else { continue }
       }
-      branch(
-        at: decision.step, of: decision.root, took: decision.taken, of: decision.options, ordinal: decision.ordinal)
+      branch(at: step, of: root, took: decision.taken, of: decision.options, ordinal: decision.ordinal)
     }
   }
 
+  /// A failure uses up a retry that a fault may need, so the seed must not decide whether one is tried.
+  private mutating func vary(_ decision: ChoiceOrdinals.Decision) {
+    let hasFailed = decision.taken != 0
+    defer { if hasFailed { failures.append(decision.machine) } }
+    guard current.choices[decision.ordinal] == nil else { return combinations.removeSubrange(inherited...) }
+    guard failures.isEmpty || failures.count == 1 && hasFailed else { return }
+    for option in decision.options where option != decision.taken {
+      guard draws.insert(Draw(machine: decision.machine, earlier: failures.first, option: option)).inserted else {
+        continue
+      }
+      var plan = Plan(choices: current.choices, holds: current.holds)
+      plan.choices[decision.ordinal] = option
+      waiting.append(plan)
+    }
+  }
   private mutating func branch(at step: StepID, of root: UInt64, took taken: Int, of options: [Int], ordinal: Int) {
     // The first decision of the rival stands for it: all its decisions together would make the ways exponential.
     let rival = firstDecision.flatMap { $0.root == root ? nil : [$0.step.index, $0.option] }
@@ -123,8 +155,9 @@ struct BranchVariations {
 /// Numbers the choices of one run as `ForcedChoices` does.
 package struct ChoiceOrdinals {
   package struct Decision {
-    package let step: StepID
-    package let root: UInt64
+    /// The `choose` and its trigger; nil for the draw of a node with `fails`.
+    package fileprivate(set) var branch: (step: StepID, root: UInt64)?
+    package let machine: MachineID
     package let taken: Int
     let options: [Int]
     package let ordinal: Int
@@ -143,18 +176,16 @@ package struct ChoiceOrdinals {
   /// - Parameter events: of one action of the run, from its first one on.
   package mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {
     var decisions: [Decision] = []
-    var decided: (ordinal: Int, options: [Int])?
     for event in events {
       switch event {
       case .choiceOpened(let machine, let choice):
         opened += 1
         byOpening[Opening(machine: machine, generation: choice.generation)] = opened
-      case .chosen(let machine, let choice, _):
-        let opening = Opening(machine: machine, generation: choice.generation)
-        decided = byOpening[opening].map { ($0, choice.options) }
-      case .observed(_, .work(.chose(let unit, let step, let option, _))):
-        guard let (ordinal, options) = decided else { break }
-        decisions.append(Decision(step: step, root: unit.root, taken: option, options: options, ordinal: ordinal))
+      case .chosen(let machine, let choice, let option):
+        guard let ordinal = byOpening[Opening(machine: machine, generation: choice.generation)] else { break }
+        decisions.append(Decision(machine: machine, taken: option, options: choice.options, ordinal: ordinal))
+      case .observed(_, .work(.chose(let unit, let step, _, _))):
+        if let last = decisions.indices.last { decisions[last].branch = decisions[last].branch ?? (step, unit.root) }
       case .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceAbandoned, .writeStarted,
         .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
         .healed, .observed:

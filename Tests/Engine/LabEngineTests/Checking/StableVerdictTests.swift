@@ -30,6 +30,18 @@ import Testing
     return search.isComplete ? search.violations.map { "\($0.code) \($0.faults.map(\.text)) \($0.choices.text)" } : nil
   }
 
+  @Test(arguments: 1...UInt64(8), ["1%", "30%"])
+  func `a crash is tried after a random failure, whatever the seed draws`(seed: UInt64, share: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, fails: \(share), do: [{write: first}, {write: second, key: id}]}
+      channels: {jobs: {kind: queue, max_deliveries: 2}}
+      max_outage: 1s
+      """
+    #expect(try Self.violations(text, seed: seed)?.contains { $0.hasPrefix("partial [\"{crash") } == true)
+  }
+
   @Test(arguments: batches)
   func `no verdict depends on the seed, and a lower max_outage breaks nothing`(first: Int) throws {
     var compared = 0

@@ -11,8 +11,6 @@ public final class CouplingStudy: Sendable {
   public let report: CouplingReport
   /// False for the estimate that stands in while the runs are under way.
   public let isFinal: Bool
-  /// The same as a check reports. Empty for the estimate.
-  public let limits: OutageLimits
   /// By place and length, and indexed by node. For lookup only.
   private let outages: [Edge.End: [OutageLength: [ImpactClaim]]]
   private let retries: [NodeID: RetryClaim]
@@ -24,7 +22,6 @@ public final class CouplingStudy: Sendable {
   public init(estimating graph: Graph) {
     report = CouplingReport(graph)
     isFinal = false
-    limits = OutageLimits()
     outages = [:]
     retries = [:]
     unused = []
@@ -37,7 +34,6 @@ public final class CouplingStudy: Sendable {
     var retries: [NodeID: RetryClaim] = [:]
     var radii: [NodeID: OutageRadius] = [:]
     var experiments = Experiments(graph, options) { pace(outages.count, places.count) }
-    limits = OutageLimits(of: graph, by: experiments)
     for place in places {
       if case .node(let node) = place { retries[node] = experiments?.retry(node) }
       guard let brief = experiments?.takeDown(place, for: graph.duration(of: .brief)),

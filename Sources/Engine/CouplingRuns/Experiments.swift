@@ -23,6 +23,17 @@ struct Experiments {
         return .start + .microseconds(max(0, use.microseconds - 1) / unit * unit)
       }.withoutRepeats
     }
+
+    /// One moment in each handler of the node that works or waits for a second or more.
+    func middlesOfLongWork(at place: Edge.End) -> [SimInstant] {
+      results.works.filter { .node($0.unit.node) == place }.grouped(by: \.unit.handler).compactMap { works in
+        guard let start = works[0].arrival?.time, let end = works[0].finish?.time, end - start >= .seconds(1) else {
+          return nil
+        }
+        let quarter = SimDuration(microseconds: (end - start).microseconds / 4)
+        return .start + .roundest(above: start - .start + quarter, below: end - .start - quarter)
+      }
+    }
   }
 
   let graph: Graph
@@ -165,10 +176,11 @@ struct Experiments {
 }
 
 extension Fault {
-  static func outage(of place: Edge.End, at start: SimInstant, for length: SimDuration) -> Fault {
+  static func outage(of place: Edge.End, at start: SimInstant, for length: SimDuration, isCrash: Bool = false) -> Fault
+  {
     let kind: FaultKind =
       switch place {
-      case .node(let node): .down(node, for: length)
+      case .node(let node): isCrash ? .crash(.node(node), restart: length, disk: .keep) : .down(node, for: length)
       case .channel(let channel): .crash(.channel(channel), restart: length, disk: .keep)
       }
     return Fault(kind: kind, point: .at(start), text: "")

@@ -20,6 +20,8 @@ private struct LimitSearch {
     let usual: RequestOutcome
     /// True if any other outcome hurts, even if the request is done.
     var isStrict = false
+    /// True if the node crashes, and so loses the work that it has.
+    var isCrash = false
   }
 
   /// One outage, and the request that it hurt, or else the first.
@@ -69,7 +71,10 @@ private struct LimitSearch {
       // A later caller may give up sooner. One that differs only by its jitter is not worth a second figure.
       guard let known = shortest, known.length > .zero else { break }
       let length = known.bound == .result ? known.length.lessATenth : known.length
-      guard trial(use, for: length)?.isHarmless != true else { continue }
+      if let probe = trial(use, for: length), probe.isHarmless {
+        if known.bound != .result, known.noticedAt == nil, probe.request != use.usual { shortest?.noticedAt = use }
+        continue
+      }
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
     guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
@@ -80,8 +85,32 @@ private struct LimitSearch {
       request: RequestReport(shown.request, in: graph))
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
+    if let later = midRequestLimit(of: place, besides: shortest, uses: uses) { limits.midRequest.append(later) }
   }
 
+  /// A refusal at the first use hides what a later one loses, and a node that is `down` finishes the work that it has.
+  private mutating func midRequestLimit(of place: Edge.End, besides first: Limit, uses: [Use]) -> OutageLimit? {
+    let refuses = first.shown.request.result == .refused
+    let crashes = successes.flatMap { baseline, usual in
+      baseline.middlesOfLongWork(at: place).map {
+        Use(place: place, baseline: baseline, start: $0, usual: usual, isCrash: true)
+      }
+    }
+    var length = refuses ? ladder[ladder.count - 1] : first.bound == .result ? first.length.lessATenth : first.length
+    var limit: OutageLimit?
+    for use in (refuses ? uses.filter { $0.start != uses[0].start } : []) + crashes where length > .zero {
+      guard let probe = trial(use, for: length), !probe.isHarmless, probe.request.result != .refused else { continue }
+      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound == .result,
+        found.shown.request.result != .refused
+      else { continue }
+      length = found.length.lessATenth
+      limit = OutageLimit(
+        of: place, in: graph, length: found.length, bound: .result, run: reference(to: found.shown.plan),
+        request: RequestReport(found.shown.request, in: graph))
+      limit?.isMidRequest = true
+    }
+    return limit
+  }
   /// A request can be done although its caller has given up, or its record was parked meanwhile.
   private mutating func longestUnnoticed(at use: Use) -> Limit? {
     var use = use
@@ -122,7 +151,7 @@ private struct LimitSearch {
 
   /// Nil if the run was cut.
   private mutating func trial(_ use: Use, for length: SimDuration) -> Trial? {
-    let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)))
+    let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)), isCrash: use.isCrash)
     guard let run = experiments.run(fault, on: use.baseline, named: "faults", isObserved: false) else { return nil }
     let requests = run.execution.judgement.requests.map(\.outcome)
     guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
@@ -142,15 +171,10 @@ private struct LimitSearch {
 
 extension OutageLimits {
   package init(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }) {
-    self.init(of: graph, by: Experiments(graph, options, pace: pace))
-  }
-
-  /// - Parameter experiments: nil where none can be made. It works on a copy, and so has the whole budget of steps.
-  init(of graph: Graph, by experiments: Experiments?) {
     self.init()
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
-    guard var search = experiments.map(LimitSearch.init) else {
+    guard var search = Experiments(graph, options, pace: pace).map(LimitSearch.init) else {
       omitted = places.map(graph.name(of:))
       return
     }

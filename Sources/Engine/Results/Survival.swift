@@ -16,6 +16,8 @@ public struct OutageLimit: Equatable, Codable, Sendable {
 
   public let place: String
   public let isChannel: Bool
+  /// Of a channel. It limits an outage only under a backlog, which the one request of these runs does not make.
+  public let retention: SimDuration?
   /// The longest outage that was run, and after which every request was done.
   public let length: SimDuration
   public let bound: Bound
@@ -25,11 +27,14 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   /// Where every outage ends `done`, but a long one is noticed: the longest that is not.
   public package(set) var unnoticed: SimDuration?
 
+  /// True for an entry of `OutageLimits.midRequest`.
+  public package(set) var isMidRequest = false
   package init(
     of place: Edge.End, in graph: Graph, length: SimDuration, bound: Bound, run: RunReference, request: RequestReport
   ) {
     self.place = graph.name(of: place)
     isChannel = if case .channel = place { true } else { false }
+    retention = if case .channel(let channel) = place { graph[channel].retention?.finite } else { nil }
     self.length = length
     self.bound = bound
     self.run = run
@@ -40,12 +45,16 @@ public struct OutageLimit: Equatable, Codable, Sendable {
 /// The limits of all nodes and channels that a successful request uses, in the order of the file.
 public struct OutageLimits: Equatable, Codable, Sendable {
   public var measured: [OutageLimit] = []
+  /// A second limit of some of them, where a later outage hurts accepted work and the first limit does not show that.
+  public var midRequest: [OutageLimit] = []
   /// The names of those that a budget left out.
   public var omitted: [String] = []
   /// The names of those that no request uses on its way to `done`.
   public var unused: [String] = []
 
   public init() {}
+
+  public var all: [OutageLimit] { measured + midRequest }
 }
 
 /// Something that a run of the search did without breaking an expectation, and that its owners should know.

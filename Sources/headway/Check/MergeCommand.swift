@@ -58,7 +58,8 @@ struct MergeCommand: ParsableCommand {
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
       if let loaded {
-        if delivery.form.printsLimits(ofFailure: false) {
+        let hasFailed = graph.verdict(failOn: parts.order.failOn) == .fail
+        if delivery.form.printsLimits(ofFailure: hasFailed && parts.order.baseline == nil) {
           graph.measureLimits(of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
         }
         graph.addHelp(

@@ -51,10 +51,11 @@ struct DiffCommand: ParsableCommand {
     let (before, after) = (try load(old), try load(new))
     guard let report = Lab.diff(from: before, to: after) else { throw CommandFailure.verdict(2) }
     let designs = [before, after]
-    let outages = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.measure(designs[$0], limits[$0]) }
+    let line = ProgressLine(isSilent: output.place.quiet)
+    let outages = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.measure(designs[$0], limits[$0], line) }
+    line.erase()
     switch output.format {
     case .text:
-      let line = ProgressLine(isSilent: output.place.quiet)
       let checks = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.check(designs[$0], limits[$0], line) }
       let versions = designs.indices.map { DiffText.Version(designs[$0], check: checks[$0], limits: outages[$0]) }
       line.erase()
@@ -67,9 +68,12 @@ struct DiffCommand: ParsableCommand {
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
   }
 
-  private static func measure(_ loaded: LoadedGraph, _ limit: WorkLimit) -> OutageLimits? {
+  private static func measure(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> OutageLimits? {
     guard let graph = loaded.graph, !loaded.searchesForEvidence else { return nil }
-    return OutageLimits(measuring: graph, RunOptions()) { limit.allowsMore() ? .goOn : .stop }
+    return OutageLimits(measuring: graph, RunOptions()) { [file = Notes.oneLine(loaded.file)] in
+      line.update("\(file): measuring outage limits")
+      return limit.allowsMore() ? .goOn : .stop
+    }
   }
 
   private static func check(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> GraphReport {

@@ -55,6 +55,12 @@ import Testing
     #expect(limits.measured.first?.bound == bound)
   }
 
+  @Test func `an outage in the middle of a request has a limit of its own`() throws {
+    let limits = try limits(try #require(TextFile.read(Repository.path("Graphs/loan-application/durable-wait.yaml"))))
+    #expect(limits.measured.map(\.request.result) == [.refused, .done])
+    #expect(limits.midRequest.map { "\($0.place) \($0.request.result)" } == ["loan undone", "officer undone"])
+  }
+
   @Test func `a search that is stopped names what it left out`() throws {
     let graph = try #require(Lab.load(Array(RandomCalls.text(seed: 0).utf8), file: "design.yaml").graph)
     let limits = OutageLimits(measuring: graph, options) { .stop }
@@ -70,7 +76,7 @@ import Testing
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph)
     let hasOnePath = !text.contains(/choose|row|on_error|join|cache|at_most_once|fails|else/)
-    let measured = try limits(text).measured
+    let measured = try limits(text).all
     for limit in measured {
       func run(_ faults: [String]) throws -> (results: [RequestResult], effects: Set<String>) {
         var read: RunPlan?

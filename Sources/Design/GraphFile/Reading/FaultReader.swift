@@ -235,6 +235,10 @@ struct FaultReader {
       findings.error(
         .malformedValue, at: item, "only `crash`, `pause`, `down` and `slow` take a single instance",
         hint: "write `\(shortened(instance.node))`")
+    } else if channels[name] != nil {
+      findings.error(
+        .unknownNode, at: item, "`\(shortened(name))` is a channel, and this fault needs a node",
+        hint: "to take a channel down, crash `\(shortened(name))/broker`")
     } else {
       findings.unknown(.unknownNode, at: item, "node", named: name, among: graph.nodes.map(\.name))
     }

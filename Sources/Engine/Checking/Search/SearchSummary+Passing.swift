@@ -31,7 +31,7 @@ extension SearchSummary {
         let because = tolerance.map { graph.expectations.tolerate[$0].because }
         // Whatever the caller was told, the same person has to act.
         let told = request.needsPerson ? nil : "\(request.told == .ok)"
-        let extent = request.result == .partial ? "\(request.remaining.count)" : nil
+        let extent = request.result == .partial ? "\(request.remaining)" : nil
         let key = [request.result.rawValue, request.holder, request.channel, told, extent]
         return FoundRun(
           key: key.compactMap(\.self).joined(separator: " "), standing: standing,

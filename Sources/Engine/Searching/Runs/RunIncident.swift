@@ -10,8 +10,8 @@ package enum RunIncident: Sendable {
 
   /// A search keeps one run for each.
   package enum Key: Hashable, Sendable {
-    /// With the number of effects that partial work leaves.
-    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: Int)
+    /// With the effects that partial work leaves.
+    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: [NameID])
     case anomaly(AnomalyCode, AnomalySubject)
   }
 
@@ -20,7 +20,7 @@ package enum RunIncident: Sendable {
     case .request(let request, _):
       .request(
         request.result, isToldOK: request.told == .ok, request.holder,
-        remaining: request.result == .partial ? request.remaining.count : 0)
+        remaining: request.result == .partial ? request.remaining : [])
     case .anomaly(let anomaly): .anomaly(anomaly.code, anomaly.subject)
     }
   }

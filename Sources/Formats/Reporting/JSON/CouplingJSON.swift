@@ -24,7 +24,7 @@ public enum CouplingJSON {
         }
         guard let study = design.study else { return }
         write(study, to: &writer)
-        writer.fields(of: study.limits, on: design.design.file, in: design.settings)
+        writer.fields(of: design.limits, on: design.design.file, in: design.settings)
       }
     }
   }

@@ -13,7 +13,13 @@ extension JSONWriter {
   }
 
   mutating func fields(of limits: OutageLimits, on file: String, in report: Report) {
-    list("limits", limits.measured) { writer, limit in
+    list("limits", limits.measured, on: file, in: report)
+    list("limitsMidRequest", limits.midRequest, on: file, in: report)
+    words("limitsOmitted", limits.omitted)
+  }
+
+  private mutating func list(_ key: String, _ limits: [OutageLimit], on file: String, in report: Report) {
+    list(key, limits) { writer, limit in
       let isReached = limit.bound == .result
       writer.field("of", limit.place)
       writer.field("kind", limit.isChannel ? "channel" : "node")
@@ -25,7 +31,6 @@ extension JSONWriter {
       writer.field("fault", isReached ? limit.run.faults[0].text : nil)
       writer.field("command", limit.run.command("run", on: file, in: report))
     }
-    words("limitsOmitted", limits.omitted)
   }
 
   mutating func incidents(_ incidents: [Incident], on file: String, in report: Report) {

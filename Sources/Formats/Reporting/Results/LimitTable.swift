@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Text
 
@@ -8,10 +9,14 @@ struct LimitTable {
   struct Row {
     let places: String
     let length: String
+    /// The shorter limit of a channel that has a backlog, if it has one.
+    let backlog: String?
     let consequence: String
     /// Of its first place.
     let run: RunReference
     let ink: Ink
+
+    var lengths: [String] { [length, backlog].compactMap(\.self) }
   }
 
   let rows: [Row]
@@ -22,7 +27,7 @@ struct LimitTable {
 
   init(_ limits: OutageLimits, isFull: Bool) {
     self.limits = limits
-    let sorted = limits.measured.sorted { $0.sortKey < $1.sortKey }
+    let sorted = limits.all.sorted { $0.sortKey < $1.sortKey }
     let equal = sorted.grouped { [$0.lengthWords, $0.consequence] }
     let groups = isFull ? sorted.map { [$0] } : equal.count > Self.mostRows ? Self.alike(sorted) : equal
     rows = groups.map { group in
@@ -30,8 +35,9 @@ struct LimitTable {
       let lengths = [first.lengthWords, group[group.count - 1].lengthWords].withoutRepeats
       let isUniform = group.allSatisfy { $0.consequence == first.consequence }
       return Row(
-        places: group.map { clipped($0.place, to: 30) }.joined(separator: ", "), length: lengths.joined(separator: "-"),
-        consequence: isUniform ? first.consequence : first.request.generalWords, run: first.run,
+        places: group.map(\.label).joined(separator: ", "), length: lengths.joined(separator: "-"),
+        backlog: group.filter { $0.bound == .none }.compactMap(\.retention).min().map { "backlog: \($0.roundedDown)" },
+        consequence: isUniform ? first.consequence : group.map(\.request).generalWords, run: first.run,
         ink: first.bound == .result && first.request.result != .refused ? .warning : .plain)
     }
   }
@@ -42,9 +48,11 @@ struct LimitTable {
     for limit in sorted {
       let position = groups.firstIndex { group in
         let first = group[0]
-        return first.bound == limit.bound && first.request.generalWords == limit.request.generalWords
+        return first.bound == limit.bound && first.request.headline == limit.request.headline
+          && first.request.circumstance == limit.request.circumstance
           && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
-          && (first.unnoticed == nil && !limit.request.needsPerson || first.consequence == limit.consequence)
+          && (first.unnoticed == nil && limit.request.circumstance != .strayDeadLetter && !limit.request.needsPerson
+            || first.consequence == limit.consequence)
       }
       if let position { groups[position].append(limit) } else { groups.append([limit]) }
     }
@@ -55,7 +63,7 @@ struct LimitTable {
 
   /// Who has to act where the rows do not say.
   private var followUps: [String] {
-    limits.measured.map(\.request).filter(\.isAbandoned).grouped(by: \.person).map { requests in
+    limits.all.map(\.request).filter(\.isAbandoned).grouped(by: \.person).map { requests in
       let results = requests.map(\.result.rawValue).withoutRepeats.joined(separator: " or ")
       let holders = requests.filter { !$0.isWithCaller }.compactMap(\.holder).withoutRepeats
       let place = holders.isEmpty ? "" : " at \(abridged(holders))"
@@ -74,7 +82,7 @@ struct LimitTable {
     guard !rows.isEmpty || !remarks.isEmpty else { return }
     let heading = "if this is down"
     let names = max(heading.count, min(widest(rows.map(\.places)) + 2, text.style.width / 3)) + 2
-    let lengths = widest(rows.map(\.length) + ["rides out"]) + 2
+    let lengths = widest(rows.flatMap(\.lengths) + ["rides out"]) + 2
     let rest = text.style.width - names - lengths
     let isNarrow = rest < 36 || rows.isEmpty
     text.line(
@@ -83,7 +91,9 @@ struct LimitTable {
     for row in rows {
       let options = row.run.options(seed: seed).joined(separator: " ")
       guard !isNarrow else {
-        text.paragraph("\(row.places): rides out \(row.length); then \(row.consequence)", indent: 2, row.ink)
+        text.paragraph(
+          "\(row.places): rides out \(row.lengths.joined(separator: ", ")); then \(row.consequence)", indent: 2, row.ink
+        )
         text.line(options, indent: 4, .muted)
         continue
       }
@@ -91,7 +101,7 @@ struct LimitTable {
       let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + [(options, .muted)]
       for line in 0..<max(left.count, right.count) {
         text.add(line < left.count ? left[line] : "", indent: 2, padded: names - 2)
-        text.add(line == 0 ? row.length : "", padded: lengths, .strong)
+        text.add(row.lengths.dropFirst(line).first ?? "", padded: lengths, .strong)
         if line < right.count { text.line(right[line].0, right[line].1) } else { text.line() }
       }
     }
@@ -100,5 +110,6 @@ struct LimitTable {
 }
 
 extension OutageLimit {
+  fileprivate var label: String { clipped(place, to: 30) + (isMidRequest ? " (mid-request)" : "") }
   fileprivate var sortKey: SimDuration { bound != .result ? .forever : isNegligible ? .zero : length }
 }

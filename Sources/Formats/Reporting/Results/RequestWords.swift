@@ -22,15 +22,6 @@ extension RequestReport {
   /// The headline, with what is left where.
   var words: String { [headline, detail].compactMap(\.self).joined(separator: ": ") }
 
-  /// The same without names, for several requests with this headline and circumstance.
-  var generalWords: String {
-    switch circumstance {
-    case .expired: "\(headline): the record expires, unless the node's team acts in time"
-    case .strayDeadLetter: words
-    case .fellBack, nil: headline
-    }
-  }
-
   private var detail: String? {
     if circumstance == .expired { return "the record expires, unless \(person) acts in time" }
     if isDeclined, result != .parked, result != .undone { return "the design declines it" }
@@ -45,7 +36,9 @@ extension RequestReport {
     case .lost: never
     case .partial:
       remaining.isEmpty
-        ? "a row is left unfinished" : "\(list(remaining)) happened, but \(never ?? "not the rest")"
+        ? "a row is left unfinished"
+        : "\(list(remaining)) happened, but \(never ?? "not the rest")"
+          + (circumstance == .fellBack ? "; the design goes on without it, so nobody has to act" : "")
     }
   }
 
@@ -67,7 +60,7 @@ extension RequestReport {
   var isWithCaller: Bool { holder != nil && holder == caller }
 
   var person: String {
-    isAbandoned && isWithCaller ? "the caller \(worker)" : owner.map { "team `\(clipped($0))`" } ?? "its owner"
+    isAbandoned && isWithCaller ? "the caller \(worker)" : owner.map { "team `\(clipped($0))`" } ?? "an operator"
   }
 
   private var queue: String? { channel.map { "`\(clipped($0))`" } }
@@ -94,6 +87,12 @@ extension RequestResult {
 }
 
 extension [RequestReport] {
+  /// What several requests with one headline and circumstance have in common.
+  var generalWords: String {
+    guard self[0].circumstance == .expired else { return self[0].headline }
+    return "\(self[0].headline): the record expires (alert \(abridged(compactMap(\.owner).withoutRepeats)))"
+  }
+
   /// The headline of a single request, or the count of each result; nil without requests.
   var headline: String? {
     guard let first else { return nil }
@@ -123,18 +122,20 @@ extension OutageLimit {
     guard request.result == .done else { return request.words }
     if let unnoticed, unnoticed >= .milliseconds(10) { return "beyond \(unnoticed.roundedDown): \(request.words)" }
     let isUnnoticed = request.circumstance == nil && (request.told == .ok || request.caller == nil)
-    return isUnnoticed ? "done, however late" : request.words
+    guard isUnnoticed else { return request.words }
+    return bound == .none ? "done, however late" : "unknown: no longer outage was run"
   }
 }
 
 extension OutageLimits {
   /// The shortest outage that hurts accepted work, as a clause for a verdict; nil if none is known.
   var weakestWords: String? {
-    let harmful = measured.filter { $0.bound == .result && ($0.request.isAccepted || $0.request.result == .partial) }
+    let harmful = all.filter { $0.bound == .result && ($0.request.isAccepted || $0.request.result == .partial) }
     guard let limit = harmful.min(by: { $0.length < $1.length }) else { return nil }
     let length = limit.isNegligible ? "" : " for over \(limit.length.roundedDown)"
     let work = limit.request.isAccepted ? "accepted work" : "work"
-    return "if \(clipped(limit.place)) is down\(length), \(work) \(limit.request.result.predicate)"
+    let moment = limit.isMidRequest ? " mid-request" : ""
+    return "if \(clipped(limit.place)) is down\(moment)\(length), \(work) \(limit.request.result.predicate)"
   }
 }
 

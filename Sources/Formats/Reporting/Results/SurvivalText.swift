@@ -42,7 +42,9 @@ struct SurvivalText {
     let table = LimitTable(limits, isFull: isFull)
     func command(_ run: RunReference) -> String { markdownCode(run.command("run", on: graph.file, in: report)) }
     var lines = table.rows.isEmpty ? [] : ["", "| if this is down | rides out | after that |", "|---|---|---|"]
-    lines += table.rows.map { markdownRow([markdown($0.places), $0.length, markdownSentence($0.consequence)]) }
+    lines += table.rows.map {
+      markdownRow([markdown($0.places), $0.lengths.joined(separator: ", "), markdownSentence($0.consequence)])
+    }
     lines += table.remarks.flatMap { ["", markdownSentence($0.capitalizedFirst)] }
     for (heading, entries) in lists {
       lines += ["", "**\(heading.capitalizedFirst)**", ""]
@@ -88,7 +90,7 @@ struct SurvivalText {
 
   private func isInTable(_ incident: Incident) -> Bool {
     guard let request = incident.request else { return false }
-    let listed = (graph.limits?.measured ?? []).map(\.request)
+    let listed = (graph.limits?.all ?? []).map(\.request)
     return switch request.result {
     case .undone, .failed: listed.contains { $0.result == request.result && $0.holder == request.holder }
     case .done: incident.run.faults.cause == .longOutage && listed.contains { $0.words == request.words }

@@ -7,6 +7,8 @@ public struct CoupledDesign: Sendable {
   public var design: GraphReport
   /// Nil for a graph that could not be read.
   public var study: CouplingStudy?
+  /// The same as a check reports.
+  var limits = OutageLimits()
   /// The seed and logs that commands need to repeat its runs.
   var settings = Report(command: .check, seed: 1, logs: .replicated)
 
@@ -14,7 +16,10 @@ public struct CoupledDesign: Sendable {
     design = Lab.report(on: loaded)
     settings.seed = options.seed
     settings.logs = options.logs
-    study = loaded.graph.map { CouplingStudy(measuring: $0, options, pace: pace) }
+    guard let graph = loaded.graph else { return }
+    let places = graph.outagePlaces.count
+    limits = OutageLimits(measuring: graph, options) { pace(0, places) }
+    study = CouplingStudy(measuring: graph, options, pace: pace)
   }
 
   public init(unreadable report: GraphReport) { design = report }

@@ -19,7 +19,7 @@ public enum CouplingText {
     let known = designs.compactMap(\.study)
     switch known.count {
     case 0: break
-    case 1: write(known[0], seed: designs.first { $0.study != nil }?.settings.seed ?? 1, showsAll: showsAll, to: &text)
+    case 1: for design in designs { write(design, showsAll: showsAll, to: &text) }
     default:
       let labels = designs.filter { $0.study != nil }.map(\.design).labels { clipped($0, to: 24) }
       if known.count == 2 { write(OutageMatrix(known[0], against: known[1]), showsAll: showsAll, to: &text) }
@@ -66,13 +66,14 @@ public enum CouplingText {
 
   // MARK: One graph
 
-  private static func write(_ study: CouplingStudy, seed: UInt64, showsAll: Bool, to text: inout StyledText) {
+  private static func write(_ design: CoupledDesign, showsAll: Bool, to text: inout StyledText) {
+    guard let study = design.study else { return }
     let coupling = study.report
     let graph = coupling.graph
     text.add(graph.name, .strong)
     text.line("  \(counted(graph.nodes.count, "node")), \(counted(graph.channels.count, "channel"))", .muted)
     text.line()
-    LimitTable(study.limits, isFull: showsAll).write(seed: seed, to: &text)
+    LimitTable(design.limits, isFull: showsAll).write(seed: design.settings.seed, to: &text)
     text.line()
     write(OutageMatrix(study), showsAll: showsAll, to: &text)
     text.line("Safe to retry?", .strong)

@@ -35,13 +35,18 @@ import Testing
     let (whole, reduced) = (Lab.check(loaded, Self.every), Lab.check(loaded, Self.few))
     let (all, few) = (try #require(whole.search), try #require(reduced.search))
     #expect(all.represented == 0 && few.represented > 0 && few.isComplete)
-    // An outage that breaks something is run again with a short length, which a fault that is left out cannot show.
-    #expect(few.runs + few.represented <= all.runs && few.runs + 2 * few.represented > all.runs)
     func found(_ search: SearchReport) -> Set<String> {
       Set(search.violations.flatMap { found in ([found.subject] + found.alike).map { "\(found.code) \($0)" } })
     }
     #expect(found(few) == found(all))
     #expect(reduced.expectations.map(\.holds) == whole.expectations.map(\.holds))
+  }
+
+  /// Without long outages, since only the run of one shows whether it has to be repeated with a short length.
+  @Test(arguments: designs) func `every fault is either run or counted as represented`(design: String) throws {
+    let loaded = try graph("max_outage: 5s\n" + design).loaded
+    let few = try #require(Lab.check(loaded, Self.few).search)
+    #expect(few.represented > 0 && few.runs + few.represented == Lab.check(loaded, Self.every).search?.runs)
   }
 
   @Test func whatIsAlikeIsToldOnceWhoeverTriesIt() throws {

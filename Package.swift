@@ -88,7 +88,7 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel DesignRules GraphFile GraphNodes Infrastructure LabWorld LogBench LogContract LogPictures
+      ClusterModel DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogBench LogContract LogPictures
       MachineContract Primitives ProgressGraph Properties Results Simulation
       """)
   ],

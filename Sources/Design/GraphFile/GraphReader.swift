@@ -134,12 +134,15 @@ extension GraphReader {
   ///
   /// The spans of the diagnostics are places in the argument's own text.
   public static func decodeFault(_ text: String, in graph: Graph) -> Result<Fault, FaultMistakes> {
-    readFault(text, in: graph).mapError { mistakes in
+    readFault(text, in: graph).flatMapError { mistakes in
+      for quoted in UnquotedFault.readings(of: text) {
+        if case .success(let fault) = readFault(quoted, in: graph) { return .success(fault) }
+      }
       let diagnostics = PastedText.explain(mistakes.diagnostics, of: mistakes.source) { mended in
         guard case .failure(let left) = readFault(String(decoding: mended, as: UTF8.self), in: graph) else { return [] }
         return left.diagnostics
       }
-      return FaultMistakes(diagnostics: diagnostics, source: mistakes.source)
+      return .failure(FaultMistakes(diagnostics: diagnostics, source: mistakes.source))
     }
   }
 

@@ -1,5 +1,16 @@
 /// A fault that refers to its targets by name, so that it stays valid after an edit of the design, unlike ids.
 public struct NamedFault: Hashable, Codable, Sendable {
+  /// One key of the fault. Only the target of a two-way partition has two values.
+  package struct Entry: Hashable, Codable, Sendable {
+    package let key: String
+    package let values: [String]
+
+    package init(_ key: String, _ values: [String]) {
+      self.key = key
+      self.values = values
+    }
+  }
+
   /// A fault's kind, target and injection point, without its duration, which the fault search derives per design.
   public struct Site: Hashable, Codable, Sendable {
     fileprivate let keyword: String

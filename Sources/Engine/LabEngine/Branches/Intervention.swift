@@ -106,8 +106,8 @@ extension Intervention {
     switch GraphReader.decodeFault(String(words[2]), in: graph) {
     case .failure(let mistakes): throw mistakes.diagnostics.first.map { Obstacle(reason: $0.message) } ?? unknown
     case .success(var fault):
-      // The reader writes what it reads in its own style.
-      fault.text = String(words[2])
+      // The reader writes what it reads in its own style, which is kept only for quotes that the stored text may lack.
+      if !fault.text.contains("'") { fault.text = String(words[2]) }
       if words[1] != "-" {
         guard let microseconds = Int64(words[1]), microseconds >= 0 else { throw unknown }
         fault.point = .at(SimInstant(microseconds: microseconds))

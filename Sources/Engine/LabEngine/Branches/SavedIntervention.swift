@@ -67,7 +67,9 @@ extension SavedIntervention {
       return .fault(fault)
     }
     guard let action else { return track.meant(byWordsOf: saved) }
-    guard let target = track.targets(of: saved).first(where: { $0.name == action }) else {
+    // Before 0.5.0, the name of a fault had no quotes.
+    let wanted = action.filter { $0 != "'" }
+    guard let target = track.targets(of: saved).first(where: { $0.name.filter { $0 != "'" } == wanted }) else {
       throw Obstacle(reason: "\(saved.text): this action is no longer possible at that step")
     }
     return target.aimed

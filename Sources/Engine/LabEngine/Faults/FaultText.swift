@@ -1,3 +1,4 @@
+import Documents
 public import Primitives
 public import ProgressGraph
 package import Results
@@ -8,32 +9,50 @@ public struct FaultText: Sendable {
 
   public init(graph: Graph) { self.graph = graph }
 
-  package func text(of fault: Fault) -> String {
+  package func text(of fault: Fault) -> String { YamlValue(entries(of: fault)).text(isJSON: false) }
+
+  /// A name as it has to stand in a fault, with quotes if it needs them.
+  public static func quoted(_ name: String) -> String { FlowText.scalar(name) }
+
+  private func entries(of fault: Fault) -> [NamedFault.Entry] {
+    func entry(_ key: String, _ value: String?) -> NamedFault.Entry? { value.map { .init(key, [$0]) } }
     let point = point(of: fault)
-    var parts: [String] =
+    let rest: [NamedFault.Entry?] =
       switch fault.kind {
-      case .crash(let target, let restart, let disk):
-        [name(target), point, "restart: \(restart?.written ?? "never")"]
-          + (disk == .keep ? [] : ["disk: \(disk.rawValue)"])
-      case .pause(let target, let length): [name(target), point, "for: \(length.written)"]
-      case .down(let node, let length): [graph[node].name, point, "for: \(length.written)"]
-      case .slow(let node, let amount, let length), .skew(let node, let amount, let length):
-        [graph[node].name, point, "by: \(amount.written)", "for: \(length.written)"]
-      case .poison(let step): [path(of: step)]
-      case .partition(let left, let right, let isOneWay, let length):
-        [isOneWay ? "\(end(left)) -> \(end(right))" : "[\(end(left)), \(end(right))]", point, "for: \(length.written)"]
-      case .message(.delay(let delay), let link): [name(link), "by: \(delay.written)"]
-      case .message(_, let link): [name(link)]
-      case .deploy(let node, let grace, let changes):
-        [graph[node].name, point, "grace: \(grace.written)"] + (changes.map { ["changes: \(stepName($0))"] } ?? [])
+      case .crash(_, let restart, let disk):
+        [point, entry("restart", restart?.exact ?? "never"), entry("disk", disk == .keep ? nil : disk.rawValue)]
+      case .pause(_, let length), .down(_, let length), .partition(_, _, _, let length):
+        [point, entry("for", length.exact)]
+      case .slow(_, let amount, let length), .skew(_, let amount, let length):
+        [point, entry("by", amount.exact), entry("for", length.exact)]
+      case .message(.delay(let delay), _): [entry("by", delay.exact)]
+      case .message, .poison: []
+      case .deploy(_, let grace, let changes):
+        [point, entry("grace", grace.exact), entry("changes", changes.map(stepName))]
       case .hold(let target, let until, let times):
-        [name(target)] + (fault.point == .at(.start) ? [] : [point]) + ["until: \(name(until, from: target))"]
-          + (times == 1 ? [] : ["times: \(times)"])
-      case .redrive(let channel): [graph[channel].name] + (fault.isRedriveAtRest ? [] : [point])
+        [
+          fault.point == .at(.start) ? nil : point, entry("until", name(until, from: target)),
+          entry("times", times == 1 ? nil : "\(times)"),
+        ]
+      case .redrive: [fault.isRedriveAtRest ? nil : point]
       }
-    if let instance = fault.instance { parts[0] += "/\(instance)" }
-    if fault.nth != 1 { parts.append("nth: \(fault.nth)") }
-    return "{\(fault.kind.keyword): \(parts.joined(separator: ", "))}"
+    var targets = targets(of: fault.kind)
+    if let instance = fault.instance { targets[0] += "/\(instance)" }
+    let nth = entry("nth", fault.nth == 1 ? nil : "\(fault.nth)")
+    return [NamedFault.Entry(fault.kind.keyword, targets)] + (rest + [nth]).compactMap { $0 }
+  }
+
+  /// One, or the two sides of a partition.
+  private func targets(of kind: FaultKind) -> [String] {
+    switch kind {
+    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _): [name(target)]
+    case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [graph[node].name]
+    case .poison(let step): [path(of: step)]
+    case .partition(let left, let right, let isOneWay, _):
+      isOneWay ? [name(.link(from: left, to: right))] : [end(left), end(right)]
+    case .message(_, let link): [name(link)]
+    case .redrive(let channel): [graph[channel].name]
+    }
   }
 
   package func named(_ fault: Fault) -> NamedFault {
@@ -41,11 +60,13 @@ public struct FaultText: Sendable {
   }
 
   package func site(of fault: Fault) -> NamedFault.Site {
+    let entry = point(of: fault)
+    let moment = "\(entry.key): \(entry.values[0])"
     let point =
       switch fault.kind {
       case .message: "message \(fault.nth)"
-      case .partition(_, _, let isOneWay, _): point(of: fault) + (isOneWay ? ", one way" : "")
-      case .crash, .pause, .down, .slow, .skew, .poison, .deploy, .hold, .redrive: point(of: fault)
+      case .partition(_, _, let isOneWay, _): moment + (isOneWay ? ", one way" : "")
+      case .crash, .pause, .down, .slow, .skew, .poison, .deploy, .hold, .redrive: moment
       }
     return NamedFault.Site(keyword: fault.kind.keyword, names: names(in: fault), point: point)
   }
@@ -72,7 +93,8 @@ public struct FaultText: Sendable {
   /// What a hold waits for. A step of another node has that node's name in front.
   private func name(_ until: StepID?, from target: FaultTarget) -> String {
     guard let until else { return "work" }
-    return target == .node(graph[graph[until].handler].node) ? stepName(until) : path(of: until)
+    let isOwn = target == .node(graph[graph[until].handler].node)
+    return isOwn && graph[until].label != "work" ? stepName(until) : path(of: until)
   }
 
   private func name(_ link: FaultLink) -> String {
@@ -82,12 +104,25 @@ public struct FaultText: Sendable {
     }
   }
 
-  private func point(of fault: Fault) -> String {
+  private func point(of fault: Fault) -> NamedFault.Entry {
     switch fault.point {
-    case .at(let instant): instant == .start ? "at: 0s" : "at: \((instant - .start).written)"
-    case .before(let site): "before: \(name(site))"
-    case .during(let site): "during: \(name(site))"
-    case .after(let site): "after: \(name(site))"
+    case .at(let instant): .init("at", [instant == .start ? "0s" : (instant - .start).exact])
+    case .before(let site): .init("before", [name(site, in: fault.kind)])
+    case .during(let site): .init("during", [name(site, in: fault.kind)])
+    case .after(let site): .init("after", [name(site, in: fault.kind)])
+    }
+  }
+
+  /// With its node in front, where the reader would take the bare name for something else.
+  private func name(_ site: FaultPoint.Site, in kind: FaultKind) -> String {
+    func isTarget(_ node: NodeID) -> Bool { kind.targetNode == node }
+    switch site {
+    case .work: return name(site)
+    case .checkpoint(let job): return isTarget(job) ? name(site) : "\(graph[job].name)/checkpoint"
+    case .step(let step):
+      let label = graph[step].label
+      let isClear = isTarget(graph[graph[step].handler].node) || graph.steps.count { $0.label == label } == 1
+      return isClear && label != "work" ? name(site) : path(of: step)
     }
   }
 
@@ -130,6 +165,30 @@ public struct FaultText: Sendable {
       }
     guard isAmbiguous, let handler = graph[step.handler].name else { return step.label }
     return "\(handler)/\(step.label)"
+  }
+}
+
+extension FaultKind {
+  fileprivate var targetNode: NodeID? {
+    switch self {
+    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _):
+      switch target {
+      case .node(let node), .journalReplica(let node, _): node
+      case .logReplica, .channel: nil
+      }
+    case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): node
+    case .poison, .partition, .message, .redrive: nil
+    }
+  }
+}
+
+extension YamlValue {
+  init(_ entries: [NamedFault.Entry]) {
+    self = .map(
+      entries.map { entry in
+        let words = entry.values.map(YamlValue.word)
+        return Entry(key: entry.key, value: words.count == 1 ? words[0] : .list(words))
+      })
   }
 }
 

@@ -116,6 +116,6 @@ extension Proposer {
 
   /// The team that owns a node's dead letters.
   func team(of node: NodeID) -> YamlValue {
-    .word(graph[node].team == "default" ? "\(graph[node].name)-team" : graph[node].team)
+    .string(graph[node].team == "default" ? "\(graph[node].name)-team" : graph[node].team)
   }
 }

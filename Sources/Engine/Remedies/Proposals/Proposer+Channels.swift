@@ -14,7 +14,7 @@ extension Proposer {
     let policy = [.block, .drop].contains(reading.node.poisonPolicy) ? ["park"] : []
     let counts = reading.channel.counts == .crashes ? [set("counts", "all", on: id, .deadLetters)] : []
     let parking = reading.reader.deadLetters == nil ? [set("dlq", "true", on: id, .deadLetters)] : []
-    return parking + counts + policy.map { set("skip_poison", .word($0), on: node, .deadLetters) }
+    return parking + counts + policy.map { set("skip_poison", .string($0), on: node, .deadLetters) }
       + (reading.channel.redrive == nil ? [owner(of: id)] : [])
   }
 
@@ -66,7 +66,7 @@ extension Proposer {
 
   var orders: [Proposal] {
     graph.expectations.ordered.flatMap { order -> [Proposal] in
-      let field = YamlValue.word(graph[order.field])
+      let field = YamlValue.string(graph[order.field])
       switch order.place {
       case .node(let id): return [[serial(by: graph[order.field], on: id, .order)]]
       case .channel(let id):
@@ -104,6 +104,6 @@ extension Proposer {
 
   func contract(of id: ChannelID) -> Proposal {
     let (key, value) = graph[id].schema == nil ? ("schema", graph[id].name + ".v1") : ("compat", "backward")
-    return [set(key, .word(value), on: id, .contract)]
+    return [set(key, .string(value), on: id, .contract)]
   }
 }

@@ -60,8 +60,8 @@ extension Proposer {
 
   /// An edit that makes the node process one piece of work at a time per value of `field`. A lock's lease is kept.
   func serial(by field: String, on node: NodeID, _ kind: RemedyKind) -> Change {
-    guard graph[node].lockLease != nil else { return set("serial", .word(field), on: node, kind) }
-    return set("by", .word(field), onLockOf: node, kind)
+    guard graph[node].lockLease != nil else { return set("serial", .string(field), on: node, kind) }
+    return set("by", .string(field), onLockOf: node, kind)
   }
 
   /// True if the node calls, sends or applies an effect between a row's read and its write. A conditional write (`if:
@@ -79,7 +79,7 @@ extension Proposer {
 
   private func condition(on write: StepID) -> Change {
     let stop = stopReason(of: write).map {
-      Change.Operation.set(graph.part(write), "else", .list([["stop": .word($0)]]))
+      Change.Operation.set(graph.part(write), "else", .list([["stop": .string($0)]]))
     }
     let operations = [.set(graph.part(write), "if", "unchanged"), stop].compactMap(\.self)
     return Change(.conditionalWrite, graph[write].rowName.map { graph[$0] } ?? subject(of: write), operations)

@@ -60,7 +60,7 @@ extension Proposer {
     let name = taken.count > 1 || taken == ["cancel"] ? "cancel_\(graph[call.handler].name ?? "")" : "cancel"
     var operations = effects.flatMap { keying($0, by: field(of: $0)) } + [undo(id, by: name, of: call.target)]
     if taken.isEmpty {
-      operations += index.callers(of: call.handler).map { .set(graph.part($0), "call", .word(node.name + ".run")) }
+      operations += index.callers(of: call.handler).map { .set(graph.part($0), "call", .string(node.name + ".run")) }
       operations.append(.nameHandler(of: node.name, "run"))
     }
     let steps = effects.reversed().map { opposite(of: $0, cancels: true) }.withoutRepeats
@@ -80,7 +80,7 @@ extension Proposer {
       let declared = compensation(of: effect)
       guard let position = free.firstIndex(where: { declared == nil || name(of: $0) == declared }) else { return nil }
       let (step, field) = (free.remove(at: position), field(of: effect))
-      let cancels = Change.Operation.set(graph.part(step), "cancels", .word(name(of: effect)))
+      let cancels = Change.Operation.set(graph.part(step), "cancels", .string(name(of: effect)))
       return Change(.cancels, name(of: effect), keying(effect, by: field) + keying(step, by: field) + [cancels])
     }
   }
@@ -88,7 +88,7 @@ extension Proposer {
   // MARK: Parts of a proposal
 
   private func undo(_ id: StepID, by handler: String, of node: NodeID) -> Change.Operation {
-    .set(graph.part(id), "undo", ["call": .word("\(graph[node].name).\(handler)"), "key": .word(field(of: id))])
+    .set(graph.part(id), "undo", ["call": .string("\(graph[node].name).\(handler)"), "key": .string(field(of: id))])
   }
 
   /// The YAML of a new step that compensates the given `write` or `effect` step.
@@ -96,11 +96,11 @@ extension Proposer {
     let words = [
       (isWrite(id) ? "write" : "effect", compensation(of: id) ?? "undo_" + name(of: id)), ("key", field(of: id)),
     ]
-    return .map((words + (cancels ? [("cancels", name(of: id))] : [])).map { .init(key: $0.0, value: .word($0.1)) })
+    return .map((words + (cancels ? [("cancels", name(of: id))] : [])).map { .init(key: $0.0, value: .string($0.1)) })
   }
 
   private func keying(_ id: StepID, by field: String) -> [Change.Operation] {
-    graph[id].verb.key.map { graph[$0] } == field ? [] : [.set(graph.part(id), "key", .word(field))]
+    graph[id].verb.key.map { graph[$0] } == field ? [] : [.set(graph.part(id), "key", .string(field))]
   }
 
   private func field(of id: StepID) -> String {

@@ -50,7 +50,7 @@ extension Proposer {
       return nil
     }
     let part = graph.part(write)
-    let from = Change.Operation.set(part, "from", .list(sources.map { .word(row.name(of: $0)) }))
+    let from = Change.Operation.set(part, "from", .list(sources.map(row.value)))
     return Change(
       .transition, graph[row.name], access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from])
   }
@@ -65,17 +65,25 @@ extension Proposer {
       else { return nil }
       let (row, name) = (graph.rows[position], graph[graph.rows[position].name])
       guard index.node(named: "\(name)-sweeper") == nil else { return nil }
-      let state = YamlValue.list([.word(row.name(of: claimed))])
+      let state = YamlValue.list([row.value(of: claimed)])
       let release: YamlValue = [
-        "write": .word(name), "from": state, "to": .word(row.name(of: earlier)), "else": .list([["stop": "moved on"]]),
+        "write": .string(name), "from": state, "to": row.value(of: earlier), "else": .list([["stop": "moved on"]]),
       ]
-      let message = YamlValue.map([.init(key: channel.kind == .queue ? "send" : "publish", value: .word(channel.name))])
+      let message = YamlValue.map([
+        .init(key: channel.kind == .queue ? "send" : "publish", value: .string(channel.name))
+      ])
       let age = max((coupling.slowest.work[handler.index] ?? .zero).withMargin, .seconds(600))
       let scan: YamlValue = [
-        "scan": .word(name), "in": state, "older": .duration(age), "do": .list([["tx": .list([release, message])]]),
+        "scan": .string(name), "in": state, "older": .duration(age), "do": .list([["tx": .list([release, message])]]),
       ]
       let node: YamlValue = ["trigger": "every 5m", "do": .list([scan])]
       return [Change(.sweep, name, [.set(.path(["nodes"]), "\(name)-sweeper", node)])]
     }
+  }
+}
+
+extension DeclaredRow {
+  fileprivate func value(of state: RowState) -> YamlValue {
+    range == nil ? .string(name(of: state)) : .word(name(of: state))
   }
 }

@@ -42,7 +42,7 @@ extension Proposer {
     }
     // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
     let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
-    let value = YamlValue.word(countingField(at: id).map { graph[$0] } ?? field)
+    let value = YamlValue.string(countingField(at: id).map { graph[$0] } ?? field)
     return Change(.key, subject(of: steps[0]), steps.map { .set(graph.part($0), "key", value) })
   }
 
@@ -160,8 +160,8 @@ extension Proposer {
     let triggers = graph[node].handlers.filter { !graph[$0].isVisit }.flatMap { graph[$0].triggers }
     let words = triggers.map { trigger -> YamlValue in
       switch trigger {
-      case .every(let interval), .cron(let interval): .word("every \(interval.written)")
-      case .channel(let channel): .word(graph[channel].name)
+      case .every(let interval), .cron(let interval): .string("every \(interval.written)")
+      case .channel(let channel): .string(graph[channel].name)
       case .rpc: "rpc"
       case .start: "start"
       case .boot, .scan: "on boot"

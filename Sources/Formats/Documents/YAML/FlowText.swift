@@ -5,7 +5,7 @@ package enum FlowText {
   /// Quotes a text if it cannot be a plain scalar in a flow collection.
   package static func scalar(_ text: String) -> String {
     let isPlain =
-      !text.isEmpty && text != "~" && text != "null"
+      !text.isEmpty && text != "~" && text != "null" && text != "Null" && text != "NULL"
       && text.utf8.allSatisfy { byte in
         switch byte {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

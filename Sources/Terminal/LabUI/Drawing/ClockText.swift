@@ -8,9 +8,3 @@ func clockText(_ instant: SimInstant) -> String {
   if seconds < 3_600 { return "\(seconds).\(padded(milliseconds % 1_000, to: 3))s" }
   return "\(seconds / 3_600)h\(padded(seconds / 60 % 60, to: 2))m\(padded(seconds % 60, to: 2))s"
 }
-
-/// A point of virtual time as a graph file writes it, exact to the microsecond.
-func faultTimeText(_ instant: SimInstant) -> String {
-  let (milliseconds, rest) = instant.microseconds.quotientAndRemainder(dividingBy: 1_000)
-  return rest == 0 ? "\(milliseconds)ms" : "\(milliseconds).\(padded(rest, to: 3))ms"
-}

@@ -35,8 +35,6 @@ struct FaultMenuBuilder {
   var items: [Menu.Item] { lines.map(\.item) }
   var graph: Graph { state.graph }
   var texts: FaultText { FaultText(graph: graph) }
-  /// The point as a graph file writes it.
-  var at: String { "at: \(faultTimeText(state.moment.time))" }
 
   init(state: AppState) { self.state = state }
 
@@ -48,11 +46,18 @@ struct FaultMenuBuilder {
   // MARK: Lines
 
   /// A fault that strikes now, or a message fault that strikes the next one.
-  mutating func add(_ way: FaultWay?, _ label: String, _ text: String, _ kind: FaultKind, refusal: String? = nil) {
-    let fault = Fault(kind: kind, point: .at(state.moment.time), text: text)
-    add(way, label, detail: text, .fault(fault), refusal: refusal)
+  mutating func add(_ way: FaultWay?, _ label: String, _ kind: FaultKind, instance: Int? = nil, refusal: String? = nil)
+  {
+    let fault = fault(kind, instance: instance)
+    add(way, label, detail: state.machineNames(fault.text), .fault(fault), refusal: refusal)
   }
 
+  func fault(_ kind: FaultKind, instance: Int? = nil) -> Fault {
+    var fault = Fault(kind: kind, point: .at(state.moment.time), text: "")
+    fault.instance = instance
+    fault.text = texts.text(of: fault)
+    return fault
+  }
   /// Ways that have no meaning for this thing.
   mutating func refuse(_ ways: [FaultWay], because reason: String) {
     for way in ways { add(way, way.words, detail: "", nil, refusal: reason) }
@@ -114,7 +119,6 @@ struct FaultMenuBuilder {
   mutating func addPartition(_ left: Edge.End, _ right: Edge.End) {
     add(
       .partition, "partition from \(state.name(of: right)) for 10s",
-      "{partition: [\(written(left)), \(written(right))], \(at), for: 10s}",
       .partition(end(left), end(right), oneWay: false, for: .seconds(10)))
   }
 
@@ -131,8 +135,4 @@ struct FaultMenuBuilder {
   }
 
   func written(_ place: Edge.End) -> String { texts.end(end(place)) }
-
-  func text(of word: String, on link: String) -> String {
-    word == "delay" ? "{delay: \(link), by: 5s, nth: 1}" : "{\(word): \(link), nth: 1}"
-  }
 }

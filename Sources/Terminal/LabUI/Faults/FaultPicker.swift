@@ -94,7 +94,7 @@ extension AppState {
       return (
         "Where?",
         targets(kind.target).map { target in
-          let node = graph.node(named: String(target.prefix { $0 != "," }))
+          let node = graph.nodeIDs.first { (target + ",").hasPrefix(FaultText.quoted(graph[$0].name) + ",") }
           return (target, FaultDraft(kind: kind, target: target, node: node, point: point))
         }
       )
@@ -107,14 +107,17 @@ extension AppState {
     let links = edges.filter { $0.from != $0.to }.map {
       (from: texts.written($0.from), to: texts.written($0.to), edge: $0)
     }
+    let quoted = FaultText.quoted
     let all: [String] =
       switch kind {
-      case .node: graph.nodes.map(\.name)
-      case .release: graph.nodes.map(\.name) + changedSteps
-      case .machine: graph.nodes.map(\.name) + graph.channels.map { "\($0.name)/broker" } + replicas
-      case .pair: links.map { "[\($0.from), \($0.to)]" }
-      case .link: links.flatMap { ["\($0.from) -> \($0.to)"] + ($0.edge.isAnswered ? ["\($0.to) -> \($0.from)"] : []) }
-      case .step: graph.stepIDs.map(texts.texts.path)
+      case .node: graph.nodes.map(\.name).map(quoted)
+      case .release: graph.nodes.map(\.name).map(quoted) + changedSteps
+      case .machine: (graph.nodes.map(\.name) + graph.channels.map { "\($0.name)/broker" } + replicas).map(quoted)
+      case .pair: links.map { "[\(quoted($0.from)), \(quoted($0.to))]" }
+      case .link:
+        links.flatMap { ["\($0.from) -> \($0.to)"] + ($0.edge.isAnswered ? ["\($0.to) -> \($0.from)"] : []) }.map(
+          quoted)
+      case .step: graph.stepIDs.map(texts.texts.path).map(quoted)
       }
     return all.withoutRepeats
   }
@@ -122,7 +125,8 @@ extension AppState {
   private var changedSteps: [String] {
     graph.stepIDs.compactMap { step in
       let node = graph[graph[graph[step].handler].node]
-      return node.work == .durable ? "\(node.name), changes: \(FaultText(graph: graph).stepName(step))" : nil
+      let names = [node.name, FaultText(graph: graph).stepName(step)].map(FaultText.quoted)
+      return node.work == .durable ? "\(names[0]), changes: \(names[1])" : nil
     }
   }
 
@@ -141,7 +145,7 @@ extension AppState {
     var points = times.map { ("at \($0)", "at: \($0)") }
     guard let node = draft.node, ["crash", "pause", "deploy"].contains(draft.kind?.keyword) else { return points }
     let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }.map(FaultText(graph: graph).stepName)
-    points.insert(contentsOf: steps.map { ("after \($0)", "after: \($0)") }, at: 0)
+    points.insert(contentsOf: steps.map { ("after \($0)", "after: \(FaultText.quoted($0))") }, at: 0)
     return ["after", "during", "before"].map { ("\($0) its work", "\($0): work") } + points
   }
 }

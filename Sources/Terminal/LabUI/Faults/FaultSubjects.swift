@@ -11,22 +11,22 @@ extension FaultMenuBuilder {
     let health = state.moment.nodes[node.index].health
     let gone = health == .crashed ? "\(name) has crashed already" : nil
     let still = gone ?? (health == .up || health == .slow ? nil : "\(name) is \(health.rawValue) already")
-    addCrash(.crash, "crash, back after 1s", of: .node(node), called: name, refusal: gone)
+    addCrash(.crash, "crash, back after 1s", of: .node(node), refusal: gone)
     addRestart(of: name, isDown: health == .crashed)
     addInstances(of: node)
     addPartitions(of: .node(node))
     addHealing(of: .node(node), .node(name))
     addMessageFaults(from: .node(node))
     add(
-      .slow, "slow by 500ms for 10s", "{slow: \(name), \(at), by: 500ms, for: 10s}",
+      .slow, "slow by 500ms for 10s",
       .slow(node, by: .milliseconds(500), for: .seconds(10)), refusal: gone)
     add(
-      .clock, "clock jumps ahead by 30s, for 10s", "{skew: \(name), \(at), by: 30s, for: 10s}",
+      .clock, "clock jumps ahead by 30s, for 10s",
       .skew(node, by: .seconds(30), for: .seconds(10)), refusal: gone)
     refuse([.unsynced], because: "its database commits at once")
-    addOutages(of: .node(node), called: name, crashRefusal: gone, pauseRefusal: still)
+    addOutages(of: .node(node), crashRefusal: gone, pauseRefusal: still)
     add(
-      .refuse, "down for 10s: refuses all work", "{down: \(name), \(at), for: 10s}", .down(node, for: .seconds(10)),
+      .refuse, "down for 10s: refuses all work", .down(node, for: .seconds(10)),
       refusal: still)
     addPoison(of: node)
     if let journal = graph[node].journal {
@@ -41,19 +41,19 @@ extension FaultMenuBuilder {
     let isTable = graph[channel].kind == .table
     let machine = isTable ? "the table's job" : "the broker"
     let gone = state.moment.channels[channel.index].health == .crashed ? "\(name) has crashed already" : nil
-    addCrash(.crash, "crash \(machine), back after 1s", of: .channel(channel), called: "\(name)/broker", refusal: gone)
+    addCrash(.crash, "crash \(machine), back after 1s", of: .channel(channel), refusal: gone)
     addRestart(of: "\(name)/broker", isDown: gone != nil)
     addPartitions(of: .channel(channel))
     addHealing(of: .channel(channel), .channel(name))
     for (way, word, fault) in Self.messageWays {
       add(
-        way, "\(word) the next record", text(of: word, on: name), .message(fault, .channel(channel)),
+        way, "\(word) the next record", .message(fault, .channel(channel)),
         refusal: isTable ? "a table is read; it sends nothing" : nil)
     }
     refuse([.slow, .clock], because: "only for nodes")
     refuse([.unsynced], because: "\(machine) has no disk; replicas of logs can fail to sync")
     add(
-      .pause, "pause \(machine) for 5s", "{pause: \(name)/broker, \(at), for: 5s}",
+      .pause, "pause \(machine) for 5s",
       .pause(.channel(channel), for: .seconds(5)), refusal: gone)
     if let log = graph[channel].log {
       addReplicas(log.layout, called: "\(name)/log") { .logReplica(channel, $0) }
@@ -68,7 +68,7 @@ extension FaultMenuBuilder {
     let sources = graph.channelIDs.filter { queues[$0.index].contains(channel) }
     for source in queues[channel.index].isEmpty && !sources.isEmpty ? sources : [channel] {
       let name = graph[source].name
-      let fault = Fault(kind: .redrive(source), point: .at(state.moment.time), text: "{redrive: \(name), \(at)}")
+      let fault = fault(.redrive(source))
       let isEmpty = state.moment.channels[source.index].deadLetters == 0
       add(
         preferring: "R", "redrive the dead letters of \(name)", detail: fault.text, .fault(fault),
@@ -84,11 +84,10 @@ extension FaultMenuBuilder {
     for hop in edge.hops {
       let (from, to) = (written(hop.from), written(hop.to))
       add(
-        .partition, "partition \(from) from \(to) for 10s", "{partition: [\(from), \(to)], \(at), for: 10s}",
+        .partition, "partition \(from) from \(to) for 10s",
         .partition(end(hop.from), end(hop.to), oneWay: false, for: .seconds(10)))
       add(
         nil, "partition one way, from \(from) to \(to), for 10s",
-        "{partition: \(from) -> \(to), \(at), for: 10s}",
         .partition(end(hop.from), end(hop.to), oneWay: true, for: .seconds(10)))
     }
     let cut = edge.hops.first { hop in
@@ -104,9 +103,9 @@ extension FaultMenuBuilder {
     for (way, word, fault) in Self.messageWays {
       // What comes out of a channel is what its consumer sees.
       for hop in edge.hops.reversed() {
-        let (from, to) = (written(hop.from), written(hop.to))
+        let to = written(hop.to)
         add(
-          way, "\(word) the next message to \(to)", text(of: word, on: "\(from) -> \(to)"),
+          way, "\(word) the next message to \(to)",
           .message(fault, .link(from: end(hop.from), to: end(hop.to))))
       }
     }
@@ -133,23 +132,23 @@ extension FaultMenuBuilder {
   // MARK: Parts
 
   mutating func addCrash(
-    _ way: FaultWay?, _ label: String, of target: FaultTarget, called name: String, refusal: String? = nil
+    _ way: FaultWay?, _ label: String, of target: FaultTarget, refusal: String? = nil
   ) {
-    add(way, label, "{crash: \(name), \(at)}", .crash(target, restart: .seconds(1), disk: .keep), refusal: refusal)
+    add(way, label, .crash(target, restart: .seconds(1), disk: .keep), refusal: refusal)
   }
 
   /// The faults that nodes and replicas share besides a plain crash.
   mutating func addOutages(
-    of target: FaultTarget, called name: String, crashRefusal: String?, pauseRefusal: String?
+    of target: FaultTarget, crashRefusal: String?, pauseRefusal: String?
   ) {
     add(
-      .wipe, "crash and wipe the disk", "{crash: \(name), \(at), disk: wipe}",
+      .wipe, "crash and wipe the disk",
       .crash(target, restart: .seconds(1), disk: .wipe), refusal: crashRefusal)
     add(
-      .stayDown, "crash permanently", "{crash: \(name), \(at), restart: never}",
+      .stayDown, "crash permanently",
       .crash(target, restart: nil, disk: .keep), refusal: crashRefusal)
     add(
-      .pause, "pause for 5s, then resume", "{pause: \(name), \(at), for: 5s}", .pause(target, for: .seconds(5)),
+      .pause, "pause for 5s, then resume", .pause(target, for: .seconds(5)),
       refusal: pauseRefusal)
   }
 
@@ -174,10 +173,8 @@ extension FaultMenuBuilder {
     }
     for (way, word, fault) in Self.messageWays {
       for target in targets {
-        let link = "\(written(place)) -> \(written(target))"
         add(
           way, "\(word) the next \(callers.contains(target) ? "answer" : "message") to \(state.name(of: target))",
-          text(of: word, on: link),
           .message(fault, .link(from: end(place), to: end(target))))
       }
     }
@@ -188,15 +185,8 @@ extension FaultMenuBuilder {
     // Work goes to the first ones.
     for instance in 1...min(3, graph[node].machineCount) {
       let name = "\(graph[node].name)/\(instance)"
-      let ways: [(label: String, text: String, kind: FaultKind)] = [
-        ("crash only \(name)", "{crash: \(name), \(at)}", .crash(.node(node), restart: .seconds(1), disk: .keep)),
-        ("pause only \(name) for 1m", "{pause: \(name), \(at), for: 1m}", .pause(.node(node), for: .seconds(60))),
-      ]
-      for way in ways {
-        var fault = Fault(kind: way.kind, point: .at(state.moment.time), text: way.text)
-        fault.instance = instance
-        add(nil, way.label, detail: way.text, .fault(fault))
-      }
+      add(nil, "crash only \(name)", .crash(.node(node), restart: .seconds(1), disk: .keep), instance: instance)
+      add(nil, "pause only \(name) for 1m", .pause(.node(node), for: .seconds(60)), instance: instance)
     }
   }
 
@@ -206,15 +196,14 @@ extension FaultMenuBuilder {
     for id in steps {
       let handler = graph[graph[id].handler].name.map { $0 + "/" } ?? ""
       let label = handler + graph[id].label
-      add(.poison, "poison: the next trigger fails at \(label) each time", "{poison: \(name)/\(label)}", .poison(id))
+      add(.poison, "poison: the next trigger fails at \(label) each time", .poison(id))
     }
     if steps.isEmpty { add(.poison, "poison a step", detail: "", nil, refusal: "\(name) has no step of its own") }
   }
 
   private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {
     for replica in 1...layout.machineCount {
-      let address = "\(name)/\(layout.addresses[replica - 1])"
-      addCrash(nil, "crash \(layout.names[replica - 1]) of \(name)", of: target(replica), called: address)
+      addCrash(nil, "crash \(layout.names[replica - 1]) of \(name)", of: target(replica))
     }
   }
 }

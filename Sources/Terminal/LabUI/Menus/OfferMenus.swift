@@ -51,8 +51,8 @@ extension AppState {
   /// A fault of the selection to begin with, the second occurrence from now on.
   private var faultDraft: String {
     switch selection {
-    case .node(let node): "{crash: \(graph[node].name), after: work, nth: 2}"
-    case .channel(let channel): "{drop: \(graph[channel].name), nth: 2}"
+    case .node(let node): "{crash: \(FaultText.quoted(graph[node].name)), after: work, nth: 2}"
+    case .channel(let channel): "{drop: \(FaultText.quoted(graph[channel].name)), nth: 2}"
     }
   }
 }

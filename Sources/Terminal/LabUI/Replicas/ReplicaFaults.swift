@@ -15,11 +15,11 @@ extension FaultMenuBuilder {
     let name = state.machineNames(address)
     let gone = machine.health == .crashed ? "\(machine.name) is down already" : nil
     let still = gone ?? (machine.health == .paused ? "it is paused already" : nil)
-    addCrash(.crash, "crash, back after 1s", of: target, called: name, refusal: gone)
+    addCrash(.crash, "crash, back after 1s", of: target, refusal: gone)
     addRestart(of: address, isDown: gone != nil)
-    addOutages(of: target, called: name, crashRefusal: gone, pauseRefusal: still)
+    addOutages(of: target, crashRefusal: gone, pauseRefusal: still)
     add(
-      .unsynced, "crash and lose unsynced writes", "{crash: \(name), \(at), disk: lose_unsynced}",
+      .unsynced, "crash and lose unsynced writes",
       .crash(target, restart: .seconds(1), disk: .loseUnsynced), refusal: gone)
     addPartitions(of: machine, target, in: log)
     add(
@@ -57,7 +57,6 @@ extension FaultMenuBuilder {
       guard let there = other.target else { continue }
       add(
         .partition, "partition from \(other.name) for 10s",
-        "{partition: [\(state.machineNames(texts.name(target))), \(texts.name(there))], \(at), for: 10s}",
         .partition(target, there, oneWay: false, for: .seconds(10)))
     }
     guard others.count > 1 else { return }

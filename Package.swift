@@ -66,7 +66,8 @@ let layers: [[Module]] = [
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules GraphFile Primitives ProgressGraph"),
   ],
   [
-    hot("Logs/LogDescriptors", "\(protocols) LogContract LogPictures LogViews Primitives ProgressGraph Quorums")
+    hot("Logs/LogDescriptors", "\(protocols) LogContract LogPictures LogViews Primitives ProgressGraph Quorums"),
+    warm("Engine/Explaining", "MachineContract Primitives ProgressGraph Properties Results"),
   ],
   [
     warm(
@@ -88,8 +89,8 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogBench LogContract LogPictures
-      MachineContract Primitives ProgressGraph Properties Results Simulation
+      ClusterModel CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogBench
+      LogContract LogPictures MachineContract Primitives ProgressGraph Properties Results Simulation
       """)
   ],
   [
@@ -128,16 +129,24 @@ let layers: [[Module]] = [
     cold(
       "Engine/Stepping",
       """
-      Checking ClusterModel Documents GraphFile GraphNodes Infrastructure LabEngine LabWorld LogBench LogContract
-      LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Simulation Text
-      """)
-  ],
-  [
+      Checking ClusterModel Documents Explaining GraphFile GraphNodes Infrastructure LabEngine LabWorld LogBench
+      LogContract LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Simulation
+      Text
+      """),
     cold(
       "Formats/Reporting",
       """
-      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents GraphDrawing GraphNodes LabEngine LogBench
-      LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Stepping Text
+      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphDrawing GraphFile
+      GraphNodes LabEngine LogBench LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies
+      Results Text
+      """),
+  ],
+  [
+    cold(
+      "Formats/SessionText",
+      """
+      CouplingRuns Documents Explaining GraphDrawing GraphNodes LabEngine LogPictures LogStories Primitives
+      ProgressGraph Reporting Results Stepping Text
       """)
   ],
   [
@@ -145,19 +154,19 @@ let layers: [[Module]] = [
       "Formats/Interchange",
       """
       Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
-      Spans Stepping Text
+      SessionText Spans Stepping Text
       """),
     cold(
       "Terminal/Lessons",
       """
       Checking CouplingAnalysis DesignRules Documents GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph
-      Reporting Results Stepping
+      Reporting Results SessionText Stepping
       """),
     warm(
       "Terminal/LabGraph",
       """
       CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LogPictures Primitives ProgressGraph Reporting
-      Results Screen Stepping Text
+      Results Screen SessionText Stepping Text
       """),
   ],
   [
@@ -165,7 +174,7 @@ let layers: [[Module]] = [
       "Terminal/LabUI",
       """
       Checking CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures LogStories
-      MachineContract Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
+      MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText Stepping Text
       """)
   ],
   [
@@ -173,8 +182,8 @@ let layers: [[Module]] = [
       "headway",
       """
       ArgumentParser Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine
-      LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching Spans
-      Stepping SystemPackage Text
+      LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching
+      SessionText Spans Stepping SystemPackage Text
       """)
   ],
   [
@@ -209,15 +218,15 @@ let tests: [Module] = [
   test("Design/DesignDiffTests", "LabTesting DesignDiff GraphFile"),
   test("Engine/GraphNodesTests", "GraphFile LabWorld Simulation"),
   test("Engine/PropertiesTests", "GraphFile Properties"),
-  test("Engine/LabEngineTests", "EngineTesting LabTesting Reporting"),
+  test("Engine/LabEngineTests", "EngineTesting LabTesting SessionText"),
   test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
   test("Engine/CouplingRunsTests", "CouplingRuns LabTesting"),
-  test("Engine/RemediesTests", "LabTesting Remedies"),
+  test("Engine/RemediesTests", "LabTesting Reporting"),
   test("Engine/ObservingTests", "LabTesting Interchange"),
   test("Formats/DocumentsTests", "Documents"),
   test("Formats/SpansTests", "Primitives Spans"),
-  test("Formats/ReportingTests", "LabTesting Reporting", data: "Fixtures"),
+  test("Formats/ReportingTests", "LabTesting SessionText", data: "Fixtures"),
   test("Formats/InterchangeTests", "LabTesting Interchange", data: "Fixtures"),
   test("Terminal/ScreenTests", "LabTesting"),
   test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),

@@ -105,7 +105,7 @@ public struct ImportedDesign {
       return graph[id].kind == .queue ? Array(readers.prefix(1)) : readers.filter(\.returnsAfterFailure)
     }.filter { reading in
       // Skip asynchronous Express state machines (Step Functions): the importer checks each of their states itself.
-      let isExpress = reading.node.isManaged && reading.channel.name == reading.node.name + ".async"
+      let isExpress = reading.node.isManaged && reading.channel.name == reading.node.name.asyncQueue
       return reading.limit?.then != .park && !isExpress
     }
   }

@@ -40,6 +40,10 @@ public struct RemedyKind: Hashable, Sendable {
     "transactional", "`work: transactional`", to: "commit all writes at once, with an outbox for messages", .structure,
     needs: inbox)
   public static let durable = Self("durable", "`work: durable`", to: "resume the work where it stopped", .structure)
+  public static let confirmation = Self("confirmation", "an awaited step", to: "wait for the confirmation")
+  public static let propagation = Self("propagation", "an error that is passed on", to: "pass the error on")
+  public static let counting = Self("counting", "`once` by request", to: "count the effect for each request", .design)
+  public static let sync = Self("sync", "`sync: always`", to: "sync each write before it is confirmed", .design)
   public static let retry = Self("retry", "retries", to: "retry until the fault is over")
   public static let fewerRetries = Self("fewerRetries", "fewer retries", to: "limit the retries")
   public static let reliable = Self("reliable", "`reliable: true`", to: "let the engine deliver the call", .structure)

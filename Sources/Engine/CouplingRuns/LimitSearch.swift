@@ -160,8 +160,8 @@ private struct LimitSearch {
       isHarmless: use.isStrict ? request == use.usual : request.result == .done)
   }
 
-  private func reference(to plan: RunPlan) -> RunReference {
-    var run = RunReference(faults: plan.faults.map(FaultText(graph: graph).named))
+  private func reference(to plan: RunPlan) -> RunSpecification {
+    var run = RunSpecification(faults: plan.faults.map(FaultText(graph: graph).named))
     run.choices = plan.choices
     if graph.usualLoad.count > 1 { run.same = [] }
     if !plan.load.starts.isEmpty { run.starts = graph.names(ofStarts: plan.load.starts) }

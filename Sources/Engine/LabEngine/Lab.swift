@@ -76,9 +76,13 @@ public enum Lab {
   package static func load(_ decoded: Decoded, file: String) -> LoadedGraph {
     let decoded = decoded.rejectingUnknownWaivers()
     var lines = QuotedLines(source: decoded.source)
+    // The reader does not know all default expectations.
+    let diagnostics = decoded.diagnostics.filter {
+      $0.code != DiagnosticCode.nothingExpected.rawValue || decoded.graph.map(Expectation.all)?.isEmpty != false
+    }
     return LoadedGraph(
       file: file, graph: decoded.graph,
-      diagnostics: decoded.diagnostics.map { lines.quote($0) }, decoded: decoded)
+      diagnostics: diagnostics.map { lines.quote($0) }, decoded: decoded)
   }
 
   /// A log alone. No other command than the lab can judge it, so `load` does not read its text.

@@ -46,6 +46,8 @@ public struct Fix: Sendable {
   public let suggestions: [TemplateSuggestion]
   /// Its edits in groups that can be accepted one by one; empty until `FixPlan.split` has run.
   public internal(set) var parts: [FixPart] = []
+  /// Nil if the search was stopped, or the design is too large to measure.
+  public internal(set) var price: RemedyPrice?
   @Boxed private(set) var report: GraphReport
 
   init(_ trial: CheckTrial, of original: Draft) {
@@ -58,7 +60,9 @@ public struct Fix: Sendable {
     suggestions = TemplateSuggestion.all(for: draft.changes, in: original)
   }
 
-  func isWorse(than other: Fix) -> Bool { size > other.size && coupling.isTighter(than: other.coupling) }
+  func isWorse(than other: Fix) -> Bool {
+    changes.reluctance >= other.changes.reluctance && size > other.size && coupling.isTighter(than: other.coupling)
+  }
 
   /// True if `others` apply the same kinds of remedy to the same parts as this fix. A queue and a topic count as equal.
   func isEquivalent(to others: [Change]) -> Bool {
@@ -100,7 +104,7 @@ public struct FixPlan: Sendable {
   /// The number of runs in the check of the unchanged design.
   public internal(set) var checkedRuns = 0
   public internal(set) var coupling: CouplingFacts?
-  /// At most three fixes, setting changes first. None is both larger and more tightly coupled than another.
+  /// At most three fixes, a workflow engine last. None is both larger and more tightly coupled than another.
   public internal(set) var fixes: [Fix] = []
   public internal(set) var partial: Partial?
   /// If no complete fix was found: the defects left after the partial fix, or all defects if there is no partial fix.

@@ -36,8 +36,7 @@ extension GraphReport {
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
     // Edits that make a design with a mistyped name pass would hide the typo.
-    let typos = [DiagnosticCode.unknownNode, .unknownChannel].map(\.rawValue)
-    guard let graph = loaded.graph, !diagnostics.contains(where: { typos.contains($0.code) }) else { return }
+    guard let graph = loaded.graph, !diagnostics.contains(where: \.isMistypedName) else { return }
     guard graph.steps.count <= Self.mostSteps else { return }
     let hasStates = !graph.rows.isEmpty || graph.hasRows && graph.handlers.contains(where: \.isFiredByTimer)
     guard !hasStates || search?.actions ?? 0 <= Self.mostActionsWithStates else { return }

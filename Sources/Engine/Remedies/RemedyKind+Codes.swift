@@ -5,7 +5,11 @@ extension RemedyKind {
   /// The remedy kinds that may fix a rule's finding or an anomaly, least invasive first. Empty if the fix is a design
   /// decision that only a person can make.
   public static func against(_ code: String) -> [RemedyKind] {
-    RuleBook.guide(to: code)?.remedies ?? AnomalyCode(rawValue: code).map(against) ?? againstBudgets[code] ?? []
+    let guide = RuleBook.guide(to: code)
+    let anomaly = AnomalyCode(rawValue: code)
+    let own = guide?.remedies ?? anomaly.map(against) ?? againstBudgets[code] ?? []
+    let losesWork = !own.isEmpty && (anomaly == .lost || guide?.anomalies.contains(.lost) == true)
+    return own.contains(.reliable) && losesWork ? [.confirmation, .propagation] + own : own
   }
 
   private static let againstBudgets: [String: [RemedyKind]] = [

@@ -3,14 +3,6 @@ public import ProgressGraph
 
 /// Remedies for the anomalies of a run, found by repeating that run on changed designs.
 public struct Advice: Equatable, Codable, Sendable {
-  /// Identifies all anomalies with one code and subject, by name, so that they can be compared between designs.
-  public struct Symptom: Hashable, Codable, Sendable {
-    public var code: AnomalyCode
-    public var subject: String
-
-    public init(_ code: AnomalyCode, _ subject: String) { (self.code, self.subject) = (code, subject) }
-  }
-
   /// The reason why the suggested edits could not remove an anomaly, if that is known for certain.
   public enum Obstacle: Equatable, Codable, Sendable {
     /// No edit helps, because this step fails on every attempt.
@@ -21,6 +13,8 @@ public struct Advice: Equatable, Codable, Sendable {
     case noSweep(row: String, state: String)
     /// A non-durable caller gave up in an outage of this length, which is too long to bridge with retries.
     case longOutage(SimDuration)
+    /// The edits that end it add this repeat, loss or half-done work.
+    case harm(FailureID)
     /// The search for edits used up its budget of simulator steps before it had tried every remedy.
     case budget
     /// The run cannot be repeated from its faults and seed alone: it needs a particular event order or manual choices.
@@ -37,6 +31,9 @@ public struct Advice: Equatable, Codable, Sendable {
     /// What the remedy needs in SQL, if that is more than it seems.
     public var needs: String?
 
+    /// What it claims about something that no run can test, such as a provider.
+    public var assumption: String?
+
     public init(purpose: String, edit: String, needs: String? = nil) {
       (self.purpose, self.edit, self.needs) = (purpose, edit, needs)
     }
@@ -45,10 +42,14 @@ public struct Advice: Equatable, Codable, Sendable {
   /// The suggested edits, to be applied together; empty if no edit helped.
   public var remedies: [Remedy]
   /// The anomalies that were to be removed, but that the run still shows with the suggested edits applied.
-  public var remaining: [Symptom]
+  public var remaining: [FailureID]
   public var obstacle: Obstacle?
 
-  public init(_ remedies: [Remedy] = [], remaining: [Symptom] = [], obstacle: Obstacle? = nil) {
+  /// The codes of the findings that this run proves, and that their rules still report after the edits.
+  public var remainingFindings: [String] = []
+  /// False if the edits were tried only under the faults of this run.
+  public var coversEveryFault = false
+  public init(_ remedies: [Remedy] = [], remaining: [FailureID] = [], obstacle: Obstacle? = nil) {
     (self.remedies, self.remaining, self.obstacle) = (remedies, remaining, obstacle)
   }
 }

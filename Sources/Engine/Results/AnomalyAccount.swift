@@ -24,6 +24,8 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   }
 
   public var reason: AnomalyReason
+  /// As `AnomalySubject.members`.
+  public var members: [String]?
   /// The name of the node whose work has the anomaly.
   public var worker: String?
   /// For an ORPHAN anomaly: the callee whose result was not received, or the unused signal.

@@ -1,4 +1,4 @@
-public import Primitives
+import Primitives
 package import ProgressGraph
 public import Properties
 
@@ -19,41 +19,12 @@ extension ExcuseReport {
   }
 }
 
-/// What a command line needs to repeat one run of a check. The fields are those of `ViolationReport`.
-public struct RunReference: Equatable, Codable, Sendable {
-  public var scenario: String?
-  public var faults: [NamedFault]
-  public var choices = ForcedChoices.none
-  public var same: [String]?
-  public var starts: [String]?
-  public var seed: UInt64?
-  public var isInterleaving = false
-  public var savedRun: String?
-
-  package init(faults: [NamedFault]) { self.faults = faults }
-
-  public init(_ scenario: ScenarioReport) {
-    faults = scenario.faults
-    self.scenario = scenario.name
-  }
-
-  public init(_ violation: ViolationReport) {
-    faults = violation.faults
-    choices = violation.choices
-    same = violation.same
-    starts = violation.starts
-    seed = violation.seed
-    isInterleaving = violation.path != nil
-    savedRun = violation.run
-  }
-}
-
 /// An excuse, with a run in which it applied.
 public struct ExcusedRun: Equatable, Codable, Sendable {
   public let excuse: ExcuseReport
-  public let run: RunReference
+  public let run: RunSpecification
 
-  package init(_ excuse: ExcuseReport, in run: RunReference) {
+  package init(_ excuse: ExcuseReport, in run: RunSpecification) {
     self.excuse = excuse
     self.run = run
   }
@@ -63,7 +34,7 @@ extension GraphReport {
   /// Everything that was excused, once per expectation and kind of excuse, with the mildest cause first.
   public var excused: [ExcusedRun] {
     var all = (search?.excused ?? []) + excusedByOutcomes
-    all += scenarios.flatMap { run in run.excuses.map { ExcusedRun($0, in: RunReference(run)) } }
+    all += scenarios.flatMap { run in run.excuses.map { ExcusedRun($0, in: RunSpecification(run)) } }
     // An imported design drops the expectations that rest on guesses.
     let stated = Set(expectations.map(\.name))
     return all.filter { isOnPlatform != true || stated.contains($0.excuse.expectation) }
@@ -72,7 +43,9 @@ extension GraphReport {
   }
 
   private var excusedByOutcomes: [ExcusedRun] {
-    func excuse(_ names: [String], _ codes: [AnomalyCode], by scenario: String, in run: RunReference) -> [ExcusedRun] {
+    func excuse(_ names: [String], _ codes: [AnomalyCode], by scenario: String, in run: RunSpecification)
+      -> [ExcusedRun]
+    {
       let reason = "scenario \(scenario) has `outcome: [\(codes.map(\.rawValue).joined(separator: ", "))]`"
       return names.map {
         ExcusedRun(ExcuseReport(expectation: $0, kind: nil, reason: reason), in: run)

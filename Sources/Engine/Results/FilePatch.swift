@@ -36,6 +36,16 @@ public struct FilePatch: Equatable, Codable, Sendable {
     }
   }
 
+  /// A part of the diff, in hunks of one line wherever a hunk adds as many as it removes.
+  package func filter(_ isIncluded: (Hunk) -> Bool) -> FilePatch {
+    var part = self
+    part.hunks = hunks.flatMap { hunk in
+      guard hunk.removed.count == hunk.added.count else { return [hunk] }
+      return hunk.added.indices.map { Hunk(line: hunk.line + $0, removed: [hunk.removed[$0]], added: [hunk.added[$0]]) }
+    }.filter(isIncluded)
+    return part
+  }
+
   private static func lines(of bytes: [UInt8]) -> [String] {
     var (lines, start): ([String], Int) = ([], 0)
     for (index, byte) in bytes.enumerated() {

@@ -25,13 +25,16 @@ public struct NamedFault: Hashable, Codable, Sendable {
   }
 
   /// The fault as written in the file or on the command line.
-  public let text: String
+  public package(set) var text: String
+  /// The same as values, its kind and target first.
+  package let entries: [Entry]
   /// The fault's kind, target and injection point; nil for a `hold` fault, which only forces an order of events.
   public let site: Site?
   public let cause: Cause
 
-  package init(text: String, site: Site?, cause: Cause = .shortFault) {
+  package init(text: String, entries: [Entry] = [], site: Site?, cause: Cause = .shortFault) {
     self.text = text
+    self.entries = entries
     self.site = site
     self.cause = cause
   }
@@ -40,7 +43,8 @@ public struct NamedFault: Hashable, Codable, Sendable {
   public var isPoison: Bool { site?.isPoison == true }
   /// The nodes, channels and steps that it names, its target first.
   public var names: [String] { site?.names ?? [] }
-  package var isRedrive: Bool { site?.keyword == "redrive" }
+  package var keyword: String? { site?.keyword }
+  package var isRedrive: Bool { keyword == "redrive" }
 
   /// A clause for a fault that had no effect on its run.
   package var unstruckWords: String { "\(text) \(isRedrive ? "found no dead letters" : "was never injected")" }

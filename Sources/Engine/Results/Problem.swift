@@ -75,7 +75,9 @@ public struct Problem: Sendable {
 
   public var expectations: [String] { violation?.expectations ?? scenario?.violated ?? [] }
   public var trace: [TraceEvent] { violation?.trace ?? scenario?.trace ?? [] }
-  public var run: RunReference? { witness.map { RunReference($0.violation) } ?? scenario.map(RunReference.init) }
+  public var run: RunSpecification? {
+    witness.map { RunSpecification($0.violation) } ?? scenario.map(RunSpecification.init)
+  }
 
   /// Nil where no run shows any damage.
   public var cause: Cause? {

@@ -129,10 +129,10 @@ extension [Problem] {
       guard let run = problem.scenario, run.expected == nil || run.passed, run.mismatches.isEmpty,
         let cause = problem.cause
       else { return nil }
-      let shown = Set(run.anomalies.map { Advice.Symptom($0.code, $0.subject) })
+      let shown = Set(run.anomalies.map { $0.failure })
       let hosts = indices.filter { index in
         guard let found = self[index].violation, self[index].suppression == problem.suppression else { return false }
-        return shown.contains(Advice.Symptom(found.code, found.subject)) && (run.passed || found.cause <= cause)
+        return shown.contains(found.failure) && (run.passed || found.cause <= cause)
       }
       let found = hosts.compactMap { self[$0].violation }
       guard Set(run.violated).isSubset(of: found.flatMap(\.expectations)) else { return nil }

@@ -13,6 +13,7 @@ public struct AnomalyReport: Equatable, Codable, Sendable {
   /// The step of the run at which it can first be seen.
   public var step: Int
   public var account: AnomalyAccount?
+  public var origin: AnomalyOrigin?
 
   public init(code: AnomalyCode, subject: String, key: String, count: Int, step: Int) {
     self.code = code
@@ -42,6 +43,8 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var isKnown = false
   /// Expectations that this run violates, by name.
   public var violated: [String] = []
+  /// What violates them, each once.
+  public var failures: [FailureID] = []
   /// Of the anomalies that violate an expectation, sorted, each once; told of replays only.
   public var violatingCodes: [AnomalyCode] = []
   /// Sorted by code, then subject, then key.
@@ -121,6 +124,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var excused: [ExcusedRun] = []
   /// The mildest run of each.
   public var incidents: [Incident] = []
+  /// Of each run; empty unless the check was asked for them.
+  package var harms: [RunHarms] = []
   /// How many random schedules were asked for; their runs are among `runs`.
   public var seeds = 0
   /// Nil where no interleavings were explored.
@@ -189,6 +194,7 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var isCleanFailure = false
   /// Of the anomaly in this run. Optional, because stored parts of a check need not have it.
   public var account: AnomalyAccount?
+  public var origin: AnomalyOrigin?
   /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
   public var brokenHere: [String]?
   public var mechanism = Mechanism.usual
@@ -247,6 +253,8 @@ public struct ExpectationReport: Equatable, Codable, Sendable {
   public var name: String
   /// False both where it is broken and where it is not judged.
   public var holds: Bool
+  /// Where it comes from, if the file does not spell it out.
+  public package(set) var origin: String?
   /// Why it is not judged; nil where it is held or broken.
   public private(set) var notJudged: String?
   /// The position in `SearchReport.violations` of the run that breaks it.

@@ -22,7 +22,7 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   public let length: SimDuration
   public let bound: Bound
   /// The outage just beyond the limit, or else beyond `unnoticed`, or else the longest; and what it did.
-  public let run: RunReference
+  public let run: RunSpecification
   public let request: RequestReport
   /// Where every outage ends `done`, but a long one is noticed: the longest that is not.
   public package(set) var unnoticed: SimDuration?
@@ -30,7 +30,8 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   /// True for an entry of `OutageLimits.midRequest`.
   public package(set) var isMidRequest = false
   package init(
-    of place: Edge.End, in graph: Graph, length: SimDuration, bound: Bound, run: RunReference, request: RequestReport
+    of place: Edge.End, in graph: Graph, length: SimDuration, bound: Bound, run: RunSpecification,
+    request: RequestReport
   ) {
     self.place = graph.name(of: place)
     isChannel = if case .channel = place { true } else { false }
@@ -67,9 +68,9 @@ public struct Incident: Equatable, Codable, Sendable {
   public let subject: Subject
   /// The reason of the tolerance that accepts it, if one does.
   public let because: String?
-  public let run: RunReference
+  public let run: RunSpecification
 
-  package init(_ subject: Subject, because: String?, run: RunReference) {
+  package init(_ subject: Subject, because: String?, run: RunSpecification) {
     self.subject = subject
     self.because = because
     self.run = run

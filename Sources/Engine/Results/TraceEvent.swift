@@ -44,7 +44,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case sleeping, waiting, timedOut, receivedSignal, tookSignal, timerFired, durableTimerFired, timerMissed
     // Channels
     case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver,
-      declined
+      declined, sentUnconfirmed
     // Limits
     case shed, breakerOpened, breakerClosed, shortCircuited, cacheHit
     // Logs
@@ -100,6 +100,30 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     package init(attempt: Int, branch: UInt32 = 0) { (self.attempt, self.branch) = (attempt, branch) }
   }
 
+  /// What ties an event to others where no message or timer does, as behind a timeout or a wait in a queue.
+  public struct Links: Equatable, Codable, Sendable {
+    /// The same for all attempts at one piece of work, and for the deliveries that start them.
+    public var work: UInt64?
+    /// The id of the request or record that the event sends, delivers, takes up or gives up on.
+    public var message: UInt64?
+    /// The node that its step calls.
+    public var callee: String?
+    /// True for a call that nobody awaits, and for an acknowledgement that comes before the work.
+    public var isEarly = false
+    /// Of a crash: the work that was under way.
+    public var interrupted: [UInt64] = []
+
+    package init() {}
+
+    package static func work(root: UInt64, path: UInt64, at node: NodeID) -> UInt64 {
+      var fingerprinter = Fingerprinter()
+      fingerprinter.feed(root)
+      fingerprinter.feed(path)
+      fingerprinter.feed(node.index)
+      return fingerprinter.value
+    }
+  }
+
   public var lane: Lane
   public var verb: Verb
   public var subject: Subject?
@@ -117,6 +141,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var root: UInt64?
   /// Nil for what no attempt does, such as a fault or a delivery.
   public var owner: Owner?
+  public var links = Links()
   /// For a row read or write, an identifier that distinguishes the attempts accessing the row.
   public var attempt: UInt32?
   /// True if that row is declared, and so the same for all nodes.
@@ -147,7 +172,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
       .deadlocked:
       .failure
     case .began, .journaled, .checkpointed, .readTable, .called, .receivedReply, .replied, .receivedSignal,
-      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow, .scanned:
+      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow, .scanned, .sentUnconfirmed:
       .message
     case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired: .timer
     case .becameLeader, .truncated: .log

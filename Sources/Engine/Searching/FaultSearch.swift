@@ -102,6 +102,7 @@ struct FaultSearch {
     tally.note(state: run.stateHash)
     tally.coverage.take(run.judge, struckBy: [])
     tally.take(judged)
+    if options.notesHarms { tally.noteHarms(of: judged, in: setup.deployment.graph) }
     reportFindings()
     guard let races, run.isComplete, !run.isEndless else { return }
     let result = races.explore(judged, within: .withoutFault, crew: crew, pace: pace)
@@ -188,8 +189,10 @@ struct FaultSearch {
     tally.isComplete = run.isComplete
     guard run.isComplete else { return }
     tally.coverage.take(run.judge, struckBy: plan.holds)
-    tally.take(
-      SearchTally.Run(run, faults: plan.holds, ranks: ranks, seed: setup.seed, choices: plan.choices, way: pathNumber))
+    let judged = SearchTally.Run(
+      run, faults: plan.holds, ranks: ranks, seed: setup.seed, choices: plan.choices, way: pathNumber)
+    tally.take(judged)
+    if options.notesHarms { tally.noteHarms(of: judged, in: setup.deployment.graph) }
     pathNumber += 1
     reportFindings()
   }

@@ -16,6 +16,8 @@ package struct SearchOptions: Sendable {
   package var scope: FaultScope?
   /// The faults to try, by site; nil for all.
   package var onlySites: Set<NamedFault.Site>?
+  /// Whether the tally keeps the `Harm`s of each run.
+  package var notesHarms = false
   /// If the single faults of one execution path take more actions than this, only representatives are tried.
   package var mostActions = Int.max
 

@@ -6,6 +6,7 @@ import Primitives
 package import ProgressGraph
 import Reporting
 package import Screen
+import SessionText
 package import Stepping
 import Text
 

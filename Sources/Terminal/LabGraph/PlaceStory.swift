@@ -5,6 +5,7 @@ package import ProgressGraph
 import Reporting
 import Results
 package import Screen
+import SessionText
 import Stepping
 
 /// The status that the graph shows for a node or channel, or for several that are collapsed into one box.

@@ -6,6 +6,7 @@ public import Remedies
 public import Reporting
 public import Results
 public import Screen
+public import SessionText
 public import Stepping
 
 /// What reaches the lab from outside.

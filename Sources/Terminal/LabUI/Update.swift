@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import SessionText
 import Stepping
 
 /// The one place where the state of the lab changes. Effects are returned, never performed.

@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 import Results
 public import Screen
+import SessionText
 import Stepping
 
 /// Draws the state into a grid of its size. A pure function: the same state gives the same cells.

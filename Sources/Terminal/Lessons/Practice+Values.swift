@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import SessionText
 import Stepping
 
 /// What an expression comes to.

@@ -7,6 +7,7 @@ public import Primitives
 public import ProgressGraph
 import Reporting
 public import Results
+import SessionText
 public import Stepping
 
 /// The lab as a lesson sees it: a design, a session on it, and what the learner has looked at and found out.

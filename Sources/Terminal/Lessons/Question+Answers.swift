@@ -1,4 +1,5 @@
 import Reporting
+import SessionText
 import Stepping
 
 /// Matches what a learner types with the answers of a question.

@@ -7,6 +7,7 @@ import Remedies
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 
 /// Carries events in and commands out, one frame after the other. The only place where the lab meets the clock.

@@ -1,6 +1,7 @@
 import Documents
 import Glibc
 import Reporting
+import SessionText
 import Stepping
 import SystemPackage
 

@@ -6,6 +6,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.

@@ -1,7 +1,8 @@
 public import ArgumentParser
 import LabEngine
 import LogBench
-public import Reporting
+import Reporting
+public import SessionText
 import Stepping
 
 /// A pane of the lab as lines of text, for those without a screen.

@@ -31,7 +31,7 @@ import Testing
     return problem
   }
 
-  @Test func aLongRunShowsItsThousandDecisiveEvents() throws {
+  @Test func aLongRunShowsItsThousandTraceExcerpt() throws {
     var report = Sample.check()
     report.graphs[0].search?.violations[0].trace = Self.longRun
     let results = try JSONReader.read(ReportSARIF.bytes(of: report))["runs"]?.elements?[0]["results"]?.elements

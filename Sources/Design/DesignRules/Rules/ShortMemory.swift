@@ -70,7 +70,7 @@ enum ShortMemory: Rule {
     if case .retry(let step) = repetition, case .call(let call) = graph[step].verb, call.isReliable { return nil }
     let name = design.node(of: handler).name
     return Finding(
-      name, "`\(name)` forgets the id of a start that can be retried: a second run repeats \(listed(effects))",
+      name, "a retried request starts a second run of `\(name)`, which repeats \(listed(effects))",
       at: .node(graph[handler].node, key: "dedup_window"), names: effects,
       related: [design.explanation(of: repetition, of: handler)],
       fix: "give each effect a `key`, or let the engine remember ids for longer (`dedup_window`)")

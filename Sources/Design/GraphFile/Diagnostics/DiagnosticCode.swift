@@ -96,3 +96,10 @@ public enum DiagnosticCode: String, CaseIterable, Sendable {
   /// A `read` of a row that no write can change, or that nothing depends on (warning).
   case idleRow = "HW054"
 }
+
+extension Diagnostic {
+  /// True if a name looks like a typo of another, which can be the cause of all other problems.
+  package var isMistypedName: Bool {
+    code == DiagnosticCode.unknownNode.rawValue || code == DiagnosticCode.unknownChannel.rawValue
+  }
+}

@@ -13,7 +13,7 @@ extension DiagnosticGuide {
 
   static let nothingExpected = DiagnosticGuide(
     title: "design that expects nothing",
-    what: "The design has no expectations or scenarios, so a passing check proves little.",
+    what: "The file has no expectations or scenarios, and no default applies, so a passing check proves little.",
     fix: "say under `expect` what must hold, such as `once: [charge]`",
     failing: """
       nodes:

@@ -52,7 +52,7 @@ struct StackReading {
       let short = uses[withoutHash(pair.name)] == 1 ? withoutHash(pair.name) : pair.name
       let name = pair.value.at("Metadata", ServerlessFile.nameKey)?.text ?? short
       guard intrinsics.holds(pair.value["Condition"]) != false else {
-        files.switchedOff.formUnion([prefix + name, prefix + name + ".async"])
+        files.switchedOff.formUnion([prefix + name, prefix + name.asyncQueue])
         if Alarms.isAlarm(type), !premises(of: pair.value, intrinsics).isEmpty {
           let values = intrinsics.value(pair.value.at("Properties") ?? .nothing)
           catalog.optionalAlarms.append(

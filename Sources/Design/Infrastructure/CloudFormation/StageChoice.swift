@@ -142,7 +142,7 @@ struct StageChoice {
     for entry in switches {
       let present = Self.liveParts(of: entry.resource, entry.intrinsics)
       guard let changes = changes(thatAddTo: entry, present: present), let first = changes.first else { continue }
-      files.switchedOff.formUnion(entry.names.map { intrinsics.stack.prefix + $0 + ".async" })
+      files.switchedOff.formUnion(entry.names.map { intrinsics.stack.prefix + $0.asyncQueue })
       deployment.leftOut[first.name, default: []] += entry.names.map { name in
         (
           (present.isEmpty ? "" : "a trigger or destination of ") + "`\(intrinsics.stack.prefix)\(shortened(name))`",

@@ -125,7 +125,7 @@ package struct FirstOverlay {
       let channels = node.value.all("trigger").flatMap { $0.entries() }.map(\.name)
       guard !channels.isEmpty || node.value["kind"]?.text == "client" else { continue }
       found[node.name] =
-        channels.first { !$0.hasSuffix(".async") }.map { .delivery(channel: $0) }
+        channels.first { !$0.isAsyncQueue }.map { .delivery(channel: $0) }
         ?? (channels.isEmpty ? .never : .event)
       open.append(node.name)
     }

@@ -58,7 +58,7 @@ struct OverlayComparison {
     for (pair, new) in zip(deployed.entries("channels"), assumed.entries("channels").map(\.value)) {
       let old = pair.value
       let subject = Subject(
-        name: pair.name, title: "`\(pair.name.removing(suffix: ".async"))`", holder: holder(of: pair.name),
+        name: pair.name, title: "`\(pair.name.withoutAsyncSuffix)`", holder: holder(of: pair.name),
         key: pair.key,
         properties: design.properties[[pair.name]])
       compareLog(old["log"], new["log"], of: subject)
@@ -123,7 +123,7 @@ struct OverlayComparison {
       if isQueue {
         guard channel.deployed.origin != .guess else { continue }
         subject = Subject(
-          name: reader.name, title: "`\(reader.name.removing(suffix: ".async"))`", holder: holder(of: reader.name),
+          name: reader.name, title: "`\(reader.name.withoutAsyncSuffix)`", holder: holder(of: reader.name),
           key: channel.deployed, properties: design.properties[[reader.name]])
       }
       for key in Self.deliveryKeys where !isQueue || own[key] != nil {

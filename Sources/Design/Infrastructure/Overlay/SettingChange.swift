@@ -14,7 +14,7 @@ package struct SettingChange {
       case "lambda_async": self = .invocationQueue
       case "kinesis", "dynamodb_streams": self = .stream
       case "servicebus", "servicebus_sessions": self = .serviceBus
-      default: self = isQueue && !name.hasSuffix(".async") ? .pubSub : .otherChannel
+      default: self = isQueue && !name.isAsyncQueue ? .pubSub : .otherChannel
       }
     }
   }

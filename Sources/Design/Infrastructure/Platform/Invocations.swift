@@ -61,7 +61,7 @@ extension PlatformDesign {
       return !quiet.contains(topic) && (!isNamedSo || written.contains(topic))
     }
     for function in workers where function.kind == .function {
-      let queue = function.name + ".async"
+      let queue = function.name.asyncQueue
       guard let causes = invocations[function.name], !written.contains(queue), let own = channels[queue],
         own["dlq"] == nil
       else { continue }
@@ -85,7 +85,7 @@ extension PlatformDesign {
     // The mark would also excuse a guessed effect that can happen twice.
     let hasEffect = nodes[function.name]?.all("do").contains { $0["effect"] != nil && $0["key"] == nil } == true
     guard !overlay.hasGoals, !hasEffect, let alarm = alarms.onErrors(of: function) else { return }
-    change(function.name + ".async", ["redrive": alarm.key.word("the alarm \(alarm.name)").guessed])
+    change(function.name.asyncQueue, ["redrive": alarm.key.word("the alarm \(alarm.name)").guessed])
     files.caution(
       "an event on which `\(function.name)` keeps failing is discarded: an alarm may fire, but an operator has "
         + "to find its object in the bucket",

@@ -119,7 +119,7 @@ extension PlatformDesign {
       let parked = files.object(entry["RedrivePolicy"])?["deadLetterTargetArn"]
       keepUndelivered(in: parked)
       if target.kind == .other {
-        change(target.name + ".async", ["max_deliveries": entry.word("4"), "dlq": parking(parked)])
+        change(target.name.asyncQueue, ["max_deliveries": entry.word("4"), "dlq": parking(parked)])
       }
       if entry["RawMessageDelivery"]?.isOff ?? true { enveloped.insert(target.name) }
     }
@@ -136,7 +136,7 @@ extension PlatformDesign {
     guard target.kind == .other else { return }
     let limit = number("MaximumRetryAttempts", of: entry["RetryPolicy"], adding: 1, within: 1...10_000)
     change(
-      target.name + ".async",
+      target.name.asyncQueue,
       ["max_deliveries": limit ?? entry.word("186").byDefault, "dlq": parking(entry.at("DeadLetterConfig", "Arn"))])
   }
 

@@ -5,7 +5,7 @@ import GraphFile
 extension PlatformDesign {
   /// Notes a function's own failure destination if it is unused; it is easily mistaken for that of the event source.
   func noteIdleDestinations() {
-    for function in workers where channels[function.name + ".async"] == nil {
+    for function in workers where channels[function.name.asyncQueue] == nil {
       let sources = nodes[function.name]?.entries("trigger") ?? []
       guard !sources.isEmpty, let own = ownDestination(of: function) else { continue }
       var note = Diagnostic(

@@ -104,7 +104,7 @@ extension PlatformDesign {
 
   /// The name of the cloud platform's implicit queue for asynchronous invocations of `target`, created on first use.
   func eventQueue(of target: Resource, at event: Item? = nil) -> String {
-    let (name, key) = (node(target) + ".async", target.key)
+    let (name, key) = (node(target).asyncQueue, target.key)
     guard channels[name] == nil else { return name }
     channels[name] = key.map(["kind": key.word("queue"), "log": key.words(["protocol": "ideal"])])
     read(name, by: target.name, settings: (event ?? key).map([:]))

@@ -17,7 +17,7 @@ struct TaskReading {
 
   var steps: [Item] {
     guard var step = action else { return [] }
-    if machine.isExpress, design.channels[machine.name + ".async"] != nil, errors.catches.children.isEmpty {
+    if machine.isExpress, design.channels[machine.name.asyncQueue] != nil, errors.catches.children.isEmpty {
       report(
         "LOST",
         "if \(key.kindText) fails, the input is lost: `\(machine.name)` is neither awaited nor retried",

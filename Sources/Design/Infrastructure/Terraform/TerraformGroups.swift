@@ -39,7 +39,7 @@ struct TerraformGroups {
 
   /// The nodes or channels that an entry of the overlay stands for; nil if it does not name a block.
   private func instances(named entry: Pair, in section: String, _ resources: [Resource]) -> [String]? {
-    let name = entry.name.removing(suffix: ".async")
+    let name = entry.name.withoutAsyncSuffix
     let suffix = entry.name.dropFirst(name.count)
     let isAbsent = absent.contains { name == $0 || name.hasPrefix($0 + "-") || name.hasPrefix($0 + ".") }
     guard members[name] != nil || isAbsent, entry.value["kind"] ?? entry.value["product"] == nil else { return nil }

@@ -35,7 +35,7 @@ struct FindingEvidence {
 
   /// True if the anomaly came about in the way that the rule describes.
   private func hasCause(of finding: Diagnostic, in violation: ViolationReport) -> Bool {
-    let faults = violation.faults.withoutHolds.compactMap { try? $0.bound(in: graph).get().kind }
+    guard let faults = violation.faults.withoutHolds.bound(in: graph)?.map(\.kind) else { return false }
     let reason = violation.account?.reason
     // Neither a path without the effect nor a missed `rides_out` is a rule's cause.
     guard reason != .skipped, reason != .notRiddenOut else { return false }

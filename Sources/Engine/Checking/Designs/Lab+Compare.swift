@@ -74,13 +74,9 @@ extension Lab {
     _ row: ComparisonRow, _ design: Deployment, _ options: RunOptions, pace: () -> Pace
   ) -> ComparisonCell? {
     guard pace() == .goOn else { return nil }
-    var faults: [Fault] = []
-    for named in row.faults {
-      switch named.bound(in: design.graph) {
-      case .success(let fault): faults.append(fault)
-      case .failure(let mistakes): return .notApplicable(mistakes.diagnostics.first?.message ?? "")
-      }
-    }
+    // What a user wrote is read for each design: a short name can mean a different step in each.
+    let (faults, mistakes) = read(faults: row.faults.texts, in: design.graph, as: "--fault")
+    if let mistake = mistakes.first { return .notApplicable(mistake.message) }
     let load = row.load.load(in: design.graph)
     var run = TimedRun(Execution(design, load: load, faults: faults, seed: options.seed))
     run.finish(pace: pace)
@@ -137,7 +133,7 @@ extension Lab {
   private static func fieldsSharedAlone(under fault: NamedFault, _ designs: [Deployment]) -> [String] {
     var fields: [String] = []
     for graph in designs.map(\.graph) {
-      guard fault.isHold, case .success = fault.bound(in: graph) else { continue }
+      guard fault.isHold, fault.bound(in: graph) != nil else { continue }
       fields += graph.fieldsSharedAlone.map { graph[$0] }.filter { !fields.contains($0) }
     }
     return fields
@@ -160,7 +156,9 @@ extension Lab {
     for (design, reading) in zip(designs, readings) {
       guard let fault = reading.faults.first else { continue }
       // Reports show the fault as it was typed, not in the reader's canonical spelling.
-      return NamedFault(text: text, site: FaultText(graph: design.graph).named(fault).site)
+      var named = FaultText(graph: design.graph).named(fault)
+      named.text = text
+      return named
     }
     mistakes += readings.first?.mistakes ?? []
     return nil

@@ -80,6 +80,7 @@ struct SectionReplay {
     var (violation, places) = (found, TracePlaces(search.loaded))
     if let anomaly {
       (violation.key, violation.count) = (graph.label(ofKey: anomaly.key), anomaly.count)
+      violation.origin = AnomalyOrigin(anomaly)
       violation.account = anomaly.account(in: graph)
     }
     let here = found.expectations.filter(broken.contains)

@@ -38,16 +38,21 @@ package struct FailureTracer {
       report.search?.violations[position] = traced(found[position], pace: pace)
     }
     for position in scenarios ?? Array(report.scenarios.indices) {
-      report.scenarios[position].trace = trace(of: report.scenarios[position], pace: pace)
+      trace(&report.scenarios[position], pace: pace)
     }
   }
 
-  private mutating func trace(of scenario: ScenarioReport, pace: () -> Pace) -> [TraceEvent] {
+  private mutating func trace(_ scenario: inout ScenarioReport, pace: () -> Pace) {
     guard !scenario.passed, scenario.overloadSpan == nil,
       let plan = Lab.plan(deployment.graph, scenario: scenario.name, faults: []), plan.isReadable
-    else { return [] }
+    else { return }
     let run = Lab.execute(deployment, plan, options, recording: true, fewRounds: isBrief, pace: pace)
-    return run.isStopped ? [] : places.located(run.trace)
+    guard !run.isStopped else { return }
+    scenario.trace = places.located(run.trace)
+    guard let position = scenario.decisiveAnomaly else { return }
+    let necessary = RunRecipe(plan: plan)
+      .necessaryFaults(for: scenario.anomalies[position].failure, in: deployment, seed: options.seed, pace: pace)
+    scenario.anomalies[position].origin?.necessaryFaults = necessary
   }
 
   private mutating func traced(_ found: ViolationReport, pace: () -> Pace) -> ViolationReport {

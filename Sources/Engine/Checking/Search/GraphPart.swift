@@ -47,6 +47,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var excused: [FoundRun<ExcusedRun>] = []
   var incidents: [FoundRun<Incident>] = []
   var risks: [FoundRisk] = []
+  var harms: [RunHarms] = []
 }
 
 /// A violation with what decides whether it is the one that is told.

@@ -26,6 +26,8 @@ public struct CheckOptions: Equatable, Sendable {
   public var mostActions = 50_000_000
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
+  /// Whether the report has `SearchReport.harms`.
+  package var notesHarms = false
   /// The names of scenarios that are not run.
   package var omittedScenarios: Set<String> = []
   /// False where nobody reads the runs that fail, or a `FailureTracer` traces some of them later.
@@ -53,6 +55,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.stateLimit = stateLimit
     search.mostActions = mostActions
     search.onlySites = onlySites
+    search.notesHarms = notesHarms
     return search
   }
 }
@@ -188,7 +191,11 @@ extension Lab {
   ) -> Bool {
     let graph = deployment.graph
     report.checks.append(.scenarios)
-    report.expectations = Expectation.names(in: graph).map { ExpectationReport(name: $0, holds: true) }
+    report.expectations = Expectation.all(in: graph).map { expectation in
+      var entry = ExpectationReport(name: expectation.name(in: graph), holds: true)
+      entry.origin = expectation.origin(in: graph)
+      return entry
+    }
     for (position, scenario) in graph.scenarios.enumerated() where !options.omittedScenarios.contains(scenario.name) {
       let status = Progress(part: .scenarios, runs: position, total: graph.scenarios.count, states: 0)
       guard progress(status) == .goOn else { return false }

@@ -52,7 +52,7 @@ extension Lab {
       return scenario.passed || scenario.violatingCodes.contains(where: file.expected.outcome.contains) ? scenario : nil
     }
     // If only the hashes have changed, the saved actions are still the interleaving, however long its search took.
-    let faults = file.faults(in: deployment.graph).compactMap { try? $0.bound(in: deployment.graph).get() }
+    let faults = read(faults: file.faults, in: deployment.graph, as: "faults").faults
     if isSameDesign, let same = violation(in: file.actions, faults), same.passed { return .found(same) }
 
     let (findings, isComplete) = InterleavingSearch.findings(

@@ -27,7 +27,7 @@ extension Lab {
     guard let graph = loaded.graph else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let whole = execute(deployment, plan, options, recording: false, pace: pace)
-    guard let judgement = whole.judgement, let failure = SeenFailure(judgement, in: deployment.graph),
+    guard let judgement = whole.judgement, let failure = FailureID(judgement, in: deployment.graph),
       let recipe = RunRecipe(plan: plan).shrunk(
         to: failure, in: deployment, seed: options.seed, limit: Execution.stepLimit, pace: pace),
       let file = record(loaded, recipe, options, limit: Execution.stepLimit, pace: pace),
@@ -58,13 +58,13 @@ extension Lab {
 
   /// The same failure in the fewest actions; nil where `pace` stopped it.
   package static func shrunk(
-    _ file: RunFile, to failure: SeenFailure, in deployment: Deployment, pace: () -> Pace
+    _ file: RunFile, to failure: FailureID, in deployment: Deployment, pace: () -> Pace
   ) -> RunFile? {
     let shrunk = shrinker(of: file, to: failure, in: deployment).shrink(file, pace: pace)
     return pace() == .goOn ? shrunk : nil
   }
 
-  private static func shrinker(of file: RunFile, to failure: SeenFailure, in deployment: Deployment) -> RunShrinker {
+  private static func shrinker(of file: RunFile, to failure: FailureID, in deployment: Deployment) -> RunShrinker {
     let faults = read(faults: file.faults, in: deployment.graph, as: "faults").faults
     let load = file.load.load(in: deployment.graph)
     return RunShrinker(deployment, load: load, faults: faults, code: failure.code, subject: failure.subject)

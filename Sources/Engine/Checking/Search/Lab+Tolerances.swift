@@ -47,17 +47,17 @@ extension ViolationReport {
     guard needsRareFault, let conditions, let graph = loaded.graph, let plan = Lab.plan(of: self, in: loaded) else {
       return nil
     }
-    func failures(with offer: ToleranceOffer?) -> [Advice.Symptom]? {
+    func failures(with offer: ToleranceOffer?) -> [FailureID]? {
       let deployment = Deployment(offer.map(graph.tolerating) ?? graph, logs: options.logs.deployed)
       var run = Execution(
         deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed ?? options.seed)
       run.finishSkippingLoops(pace: pace)
       guard run.isComplete else { return nil }
       return SearchTally.findings(in: run.judgement).filter { !$0.breaksRidesOut }.map {
-        Advice.Symptom($0.code, $0.subject(in: deployment.graph))
+        FailureID($0.code, $0.subject(in: deployment.graph))
       }
     }
-    let own = Advice.Symptom(code, subject)
+    let own = failure
     guard let before = failures(with: nil), before.contains(own) else { return nil }
     let subjects: [String?] = names.filter(graph.canTolerate)
     let offers =

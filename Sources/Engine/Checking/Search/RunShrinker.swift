@@ -17,7 +17,7 @@ import Results
 /// lists that lead to rest.
 package struct RunShrinker {
   let deployment: Deployment
-  private let failure: SeenFailure
+  private let failure: FailureID
   private let faults: [Fault]
   private let load: Load
 
@@ -27,12 +27,14 @@ package struct RunShrinker {
   init(_ deployment: Deployment, load: Load, faults: [Fault], code: AnomalyCode, subject: String) {
     self.deployment = deployment.sharing(load.same)
     self.load = load
-    failure = SeenFailure(code: code, subject: subject)
+    failure = FailureID(code, subject)
     self.faults = faults
   }
 
   init(_ deployment: Deployment, load: Load, violation: ViolationReport) {
-    let faults = violation.faults.compactMap { try? $0.bound(in: deployment.graph).get() }
+    guard let faults = violation.faults.bound(in: deployment.graph) else {
+      preconditionFailure("\(violation.faults.texts) were found in this design")
+    }
     self.init(deployment, load: load, faults: faults, code: violation.code, subject: violation.subject)
   }
 

@@ -46,11 +46,8 @@ extension SearchSummary {
     }
   }
 
-  private func reference<Value>(to found: Sighting<Value>) -> RunReference {
-    var run = RunReference(faults: found.faults.map(FaultText(graph: graph).named))
-    run.choices = found.choices
-    run.same = found.same?.map { graph[$0] }
-    if !found.starts.isEmpty { run.starts = graph.names(ofStarts: found.starts) }
+  private func reference<Value>(to found: Sighting<Value>) -> RunSpecification {
+    var run = found.run(in: graph)
     run.seed = found.seed == options.run.seed ? nil : found.seed
     return run
   }

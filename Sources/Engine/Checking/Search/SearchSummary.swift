@@ -27,7 +27,7 @@ struct SearchSummary {
       found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
-      risks: risks(in: result.tally))
+      risks: risks(in: result.tally), harms: result.tally.harms(in: graph))
   }
 
   /// Which of these repeat the best run of their anomaly is known only once all shards are joined.
@@ -98,6 +98,7 @@ struct SearchSummary {
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
+    summary.harms = slices.flatMap(\.harms)
     summary.incidents = FoundRun.mildest(of: slices.flatMap(\.incidents))
     for found in best where found.violation.isEvidence != true {
       var violation = found.violation
@@ -239,6 +240,7 @@ extension ViolationReport {
     let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
     key = graph.label(ofKey: finding.anomaly?.key ?? root)
     count = finding.anomaly?.count ?? 1
+    origin = finding.anomaly.map { AnomalyOrigin($0) } ?? finding.failure.map { AnomalyOrigin($0) }
     account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0) }
   }
 }

@@ -56,7 +56,9 @@ public struct FaultText: Sendable {
   }
 
   package func named(_ fault: Fault) -> NamedFault {
-    NamedFault(text: fault.text, site: fault.kind.isHold ? nil : site(of: fault), cause: Cause(fault.kind))
+    NamedFault(
+      text: fault.text, entries: entries(of: fault), site: fault.kind.isHold ? nil : site(of: fault),
+      cause: Cause(fault.kind))
   }
 
   package func site(of fault: Fault) -> NamedFault.Site {

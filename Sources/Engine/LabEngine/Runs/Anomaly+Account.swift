@@ -8,6 +8,7 @@ extension Anomaly {
   package func account(in graph: Graph) -> AnomalyAccount {
     let node = unit?.node ?? handler.map { graph[$0].node }
     var account = AnomalyAccount(reason, worker: node.map { graph[$0].name })
+    account.members = subject.members(in: graph)
     account.other = other?.name(in: graph)
     account.effects = standing.map { graph[$0] }
     account.waits = waits.links.map(graph.wait)

@@ -78,7 +78,7 @@ extension Lab {
 }
 
 extension Lab {
-  /// The run that a search found a violation in; nil where its faults do not read back.
+  /// The run that a search found a violation in; nil where its faults do not fit the design.
   public static func plan(of violation: ViolationReport, in loaded: LoadedGraph) -> RunPlan? {
     guard let graph = loaded.graph, var plan = plan(repeating: violation, in: graph) else { return nil }
     plan.name = "\(violation.code.rawValue)-\(violation.subject)"
@@ -88,11 +88,16 @@ extension Lab {
   /// The same run under the name that it would have on the command line, which is the name that a saved run stores.
   package static func plan(repeating violation: ViolationReport, in graph: Graph) -> RunPlan? {
     let deployed = Deployment(graph, logs: .ideal).graph
-    let faults = violation.faults.compactMap { try? $0.bound(in: deployed).get() }
-    guard faults.count == violation.faults.count,
+    guard let faults = violation.faults.bound(in: deployed),
       var plan = plan(graph, scenario: nil, faults: faults, choices: violation.choices)
     else { return nil }
     plan.load = graph.usualLoad(sharingNamed: violation.same, starts: violation.starts)
     return plan
+  }
+}
+
+extension RunSpecification {
+  package func load(in graph: Graph) -> Load {
+    graph.scenarios.first { $0.name == scenario }?.load ?? graph.usualLoad(sharingNamed: same, starts: starts)
   }
 }

@@ -93,6 +93,7 @@ extension Lab {
       var told = ExpectationReport(
         name: $0.expectation.name(in: deployment.graph), holds: $0.holds, violatedBy: nil,
         scenario: $0.holds ? nil : plan.name)
+      told.origin = $0.expectation.origin(in: deployment.graph)
       if let reason = untested[$0.expectation] { told.leaveUnjudged(reason) }
       return told
     }
@@ -179,6 +180,7 @@ package struct FinishedRun {
       report.mismatches = plan.claims.compactMap { ClaimMismatch($0, judgement, in: deployment.graph) }
     }
     report.violated = judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployment.graph) }
+    report.failures = judgement.violations.map { FailureID($0.cause, in: deployment.graph) }.withoutRepeats
     let isAsWanted = plan.outcome.map { $0.sorted() == report.outcome } ?? report.violated.isEmpty
     let ridesOut = judgement.violations.allSatisfy { $0.cause.failure?.breaksRidesOut != true }
     report.passed = isAsWanted && ridesOut && report.unstruck.isEmpty && report.mismatches.isEmpty
@@ -200,6 +202,18 @@ extension Anomaly {
       code: code, subject: subject.name(in: graph), key: code == .overload ? "" : graph.label(ofKey: key), count: count,
       step: step)
     report.account = account(in: graph)
+    report.origin = AnomalyOrigin(self)
+    return report
+  }
+}
+
+extension ViolationCause {
+  package func report(in graph: Graph) -> AnomalyReport {
+    if let anomaly { return anomaly.report(in: graph) }
+    let id = FailureID(self, in: graph)
+    var report = AnomalyReport(code: id.code, subject: id.subject, key: "", count: 1, step: step)
+    report.account = failure.map { AnomalyAccount($0) }
+    report.origin = failure.map { AnomalyOrigin($0) }
     return report
   }
 }

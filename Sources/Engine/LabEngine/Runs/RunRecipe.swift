@@ -1,8 +1,8 @@
 package import ClusterModel
 package import GraphNodes
 package import Primitives
-package import ProgressGraph
-package import Properties
+import ProgressGraph
+import Properties
 package import Results
 import Simulation
 
@@ -114,47 +114,13 @@ extension Intervention {
   }
 }
 
-/// A violated expectation by what violates it, as reports print it.
-package struct SeenFailure: Equatable, Sendable {
-  package var code: AnomalyCode
-  package var subject: String
-
-  /// The first one that a judgement tells of; nil where nothing is violated.
-  package init?(_ judgement: Judgement, in graph: Graph) {
-    guard let violation = judgement.violations.first else { return nil }
-    self.init(violation.cause, in: graph)
-  }
-
-  package init(_ cause: ViolationCause, in graph: Graph) {
-    switch cause {
-    case .anomaly(let anomaly): self.init(code: anomaly.code, subject: anomaly.subject.name(in: graph))
-    // A caller told "failed" where the work must complete is lost work.
-    case .failure(let failure): self.init(code: failure.code, subject: "work")
-    }
-  }
-
-  package init(code: AnomalyCode, subject: String) {
-    self.code = code
-    self.subject = subject
-  }
-
-  package func isShown(by judgement: Judgement, in graph: Graph) -> Bool {
-    judgement.violations.contains { violation in
-      switch violation.cause {
-      case .anomaly(let anomaly): anomaly.code == code && anomaly.subject.name(in: graph) == subject
-      case .failure(let failure): code == failure.code
-      }
-    }
-  }
-}
-
 extension RunRecipe {
   /// Leaves out one part after the other until each that is left is needed for the failure.
   ///
   /// Starts over after each success: what was needed before may not be any more.
   /// - Returns: nil where the run does not show the failure, or somebody stopped it.
   package func shrunk(
-    to failure: SeenFailure, in deployment: Deployment, seed: UInt64, limit: Int? = nil,
+    to failure: FailureID, in deployment: Deployment, seed: UInt64, limit: Int? = nil,
     pace: () -> Pace
   ) -> RunRecipe? {
     func shown(by recipe: RunRecipe) -> RunRecipe? {

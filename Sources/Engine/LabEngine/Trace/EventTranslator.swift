@@ -19,7 +19,7 @@ struct EventTranslator: Sendable {
   private var polls = EnginePolls()
   /// A replica that has just restarted. It announces its log anew, beginning with a truncation that deletes nothing.
   private var restarting: MachineID?
-  private var graph: Graph { deployment.graph }
+  var graph: Graph { deployment.graph }
 
   init(_ deployment: Deployment) {
     self.deployment = deployment
@@ -140,6 +140,8 @@ struct EventTranslator: Sendable {
   private mutating func event(for observation: WorkObservation, at lane: TraceEvent.Lane) -> TraceEvent? {
     switch observation {
     case .performed(let unit, let step): stop(at: step, of: unit, at: lane)
+    case .began(_, let step) where graph[step].verb.isUnconfirmed:
+      TraceEvent(lane, .sentUnconfirmed, graph[step].verb.output.map { .name(graph[$0].name) })
     case .began, .ended, .finished, .checkpointStored: nil
     case .row(let access): event(for: access, at: lane)
     case .rowUpdated(let update): event(for: update, at: lane)

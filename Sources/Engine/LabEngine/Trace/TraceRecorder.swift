@@ -14,6 +14,7 @@ package struct TraceRecorder: Sendable {
   private(set) var taken = 0
   private(set) var translator: EventTranslator
   private let linksCauses: Bool
+  private var linker = LinkRecorder()
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
   /// The origins of timers and open choices, which a machine numbers in one sequence.
   private var originOfTimer = LookupTable<TimerKey, Int>()
@@ -57,6 +58,10 @@ package struct TraceRecorder: Sendable {
     for (position, event) in happened.enumerated() {
       var traced = translator.event(for: event)
       if !owners.isEmpty { traced?.owner = owners[position] }
+      if linksCauses {
+        let links = linker.links(of: event, in: translator.graph)
+        traced?.links = links
+      }
       append(traced, at: time, cause: cause)
       if linksCauses { remember(event, events.count > first ? taken + events.count - 1 : cause) }
     }

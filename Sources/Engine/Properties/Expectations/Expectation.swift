@@ -74,10 +74,30 @@ public enum Expectation: Hashable, Sendable {
   }
 
   /// The names of every expectation on work that a graph holds, as they are judged and printed.
-  public static func names(in graph: Graph) -> [String] {
-    EffectCatalogue(graph: graph, same: []).expectations.map { $0.name(in: graph) }
-  }
+  public static func names(in graph: Graph) -> [String] { all(in: graph).map { $0.name(in: graph) } }
 
+  public static func all(in graph: Graph) -> [Expectation] { EffectCatalogue(graph: graph, same: []).expectations }
+
+  /// Why it is checked, or what it counts by, where the file need not say so.
+  public func origin(in graph: Graph) -> String? {
+    let expected = graph.expectations
+    switch self {
+    case .once(let name), .atMostOnce(let name):
+      if let field = expected.countingField(of: name), let row = graph.rows.first(where: { $0.field == field }) {
+        return "counted for each `\(graph[field])`, the field of the row `\(graph[row.name])`, and not for each request"
+      }
+      return expected.impliesOnce ? "the default for every `effect`, as the file lists none under `once`" : nil
+    case .wholeHandler: return "by default, the effects of one handler happen together or not at all"
+    case .exclusive:
+      return expected.impliesExclusive ? "by default, the branches of a `choose` exclude each other" : nil
+    case .eventually: return expected.impliesEventually ? "follows from `must_complete`" : nil
+    case .freshWrite: return "by default, no write may rest on an outdated read of its row"
+    case .unlocks: return "a lock without a lease has to be released"
+    case .settles: return "every run has to come to rest"
+    case .allOrNone, .ordered, .mustComplete, .maxAge, .ends, .implies, .inRange, .answers, .drains, .ridesOut, .never:
+      return nil
+    }
+  }
   /// Every expectation on work that a graph holds, in the order of the list above, each once.
   static func all(in catalogue: EffectCatalogue) -> [Expectation] {
     let graph = catalogue.graph

@@ -32,8 +32,16 @@ public enum AnomalySubject: Hashable, Sendable {
     }
   }
 
-  /// The names of effects, rows and states in a printed subject, such as `map=done, sheet`.
-  public static func names(in subject: String) -> [String] { subject.split { ", []=|".contains($0) }.map(String.init) }
+  /// The effects and rows that it consists of; nil for a single effect, node or channel.
+  public func members(in graph: Graph) -> [String]? {
+    switch self {
+    case .effect, .node, .channel: nil
+    case .group(let position): graph.expectations.allOrNone[position].map { graph[$0] }
+    case .exclusion(let position): graph.expectations.exclusive[position].map { graph[$0] }
+    case .row(let row, _): [graph[graph.rows[row].name]]
+    case .implication(let position): graph.expectations.implies[position].terms.map { graph[graph.name(in: $0)] }
+    }
+  }
 
   /// Effects before groups, nodes and channels; each kind in the order of the file.
   var rank: (Int, Int) {

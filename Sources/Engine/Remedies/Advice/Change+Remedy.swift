@@ -9,12 +9,22 @@ extension Change {
   var remedy: Advice.Remedy {
     let edits = operations.map { operation in
       switch operation {
-      case .set(let part, let key, let value): "`\(key): \(clipped(value.text(isJSON: false)))` on \(part.location)"
+      case .set(.path(["expect", "once"]), _, let value): "`\(value.text(isJSON: false))` under `once`"
+      case .set(let part, let key, let value):
+        "`\(key): \(clipped(value.text(isJSON: false), to: 300))` on \(part.location)"
       case .remove(let part, let key): "no `\(key)` on \(part.location)"
-      case .append, .rename, .annotate, .replace, .group, .move, .nameHandler: "\(kind.title) for `\(clipped(subject))`"
+      case .replace(let part, _, let verb, let object): "`\(verb): \(clipped(object))` in place of \(part.location)"
+      case .group(let first, let last):
+        "a `tx` around \(first.location)" + (first == last ? "" : " up to \(last.location)")
+      case .move(let part, let target): "\(part.location) behind \(target.location)"
+      case .nameHandler(let node, let name): "the `do` of `\(clipped(node))` as its handler `\(name)`"
+      case .append, .rename, .annotate: "\(kind.title) for `\(clipped(subject))`"
       }
     }
-    return Advice.Remedy(purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "), needs: kind.needs)
+    var remedy = Advice.Remedy(
+      purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "), needs: kind.needs)
+    remedy.assumption = assumption
+    return remedy
   }
 }
 
@@ -25,7 +35,7 @@ extension Change.Part {
     case .reader(let node, let channel): "trigger `\(clipped(channel))` of `\(clipped(node))`"
     case .step(let node, let handler, let label):
       "step `\(clipped(label))` of `\(clipped(node + (handler.map { ".\($0)" } ?? "")))`"
-    case .path(let path): "`\(clipped(path.dropFirst().joined(separator: ".")))`"
+    case .path(let path): "`\(clipped(path.suffix(max(1, path.count - 1)).joined(separator: ".")))`"
     }
   }
 }

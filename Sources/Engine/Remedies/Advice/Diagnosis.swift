@@ -1,5 +1,3 @@
-import DesignRules
-import Documents
 import LabEngine
 import MachineContract
 import Primitives
@@ -7,40 +5,24 @@ import ProgressGraph
 import Properties
 import Results
 
-/// Derives candidate edits from the trace of a run, with values that fit it, such as the length of an outage.
-struct Diagnosis: ChangeSource {
+/// What a failing run tells `Proposer`: where to edit, and measurements such as the length of an outage.
+struct Diagnosis {
   let draft: Draft
   /// Lookup tables for the design as written in the file, without implicit parts such as the workflow engine.
   let index: GraphIndex
   let faults: [Fault]
   /// The problems to fix, each an anomaly code with its subject. `anomalies` holds their individual occurrences.
-  let symptoms: [Advice.Symptom]
+  let symptoms: [FailureID]
   let anomalies: [Anomaly]
   private let trace: TraceIndex
 
-  init(_ trial: RunTrial, of symptoms: [Advice.Symptom]) {
+  init(_ trial: RunTrial, of symptoms: [FailureID]) {
     (draft, index, faults, self.symptoms) = (trial.draft, GraphIndex(trial.draft.graph), trial.faults, symptoms)
     anomalies = symptoms.flatMap { trial.anomalies[$0] ?? [] }
     trace = trial.trace
   }
 
-  /// The candidate fixes, best first: those that remove the cause, make it harmless, or change how a node works.
-  var proposals: [Proposal] {
-    // No lease is long enough for every pause, so if a node was paused, propose idempotency keys before longer leases.
-    let isPaused = count(of: .paused) > 0
-    let groups = [
-      [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], runKeys, isPaused ? [] : lockLeases, states,
-      races,
-      isPaused ? [] : longerLeases, nodeSettings, channelSettings, readerSettings, journaling, ordering, keys,
-      isPaused ? lockLeases + longerLeases : [], calls, parking, unsweptRow == nil ? workControls : [],
-    ]
-    return Array(groups.joined()).feasible(in: graph)
-  }
-
-  /// A generator of the edits that depend only on the design, and need no measurement (such as a duration) of the run.
-  func proposer(for nodes: [NodeID], about names: [String] = []) -> Proposer {
-    Proposer(draft, index, about: names, suspects: nodes)
-  }
+  var graph: Graph { draft.graph }
 
   var obstacle: Advice.Obstacle? {
     if let unsweptRow { return unsweptRow }
@@ -56,7 +38,7 @@ struct Diagnosis: ChangeSource {
   }
 
   /// A row that stays in a state which no scan selects.
-  private var unsweptRow: Advice.Obstacle? {
+  var unsweptRow: Advice.Obstacle? {
     anomalies.lazy.compactMap { anomaly -> Advice.Obstacle? in
       guard anomaly.reason == .rowStuck, case .row(let row, let state) = anomaly.subject,
         RowFlow(index).visits(of: row, in: state).isEmpty
@@ -94,6 +76,8 @@ struct Diagnosis: ChangeSource {
   func shows(_ codes: AnomalyCode...) -> Bool { symptoms.contains { codes.contains($0.code) } }
 
   var showsUnfinishedWork: Bool { shows(.lost, .stuck, .parked, .partial, .saga, .orphan) }
+
+  var isPoisoned: Bool { count(of: .poisoned) > 0 }
 
   func count(of verbs: TraceEvent.Verb...) -> Int { trace.count(of: verbs) }
 

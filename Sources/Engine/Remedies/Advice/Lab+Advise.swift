@@ -9,23 +9,24 @@ public import Results
 extension Lab {
   /// The budgets, in simulator actions, for advice on one finding and on a whole design. A million take about a second.
   static let adviceBudget = (finding: 600_000, design: 2_000_000)
-  /// After a fault search of at most this many actions, advice has to pass a whole search too. A key against a
-  /// duplicate rarely fails there, so it is not worth a long search.
-  private static func mostActionsSearchedAgain(for code: AnomalyCode) -> Int { code == .dup ? 150_000 : 1_000_000 }
+  /// After a check of at most this many actions, advice has to pass a whole search too.
+  private static let mostActionsSearchedAgain = 1_000_000
 
   /// Searches for edits that would remove a single run's anomalies, and stores them in the report as advice.
   public static func advise(
     onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
     pace: @escaping () -> Pace = { .goOn }
   ) {
-    guard let run = report.scenarios.first, !run.anomalies.isEmpty, let draft = Draft(loaded) else { return }
+    guard let run = report.scenarios.first, !run.symptoms.isEmpty, let draft = Draft(loaded) else { return }
     let failure = FailingRun(
       load: NamedLoad(plan.load, in: draft.graph), faults: run.faults, choices: plan.choices, options: options)
-    var left = run.isOverloaded ? 2 * adviceBudget.design : adviceBudget.finding
-    report.scenarios[0].advice =
+    var left = 2 * adviceBudget.design
+    let found =
       run.isOverloaded
       ? advice(onOverloadOf: run, failure, draft, within: &left, pace: pace)
-      : advice(against: run.symptoms, failure, draft, steps: run.steps, within: &left, pace: pace)?.0
+      : RunGoal(failure, budget: adviceBudget.finding, pace: pace).advice(
+        on: draft, against: run.symptoms, steps: run.steps)
+    if pace() == .goOn { report.scenarios[0].advice = found }
     guard pace() == .goOn, !run.isOverloaded else { return }
     guard !plan.faults.isEmpty, run.steps <= adviceBudget.finding else { return }
     var calm = plan
@@ -44,63 +45,60 @@ extension Lab {
   }
 
   /// Stores suggested edits (advice) with each failure of a check, except the failures that the file declares.
+  ///
+  /// - Parameter only: the positions of the failures that will be printed; nil for all.
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
-    pace: @escaping () -> Pace = { .goOn }
+    only: (violations: [Int], scenarios: [Int])? = nil, pace: @escaping () -> Pace = { .goOn }
   ) {
-    _ = addAdvice(to: &report, of: loaded, options, pace: pace)
+    _ = addAdvice(to: &report, of: loaded, options, only: only, pace: pace)
   }
 
   /// Returns the design with the advised edits for each violation that they remove, by the violation's position.
   static func addAdvice(
-    to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }
+    to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
+    only: (violations: [Int], scenarios: [Int])? = nil, pace: @escaping () -> Pace = { .goOn }
   ) -> [(violation: Int, draft: Draft)] {
-    let scenarios = report.scenarios.enumerated().filter { !$1.passed }
-    let violations = (report.search?.violations ?? []).enumerated().filter { !$1.isDeclared }
-    guard !scenarios.isEmpty || !violations.isEmpty, let draft = Draft(loaded) else { return [] }
-    // Scale the budget for advice to the length of the check's runs, so that advice costs about as much as the check.
-    let lengths = report.scenarios.map(\.steps) + (report.search?.violations ?? []).map(\.steps)
-    var left = min(adviceBudget.design, 300_000 + lengths.reduce(0) { $0 + 20_000 + 8 * $1 })
-    var leftForLoads = 2 * adviceBudget.design
-    let searched = report.search?.actions ?? 0
-    func advice(against symptoms: [Advice.Symptom], _ failure: FailingRun, steps: Int) -> (Advice, Draft?)? {
-      let slack = min(40_000, 4_000 + 10 * steps)
-      return Self.advice(
-        against: symptoms, failure, draft, steps: steps, slack: slack, within: &left, searchActions: searched,
-        pace: pace)
+    let scenarios = report.scenarios.enumerated().filter { !$1.passed && only?.scenarios.contains($0) != false }
+    let entries = report.problems.filter { problem in
+      guard let (position, found) = problem.witness, problem.violation != nil else { return false }
+      // For a template, a rule's hint names the property to change, and only the key against a repeat needs a run.
+      let hasHint = report.isOnPlatform == true && problem.diagnostic?.hint != nil && found.code != .dup
+      return !found.isDeclared && !hasHint && only?.violations.contains(position) != false
     }
-    let graph = draft.graph
+    guard !scenarios.isEmpty || !entries.isEmpty, let draft = Draft(loaded) else { return [] }
+    var left = adviceBudget.design
+    var leftForLoads = 2 * adviceBudget.design
+    let isSmall = report.search?.actions ?? 0 <= mostActionsSearchedAgain && report.search?.sections == nil
+    let survey = AdviceSurvey(of: draft, options, mostActions: isSmall ? 2 * mostActionsSearchedAgain : 0)
+    func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, finding: Diagnostic? = nil) -> (
+      Advice, Draft?
+    )? {
+      let budget = min(left, adviceBudget.finding, 300_000 + 8 * steps)
+      let goal = RunGoal(failure, budget: budget, pace: pace)
+      goal.findings = finding.map { [$0] } ?? []
+      let advice = goal.advice(
+        on: draft, against: symptoms, steps: steps, slack: min(40_000, 4_000 + 10 * steps), survey: survey)
+      left -= budget - goal.budget
+      return pace() == .goOn ? (advice, goal.advised) : nil
+    }
     for (position, run) in scenarios {
       let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
-      guard !undeclared.isEmpty, let scenario = graph.scenarios.first(where: { $0.name == run.name }) else { continue }
-      let failure = FailingRun(load: NamedLoad(scenario.load, in: graph), faults: run.faults, options: options)
+      guard !undeclared.isEmpty else { continue }
+      let failure = FailingRun(RunSpecification(run), in: draft.graph, options)
       report.scenarios[position].advice =
         run.isOverloaded
         ? Self.advice(onOverloadOf: run, failure, draft, within: &leftForLoads, pace: pace)
         : advice(against: undeclared, failure, steps: run.steps)?.0
     }
-    return violations.compactMap { position, found in
-      var failure = FailingRun(
-        load: NamedLoad(graph.usualLoad(sharingNamed: found.same, starts: found.starts), in: graph),
-        faults: found.faults,
-        choices: found.choices, options: RunOptions(seed: found.seed ?? options.seed, logs: options.logs))
-      failure.scope = searched <= mostActionsSearchedAgain(for: found.code) ? .everyFault : .sameFault
-      let result = advice(against: [Advice.Symptom(found.code, found.subject)], failure, steps: found.steps)
+    return entries.compactMap { entry in
+      guard let (position, found) = entry.witness else { return nil }
+      var failure = FailingRun(RunSpecification(found), in: draft.graph, options)
+      failure.scope = .everyFault
+      let result = advice(against: [found.failure], failure, steps: found.steps, finding: entry.diagnostic)
       report.search?.violations[position].advice = result?.0
       return result?.0.remedies.isEmpty == false ? result?.1.map { (position, $0) } : nil
     }
-  }
-
-  /// - Parameter searchActions: what a search of every fault costs. It has a budget of its own.
-  private static func advice(
-    against symptoms: [Advice.Symptom], _ failure: FailingRun, _ draft: Draft, steps: Int, slack: Int = 40_000,
-    within left: inout Int, searchActions: Int = 0, pace: @escaping () -> Pace
-  ) -> (Advice, Draft?)? {
-    let budget = min(left, adviceBudget.finding)
-    let goal = RunGoal(failure, budget: budget, searchBudget: budget + 4 * searchActions, pace: pace)
-    let advice = goal.advice(on: draft, against: symptoms, steps: steps, slack: slack)
-    left -= budget - goal.budget
-    return pace() == .goOn ? (advice, goal.advised) : nil
   }
 
   private static func advice(
@@ -121,5 +119,5 @@ extension ScenarioReport {
     return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }
   }
 
-  fileprivate var symptoms: [Advice.Symptom] { anomalies.map { Advice.Symptom($0.code, $0.subject) }.withoutRepeats }
+  fileprivate var symptoms: [FailureID] { (anomalies.map(\.failure) + failures).withoutRepeats }
 }

@@ -6,7 +6,7 @@ extension Lab {
   /// Advice on how to remove one kind of anomaly from a run of this many simulator actions, and that advice as an edit
   /// of the design's text. The edit is nil if none helps.
   package static func edit(
-    against symptom: Advice.Symptom, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int,
+    against symptom: FailureID, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int,
     pace: @escaping () -> Pace
   ) -> (advice: Advice, edit: DesignEdit?)? {
     guard let draft = Draft(loaded) else { return nil }

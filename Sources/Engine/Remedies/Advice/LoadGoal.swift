@@ -31,7 +31,7 @@ final class LoadGoal: Goal {
     // Try single edits only (`detours: 0`), because each trial run under load takes seconds.
     let changes = search.repair(Result(draft: original, measures: measured), detours: 0).last?.draft.changes ?? []
     guard changes.isEmpty else { return Advice(changes.map(\.remedy)) }
-    return Advice(remaining: [Advice.Symptom(.overload, subject)], obstacle: isStopped ? .budget : nil)
+    return Advice(remaining: [FailureID(.overload, subject)], obstacle: isStopped ? .budget : nil)
   }
 
   var isStopped: Bool { budget <= steps || pace() == .stop }

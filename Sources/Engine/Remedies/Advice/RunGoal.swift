@@ -1,44 +1,12 @@
 import Checking
+import DesignRules
 import GraphNodes
-package import LabEngine
-package import Primitives
+import LabEngine
+import Primitives
 import ProgressGraph
-package import Results
+import Results
 import Searching
 import Simulation
-
-/// The inputs of a run, by name, so that it can be repeated on an edited design.
-package struct FailingRun {
-  let load: NamedLoad
-  let faults: [NamedFault]
-  let choices: ForcedChoices
-  let options: RunOptions
-  let interventions: [SavedIntervention]
-  /// The further faults under which its anomalies must be gone too.
-  package var scope = Scope.thisRun
-
-  package enum Scope {
-    case thisRun
-    /// Its fault at every length that a check of the edited design tries. A longer timeout fails here.
-    case sameFault
-    case everyFault
-  }
-
-  package init(
-    load: NamedLoad, faults: [NamedFault], choices: ForcedChoices = .none, options: RunOptions,
-    interventions: [SavedIntervention] = []
-  ) {
-    (self.load, self.faults, self.choices) = (load, faults, choices)
-    (self.options, self.interventions) = (options, interventions)
-  }
-
-  /// The plan that repeats this run on an edited design; nil if one of its faults has no target in that design.
-  func plan(on deployment: Deployment) -> RunPlan? {
-    let read = faults.compactMap { try? $0.bound(in: deployment.graph).get() }
-    guard read.count == faults.count else { return nil }
-    return RunPlan(name: "advice", load: load.load(in: deployment.graph), faults: read, choices: choices, outcome: nil)
-  }
-}
 
 /// Guides the search for edits that remove given anomalies (symptoms) from one run without causing new ones.
 ///
@@ -47,27 +15,32 @@ final class RunGoal: Goal {
   /// The remaining budget, in simulator actions, for all further trial runs.
   private(set) var budget: Int
   /// The same for the fault searches that verify a successful trial.
-  private var searchBudget: Int
+  private var searchBudget = Lab.adviceBudget.finding
+  /// The findings of rules that the run proves. The edits should end them too.
+  var findings: [Diagnostic] = []
+  private var survey: AdviceSurvey?
+  private var baseline: HarmBaseline?
+  /// The first harm for which an edit was rejected that would have helped.
+  private var harm: FailureID?
   /// The design with the edits of the last advice.
   private(set) var advised: Draft?
   private let failure: FailingRun
   private let pace: () -> Pace
   /// The result of the run on the unedited design, and the anomalies that the edits should remove from it.
-  private var target: (original: RunTrial, wanted: [Advice.Symptom])?
+  private var target: (original: RunTrial, wanted: [FailureID])?
   /// The limit on simulator actions in one trial run.
   private var limit = Int.max
   /// The sets of anomalies for which edits have already been proposed, so that none is diagnosed twice. Look-up only.
-  private var diagnosed: Set<[Advice.Symptom]> = []
+  private var diagnosed: Set<[RunTrial.Problem]> = []
 
   /// The faults that have shown the anomalies, in this design or an edited one.
   private var sites: Set<NamedFault.Site>
 
-  private static let mostDiagnoses = 8
+  private static let mostDiagnoses = 12
   /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and no small edit fixes them.
   private static let mostSymptoms = 1_000
 
-  init(_ failure: FailingRun, budget: Int, searchBudget: Int? = nil, pace: @escaping () -> Pace) {
-    self.searchBudget = searchBudget ?? budget
+  init(_ failure: FailingRun, budget: Int, pace: @escaping () -> Pace) {
     (self.failure, self.budget, self.pace) = (failure, budget, pace)
     sites = Set(failure.faults.compactMap(\.site))
   }
@@ -75,11 +48,15 @@ final class RunGoal: Goal {
   /// - Parameters:
   ///   - steps: the approximate number of actions that the run takes on the unchanged design.
   ///   - slack: the number of actions that a trial may take beyond twice that.
-  func advice(on original: Draft, against wanted: [Advice.Symptom], steps: Int, slack: Int = 40_000) -> Advice {
+  func advice(
+    on original: Draft, against wanted: [FailureID], steps: Int, slack: Int = 40_000, survey: AdviceSurvey? = nil
+  ) -> Advice {
+    self.survey = survey ?? AdviceSurvey(of: original, failure.options)
     guard steps * 2 <= budget, wanted.count <= Self.mostSymptoms, var start = run(original) else {
       return Advice(remaining: wanted, obstacle: .budget)
     }
     guard wanted.allSatisfy(start.symptoms.contains) else { return Advice(remaining: wanted, obstacle: .unrepeatable) }
+    start.findings = Array(findings.indices)
     start.compare(with: start, removing: wanted)
     // Limit each trial run: a design that stays stuck retries until the run's time limit, and would use up the budget.
     (target, limit) = ((start, wanted), slack + min(2 * steps, 2_000 * failure.load.count))
@@ -87,8 +64,12 @@ final class RunGoal: Goal {
     let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
-    let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (isSpent ? .budget : nil)
-    return Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)
+    let obstacle =
+      remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (isSpent ? .budget : harm.map { .harm($0) })
+    var advice = Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)
+    advice.remainingFindings = best.findings.map { findings[$0].code }
+    advice.coversEveryFault = best.open.isEmpty && !advice.remedies.isEmpty && self.survey?.whole != nil
+    return advice
   }
 
   // MARK: Goal
@@ -98,8 +79,12 @@ final class RunGoal: Goal {
 
   /// Proposes edits for all of a trial's anomalies at once, so it returns none for a set of anomalies seen before.
   func proposals(against problem: RunTrial.Problem, in trial: RunTrial) -> [Proposal] {
-    guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(trial.symptoms).inserted else { return [] }
-    return Diagnosis(trial, of: trial.open).proposals
+    guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(trial.problems).inserted else { return [] }
+    let open = trial.findings.map { findings[$0] }
+    return Proposer.proposals(
+      against: open.map(\.code) + trial.open.map(\.code.rawValue),
+      about: open.flatMap { [$0.subject] + $0.names } + trial.open.flatMap(\.members), in: trial.draft,
+      run: trial.open.isEmpty ? nil : Diagnosis(trial, of: trial.open))
   }
 
   func trials(of drafts: some Sequence<Draft>, against problem: RunTrial.Problem, in trial: RunTrial) -> [RunTrial] {
@@ -141,31 +126,59 @@ final class RunGoal: Goal {
         trial.include(ended, from: other)
       }
     }
+    trial.findings = Array(findings.indices)
     trial.compare(with: original, removing: wanted)
-    guard trial.problems.isEmpty, failure.scope != .thisRun else { return trial }
-    guard let relapses = relapses(of: wanted, in: draft) else { return nil }
-    for other in relapses { trial.include(wanted, from: other) }
+    guard trial.open.isEmpty, !trial.hasSideEffects else { return trial }
+    guard tryOtherFaults(on: &trial, against: failure.scope == .thisRun ? [] : wanted) else { return nil }
+    if !wanted.contains(where: trial.avoidable.contains) { trial.findings = remainingFindings(in: draft) }
     trial.compare(with: original, removing: wanted)
     return trial
   }
 
-  /// The runs under other faults in which an edited design still has these anomalies; nil if the budget ends first.
-  private func relapses(of wanted: [Advice.Symptom], in draft: Draft) -> [RunTrial]? {
-    let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)
-    guard let plan = failure.plan(on: deployment) else { return nil }
-    // The known faults come first, because they cost a fraction of all.
-    for scope in (sites.isEmpty ? [] : [sites]) + (failure.scope == .everyFault ? [nil] : []) as [Set?] {
-      guard
-        let plans = Lab.plans(
-          showing: wanted, at: scope, load: plan.load, on: deployment, seed: failure.options.seed, budget: &searchBudget
-        )
-      else { return nil }
-      guard !plans.isEmpty else { continue }
-      sites.formUnion(plans.flatMap(\.faults).compactMap { FaultText(graph: deployment.graph).named($0).site })
-      let runs = plans.compactMap { execute($0, on: deployment, draft, limit: budget) }
-      return runs.count == plans.count ? runs : nil
+  private func remainingFindings(in draft: Draft) -> [Int] {
+    guard !findings.isEmpty else { return [] }
+    let left = Lab.lint(draft.loaded, RuleOptions()).findings.filter { !$0.isSuppressed }
+    return findings.indices.filter { position in
+      let finding = findings[position]
+      return left.contains {
+        ($0.code, $0.subject) == (finding.code, finding.subject)
+          && (finding.names.isEmpty || $0.names.contains(where: finding.names.contains))
+      }
     }
-    return []
+  }
+
+  /// Adds the runs in which the edited design still has these anomalies, or does new harm. False if the budget ends.
+  private func tryOtherFaults(on trial: inout RunTrial, against wanted: [FailureID]) -> Bool {
+    guard let survey, survey.whole != nil || failure.scope == .everyFault else { return true }
+    if baseline == nil {
+      baseline = survey.whole?.baseline ?? survey.baseline(at: sites)
+      searchBudget += 8 * (survey.whole?.actions ?? 0)
+    }
+    let draft = trial.draft
+    let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)
+    // The known faults come first, because they cost a fraction of all.
+    for scope in (sites.isEmpty ? [] : [sites]) + (survey.whole == nil ? [] : [nil]) as [Set?] {
+      guard pace() == .goOn,
+        let found = FaultSurvey(
+          of: deployment, seed: failure.options.seed, for: wanted, at: scope, budget: &searchBudget)
+      else { return false }
+      for plan in found.failing {
+        guard let run = execute(plan, on: deployment, draft, limit: budget) else { return false }
+        sites.formUnion(plan.faults.compactMap { FaultText(graph: deployment.graph).named($0).site })
+        trial.include(wanted, from: run)
+      }
+      let additions = baseline?.additions(in: found.harms) { !$0.isTolerated } ?? []
+      for addition in additions {
+        guard let plan = FailingRun(addition.run, in: draft.graph, failure.options).plan(on: deployment),
+          let run = execute(plan, on: deployment, draft, limit: budget)
+        else { return false }
+        sites.formUnion(addition.run.faults.compactMap(\.site))
+        harm = harm ?? addition.harm.failure
+        trial.include(harm: addition.harm.failure, from: run)
+      }
+      if !found.failing.isEmpty || !additions.isEmpty { break }
+    }
+    return true
   }
 
   private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft, limit: Int? = nil) -> RunTrial? {

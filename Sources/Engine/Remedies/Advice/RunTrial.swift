@@ -10,21 +10,27 @@ import Results
 struct RunTrial: Trial {
   enum Problem: Hashable {
     /// An anomaly of the original run that the edits were meant to remove, and that is still there.
-    case symptom(Advice.Symptom)
+    case symptom(FailureID)
     /// An anomaly that the edits introduced, or that now affects more triggers than in the original run.
-    case sideEffect(Advice.Symptom)
+    case sideEffect(FailureID)
     /// The edits violate an expectation that the original design met, or make more durable workflows give up.
     case regression
+    /// By position in `RunGoal.findings`.
+    case finding(Int)
   }
 
   let draft: Draft
   private(set) var problems: [Problem] = []
+  /// The findings that are left, for `compare`.
+  var findings: [Int] = []
+  /// What the edits add under other faults.
+  private var harms: [FailureID] = []
   let faults: [Fault]
   private var traces: [LazyTrace]
   /// The run's distinct pairs of anomaly code and subject, in report order.
-  private(set) var symptoms: [Advice.Symptom] = []
+  private(set) var symptoms: [FailureID] = []
   /// The run's anomalies, grouped by code and subject. For look-up only.
-  private(set) var anomalies: [Advice.Symptom: [Anomaly]] = [:]
+  private(set) var anomalies: [FailureID: [Anomaly]] = [:]
   private let violated: Set<String>
   private let unstruck: Set<String>
   private let parksOnlyPoison: Bool
@@ -46,13 +52,13 @@ struct RunTrial: Trial {
     let hasPoison = run.faults.contains(where: \.kind.isPoison)
     parksOnlyPoison = parked.isEmpty || hasPoison && parked.count <= trace.index.count(of: [.poisoned])
     for anomaly in judgement.anomalies {
-      let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))
+      let symptom = FailureID(anomaly, in: deployed)
       if anomalies[symptom] == nil { symptoms.append(symptom) }
       anomalies[symptom, default: []].append(anomaly)
     }
     // Under `must_complete`, a trigger that ends in an error reply is a violation, so list it as LOST work.
     for failure in judgement.violations.compactMap(\.cause.failure) {
-      let refusal = Advice.Symptom(failure.code, failure.subject.map { graph[$0].name } ?? graph.name)
+      let refusal = FailureID(.failure(failure), in: deployed)
       if !symptoms.contains(refusal) { symptoms.append(refusal) }
     }
   }
@@ -60,7 +66,7 @@ struct RunTrial: Trial {
   var trace: TraceIndex { traces.count == 1 ? traces[0].index : TraceIndex(traces.flatMap(\.events)) }
 
   /// Adds those `wanted` anomalies that appear only in `other`, a different interleaving of this run, with its trace.
-  mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
+  mutating func include(_ wanted: [FailureID], from other: RunTrial) {
     let shown = other.symptoms.filter { wanted.contains($0) && !symptoms.contains($0) }
     guard !shown.isEmpty else { return }
     symptoms += shown
@@ -69,28 +75,35 @@ struct RunTrial: Trial {
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
-  /// The run's anomalies, except the dead-lettering of a trigger that always fails, which no design can avoid.
-  var avoidable: [Advice.Symptom] { symptoms.filter { $0.code != .parked || !parksOnlyPoison } }
+  mutating func include(harm: FailureID, from other: RunTrial) {
+    harms.append(harm)
+    traces += other.traces
+    anomalies[harm] = anomalies[harm] ?? other.anomalies[harm]
+  }
 
-  mutating func compare(with original: RunTrial, removing wanted: [Advice.Symptom]) {
+  /// The run's anomalies, except the dead-lettering of a trigger that always fails, which no design can avoid.
+  var avoidable: [FailureID] { symptoms.filter { $0.code != .parked || !parksOnlyPoison } }
+
+  mutating func compare(with original: RunTrial, removing wanted: [FailureID]) {
     let isWorse = !violated.isSubset(of: original.violated) || abandonedRuns > original.abandonedRuns
-    let added = avoidable.filter { count(of: $0) > original.count(of: $0) }
+    let added = (avoidable.filter { count(of: $0) > original.count(of: $0) } + harms).withoutRepeats
     problems =
       wanted.filter(avoidable.contains).map(Problem.symptom) + added.map(Problem.sideEffect)
       + (isWorse && added.isEmpty ? [.regression] : [])
+    problems += findings.map(Problem.finding)
   }
 
   /// The anomalies that are still to be removed: those left from the original run, and those that the edits caused.
-  var open: [Advice.Symptom] {
+  var open: [FailureID] {
     problems.compactMap {
       switch $0 {
       case .symptom(let symptom), .sideEffect(let symptom): symptom
-      case .regression: nil
+      case .regression, .finding: nil
       }
     }.withoutRepeats
   }
 
-  var hasSideEffects: Bool { problems.contains { if case .symptom = $0 { false } else { true } } }
+  var hasSideEffects: Bool { problems.contains { if case .sideEffect = $0 { true } else { $0 == .regression } } }
 
   /// True if every fault that fired in the original run fires here too. An edit that only dodges a fault is no fix.
   func meetsFaults(of original: RunTrial) -> Bool { unstruck.isSubset(of: original.unstruck) }
@@ -110,7 +123,7 @@ struct RunTrial: Trial {
     }
   }
 
-  private func count(of symptom: Advice.Symptom) -> Int {
+  private func count(of symptom: FailureID) -> Int {
     anomalies[symptom]?.count ?? (symptoms.contains(symptom) ? 1 : 0)
   }
 }

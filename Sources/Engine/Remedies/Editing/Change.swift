@@ -42,6 +42,8 @@ public struct Change: Hashable, Sendable {
   /// True for an edit that passes a check more easily than a review, such as `retry: forever`. Searches try it last.
   var isLastResort = false
 
+  /// What it claims about another system or the business, which no run can test. Continues "this assumes that".
+  public internal(set) var assumption: String?
   init(_ kind: RemedyKind, _ subject: String, _ operations: [Operation]) {
     (self.kind, self.subject, self.operations) = (kind, subject, operations)
   }
@@ -52,6 +54,9 @@ public struct Change: Hashable, Sendable {
       if case .set(_, _, let value) = operation { sum + value.size } else { sum + 1 }
     }
   }
+
+  /// Searches take an edit only if none with a lower number helps. A team adopts a workflow engine last.
+  var reluctance: Int { isLastResort ? 2 : kind == .durable || kind == .reliable ? 1 : 0 }
 
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow
   /// engine; otherwise it would be the smallest fix for nearly everything.

@@ -27,8 +27,6 @@ struct Draft: Sendable {
   /// Equal for drafts with the same text.
   var key: YamlText.Key { text.key }
   var size: Int { changes.reduce(0) { $0 + $1.size } }
-  var lastResorts: Int { changes.count(where: \.isLastResort) }
-
   var patch: FilePatch {
     let folder = loaded.file.lastIndex(of: "/").map { String(loaded.file[...$0]) } ?? ""
     return FilePatch(

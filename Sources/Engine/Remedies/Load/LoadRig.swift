@@ -98,11 +98,29 @@ struct LoadRig: Sendable {
       if run.unstruck.isEmpty { result = recovery.judge(meter, at: run.simulator.now) }
     }
     // Lengthen the load in the returned plan, so that rerunning it also checks the latency expectation (`answers`).
-    let tail = result == .down || result == .late ? judged : max(judged, min(.seconds(120), rate.time(for: 10_000)))
     let shown =
-      max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + tail
+      max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + judged
     let length = min(patience, (shown - run.load.lastPartStart).roundedUp)
     return trial(run, rate, load(rate, spike: spike, lasting: length), seed, result ?? .undecided)
+  }
+
+  /// Runs the plan of a trial to its end, and judges it as `run` does: `Recovery` only predicts that from the start.
+  ///
+  /// A short run can miss a share by chance, so one that does gets as many triggers as `sustain` gives.
+  mutating func confirmed(_ trial: LoadStudy.Trial) throws(Stopped) -> LoadStudy.Trial {
+    guard trial.isServed, let last = trial.plan.load.parts.last else { return trial }
+    var result = trial
+    for extra in [.zero, trial.rate.time(for: 5_000).roundedUp] {
+      let tail = Load.Part(last.to, for: last.length + extra, isPoisson: last.isPoisson)
+      result.plan.load = Load(.open(trial.plan.load.parts.dropLast() + [tail]))
+      var run = start(result.plan.load, trial.plan.faults, trial.seed)
+      run.finish(atStep: .max, pace: pace)
+      if run.isStopped { throw Stopped() }
+      result.measures = run.loadReport.flatMap { $0.isOverloaded ? $0 : nil }
+      if result.measures == nil { return result }
+    }
+    result.result = .late
+    return result
   }
 
   private var recovers: SimDuration { deployment.graph.recovers }

@@ -179,7 +179,7 @@ private struct LoadSearch {
         let trial = try rig.disturb(rate, by: disturbance, seed: seed)
         if !trial.isServed { return trial }
       }
-      return first
+      return try rig.confirmed(first)
     }
     let soFar = Mutex(study)
     let trials = each(disturbances) { [onResult] rig, disturbance in
@@ -243,7 +243,8 @@ private struct LoadSearch {
     return candidates.map { [precision] remedy in
       Job(part: .help, changes: [remedy]) { rig in
         let served = try rig.highestServed(after: worst, beyond: down, upTo: top, precision: precision)
-        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: served)) }
+        let trial = try served.map { try rig.confirmed($0) }
+        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: trial?.isServed == true ? trial : nil)) }
       }
     }
   }

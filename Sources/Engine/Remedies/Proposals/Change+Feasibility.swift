@@ -50,12 +50,13 @@ extension Change.Part {
 
 extension [Change] {
   var hasLastResort: Bool { contains(where: \.isLastResort) }
+  var reluctance: Int { map(\.reluctance).max() ?? 0 }
 }
 
 extension [[Change]] {
-  /// These proposals without their infeasible edits and without duplicates, the last resorts last.
+  /// These proposals without their infeasible edits and without duplicates, by their `reluctance`.
   func feasible(in graph: Graph) -> [[Change]] {
     let all = map { $0.filter { $0.isFeasible(in: graph) }.withoutRepeats }.filter { !$0.isEmpty }.withoutRepeats
-    return all.filter { !$0.hasLastResort } + all.filter(\.hasLastResort)
+    return all.sorted { $0.reluctance < $1.reluctance }
   }
 }

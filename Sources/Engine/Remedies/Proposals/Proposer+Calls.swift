@@ -8,6 +8,29 @@ import ProgressGraph
 
 /// Remedies for the connections between nodes: retries, timeouts, and messages in place of calls.
 extension Proposer {
+  private var unawaitedCalls: [StepID] {
+    steps.filter { if case .call(let call) = graph[$0].verb { !call.isAwaited && !call.isReliable } else { false } }
+  }
+
+  var confirmations: [Proposal] {
+    (steps.filter { graph[$0].verb.isUnconfirmed } + unawaitedCalls).map {
+      [Change(.confirmation, subject(of: $0), [.remove(graph.part($0), "await")])]
+    }
+  }
+
+  /// Removes an `on_error` that only hides the error. A fallback with steps of its own stays.
+  var propagations: [Proposal] {
+    steps.filter { id in
+      guard case .call(let call) = graph[id].verb else { return false }
+      guard case .steps(let fallback) = call.onError else { return call.onError == .ignore }
+      return fallback.allSatisfy { if case .stop = graph[$0].verb { true } else { false } }
+    }.map { [Change(.propagation, subject(of: $0), [.remove(graph.part($0), "on_error")])] }
+  }
+
+  var reliableCalls: [Proposal] {
+    (run == nil ? calls.map(\.step) : unawaitedCalls).map { [set("reliable", "true", on: $0, .reliable)] }
+  }
+
   /// Proposals to add retries to calls that give up at the first failure, as a non-durable caller's do by default.
   var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [set("retry", "3", on: $0.step, .retry)] } }
 

@@ -6,9 +6,19 @@ import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// Remedies for channels and their consumers.
 extension Proposer {
+  /// After a run, only for the nodes that failed in it. A durable one pauses its run instead.
+  var deadLetters: [Proposal] {
+    guard run != nil else { return readers.map(deadLetters(for:)) }
+    let pauses = nodes.filter { graph[$0].work == .durable }.map {
+      [set("retry", "10", on: $0, .fewerRetries), set("exhausted", "pause", on: $0, .deadLetters)]
+    }
+    return pauses + readers.filter { nodes.contains(graph[$0.handler].node) }.map(deadLetters(for:))
+  }
+
   func deadLetters(for reading: Consumption) -> Proposal {
     let (id, node) = (reading.reader.channel, graph[reading.handler].node)
     let policy = [.block, .drop].contains(reading.node.poisonPolicy) ? ["park"] : []
@@ -29,19 +39,28 @@ extension Proposer {
     }
   }
 
-  /// The longest time that a consumer can take for one full batch of records; nil if there is no upper bound.
+  /// The longest time that a handler takes: in the run, with its faults, or else by the design. Nil without a bound.
+  func workTime(of handler: HandlerID) -> SimDuration? {
+    run.map { $0.workTime(of: graph[handler].node) + $0.outage } ?? coupling.slowest.work[handler.index]
+  }
+
+  /// The same for one batch of records.
   private func attempt(of reading: Consumption) -> SimDuration? {
-    coupling.slowest.work[reading.handler.index].map { $0 * Int64(reading.reader.batch) + reading.reader.window }
+    let batch = min(reading.reader.batch, run.map { max(1, $0.count(of: .sent, .published)) } ?? .max)
+    return workTime(of: reading.handler).map { $0 * Int64(batch) + reading.reader.window }
   }
 
   var leases: [Proposal] {
-    readers.flatMap { reading -> [Proposal] in
+    // No lease is long enough for a consumer that never answers.
+    let broken = run?.nodes(.crashed, .failed) ?? []
+    return readers.flatMap { reading -> [Proposal] in
       let (id, channel, node) = (reading.reader.channel, reading.channel, reading.node)
-      let stated = node.statesRuntime || graph.isOnPlatform ? node.maxRuntime : nil
+      let stated = run == nil && node.statesRuntime || graph.isOnPlatform ? node.maxRuntime : nil
       guard let work = stated ?? attempt(of: reading) ?? node.maxRuntime else { return [] }
       let recommended = graph.isOnPlatform ? channel.productFacts.leasePerRuntime : nil
       let length = recommended.map { work * $0 + reading.reader.window } ?? work.withMargin
       if channel.lease == .forever { return [[set("lease", .duration(max(length, .seconds(60))), on: id, .lease)]] }
+      guard !broken.contains(graph[reading.handler].node) else { return [] }
       let lease = length > channel.lease ? [set("lease", .duration(length), on: id, .lease)] : []
       let hold = length > channel.hold ? [set("max_hold", .duration(length), on: id, .lease)] : []
       return [lease, hold, lease + hold]
@@ -49,26 +68,70 @@ extension Proposer {
   }
 
   var runtimes: [Proposal] {
-    readers.map { reading in
-      let length = attempt(of: reading) ?? reading.node.latency.typical * Int64(reading.reader.batch)
-      return [set("max_runtime", .duration(length.withMargin), on: graph[reading.handler].node, .runtime)]
+    nodes.map { id in
+      let batches = graph[id].handlers.flatMap { graph[$0].channels }.flatMap(index.consumptions(of:))
+        .filter { graph[$0.handler].node == id }
+        .map { attempt(of: $0) ?? graph[id].latency.typical * Int64($0.reader.batch) }
+      let length = (batches + graph[id].handlers.compactMap(workTime)).reduce(graph[id].maxRuntime ?? .zero, max)
+      return [set("max_runtime", .duration(length.withMargin), on: id, .runtime)]
     }
   }
 
   var retentions: [Proposal] {
     channels.flatMap { id in
       ([id] + index.deadLetters(of: id)).compactMap { kept in
-        let longest = [graph[kept].retention, graph[id].retention].compactMap(\.self).max()
-        return longest.map { [set("retention", .duration(max($0 * 2, .hours(14 * 24))), on: kept, .retention)] }
+        guard let longest = [graph[kept].retention, graph[id].retention].compactMap(\.self).max() else { return nil }
+        let length = run.map { max($0.span(upTo: .expired), $0.outage.withMargin) } ?? max(longest * 2, .hours(14 * 24))
+        return [set("retention", .duration(length), on: kept, .retention)]
       }
     }
   }
 
+  func settings(of reading: Consumption) -> [Change] {
+    let node = graph[reading.handler].node
+    let reader = reading.reader
+    var changes: [Change] = []
+    if run?.channels(.passedOver).contains(reader.channel) == true {
+      changes.append(setShared("start", "earliest", for: reading, .reader))
+    }
+    if reader.batch > 1, reader.partial != .record, run?.nodes(.failed).contains(node) != false {
+      changes.append(set("partial", "record", on: reading, .reader))
+    }
+    if reader.commit != .record, run?.nodes(.crashed).contains(node) == true {
+      changes.append(set("commit", "record", on: reading, .reader))
+    }
+    return changes
+  }
+
+  /// Settings that move a record's last delivery past the end of the outage: more deliveries, or a longer backoff.
+  func deliveries(for reading: Consumption) -> [Change] {
+    guard let run, let deliveries = reading.reader.limit(at: reading.node)?.deliveries else { return [] }
+    func more(_ count: Int) -> Change { setShared("max_deliveries", .count(count), for: reading, .deliveries) }
+    let waits = reading.reader.backoff ?? Backoff([reading.channel.lease], factor: 1)
+    let enough = [5, 10, 20, 30, 50, 100].first { $0 > deliveries && waits.total(ofRetries: $0 - 2) >= run.outage }
+    let wait = SimDuration(microseconds: run.outage.microseconds / Int64(max(1, deliveries - 1))).withMargin
+    return (enough.map { [more($0)] } ?? []) + [
+      setShared("backoff", .list([.duration(wait)]), for: reading, .deliveries)
+    ]
+      + (run.isLongOutage ? [] : [more(1_000)])
+  }
+
+  /// Sets a consumer setting: on the channel if it has one consumer that does not override it, else on the consumer.
+  private func setShared(_ key: String, _ value: YamlValue, for reading: Consumption, _ kind: RemedyKind) -> Change {
+    let id = reading.reader.channel
+    let isOwn =
+      index.consumers(of: id).count > 1
+      || draft.writes(key, of: .reader(node: reading.node.name, channel: reading.channel.name))
+    return isOwn ? set(key, value, on: reading, kind) : set(key, value, on: id, kind)
+  }
+
   var orders: [Proposal] {
-    graph.expectations.ordered.flatMap { order -> [Proposal] in
+    // `serial` alone only keeps the order of arrival.
+    let isReordered = run?.count(of: .heldBack, .delayed) ?? 0 > 0
+    return graph.expectations.ordered.flatMap { order -> [Proposal] in
       let field = YamlValue.string(graph[order.field])
       switch order.place {
-      case .node(let id): return [[serial(by: graph[order.field], on: id, .order)]]
+      case .node(let id): return isReordered ? [] : [[serial(by: graph[order.field], on: id, .order)]]
       case .channel(let id):
         let keyed = index.publishers(to: id).filter { graph[$0].verb.key != order.field }
         let delivery = keyed.map { set("key", field, on: $0, .order) } + [set("fifo", "true", on: id, .order)]
@@ -82,14 +145,29 @@ extension Proposer {
   var logs: [Proposal] {
     let ofChannels = channels.map { (graph[$0].name, ["channels", graph[$0].name, "log"], graph[$0].log) }
     let ofNodes = nodes.map { (graph[$0].name, ["nodes", graph[$0].name, "journal"], graph[$0].journal) }
-    return (ofChannels + ofNodes).flatMap { owner, path, log -> [Proposal] in
-      guard let log else { return [] }
+    let defaults = (ofChannels + ofNodes).compactMap { owner, path, log -> Proposal? in
+      guard let log, path[0] == "nodes" || index.channel(named: owner).flatMap({ graph[$0].product }) == nil else {
+        return nil
+      }
       let keys = log.settings.map(\.key) + (log.weakened.isEmpty ? [] : ["weaken"])
-      let part = Change.Part.path(log.name.map { ["logs", $0] } ?? path)
-      // Log settings that come from a product preset are not in the file and cannot be removed, so override them.
-      let own = Change.Operation.set(.path(path.dropLast()), path[2], ["protocol": .word(log.protocol.rawValue)])
-      return [keys.map { Change(.log, owner, [.remove(part, $0)]) }, keys.isEmpty ? [] : [Change(.log, owner, [own])]]
+      return keys.map { Change(.log, owner, [.remove(.path(log.name.map { ["logs", $0] } ?? path), $0)]) }
     }
+    return defaults + channels.filter { graph[$0].product != nil }.flatMap(safeLogs)
+  }
+
+  /// A product keeps its protocol and its replicas. Only what its own configuration decides is changed.
+  private func safeLogs(ofProduct id: ChannelID) -> [Proposal] {
+    guard let log = graph[id].log else { return [] }
+    let own = log.settings.filter { !["sync", "unsynced"].contains($0.key) }
+    func setting(_ kept: [LogSpecification.Entry], _ kind: RemedyKind) -> Proposal {
+      let entries =
+        [("protocol", log.protocol.rawValue)] + kept.map { ($0.key, $0.value.written) }
+        + (kind == .sync ? [("sync", "always")] : [])
+      var change = set("log", .map(entries.map { .init(key: $0, value: .word($1)) }), on: id, kind)
+      change.assumption = "your \(graph[id].product ?? "broker") can be configured like this"
+      return kept.count < log.settings.count ? [change] : []
+    }
+    return [setting(own, .sync), log.protocol == .raft ? [] : setting(own.filter { $0.key == "replicas" }, .log)]
   }
 
   var freshness: [Proposal] {
@@ -106,4 +184,8 @@ extension Proposer {
     let (key, value) = graph[id].schema == nil ? ("schema", graph[id].name + ".v1") : ("compat", "backward")
     return [set(key, .string(value), on: id, .contract)]
   }
+}
+
+extension LogSpecification.Setting {
+  fileprivate var written: String { if case .duration(let length) = self { length.written } else { text } }
 }

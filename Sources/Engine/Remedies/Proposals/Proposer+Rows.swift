@@ -40,7 +40,7 @@ extension Proposer {
   }
 
   var lockLeases: [Proposal] {
-    nodes.map { lockLease(of: $0, outlasting: graph[$0].handlers.compactMap { coupling.slowest.work[$0.index] }.max()) }
+    nodes.map { lockLease(of: $0, outlasting: graph[$0].handlers.compactMap(workTime).max()) }
   }
 
   /// Proposes a lease for a node's database lock, if its present lease never expires or may expire during `work`.
@@ -55,7 +55,7 @@ extension Proposer {
     let deployed = graph.scenarios.flatMap(\.faults).compactMap { fault -> NodeID? in
       if case .deploy(let node, _, _?) = fault.kind { node } else { nil }
     }
-    return eachOnce(deployed).map { [set("pinned", "true", on: $0, .pinned)] }
+    return (run == nil ? eachOnce(deployed) : nodes).map { [set("pinned", "true", on: $0, .pinned)] }
   }
 
   /// An edit that makes the node process one piece of work at a time per value of `field`. A lock's lease is kept.

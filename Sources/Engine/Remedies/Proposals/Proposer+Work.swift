@@ -6,72 +6,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 
-/// Remedies for a node's own work: idempotency keys and transactions.
+/// Remedies for a node's own work: transactions, durability and the order of its steps.
 extension Proposer {
-  /// The fields to try as an idempotency key. A field that the triggers may share comes before an invented one, and the
-  /// check rejects it if it makes two different requests look like a repeat.
-  var keyFields: [String] {
-    let fields = graph.keyFields.filter { field in !graph.steps.contains { $0.verb.version == field } }
-    if let own = fields.first(where: namesOneTrigger) { return [graph[own]] }
-    // To invent a key name such as `order_id`, use a write named after a thing (`order`), not an action (`reserved`).
-    let stored = graph.stepIDs.filter(isWrite).compactMap { graph[$0].verb.ownEffect }.map { graph[$0] }
-    let made = stored.first { fields.isEmpty && !$0.hasSuffix("ed") }.map { $0.replacing("-", with: "_") + "_id" }
-    return fields.prefix(1).map { graph[$0] } + [
-      made.flatMap { index.name(spelled: $0) == nil ? $0 : nil } ?? "request_id"
-    ]
-  }
-
-  /// The name of a field whose value is unique to each trigger, for use as an idempotency key.
-  var identity: String { keyFields.last ?? "request_id" }
-
-  private func namesOneTrigger(_ field: NameID) -> Bool {
-    let shared =
-      graph.expectations.ordered.map(\.field) + graph.nodes.compactMap(\.serial) + graph.usualLoad.same
-      + graph.scenarios.flatMap(\.load.same)
-    let isComputed = graph.steps.contains { if case .compute = $0.verb { $0.label == graph[field] } else { false } }
-    return !graph.isFresh(field) && !shared.contains(field) && !isComputed
-  }
-
-  /// Sets the key of a step, and of the steps in other handlers that perform the same effect: a receiver deduplicates
-  /// only if all of them pass it. An effect that `once` counts by a field needs that field.
-  func key(_ field: String, on id: StepID) -> Change {
-    let (effect, key) = (graph[id].verb.ownEffect, graph[id].verb.key)
-    let same = graph.stepIDs.filter {
-      effect != nil && graph[$0].verb.ownEffect == effect && graph[$0].verb.key == key
-        && graph[graph.node(of: $0)].kind != .external
-    }
-    // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
-    let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
-    let value = YamlValue.string(countingField(at: id).map { graph[$0] } ?? field)
-    return Change(.key, subject(of: steps[0]), steps.map { .set(graph.part($0), "key", value) })
-  }
-
-  func countingField(at step: StepID) -> NameID? {
-    graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
-  }
-
-  private func keys(_ field: String, for steps: [StepID]) -> Proposal {
-    // Keep an idempotency key on a checked row's field: triggers share it on purpose, as they request the same work.
-    let guarded = graph.steps.filter { $0.readsRow && $0.row?.branches.isEmpty == false }.compactMap(\.row?.field)
-    return steps.filter { id in
-      guard countingField(at: id) == nil, let key = graph[id].verb.key else { return true }
-      return !namesOneTrigger(key) && !guarded.contains(key)
-    }.map { key(field, on: $0) }
-  }
-
-  /// Proposals to set idempotency keys: on effects only, and also on calls and sends so that receivers can deduplicate.
-  var keys: [Proposal] {
-    let effects = steps.filter { graph[$0].effect != nil }
-    let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
-    return keyFields.flatMap { [keys($0, for: effects), keys($0, for: effects + calls.map(\.step) + sent)] }
-  }
-
-  var providerKeys: [Proposal] {
-    calls.filter { graph[$0.to].kind == .external && !graph[$0.to].acceptsKeys }.flatMap { call in
-      keyFields.map { [set("idempotency", "true", on: call.to, .providerKeys)] + keys($0, for: [call.step]) }
-    }
-  }
-
   func work(_ control: WorkControl, _ kind: RemedyKind) -> [Proposal] {
     nodes.filter { id in
       guard [.service, .function, .agent].contains(graph[id].kind), graph[id].work != .durable else { return false }
@@ -171,24 +107,10 @@ extension Proposer {
     return [set("trigger", words.count == 1 ? words[0] : .list(words), on: node, .durableTimer)]
   }
 
-  /// Proposals for longer deduplication windows: `dedup_window` on nodes, and `dedup` on channels.
-  var memories: [Proposal] {
-    let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.flatMap { node in
-      let horizon = graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite
-      let length = horizon.map { max($0.withMargin, .hours(24)) } ?? .forever
-      // Also propose an unlimited deduplication window, because an outage can outlast every finite one.
-      return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
-    }
-    let ofChannels = channels.flatMap { channel in
-      [.hours(24), .forever].map { set("dedup", .duration($0), on: channel, .dedupWindow) }
-    }
-    return (ofNodes + ofChannels).map { [$0] }
-  }
-
   var guarantees: [Proposal] {
     nodes.filter { graph[$0].kind == .stream }.flatMap { id in
       [
-        [set("transaction_timeout", "none", on: id, .guarantee)],
+        [set("transaction_timeout", run.map { .duration($0.outage.withMargin) } ?? "none", on: id, .guarantee)],
         [set("guarantee", "exactly_once", on: id, .guarantee)],
         [set("guarantee", "at_least_once", on: id, .guarantee)],
       ]

@@ -4,7 +4,6 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
-import Properties
 
 /// Edits that are tried together. Unnecessary ones are pruned afterwards.
 typealias Proposal = [Change]
@@ -19,6 +18,8 @@ final class Proposer: ChangeSource {
   let nodes: [NodeID]
   let channels: [ChannelID]
 
+  /// The failing run whose measurements the edits fit; nil to fit them to the design alone.
+  let run: Diagnosis?
   /// The most nodes, channels or calls to propose edits for. Each proposal costs a check, and long chains have many.
   private static let mostSuspects = 6
 
@@ -26,8 +27,7 @@ final class Proposer: ChangeSource {
   init(_ draft: Draft, _ index: GraphIndex? = nil, about names: [String], suspects: [NodeID] = []) {
     let (graph, index) = (draft.graph, index ?? GraphIndex(draft.graph))
     let named = names.compactMap(index.channel(named:))
-    let terms = graph.rows.isEmpty ? [] : names.flatMap(AnomalySubject.names)
-    let owners = (names + terms).flatMap { name in
+    let owners = names.flatMap { name in
       [index.node(named: name)].compactMap(\.self)
         + graph.stepIDs.filter { graph[$0].verb.ownEffect.map { graph[$0] } == name }.map(graph.node(of:))
     }
@@ -35,25 +35,46 @@ final class Proposer: ChangeSource {
     let read = nodes.flatMap { graph[$0].handlers }.flatMap { graph[$0].channels }
     channels = Array((named + read).withoutRepeats.prefix(Self.mostSuspects))
     (self.draft, self.index) = (draft, index)
+    run = nil
   }
 
+  private init(_ lead: Diagnosis.Lead, of run: Diagnosis) {
+    draft = run.draft
+    index = run.index
+    nodes = lead.nodes
+    channels = lead.channels
+    self.run = run
+  }
+
+  /// The edits to try against findings and anomalies with these codes, best first: those that their run points to, and
+  /// then the usual ones. Advice, `fix` and the lab all begin here.
+  static func proposals(against codes: [String], about names: [String], in draft: Draft, run: Diagnosis?) -> [Proposal]
+  {
+    let measured = run.map { run in run.leads.flatMap { Proposer($0, of: run).proposals(of: $0.kind) } } ?? []
+    let usual = Proposer(draft, run?.index, about: names.withoutRepeats, suspects: run?.suspects ?? [])
+    return (measured + codes.flatMap(RemedyKind.against).withoutRepeats.flatMap(usual.proposals)).feasible(
+      in: draft.graph)
+  }
   func proposals(of kind: RemedyKind) -> [Proposal] {
     let all: [Proposal] =
       switch kind {
-      case .key: keys
+      case .confirmation: confirmations
+      case .propagation: propagations
+      case .key: run.map(keys(after:)) ?? keys
       case .providerKeys: providerKeys
       case .idempotent: work(.idempotent, kind)
       case .transactional: work(.transactional, kind)
       case .durable: work(.durable, kind)
       case .transaction: transactions
-      case .retry: retries
-      case .fewerRetries: fewerRetries
-      case .reliable: calls.map { [set("reliable", "true", on: $0.step, kind)] }
+      case .retry: run.map(retries(after:)) ?? retries
+      case .fewerRetries: run.map { [failingFast(after: $0)] } ?? fewerRetries
+      case .reliable: reliableCalls
       case .optional: calls.map { [set("on_error", "ignore", on: $0.step, kind)] }
-      case .timeouts: timeouts
+      case .timeouts: run.map(timeouts(after:)) ?? timeouts
       case .event: calls.compactMap { message(insteadOf: $0, .topic).map { [$0] } }
       case .queue: calls.compactMap { message(insteadOf: $0, .queue).map { [$0] } }
-      case .deadLetters: readers.map { deadLetters(for: $0) }
+      case .deadLetters: deadLetters
+      case .deliveries: readers.flatMap(deliveries).map { [$0] }
       case .owner: channels.flatMap { [$0] + index.channels(parkingIn: $0) }.map { [owner(of: $0)] }
       case .undo: undos
       case .cancels: cancellations
@@ -68,7 +89,7 @@ final class Proposer: ChangeSource {
       case .durableTimer: nodes.map(durableTimers)
       case .reorder: reorderings
       case .log: logs
-      case .reader: readers.map { [set("partial", "record", on: $0, kind)] }
+      case .reader: readers.flatMap(settings(of:)).map { [$0] }
       case .guarantee: guarantees
       case .freshness: freshness
       case .contract: channels.map(contract)
@@ -80,7 +101,7 @@ final class Proposer: ChangeSource {
       case .sweep: sweeps
       case .lockLease: lockLeases
       case .pinned: pins
-      // `Diagnosis` proposes the other remedy kinds, because only a run shows how many deliveries or slots are needed.
+      // `LoadRemedy` proposes limits, and only users make the other kinds of edit.
       default: []
       }
     return all.feasible(in: graph)

@@ -15,6 +15,7 @@ struct CheckTrial: Trial, Sendable {
   let defects: [Defect]
 
   var problems: [Defect.Identity] { defects.map(\.identity) }
+  var addsHarm: Bool { defects.contains { $0.source == .harm } }
 }
 
 /// Guides the search of `headway fix`: an edited design succeeds if it passes `headway check`.
@@ -32,12 +33,14 @@ final class CheckGoal: Goal {
   }
 
   let request: FixRequest
-  var standard = Standard()
+  var criteria = AcceptanceCriteria()
   var scope = Scope.anything
   private(set) var runs = 0
   private(set) var drafts = 0
   private(set) var isStopped = false
   private var draftsRead = 0
+  /// Nil until `begin`.
+  private(set) var baseline: HarmBaseline?
   private let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
   private let pace: @Sendable (Int) -> Pace
@@ -71,10 +74,9 @@ final class CheckGoal: Goal {
     let overload = run?.load.flatMap { $0.isOverloaded ? LoadRemedy.proposals(for: draft, after: $0) : nil }
     let diagnosis = overload == nil ? diagnosis(of: defect, in: trial) : nil
     let anomalies = defect.code.isEmpty ? run?.anomalies ?? [] : []
-    let names = ([defect.subject] + defect.names + anomalies.map(\.subject)).withoutRepeats
-    let proposer = Proposer(draft, about: names, suspects: diagnosis?.suspects ?? [])
-    let kinds = ([defect.code] + anomalies.map(\.code.rawValue)).flatMap(RemedyKind.against).withoutRepeats
-    return ((overload ?? diagnosis?.proposals ?? []) + kinds.flatMap(proposer.proposals)).withoutRepeats.filter {
+    let names = [defect.subject] + defect.names + anomalies.flatMap(\.failure.members)
+    let codes = [defect.code] + anomalies.map(\.code.rawValue)
+    return ((overload ?? []) + Proposer.proposals(against: codes, about: names, in: draft, run: diagnosis)).filter {
       scope == .anything || !$0.contains { $0.kind.scope == .structure }
     }
   }
@@ -125,19 +127,27 @@ final class CheckGoal: Goal {
   /// Runs the full check, as `headway check` does; nil if it was cancelled.
   func wholly(_ draft: Draft) -> CheckTrial? {
     guard !isStopped else { return nil }
-    let report = Lab.check(draft.loaded, options(for: draft), regressions: request.savedRuns, crew: crew) {
-      [runs, pace] in pace(runs + $0.runs)
-    }
+    let report = check(draft)
     // Keep the check of the unedited design even if it used up the budget, because it is worth reporting.
     let isUsable = commit(runs: report.runs, drafts: 1) || draft.changes.isEmpty && !report.isOpen
     return isUsable ? trial(draft, report, isWhole: true) : nil
+  }
+
+  private func check(_ draft: Draft) -> GraphReport {
+    Lab.check(draft.loaded, options(for: draft), regressions: request.savedRuns, crew: crew) { [runs, pace] in
+      pace(runs + $0.runs)
+    }
   }
 
   /// Sets up the quick checks from the check of the original design.
   ///
   /// Edits that fix the search's violations usually fix a long scenario too, so it waits for the full check. Not so an
   /// overload, which has its own remedies, or a declared `outcome`, which the edits have to update.
-  func begin(with original: GraphReport) {
+  func begin(with original: GraphReport, of draft: Draft) {
+    // The report of `check` itself has no harms.
+    baseline = HarmBaseline { [unowned self] in
+      (original.search?.harms.isEmpty == false ? original : check(draft)).search?.harms
+    }
     _ = learn(from: original)
     guard !witnesses.isEmpty else { return }
     let long = original.scenarios.filter { $0.steps > Self.longScenario }
@@ -146,7 +156,8 @@ final class CheckGoal: Goal {
 
   /// Adds a report's violated faults and failed scenarios to the quick checks. Returns false if none of them is new.
   func learn(from report: GraphReport) -> Bool {
-    let sites = (report.search?.violations ?? []).filter(standard.concerns).flatMap(\.faults).compactMap(\.site)
+    let violations = (report.search?.violations ?? []).filter(criteria.concerns)
+    let sites = (violations.flatMap(\.faults) + harms(in: report).flatMap(\.faults)).compactMap(\.site)
     let hasNewFault = !witnesses.isSuperset(of: sites)
     guard hasNewFault || !deferred.isEmpty else { return false }
     witnesses.formUnion(sites)
@@ -158,16 +169,11 @@ final class CheckGoal: Goal {
 
   /// Reruns a defect's failing run to derive edits from its trace. Nil if the defect has no run, or if cancelled.
   func diagnosis(of defect: Defect, in trial: CheckTrial) -> Diagnosis? {
-    let (graph, run) = (trial.draft.graph, trial.scenario(of: defect))
-    guard run != nil || defect.source == .search, !isStopped else { return nil }
-    let load =
-      graph.scenarios.first { $0.name == run?.name }?.load
-      ?? graph.usualLoad(sharingNamed: defect.same, starts: defect.starts)
-    let failure = FailingRun(
-      load: NamedLoad(load, in: graph), faults: defect.faults, choices: defect.choices, options: request.run)
+    guard let run = defect.run, defect.source != .finding, !isStopped else { return nil }
+    let failure = FailingRun(run, in: trial.draft.graph, request.run)
     let goal = RunGoal(failure, budget: Lab.adviceBudget.finding) { [runs, pace] in pace(runs) }
     guard let repeated = goal.run(trial.draft), commit(runs: 1) else { return nil }
-    let symptoms = AnomalyCode(rawValue: defect.code).map { [Advice.Symptom($0, defect.subject)] }
+    let symptoms = AnomalyCode(rawValue: defect.code).map { [FailureID($0, defect.subject)] }
     return Diagnosis(repeated, of: symptoms ?? repeated.avoidable)
   }
 
@@ -183,14 +189,27 @@ final class CheckGoal: Goal {
   }
 
   private func trial(_ draft: Draft, _ report: GraphReport, isWhole: Bool) -> CheckTrial {
-    CheckTrial(draft: draft, report: report, defects: standard.defects(in: report, isWhole: isWhole))
+    CheckTrial(
+      draft: draft, report: report, defects: criteria.defects(in: report, isWhole: isWhole) + harms(in: report))
   }
 
+  /// The harm that the edits add. What breaks an expectation is a defect already, unless the criteria leave it.
+  private func harms(in report: GraphReport) -> [Defect] {
+    let violations = (report.search?.violations ?? []).filter(criteria.concerns).map(\.failure)
+    let additions = baseline?.additions(in: report.search?.harms ?? []) { harm in
+      let isCounted = violations.contains { harm.failure.code == .dup ? $0 == harm.failure : $0.code != .dup }
+      return !harm.isTolerated && !(harm.breaksExpectation && isCounted)
+    }
+    return (additions ?? []).map {
+      Defect(source: .harm, code: $0.harm.failure.code.rawValue, subject: $0.harm.failure.subject, run: $0.run)
+    }
+  }
   private func options(for draft: Draft?) -> CheckOptions {
     // Inject no faults into an imported design without expectations: its runs only illustrate the rules' findings.
     let faults = draft?.loaded.decoded.platform?.hasGoals == false ? 0 : 1
     var options = CheckOptions(run: request.run, rules: request.rules, faults: faults)
     options.isTraced = false
+    options.notesHarms = true
     return options
   }
 }

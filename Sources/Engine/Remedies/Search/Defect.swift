@@ -13,6 +13,8 @@ public struct Defect: Sendable {
     case scenario(String)
     /// The defect is a violation found by the search that tries every single fault.
     case search
+    /// The edits add a repeat, a loss or half-done work.
+    case harm
     case savedRun
     /// The defect is that the check stopped before it finished.
     case bound
@@ -30,27 +32,25 @@ public struct Defect: Sendable {
   public let code: String
   public let subject: String
   public internal(set) var expectations: [String] = []
-  public internal(set) var faults: [NamedFault] = []
+  /// The run that shows it, if one does.
+  var run: RunSpecification?
   /// The reason why no edit removed this defect, if that is known for certain.
   public internal(set) var obstacle: Advice.Obstacle?
   /// The names of other nodes, channels or effects that the defect involves, besides `subject`.
   var names: [String] = []
-  var choices = ForcedChoices.none
-  /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
-  var same: [String]?
-  var starts: [String]?
   /// True if a scenario's `outcome` declares it, so that `check` does not count it.
   public internal(set) var isDeclared = false
   /// False if another defect stands for the same problem in reports.
   var isListed = true
 
+  public var faults: [NamedFault] { run?.faults ?? [] }
   var identity: Identity { Identity(source: source, code: code, subject: subject) }
   /// Also tells apart two findings of one rule at one node.
   fileprivate var place: Identity { Identity(source: source, code: code, subject: "\(subject)/\(names.first ?? "")") }
 }
 
 /// The acceptance criteria for an edited design, relative to the original.
-struct Standard: Sendable {
+struct AcceptanceCriteria: Sendable {
   /// Whether a violated expectation counts even if a scenario's `outcome` lists its code. An outcome only describes
   /// behaviour; `tolerate` and `allow` accept it.
   private var countsDeclared = true
@@ -85,15 +85,17 @@ struct Standard: Sendable {
 
   /// The defects of a report that no `outcome` of the file declares.
   static func undeclared(in report: GraphReport) -> [Defect] {
-    var standard = Standard()
-    standard.countsDeclared = false
-    return standard.defects(in: report, isWhole: true)
+    var criteria = AcceptanceCriteria()
+    criteria.countsDeclared = false
+    return criteria.defects(in: report, isWhole: true)
   }
 
   var isFocused: Bool { if case .all = focus { false } else { true } }
 
   func concerns(_ violation: ViolationReport) -> Bool {
-    counts(Defect(source: .search, code: violation.code.rawValue, subject: violation.subject))
+    counts(
+      Defect(
+        source: .search, code: violation.code.rawValue, subject: violation.subject, names: violation.failure.members))
   }
 
   private func counts(_ defect: Defect) -> Bool {
@@ -166,7 +168,7 @@ struct Standard: Sendable {
       }
       let defect = Defect(
         source: .search, code: problem.code, subject: found.subject, expectations: found.expectations,
-        faults: found.faults, choices: found.choices, same: found.same, starts: found.starts)
+        run: RunSpecification(found), names: found.failure.members)
       return countsDeclared || !staysDeclared || found.breaksRidesOut ? [defect] : []
     case .scenario(let run): return defects(of: run)
     case .savedRun(let saved):
@@ -182,7 +184,7 @@ struct Standard: Sendable {
       !problem.isAboutFile || found.severity == .warning && found.code != Lab.staleRunCode
     else { return nil }
     return Defect(
-      source: .finding, code: found.code, subject: problem.subject, faults: problem.violation?.faults ?? [],
+      source: .finding, code: found.code, subject: problem.subject, run: problem.violation.map(RunSpecification.init),
       names: found.names)
   }
 
@@ -192,13 +194,13 @@ struct Standard: Sendable {
     var allowed = run.expected ?? run.outcome
     // Allow PARKED in place of stuck, lost or half-done work: no design can do better than dead-letter poison work.
     if !Set(allowed).isDisjoint(with: [.stuck, .lost, .partial, .saga]) { allowed.append(.parked) }
-    let added = run.anomalies.filter { !allowed.contains($0.code) }.map { Advice.Symptom($0.code, $0.subject) }
-    return broken.map { Defect(source: source, code: "", subject: $0, expectations: [$0], faults: run.faults) }
+    let added = run.anomalies.filter { !allowed.contains($0.code) }.map { $0.failure }
+    return broken.map { Defect(source: source, code: "", subject: $0, expectations: [$0], run: RunSpecification(run)) }
       + added.withoutRepeats.map {
-        Defect(source: source, code: $0.code.rawValue, subject: $0.subject, faults: run.faults)
+        Defect(source: source, code: $0.code.rawValue, subject: $0.subject, run: RunSpecification(run))
       }
       + (run.describesFixedFailure ? [] : run.mismatches).map {
-        Defect(source: source, code: "", subject: "\($0.key): \($0.declared)", faults: run.faults)
+        Defect(source: source, code: "", subject: "\($0.key): \($0.declared)", run: RunSpecification(run))
       }
       + run.unstruck.texts.map { Defect(source: source, code: Lab.unstruckFaultCode, subject: $0) }
   }

@@ -38,7 +38,7 @@ extension FixPlan {
   ) {
     guard let original = Draft(loaded), let report else { return }
     let goal = CheckGoal(request, witnesses: witnesses, crew: crew) { _ in pace() }
-    goal.standard = Standard(countsDeclared: true, failOn: request.failOn, of: original, report)
+    goal.criteria = AcceptanceCriteria(countsDeclared: true, failOn: request.failOn, of: original, report)
     let problems = report.problems.filter { !$0.isWaived && $0.severity >= request.failOn }
     func parts(of fix: Fix) -> [FixPart] {
       let trials = goal.quickly((0...fix.changes.count).map { original.making(Array(fix.changes.prefix($0))) })

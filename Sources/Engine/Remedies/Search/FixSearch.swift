@@ -40,6 +40,7 @@ public struct FixSearch {
     let goal = CheckGoal(request, crew: crew, pace: pace)
     var search = FixSearch(original: original, goal: goal, plan: plan, onProof: onProof)
     if let report = checked ?? goal.wholly(original)?.report { search.run(from: report) }
+    if request.isThorough { search.addPrices { [runs = goal.runs] in pace(runs) } }
     (search.plan.drafts, search.plan.runs) = (goal.drafts, goal.runs)
     return search.plan
   }
@@ -55,8 +56,8 @@ public struct FixSearch {
     let plan = FixPlan(file: loaded.file, request: request)
     var search = FixSearch(original: original, goal: goal, plan: plan) { _ in }
     for allowsNew in [false, true] {
-      goal.standard = Standard(ending: problem, of: original, report, allowsNew: allowsNew)
-      goal.begin(with: report)
+      goal.criteria = AcceptanceCriteria(ending: problem, of: original, report, allowsNew: allowsNew)
+      goal.begin(with: report, of: original)
       guard let fix = search.repair(from: original), fix.after != original.bytes, !fix.report.isOpen,
         problem.isMissing(in: fix.report)
       else { continue }
@@ -67,29 +68,43 @@ public struct FixSearch {
 
   private mutating func run(from report: GraphReport) {
     let request = goal.request
-    goal.standard = Standard(countsDeclared: request.isThorough, failOn: request.failOn, of: original, report)
+    goal.criteria = AcceptanceCriteria(countsDeclared: request.isThorough, failOn: request.failOn, of: original, report)
     (plan.verdict, plan.checkedRuns) = (report.verdict(failOn: request.failOn), report.runs)
-    plan.defects = goal.standard.defects(in: report, isWhole: true)
+    plan.defects = goal.criteria.defects(in: report, isWhole: true)
     plan.warnings = report.findings.count {
       !$0.isSuppressed && $0.severity == .warning && $0.severity < request.failOn
     }
     plan.coupling = CouplingFacts(original.graph)
     guard !plan.holds, plan.verdict != .error, !report.isOpen || plan.defects.count > 1 else { return }
-    goal.begin(with: report)
+    goal.begin(with: report, of: original)
     bestChecked = CheckTrial(draft: original, report: report, defects: plan.defects)
     tryApproaches()
     if proven.isEmpty, request.isThorough {
       notePartialFix()
-      let lenient = Standard(countsDeclared: false, failOn: request.failOn, of: original, report)
+      let lenient = AcceptanceCriteria(countsDeclared: false, failOn: request.failOn, of: original, report)
       let undeclared = lenient.defects(in: report, isWhole: true)
       if plan.verdict == .fail, undeclared.count < plan.defects.count {
-        goal.standard = lenient
+        goal.criteria = lenient
         if goal.isStopped { plan.untried.append(.undeclared) } else { tryApproaches() }
       }
     }
-    plan.fixes = unbeaten.filter { !$0.changes.hasLastResort } + unbeaten.filter(\.changes.hasLastResort)
+    plan.fixes = unbeaten.sorted { $0.changes.reluctance < $1.changes.reluctance }
     (plan.report, plan.witnesses) = (report, goal.witnesses)
     if !proven.isEmpty { (plan.partial, plan.remaining) = (nil, []) }
+  }
+
+  private mutating func addPrices(pace: @escaping () -> Pace) {
+    guard !plan.offers.isEmpty, let report = plan.report,
+      let before = Behavior(of: original.loaded, report, goal.request.run, pace: pace)
+    else { return }
+    func price(of fix: Fix) -> RemedyPrice? {
+      let tolerated = goal.baseline?.additions(in: fix.report.search?.harms ?? [], where: \.isTolerated) ?? []
+      return Behavior(of: fix.design, fix.report, goal.request.run, pace: pace).map {
+        RemedyPrice(from: before, to: $0, tolerated: tolerated.map(\.harm.failure))
+      }
+    }
+    for (position, price) in plan.fixes.map(price).enumerated() { plan.fixes[position].price = price }
+    if let price = plan.partial.flatMap({ price(of: $0.fix) }) { plan.partial?.fix.price = price }
   }
 
   private var unbeaten: [Fix] { proven.filter { fix in !proven.contains { fix.isWorse(than: $0) } } }
@@ -127,13 +142,15 @@ public struct FixSearch {
   private mutating func repair(from opening: Draft) -> Fix? {
     var (search, draft) = (RepairSearch(goal), opening)
     while let start = goal.quickly([draft]).first, let repaired = search.repair(start).last {
-      if repaired.defects.count < (candidate ?? bestChecked)?.defects.count ?? .max { candidate = repaired }
+      if !repaired.addsHarm, repaired.defects.count < (candidate ?? bestChecked)?.defects.count ?? .max {
+        candidate = repaired
+      }
       guard repaired.defects.isEmpty else { return nil }
       let least = search.pruned(repaired, of: original)
       guard !proven.contains(where: { $0.isEquivalent(to: least.draft.changes) }),
         let checked = goal.wholly(settled(least))
       else { return nil }
-      let passes = goal.standard.isFocused || checked.report.verdict(failOn: goal.request.failOn) == .pass
+      let passes = goal.criteria.isFocused || checked.report.verdict(failOn: goal.request.failOn) == .pass
       if checked.defects.isEmpty, passes {
         return Fix(checked, of: original)
       }
@@ -145,15 +162,15 @@ public struct FixSearch {
   }
 
   private func settled(_ trial: CheckTrial) -> Draft {
-    let failing = goal.standard.isFocused ? Standard.undeclared(in: trial.report) : trial.defects
-    return trial.draft.settled(by: trial.report, keeping: goal.standard.keptWaivers, except: failing.map(\.source))
+    let failing = goal.criteria.isFocused ? AcceptanceCriteria.undeclared(in: trial.report) : trial.defects
+    return trial.draft.settled(by: trial.report, keeping: goal.criteria.keptWaivers, except: failing.map(\.source))
   }
 
   // MARK: Partial fixes
 
   /// Keeps a fully checked design as the best partial fix, if it has fewer defects than the best one so far.
   private mutating func note(_ checked: CheckTrial) {
-    if checked.defects.count < bestChecked?.defects.count ?? .max { bestChecked = checked }
+    if !checked.addsHarm, checked.defects.count < bestChecked?.defects.count ?? .max { bestChecked = checked }
     candidate = nil
   }
 
@@ -204,7 +221,7 @@ public struct FixSearch {
     let races = [RemedyKind.conditionalWrite, .lock].filter { kind in
       plan.defects.contains { RemedyKind.against($0.code).contains(kind) }
     }
-    let stores = [entries.proposals(of: .durable), proposer.proposals(of: .queue), entries.proposals(of: .idempotent)]
+    let stores = [proposer.proposals(of: .queue), entries.proposals(of: .idempotent), entries.proposals(of: .durable)]
     // Drop the proposals that bundle a retry with the lock or conditional write: the search adds retries if needed.
     let guards = races.map { kind in owners.proposals(of: kind).filter { $0.allSatisfy { $0.kind == kind } } }
     return (guards + stores).flatMap { $0.prefix(2) }.feasible(in: graph)

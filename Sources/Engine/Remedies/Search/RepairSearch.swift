@@ -84,9 +84,20 @@ struct RepairSearch<Target: Goal> {
     let tried = goal.trials(of: drafts, against: problem, in: trial)
     remainingTrials -= tried.count
     let ranked = tried.sorted { ($0.problems.count, $0.draft.size) < ($1.problems.count, $1.draft.size) }
-    let lastResorts = trial.draft.lastResorts
-    return best(of: ranked.filter { $0.draft.lastResorts == lastResorts }, after: trial, against: problem, detours)
-      ?? best(of: ranked.filter { $0.draft.lastResorts > lastResorts }, after: trial, against: problem, detours)
+    func reluctance(_ result: Result) -> Int {
+      Array(result.draft.changes.dropFirst(trial.draft.changes.count)).reluctance
+    }
+    for level in Set(ranked.map(reluctance)).sorted() {
+      // A detour must not end in the very edit that it was meant to avoid.
+      let found = best(of: ranked.filter { reluctance($0) == level }, after: trial, against: problem, detours)
+      if let found,
+        reluctance(found) == level
+          || !ranked.contains(where: { reluctance($0) > level && $0.problems.count < trial.problems.count })
+      {
+        return found
+      }
+    }
+    return nil
   }
 
   private mutating func best(of ranked: [Result], after trial: Result, against problem: Result.Problem, _ detours: Int)

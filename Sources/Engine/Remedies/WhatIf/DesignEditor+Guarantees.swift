@@ -110,27 +110,21 @@ extension WhatIfDraft {
   }
 
   /// The anomalies of a problem, each with one name that `tolerate` takes.
-  private func risks(of problem: Problem) -> [Advice.Symptom] {
+  private func risks(of problem: Problem) -> [FailureID] {
     let graph = draft.graph
-    var symptoms: [Advice.Symptom] = []
-    if case .violation(let violation) = problem.source { symptoms = [.init(violation.code, violation.subject)] }
+    var symptoms: [FailureID] = []
+    if case .violation(let violation) = problem.source { symptoms = [violation.failure] }
     if let run = problem.scenario, !run.violated.isEmpty {
-      symptoms = run.anomalies.filter { $0.code != .orphan }.map { .init($0.code, $0.subject) }
+      symptoms = run.anomalies.filter { $0.code != .orphan }.map(\.failure)
     }
     // A rule that predicts several anomalies is narrower to waive than to tolerate.
     if problem.merged.isEmpty, let codes = RuleBook.guide(to: problem.code)?.anomalies, codes.count == 1 {
       let effects = problem.marks.filter { name in graph.steps.contains { $0.effect.map { graph[$0] } == name } }
       symptoms = effects.map { .init(codes[0], $0) }
     }
-    let known = Set(graph.names + graph.nodes.map(\.name) + graph.channels.map(\.name))
-    // A name can contain spaces, and the subject of a row contains its states.
-    let subjects = Set(graph.steps.compactMap { $0.verb.ownEffect.map { graph[$0] } })
-    return symptoms.flatMap { symptom -> [Advice.Symptom] in
-      let members = symptom.subject.split(separator: ", ").map(String.init)
-      let names =
-        members.allSatisfy(known.contains)
-        ? members : AnomalySubject.names(in: symptom.subject).filter(subjects.contains)
-      return names.map { .init(symptom.code, $0) }
+    let rows = Set(graph.rows.map { graph[$0.name] })
+    return symptoms.flatMap { symptom in
+      symptom.members.filter { $0 == symptom.subject || !rows.contains($0) }.map { FailureID(symptom.code, $0) }
     }
   }
 }

@@ -75,7 +75,7 @@ public struct WhatIfDraft: Sendable {
   ///   - plan: the search on the design without any edit, which is `loaded`.
   public func settled(by report: GraphReport, after plan: FixPlan, of loaded: LoadedGraph) -> WhatIfDraft? {
     let idle = plan.report.flatMap { Draft(loaded)?.idleWaivers(in: $0) } ?? []
-    let failing = Standard.undeclared(in: report).map(\.source)
+    let failing = AcceptanceCriteria.undeclared(in: report).map(\.source)
     let settled = draft.settled(by: report, keeping: idle, except: failing)
     return settled.key == draft.key ? nil : adopting(settled, Fix.declarations)
   }

@@ -249,6 +249,7 @@ struct FaultRunner: Sendable {
       run, faults: path.plan.holds + faults, ranks: offers.map { $0.rank }, seed: setup.seed,
       choices: path.plan.choices, way: path.number)
     tally.take(judged)
+    if options.notesHarms { tally.noteHarms(of: judged, in: setup.deployment.graph) }
     return judged
   }
 }

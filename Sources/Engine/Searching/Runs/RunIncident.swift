@@ -1,6 +1,8 @@
+import LabEngine
 package import Primitives
 package import ProgressGraph
 package import Properties
+package import Results
 
 /// What a run did, without breaking an expectation, other than finish its requests and say so.
 package enum RunIncident: Sendable {
@@ -76,5 +78,14 @@ package struct Sighting<Value: Sendable>: Sendable {
     seed = run.seed
     choices = run.choices
     starts = run.starts
+  }
+
+  /// Without the seed.
+  package func run(in graph: Graph) -> RunSpecification {
+    var run = RunSpecification(faults: faults.map(FaultText(graph: graph).named))
+    run.choices = choices
+    run.same = same?.map { graph[$0] }
+    if !starts.isEmpty { run.starts = graph.names(ofStarts: starts) }
+    return run
   }
 }

@@ -170,6 +170,8 @@ package struct SearchTally: Sendable {
   package private(set) var incidents = BestRuns<RunIncident.Key, Sighting<RunIncident>>()
   /// Empty unless a tolerance has `under`.
   package private(set) var risks = BestRuns<Risk, Anomaly>()
+  /// Empty unless `SearchOptions.notesHarms`.
+  private var harms: [Sighting<[Harm]>] = []
   package var coverage: SearchCoverage
   private let channels: [Channel]
   private let hasDeclaredRows: Bool
@@ -219,6 +221,12 @@ package struct SearchTally: Sendable {
       if anomaly.code != .ooo || !run.hasNoOrder { risks.keep(anomaly, for: risk, standing) }
     }
   }
+
+  mutating func noteHarms(of run: Run, in graph: Graph) {
+    harms.append(Sighting(Harm.all(in: run.judgement, of: graph), in: run))
+  }
+
+  package func harms(in graph: Graph) -> [RunHarms] { harms.map { RunHarms($0.value, in: $0.run(in: graph)) } }
 
   mutating func count(_ run: Run) {
     let judgement = run.judgement
@@ -274,6 +282,10 @@ package struct SearchTally: Sendable {
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
     risks.merge(other.risks) { _ in }
+    for var sighting in other.harms {
+      sighting.same = same ?? sighting.same
+      harms.append(sighting)
+    }
     coverage.merge(other.coverage)
   }
 

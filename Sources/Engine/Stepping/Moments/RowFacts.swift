@@ -1,3 +1,4 @@
+import Explaining
 import Primitives
 import ProgressGraph
 import Results

@@ -10,15 +10,13 @@ public import Results
 
 /// Questions that take more than a look: they execute the run again, and others like it.
 extension LabSession {
-  /// The steps that led to what somebody asks about; without lines where there is nothing to explain.
+  /// The steps that led to what somebody asks about.
   ///
   /// - Parameter loaded: the session's design, to get advice on a broken expectation too.
   public func explain(_ riddle: Riddle, advisingOn loaded: LoadedGraph? = nil, pace: @escaping () -> Pace = { .goOn })
     -> Explanation
   {
     let branch = branches[point.branch]
-    let explainer = Explainer(
-      deployment: deployment, seed: options.seed, recipe: recipe(of: point.branch), trace: branch.trace)
     switch riddle {
     case .property, .anomaly:
       let violation = firstViolation(of: riddle)
@@ -26,26 +24,23 @@ extension LabSession {
       guard let first = violation else {
         let asked = branch.judgement.expectations.first { $0.expectation.name(in: deployment.graph) == name }
         let reason = asked.flatMap { branch.untested[$0.expectation] }
-        return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name), lines: [])
+        return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name))
       }
-      let failure = SeenFailure(first.cause, in: deployment.graph)
-      var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
-      let root = failure.code == .overload ? nil : first.cause.anomaly?.root ?? first.cause.failure?.root
-      let account =
-        first.cause.anomaly?.account(in: deployment.graph) ?? first.cause.failure.map { AnomalyAccount($0) }
-      explanation.evidence = evidence(.anomaly(failure.code, subject: failure.subject, root: root, account: account))
+      var anomaly = first.cause.report(in: deployment.graph)
+      if anomaly.code != .overload {
+        let necessary = recipe(of: point.branch)
+          .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
+        anomaly.origin?.necessaryFaults = necessary
+      }
+      guard pace() == .goOn else { return Explanation(.violation(name)) }
+      var explanation = Explanation(.violation(name), about: .anomaly(anomaly), in: branch.trace, of: graph)
       if let loaded { advise(on: &explanation, of: loaded, pace: pace) }
       return explanation
-    case .place(.node(let node)):
-      var explanation = explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
-      let target = moment.progress.lazy.flatMap(\.works).compactMap { $0.target(ofWaitAt: graph[node].name) }.first
-      explanation.evidence = evidence(.wait(.node(node), step: moment.step, target: target))
-      return explanation
-    case .place(.channel(let channel)):
-      guard let broker = deployment.brokers[channel.index] else {
-        return Explanation(.wait(graph[channel].name), lines: [])
-      }
-      return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
+    case .place(let place):
+      let name = graph.name(of: place)
+      let target = moment.progress.lazy.flatMap(\.works).compactMap { $0.target(ofWaitAt: name) }.first
+      return Explanation(
+        .wait(name), about: .wait(place, step: moment.step, target: target), in: branch.trace, of: graph)
     }
   }
 
@@ -60,7 +55,7 @@ extension LabSession {
     switch riddle {
     case .property(let name): matches = all.filter { $0.expectation.name(in: deployment.graph) == name }
     case .anomaly(let code, let subject):
-      matches = all.filter { SeenFailure($0.cause, in: deployment.graph) == SeenFailure(code: code, subject: subject) }
+      matches = all.filter { FailureID($0.cause, in: deployment.graph) == FailureID(code, subject) }
       // Reports name a clean failure after the node that gave up.
       if matches.isEmpty, code == .lost { matches = all.filter { $0.cause.anomaly == nil } }
     case .place: break
@@ -68,23 +63,19 @@ extension LabSession {
     return matches.min { $0.cause.step < $1.cause.step }
   }
 
-  private func evidence(_ topic: Explanation.Evidence.Topic) -> Explanation.Evidence {
-    Explanation.Evidence(topic: topic, trace: branches[point.branch].trace, graph: graph)
-  }
-
   /// Adds the edit that removes an explained failure of the present branch. It repeats the run on edited designs, so it
   /// takes longer than `explain`.
   public func advise(on explanation: inout Explanation, of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn })
   {
-    guard case .anomaly(let code, let subject, _, _)? = explanation.evidence?.topic, code != .overload else { return }
+    guard case .anomaly(let anomaly)? = explanation.evidence?.topic, anomaly.code != .overload else { return }
     let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
     var run = FailingRun(
       load: NamedLoad(plan.load, in: graph), faults: plan.faults.map(FaultText(graph: deployment.graph).named),
       choices: plan.choices, options: options,
       interventions: branch.interventions.map(\.saved))
     // A run that a check could have found gets the advice of a check.
-    if branch.interventions.isEmpty, plan.load.count <= graph.usualLoad.count { run.scope = .sameFault }
-    let found = Lab.edit(against: Advice.Symptom(code, subject), run, of: loaded, steps: branch.tip, pace: pace)
+    if branch.interventions.isEmpty, plan.load.count <= graph.usualLoad.count { run.scope = .everyFault }
+    let found = Lab.edit(against: anomaly.failure, run, of: loaded, steps: branch.tip, pace: pace)
     (explanation.advice, explanation.edit) = (found?.advice, found?.edit)
   }
 
@@ -129,7 +120,7 @@ extension LabSession {
   /// - Returns: nil, with nothing changed, where nothing is violated or `pace` stopped it.
   public mutating func shrink(pace: @escaping () -> Pace = { .goOn }) -> Shrinking? {
     let whole = recipe(of: point.branch)
-    guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
+    guard let failure = FailureID(branches[point.branch].judgement, in: deployment.graph),
       let shrunk = whole.shrunk(to: failure, in: deployment, seed: options.seed, pace: pace)
     else { return nil }
     show(shrunk)
@@ -143,7 +134,7 @@ extension LabSession {
   public func regression(
     of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn }
   ) -> (run: RunFile, violation: ViolationReport)? {
-    guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
+    guard let failure = FailureID(branches[point.branch].judgement, in: deployment.graph),
       let file = recorded(of: loaded, pace: pace),
       let shrunk = Lab.shrunk(file, to: failure, in: deployment, pace: pace)
     else { return nil }

@@ -1,4 +1,5 @@
 import Checking
+import Explaining
 public import LabEngine
 import Primitives
 public import ProgressGraph

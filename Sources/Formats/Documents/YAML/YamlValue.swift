@@ -24,6 +24,17 @@ package enum YamlValue: Hashable, Sendable {
     }
   }
 
+  /// The item that parsing it would give, without a position.
+  package var item: Item {
+    let content: Item.Content =
+      switch self {
+      case .word(let text), .verbatim(let text): .scalar(text, isPlain: true)
+      case .list(let elements): .list(elements.map(\.item))
+      case .map(let entries): .map(entries.map { Pair(key: YamlValue.word($0.key).item, value: $0.value.item) })
+      }
+    return Item(content: content, place: .start)
+  }
+
   /// A number or a Boolean, which JSON writes without quotes.
   package static func literal(_ value: some CustomStringConvertible) -> YamlValue { .verbatim(value.description) }
 

@@ -1,5 +1,6 @@
 import LabEngine
 import Reporting
+import SessionText
 import Stepping
 
 extension ExportFormat {

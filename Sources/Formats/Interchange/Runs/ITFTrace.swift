@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import SessionText
 import Stepping
 
 /// A run in the Informal Trace Format of Apalache and Quint: one state for each step, what the lab shows as variables.

@@ -99,7 +99,7 @@ struct BenchPictureText {
 }
 
 /// A protocol's words in the style's characters.
-func benchWords(_ words: String, _ style: TextStyle) -> String {
+package func benchWords(_ words: String, _ style: TextStyle) -> String {
   // Saved runs match on the old spelling, so only the text for people changes it.
   let words = words.replacing("time-out", with: "timeout")
   guard style.glyphs == .ascii else { return words }

@@ -185,8 +185,8 @@ public enum ReportJUnit {
   }
 
   private static func details(of problem: Problem) -> [String] {
-    let events = DecisiveEvents.ranked(problem.trace).sorted().map { problem.trace[$0] }
-    let remark = DecisiveEvents.remark(showing: events.count, of: problem.trace)
+    let events = TraceExcerpt.ranked(problem.trace).sorted().map { problem.trace[$0] }
+    let remark = TraceExcerpt.remark(showing: events.count, of: problem.trace)
     let seen = problem.merged.map { "seen: \($0.message)" }
     return [problem.place] + seen + [problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }

@@ -171,7 +171,7 @@ public enum ReportSARIF {
       lanes.append((isTaken ? "\(lane.actor)/thread/\(lanes.count + 1)" : lane.actor, lines))
     }
     writer.list("codeFlows", [lanes]) { writer, lanes in
-      if let remark = DecisiveEvents.remark(showing: flow.count, of: trace) { write("message", remark, to: &writer) }
+      if let remark = TraceExcerpt.remark(showing: flow.count, of: trace) { write("message", remark, to: &writer) }
       writer.list("threadFlows", lanes) { writer, lane in
         writer.field("id", lane.actor)
         writer.list("locations", lane.lines) { writer, position in

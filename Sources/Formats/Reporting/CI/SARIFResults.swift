@@ -54,8 +54,8 @@ struct SARIFResults {
 
   /// Fills `room` bytes with trace events, most important first, taking one for each result's code flow in turn.
   private mutating func addFlows(in room: Int) {
-    let ranked = results.map { DecisiveEvents.ranked($0.problem.trace) }
-    var sizeOfTurn = Array(repeating: 0, count: DecisiveEvents.limit)
+    let ranked = results.map { TraceExcerpt.ranked($0.problem.trace) }
+    var sizeOfTurn = Array(repeating: 0, count: TraceExcerpt.limit)
     for (result, events) in zip(results, ranked) {
       for (turn, event) in events.enumerated() { sizeOfTurn[turn] += result.problem.compressedSize(ofEvent: event) }
     }
@@ -65,7 +65,7 @@ struct SARIFResults {
       return used <= room
     }.count
     for position in results.indices { results[position].flow = ranked[position].prefix(turns).sorted() }
-    if turns < DecisiveEvents.limit {
+    if turns < TraceExcerpt.limit {
       notes.append("code flows show at most \(counted(turns, "event")), to fit into a file for code scanning")
     }
   }

@@ -1,3 +1,4 @@
+import DesignRules
 import LabEngine
 import Primitives
 public import Remedies
@@ -29,8 +30,10 @@ public struct FixText {
       let words = "\(enumerated(reservations).capitalizedFirst); `headway check \(quotedPath(plan.file))` says more."
       page.text.paragraph(words, .warning)
     }
+    let shared = applied == nil ? SharedEdits(plan.fixes) : nil
+    if let shared { page.write(shared) }
     for (position, fix) in plan.offers.enumerated() where applied ?? position == position {
-      page.write(fix, number: position + 1)
+      page.write(fix, number: position + 1, besides: shared)
     }
     page.writeRemaining()
     if let applied {
@@ -85,25 +88,43 @@ public struct FixText {
         + "verify a `key`, `work` or `redrive`.", .warning)
   }
 
-  private mutating func write(_ fix: Fix, number: Int) {
+  private mutating func write(_ shared: SharedEdits) {
     text.line()
-    let head = "\(fix.sizeWords): \(fix.changes.isEmpty ? "only its declarations are out of date" : fix.title)"
+    text.paragraph("Each of them needs \(shared.changes.title):", .strong)
+    shared.patch.write(inContextOf: plan.fixes[0].before ?? [], indent: Self.indent, to: &text)
+    writeConditions(of: shared.changes, besides: [])
+    text.line()
+    text.line("Then choose:", .strong)
+  }
+
+  private mutating func writeConditions(of changes: [Change], besides stated: [Change]) {
+    for (label, condition) in [("in SQL", \Change.kind.needs), ("assumes", \Change.assumption)] {
+      let known = stated.compactMap { $0[keyPath: condition] }
+      row(label, changes.compactMap { $0[keyPath: condition] }.withoutRepeats.filter { !known.contains($0) })
+    }
+  }
+
+  private mutating func write(_ fix: Fix, number: Int, besides shared: SharedEdits?) {
+    text.line()
+    let own = fix.changes.filter { shared?.changes.contains($0) != true }
+    let size = fix.sizeWords + (shared == nil ? "" : " in all")
+    let head = "\(size): \(own.isEmpty ? "only its declarations are out of date" : own.title)"
     for (row, words) in wrapped(printable(head, text.style.glyphs), to: text.style.width - Self.indent).enumerated() {
       text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
       text.line(words, .strong)
     }
-    fix.patch.write(inContextOf: fix.before ?? [], indent: Self.indent, to: &text)
+    (shared?.rest(of: fix) ?? fix.patch).write(inContextOf: fix.before ?? [], indent: Self.indent, to: &text)
     for suggestion in fix.suggestions {
       let place = "\(suggestion.file):\(suggestion.line)"
       text.paragraph("to deploy: \(place), \(clipped(suggestion.resource)): \(suggestion.change)", indent: Self.indent)
     }
-    for need in fix.needs { text.paragraph("in SQL, this needs \(need)", indent: Self.indent) }
+    writeConditions(of: own, besides: shared?.changes ?? [])
+    row("price", fix.priceWords)
     if !fix.stillBroken.isEmpty, plan.partial == nil {
       let names = few(fix.stillBroken.map { "`\($0)`" })
       text.paragraph("still breaks \(names), as the file declares", indent: Self.indent, .warning)
     }
-    guard let old = plan.coupling else { return }
-    guard explains else { return text.paragraph(fix.couplingWords(since: old), indent: Self.indent, .muted) }
+    guard explains, let old = plan.coupling else { return }
     for topic in CouplingFacts.Topic.allCases { write(topic, of: fix.coupling, since: old) }
     let (now, before) = (Self.position(of: fix.coupling), Self.position(of: old))
     row("edges", [now == before ? "as before: \(now)" : "\(now) (before: \(before))"])

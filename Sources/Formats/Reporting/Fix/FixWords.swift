@@ -1,6 +1,7 @@
 import DesignRules
 import LabEngine
 import Primitives
+import ProgressGraph
 public import Remedies
 import Results
 import Text
@@ -15,17 +16,31 @@ extension Fix {
 
   public var sizeWords: String { counted(words, "edit") }
 
-  /// A one-line summary of how the fix changes the dependencies between nodes, such as `shop waits for bank`.
-  public func couplingWords(since old: CouplingFacts) -> String {
-    let changed = coupling.changes(in: .upAtOnce, since: old).prefix(2).map { subject, _, after in
-      "\(clipped(subject)) waits for \(few(after))"
+  public var assumptions: [String] { changes.compactMap(\.assumption).withoutRepeats }
+
+  /// What it changes for a request, as clauses; empty if that was not measured.
+  public var priceWords: [String] { price?.words ?? [] }
+}
+
+extension RemedyPrice {
+  fileprivate var words: [String] {
+    func list(_ names: [String]) -> String { few(names.map { "`\($0)`" }) }
+    let caller = clipped(caller ?? "the caller")
+    var clauses = lateEffects.isEmpty ? [] : ["\(caller) is now answered before \(list(lateEffects))"]
+    if !awaitedEffects.isEmpty { clauses.append("\(caller) now waits for \(list(awaitedEffects))") }
+    clauses += waits.sorted { $0.length < $1.length }.grouped(by: \.request.headline).map { alike in
+      let lengths = [alike[0], alike[alike.count - 1]].map(\.lengthWords).withoutRepeats.joined(separator: " to ")
+      let wait = "in an outage of \(few(alike.map(\.place))), the work now waits"
+      return wait + (alike[0].bound == .result ? " for \(lengths)" : "") + "; then it is \(alike[0].request.headline)"
     }
-    guard changed.isEmpty else { return changed.joined(separator: "; ") }
-    let same = coupling.ties.first { $0.topic == .upAtOnce }
-    let waits = same.map { "\(clipped($0.subject)) waits for \(few($0.others))" } ?? "no node waits for another"
-    let (now, before) = (coupling.durability ?? 0, old.durability ?? 0)
-    return (now == before ? "coupling as before" : "a \(now > before ? "larger" : "smaller") share of durable edges")
-      + ": \(waits)"
+    clauses += tasks.grouped(by: \.request?.result).map { alike in
+      let requests = alike.compactMap(\.request)
+      let causes = alike.map(\.generalCause).withoutRepeats.joined(separator: " or ")
+      return
+        "\(causes), work \(requests[0].result.predicate): \(enumerated(requests.map(\.task).withoutRepeats, limit: 3))"
+    }
+    clauses += tolerated.map { "more faults cause \($0.words), which the file tolerates" }
+    return clauses.isEmpty ? ["none in these runs: nothing new waits, is parked or is answered early"] : clauses
   }
 }
 
@@ -75,7 +90,8 @@ extension Defect {
     return switch source {
     case .finding: what + (RemedyKind.against(code).isEmpty ? ": a design decision, with no automatic edit" : reason)
     case .scenario(let name): "\(what) in scenario \(clipped(name))\(reason)"
-    case .search: "\(what)\(race) with \(injected.isEmpty ? "no fault" : injected.joined(separator: " "))\(reason)"
+    case .search, .harm:
+      "\(what)\(race) with \(injected.isEmpty ? "no fault" : injected.joined(separator: " "))\(reason)"
     case .savedRun: "the saved run \(clipped(subject))"
     case .bound: "its check does not finish"
     }

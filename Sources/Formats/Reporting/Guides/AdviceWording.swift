@@ -6,21 +6,18 @@ import Text
 
 /// The text of advice: the purpose of each remedy, followed by its edit in parentheses.
 extension Advice {
-  /// The advice as a `help:` line: it begins in lower case and has no full stop.
+  /// True if its edits end the whole problem.
+  var isComplete: Bool { !remedies.isEmpty && remaining.isEmpty && remainingFindings.isEmpty }
+
+  /// It begins in lower case and has no full stop.
   var help: String {
     let reason = obstacle.map { ": \($0.words)" } ?? ""
-    guard remedies.isEmpty else {
-      let rest = enumerated(remaining.prefix(3).map(\.words) + (remaining.count > 3 ? ["more"] : []))
-      let needs = remedies.compactMap(\.needs).withoutRepeats.map { ". In SQL, that needs \($0)" }.joined()
-      return changes + needs + (remaining.isEmpty ? "" : ". That leaves \(rest)\(reason)")
-    }
-    switch obstacle {
-    case .noSweep: return obstacle?.words ?? ""
-    case .poison, .noUndo, .longOutage: return "no setting fixes this\(reason)"
-    case .budget, .unrepeatable, nil:
-      let guide = remaining.first.map { "; `headway explain \($0.code.rawValue)` has the usual ones" } ?? ""
-      return "no remedy was found for this run\(reason)\(guide)"
-    }
+    guard !remedies.isEmpty else { return "no edit was found\(reason)" }
+    var sentences = [changes] + remedies.compactMap(\.needs).withoutRepeats.map { "In SQL, that needs \($0)" }
+    sentences += remedies.compactMap(\.assumption).withoutRepeats.map { "This assumes that \($0)" }
+    if !remaining.isEmpty { sentences.append("That leaves \(enumerated(remaining.map(\.words), limit: 4))\(reason)") }
+    sentences += remainingFindings.map { "The rule \($0) still objects" }
+    return (sentences + (coversEveryFault ? [] : ["Other faults were not tried"])).joined(separator: ". ")
   }
 
   public var sentence: String {
@@ -36,8 +33,8 @@ extension Advice {
   }
 }
 
-extension Advice.Symptom {
-  fileprivate var words: String { "\(code.rawValue) of `\(clipped(subject))`" }
+extension FailureID {
+  var words: String { "\(code.rawValue) of `\(clipped(subject))`" }
 }
 
 extension Advice.Obstacle {
@@ -46,10 +43,11 @@ extension Advice.Obstacle {
     case .poison(let step): "\(step.words) fails on every attempt, until its input or its code is fixed"
     case .noUndo(let step): "\(step.words) has no `undo` that takes it back when a later step fails"
     case .noSweep(let row, let state):
-      "add a sweep: a timer that scans `\(clipped(row))` for old rows in `\(clipped(state))`, and repeats their work"
+      "no sweep scans `\(clipped(row))` for rows that stay in `\(clipped(state))`"
     case .longOutage(let length):
-      "an outage of \(length.written) is too long for retries, so keep the work in a queue or a durable node"
-    case .budget: "trying every edit would take too long"
+      "an outage of \(length.written) is too long for retries, and nothing stores the work"
+    case .harm(let failure): "the edits that end it add \(failure.words)"
+    case .budget: "the search was cut short, and `headway fix` tries more"
     case .unrepeatable: "this run cannot be repeated from its faults and seed, so no edit could be tried"
     }
   }

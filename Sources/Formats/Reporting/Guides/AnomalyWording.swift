@@ -21,21 +21,11 @@ struct AnomalyWording {
   /// The smallest change of the file that usually ends it: for guides. A finding has its own `Advice`.
   var remedy: String {
     switch code {
-    case _ where account?.reason == .notRiddenOut: "retry or redeliver for longer than the outage, or lower `rides_out`"
     case .dup:
       "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`. "
         + "Against a race, write a row with `if: unchanged` before the step"
-    case .lost where account?.reason == .swallowed: "pass the error on, so that the work is retried or its caller knows"
-    case .lost where account?.reason == .skipped: "do the effect on every path, or take it out of `eventually`"
-    case .lost where account?.reason == .omitted: "mark the work as done only after its effects, and give them a `key`"
-    case .lost where account?.reason == .unconfirmed: "wait for the confirmation, or send from an outbox"
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"
-    case .stuck where account?.reason == .waiting:
-      "give the call or the wait a `timeout`, limit its retries, and say what happens then"
-    case .stuck where account?.reason == .lockHeld: "give the lock a `lease`"
-    case .stuck where account?.row != nil:
-      "guard each transition with `from`, and add a sweep: a timer that scans for old rows and repeats their work"
     case .state:
       "guard each transition with `from` or `if: unchanged`, act only after it, and write related rows in one `tx`"
     case .stuck:

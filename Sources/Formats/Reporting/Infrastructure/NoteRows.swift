@@ -40,7 +40,7 @@ struct NoteRows {
     let cautions = notes.filter { $0.topic ?? .caution == .caution }
     for (position, alike) in cautions.grouped(by: \.message.pattern).enumerated() {
       writeNote(alike[0].sentence, position == 0 ? "caution" : "", .plain, to: &text)
-      if alike[0].diagnostic?.isMinor == false, let help = alike[0].help { writeDetail(help, "fix:", to: &text) }
+      if alike[0].diagnostic?.isMinor == false, let help = alike[0].help { writeDetail(help, "help:", to: &text) }
       let files = Array(alike.dropFirst()).grouped(by: \.file)
       let named = NamedPlace.lists(of: files.prefix(Self.mostCautionFiles).flatMap { $0.prefix(3) }.map(\.namedPlace))
       let rest = alike.count - 1 - files.prefix(Self.mostCautionFiles).reduce(0) { $0 + min(3, $1.count) }
@@ -79,7 +79,7 @@ struct NoteRows {
         writeDetail(list, index == 0 ? "also:" : "", to: &text)
       }
       if let help = note.help, entries.dropFirst(position + 1).first?[0].help != help {
-        writeDetail(help, "fix:", to: &text)
+        writeDetail(help, "help:", to: &text)
       }
     }
   }

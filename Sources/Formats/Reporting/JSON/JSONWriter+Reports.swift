@@ -1,11 +1,11 @@
-import Documents
+package import Documents
 import LabEngine
 
 extension JSONWriter {
   /// A document that consists of one object.
   ///
   /// - Parameter schema: if given, the object starts with the fields `schema` and `engine` (the program version).
-  static func document(schema: String? = nil, _ fields: (inout JSONWriter) -> Void) -> [UInt8] {
+  package static func document(schema: String? = nil, _ fields: (inout JSONWriter) -> Void) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
       if let schema { writer.header(schema: schema) }

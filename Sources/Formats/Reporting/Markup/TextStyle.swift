@@ -25,7 +25,7 @@ public struct TextStyle: Equatable, Sendable {
 /// What a stretch of text stands for; colour is never its only signal.
 ///
 /// The raw value is the parameter list of the terminal's SGR sequence.
-enum Ink: String {
+package enum Ink: String {
   case plain = ""
   case strong = "1"
   case muted = "2"
@@ -36,10 +36,10 @@ enum Ink: String {
 }
 
 /// Signs that have an ASCII form.
-enum Sign {
+package enum Sign {
   case because, struck, healed, happened, wrong, failed, ticked, gap, separator
 
-  func text(_ glyphs: TextStyle.Glyphs) -> String {
+  package func text(_ glyphs: TextStyle.Glyphs) -> String {
     let isASCII = glyphs == .ascii
     switch self {
     case .because: return isASCII ? "<-" : "←"
@@ -56,13 +56,15 @@ enum Sign {
 }
 
 /// Text that grows stretch by stretch, in one style. Whatever could act on a terminal is made harmless on the way in.
-struct StyledText {
-  let style: TextStyle
-  private(set) var text = ""
+package struct StyledText {
+  package let style: TextStyle
+  package private(set) var text = ""
 
-  var bytes: [UInt8] { Array(text.utf8) }
+  package init(style: TextStyle) { self.style = style }
 
-  mutating func add(_ stretch: String, indent: Int = 0, _ ink: Ink = .plain) {
+  package var bytes: [UInt8] { Array(text.utf8) }
+
+  package mutating func add(_ stretch: String, indent: Int = 0, _ ink: Ink = .plain) {
     blanks(indent)
     let safe = printable(stretch, style.glyphs)
     if style.isColoured, ink != .plain, !safe.isEmpty {
@@ -72,51 +74,51 @@ struct StyledText {
     }
   }
 
-  mutating func add(_ sign: Sign, indent: Int = 0, _ ink: Ink = .plain) {
+  package mutating func add(_ sign: Sign, indent: Int = 0, _ ink: Ink = .plain) {
     add(sign.text(style.glyphs), indent: indent, ink)
   }
 
   /// Adds the stretch and blanks up to this many columns.
-  mutating func add(_ stretch: String, indent: Int = 0, padded width: Int, _ ink: Ink = .plain) {
+  package mutating func add(_ stretch: String, indent: Int = 0, padded width: Int, _ ink: Ink = .plain) {
     add(stretch, indent: indent, ink)
     blanks(width - displayWidth(printable(stretch, style.glyphs)))
   }
 
-  mutating func add(_ stretch: String, rightAligned width: Int, _ ink: Ink = .plain) {
+  package mutating func add(_ stretch: String, rightAligned width: Int, _ ink: Ink = .plain) {
     blanks(width - displayWidth(printable(stretch, style.glyphs)))
     add(stretch, ink)
   }
 
-  mutating func blanks(_ count: Int) { text += String(repeating: " ", count: max(0, count)) }
+  package mutating func blanks(_ count: Int) { text += String(repeating: " ", count: max(0, count)) }
 
   /// Ends the line; blanks at its end, which columns leave behind, go.
-  mutating func line(_ stretch: String = "", indent: Int = 0, _ ink: Ink = .plain) {
+  package mutating func line(_ stretch: String = "", indent: Int = 0, _ ink: Ink = .plain) {
     add(stretch, indent: indent, ink)
     while text.utf8.last == UInt8(ascii: " ") { text.removeLast() }
     text += "\n"
   }
 
   /// A line of a table, with each cell padded to the width of its column.
-  mutating func line(cells: [String], padded widths: [Int], _ ink: Ink = .plain) {
+  package mutating func line(cells: [String], padded widths: [Int], _ ink: Ink = .plain) {
     for (cell, width) in zip(cells, widths) { add(cell, padded: width, ink) }
     line()
   }
 
   /// A paragraph, wrapped; its later lines start at `indent` too.
-  mutating func paragraph(_ words: String, indent: Int = 0, _ ink: Ink = .plain) {
+  package mutating func paragraph(_ words: String, indent: Int = 0, _ ink: Ink = .plain) {
     blanks(indent)
     hanging(words, indent: indent, ink)
   }
 
   /// Wrapped text that starts on the current line; its later lines start at `indent`.
-  mutating func hanging(_ words: String, indent: Int, _ ink: Ink = .plain) {
+  package mutating func hanging(_ words: String, indent: Int, _ ink: Ink = .plain) {
     for (position, row) in wrapped(printable(words, style.glyphs), to: style.width - indent).enumerated() {
       line(row, indent: position > 0 ? indent : 0, ink)
     }
   }
 
   /// A title line: `checkout · scenario calm · seed 1`.
-  mutating func title(_ name: String, _ details: [String]) {
+  package mutating func title(_ name: String, _ details: [String]) {
     add(name, .strong)
     for detail in details {
       add(" ")
@@ -128,4 +130,4 @@ struct StyledText {
 }
 
 /// The display width of the widest text; 0 if there is none.
-func widest(_ texts: some Sequence<String>) -> Int { texts.map { displayWidth($0) }.max() ?? 0 }
+package func widest(_ texts: some Sequence<String>) -> Int { texts.map { displayWidth($0) }.max() ?? 0 }

@@ -13,7 +13,7 @@ struct LimitTable {
     let backlog: String?
     let consequence: String
     /// Of its first place.
-    let run: RunReference
+    let run: RunSpecification
     let ink: Ink
 
     var lengths: [String] { [length, backlog].compactMap(\.self) }

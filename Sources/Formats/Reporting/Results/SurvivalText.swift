@@ -8,7 +8,7 @@ import Text
 struct SurvivalText {
   private struct Entry {
     let words: String
-    let run: RunReference
+    let run: RunSpecification
   }
 
   let graph: GraphReport
@@ -40,7 +40,7 @@ struct SurvivalText {
   var markdownLines: [String] {
     guard let limits = graph.limits else { return [] }
     let table = LimitTable(limits, isFull: isFull)
-    func command(_ run: RunReference) -> String { markdownCode(run.command("run", on: graph.file, in: report)) }
+    func command(_ run: RunSpecification) -> String { markdownCode(run.command("run", on: graph.file, in: report)) }
     var lines = table.rows.isEmpty ? [] : ["", "| if this is down | rides out | after that |", "|---|---|---|"]
     lines += table.rows.map {
       markdownRow([markdown($0.places), $0.lengths.joined(separator: ", "), markdownSentence($0.consequence)])
@@ -127,7 +127,7 @@ extension Incident {
     return "if `\(clipped(step))` always fails"
   }
 
-  fileprivate var generalCause: String {
+  var generalCause: String {
     guard run.faults.withoutHolds.count < 2 else { return "after several faults" }
     return switch run.faults.cause {
     case .noFault: "without a fault"

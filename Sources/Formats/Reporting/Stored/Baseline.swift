@@ -1,4 +1,5 @@
 import Checking
+import GraphFile
 import LabEngine
 import Primitives
 public import Results
@@ -208,6 +209,7 @@ extension GraphReport {
     if exemptFindings?.contains(where: { $0.code == entry.code && $0.subject == entry.subject }) == true {
       return false
     }
+    if entry.code == DiagnosticCode.nothingExpected.rawValue { return false }
     // Other schedules, or another design, and chance does not find it: that proves nothing.
     if entry.part == .seeds { return false }
     if entry.part == .spans { return spans?.isComplete == true }

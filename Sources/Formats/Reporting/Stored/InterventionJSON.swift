@@ -1,16 +1,16 @@
-import Documents
-import LabEngine
+package import Documents
+package import LabEngine
 import Primitives
 
 /// The JSON form, shared by saved sessions and saved runs, of a user's manual action in a run and of its timing.
-enum InterventionJSON {
-  static func write(_ saved: SavedIntervention, to writer: inout JSONWriter) {
+package enum InterventionJSON {
+  package static func write(_ saved: SavedIntervention, to writer: inout JSONWriter) {
     writer.field("intervention", saved.code)
     if let action = saved.action { writer.field("action", action) }
     if let anchor = saved.anchor { write(anchor, to: &writer) }
   }
 
-  static func write(_ anchor: Anchor, to writer: inout JSONWriter) {
+  package static func write(_ anchor: Anchor, to writer: inout JSONWriter) {
     writer.object("when") { writer in
       if let landmark = anchor.landmark { writer.field("after", landmark) }
       writer.field("nth", anchor.nth)
@@ -20,13 +20,13 @@ enum InterventionJSON {
     }
   }
 
-  static func intervention(_ fields: inout JSONFields) throws(JSONError) -> SavedIntervention {
+  package static func intervention(_ fields: inout JSONFields) throws(JSONError) -> SavedIntervention {
     SavedIntervention(
       code: try fields.string("intervention"), action: try fields.optional("action")?.string(),
       anchor: try fields.optional("when")?.object(anchor))
   }
 
-  static func anchor(_ fields: inout JSONFields) throws(JSONError) -> Anchor {
+  package static func anchor(_ fields: inout JSONFields) throws(JSONError) -> Anchor {
     Anchor(
       landmark: try fields.optional("after")?.string(), nth: try fields.integer("nth", in: 1...Int.max),
       delay: SimDuration(microseconds: try fields.integer("laterMicroseconds", in: 0...Int64.max)),

@@ -1,6 +1,6 @@
 public import Documents
 public import LabEngine
-import Primitives
+package import Primitives
 import ProgressGraph
 import Results
 
@@ -72,7 +72,7 @@ public enum RunFileJSON {
     sink(writer.finish())
   }
 
-  static func write(_ load: NamedLoad, to writer: inout JSONWriter) {
+  package static func write(_ load: NamedLoad, to writer: inout JSONWriter) {
     writer.object("load") { writer in
       writer.field("count", load.count)
       writer.field("everyMicroseconds", Int(load.every.microseconds))
@@ -146,12 +146,12 @@ public enum RunFileJSON {
     return instants
   }
 
-  static func choices(_ value: Item) throws(JSONError) -> ForcedChoices {
+  package static func choices(_ value: Item) throws(JSONError) -> ForcedChoices {
     guard let choices = ForcedChoices(try value.string()) else { throw value.expected("choices such as '1=2 4=1'") }
     return choices
   }
 
-  static func load(_ fields: inout JSONFields) throws(JSONError) -> NamedLoad {
+  package static func load(_ fields: inout JSONFields) throws(JSONError) -> NamedLoad {
     let count = try fields.integer("count", in: 0...1_000_000)
     let every = SimDuration(microseconds: try fields.integer("everyMicroseconds", in: 0...Int64.max))
     let same = try fields.strings("same")

@@ -11,6 +11,8 @@ struct AccountWording {
   let about: String
   let count: Int
 
+  /// Set for the last line of a story, which has its names without backticks.
+  var story: StoryEnding?
   var clause: String {
     switch account.recovery {
     case nil: fact
@@ -20,67 +22,200 @@ struct AccountWording {
     }
   }
 
-  private var fact: String {
+  /// The same as the last line of a story.
+  var brief: String { wordings.brief ?? fact }
+
+  private var fact: String { wordings.full }
+
+  private var wordings: (full: String, brief: String?) {
+    let request = story?.request ?? ""
+    let result = account.result?.predicate ?? "is not done"
     let times = count == 2 ? "twice" : "\(count) times"
     let message = "the message in \(subject)\(about)"
     return switch account.reason {
-    case .repeated: "\(subject) happened \(times)\(about)"
-    case .differentKeys: "\(subject) happened \(times)\(about), in steps that do not share a key"
-    case .repeatedForValue: "\(subject) happened \(times)\(about), counted across all triggers"
-    case .sentTwice: "\(subject) stored the same message \(times)\(about)"
-    case .calledTwice: "the call to \(subject) took effect \(times)\(about)"
-    case .recordGone: "\(message) is gone, and \(worker) has not done its work"
-    case .outputLost: "the output of \(worker)\(about) never reached \(subject)"
-    case .unconfirmed: "the message of \(worker)\(about) never reached \(subject), and nobody waited for a confirmation"
-    case .journalLost: "the journal of \(subject) lost its run\(about) before any effect"
-    case .timerLost: "the timer of \(subject) was due\(about), and its work was never done"
-    case .repliedEarly: "\(subject) replied ok\(about), and then never did its work"
-    case .notAwaited: "\(subject) never did its work\(about), and its caller did not wait for a reply"
-    case .keyShared: "\(worker) skipped \(subject)\(about), because another trigger had used the same key"
-    case .runShared: "\(subject) did no work\(about), because another trigger had used the same key"
-    case .requestFailed: "\(subject) gave up\(about) after an error, and no effect remains"
-    case .requestTimedOut: "\(subject) gave up\(about) after a timeout, and no effect remains"
-    case .unfinished: "\(subject) ended\(about) without doing its work"
-    case .abandoned: "\(subject) gave up\(about), so an effect that must eventually happen never does"
-    case .skipped: "\(subject) finished without an error\(about), but skipped an effect that must eventually happen"
-    case .swallowed: "\(subject) went on after a failure\(about), so an effect that must eventually happen never does"
-    case .omitted: "\(subject) left out an effect that must happen\(about), and nothing will retry it"
-    case .notRiddenOut: "accepted work\(about) \(account.result?.predicate ?? "is not done") at \(subject)"
-    case .lockHeld: "\(subject) never releases the lock that it took\(about), so no later work with that key can start"
-    case .recordKept: "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored")
-    case .notAcknowledged: "\(worker) did its work, but never acknowledges \(message) in time"
+    case .repeated: ("\(subject) happened \(times)\(about)", story?.repeated())
+    case .differentKeys:
+      ("\(subject) happened \(times)\(about), in steps that do not share a key", story?.repeated(" (no shared key)"))
+    case .repeatedForValue:
+      ("\(subject) happened \(times)\(about), counted across all requests", story?.repeated(", for \(request)"))
+    case .sentTwice: ("\(subject) stored the same message \(times)\(about)", story?.repeated())
+    case .calledTwice: ("the call to \(subject) took effect \(times)\(about)", story?.repeated())
+    case .recordGone:
+      ("\(message) is gone, and \(worker) has not done its work", "\(request) is gone from \(subject), unprocessed")
+    case .outputLost:
+      ("the output of \(worker)\(about) never reached \(subject)", "the output of \(worker) never reaches \(subject)")
+    case .unconfirmed:
+      (
+        "the message of \(worker)\(about) never reached \(subject), and nobody waited for a confirmation",
+        "the message of \(worker) never reaches \(subject)"
+      )
+    case .journalLost:
+      ("the journal of \(subject) lost its run\(about) before any effect", "the journal of \(subject) loses \(request)")
+    case .timerLost:
+      (
+        "the timer of \(subject) was due\(about), and its work was never done",
+        "\(subject) never does the work of \(request)"
+      )
+    case .repliedEarly:
+      ("\(subject) replied ok\(about), and then never did its work", "\(subject) never does the work of \(request)")
+    case .notAwaited:
+      (
+        "\(subject) never did its work\(about), and its caller did not wait for a reply",
+        "\(subject) never does the work of \(request)"
+      )
+    case .keyShared:
+      (
+        "\(worker) skipped \(subject)\(about), because another trigger had used the same key",
+        "\(request) is skipped: another request has used its key"
+      )
+    case .runShared:
+      (
+        "\(subject) did no work\(about), because another trigger had used the same key",
+        "\(request) is skipped: another request has used its key"
+      )
+    case .requestFailed:
+      (
+        "\(subject) gave up\(about) after an error, and no effect remains",
+        "\(request) fails and its work is never done"
+      )
+    case .requestTimedOut:
+      (
+        "\(subject) gave up\(about) after a timeout, and no effect remains",
+        "\(request) fails and its work is never done"
+      )
+    case .unfinished:
+      ("\(subject) ended\(about) without doing its work", "\(subject) never does the work of \(request)")
+    case .abandoned:
+      (
+        "\(subject) gave up\(about), so an effect that must eventually happen never does",
+        "\(request) ends without an effect that must happen"
+      )
+    case .skipped:
+      (
+        "\(subject) finished without an error\(about), but skipped an effect that must eventually happen",
+        "\(request) ends without an effect that must happen"
+      )
+    case .swallowed:
+      (
+        "\(subject) went on after a failure\(about), so an effect that must eventually happen never does",
+        "\(request) ends without an effect that must happen"
+      )
+    case .omitted:
+      (
+        "\(subject) left out an effect that must happen\(about), and nothing will retry it",
+        "\(request) ends without an effect that must happen"
+      )
+    case .notRiddenOut: ("accepted work\(about) \(result) at \(subject)", "\(request) was accepted, and \(result)")
+    case .lockHeld:
+      (
+        "\(subject) never releases the lock that it took\(about), so no later work with that key can start",
+        "\(subject) never releases its lock"
+      )
+    case .recordKept:
+      (
+        "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored"),
+        "\(request) stays in \(subject) forever"
+      )
+    case .notAcknowledged:
+      (
+        "\(worker) did its work, but never acknowledges \(message) in time",
+        "\(worker) never acknowledges \(request) in time"
+      )
     case .triggerKept, .waiting:
-      "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")"
-    case .endless: "\(subject) still had work\(about) when the run hit its limit"
-    case .rowStuck: "\(row)\(about) stays in \(state), but must end in \(expected)"
-    case .rowCycles: "\(row)\(about) returns to \(state) forever, but must end in \(expected)"
-    case .parkedAgain: "\(worker) still cannot finish its work\(about) after the recovery, so no redrive will help"
-    case .outOfRange: "\(row)\(about) became \(state), but its range is \(account.expected ?? "another")"
-    case .consequenceMissing: "\(other) holds\(about), but \(expected) does not"
-    case .contradiction where account.other == nil: "\(subject) is inconsistent\(about)"
-    case .contradiction: "\(other) and \(expected) both hold\(about)"
-    case .deadLetter: "\(message) went to a dead-letter queue, where it waits for a redrive"
-    case .suspended: "\(subject) has no attempt left\(about), and its run waits for an operator"
-    case .partlyDone: "\(subject) did only part of its work\(about)" + (effects.map { " (\($0))" } ?? "")
+      (
+        "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")",
+        account.waits.last.flatMap { story?.wait($0) } ?? "\(subject) never finishes \(request)"
+      )
+    case .endless:
+      ("\(subject) still had work\(about) when the run hit its limit", "the work for \(request) never ends")
+    case .rowStuck: ("\(row)\(about) stays in \(state), but must end in \(expected)", "\(row) stays in \(state)")
+    case .rowCycles:
+      ("\(row)\(about) returns to \(state) forever, but must end in \(expected)", "\(row) returns to \(state) forever")
+    case .parkedAgain:
+      (
+        "\(worker) still cannot finish its work\(about) after the recovery, so no redrive will help",
+        "\(request) is parked again, with no fault"
+      )
+    case .outOfRange:
+      (
+        "\(row)\(about) became \(state), but its range is \(account.expected ?? "another")",
+        "\(row) becomes \(state), outside its range"
+      )
+    case .consequenceMissing: ("\(other) holds\(about), but \(expected) does not", "\(other) holds without \(expected)")
+    case .contradiction where account.other == nil: ("\(subject) is inconsistent\(about)", nil)
+    case .contradiction: ("\(other) and \(expected) both hold\(about)", "\(other) and \(expected) both hold")
+    case .deadLetter:
+      (
+        "\(message) went to a dead-letter queue, where it waits for a redrive",
+        "\(subject) parks \(request) as a dead letter"
+      )
+    case .suspended:
+      (
+        "\(subject) has no attempt left\(about), and its run waits for an operator",
+        "\(subject) has no attempt left and pauses"
+      )
+    case .partlyDone:
+      ("\(subject) did only part of its work\(about)" + (effects.map { " (\($0))" } ?? ""), story?.halfDone)
     case .restSkipped:
-      "\(subject) did part of its work\(about)" + (effects.map { " (\($0))" } ?? "") + ", and then skipped the rest"
-    case .groupSplit: "of \(subject), only \(effects ?? "some") took effect\(about), and nothing undid that"
-    case .runAborted: "\(subject) gave up\(about), and left \(effects ?? "effects") in place"
-    case .overwritten: "\(subject) was overwritten\(about) by the effect of an older trigger"
-    case .storedOutOfOrder: "\(subject) stored the message of an older trigger\(about) after that of a newer one"
-    case .parkedBehind: "a parked message has yet to perform \(subject)\(about), after a newer trigger did"
-    case .callFailed: "\(subject) got an error or no answer from \(other)\(about), although effects of the call exist"
-    case .replyIgnored: "the reply of \(other)\(about) came when \(subject) no longer waited, and its effects exist"
-    case .signalUnused: "\(subject) received \(other)\(about), but no `wait` step consumed it"
-    case .decidedTwice: "\(subject) took two branches that exclude each other\(about)"
-    case .bothExclusive: "\(count) of \(subject) happened\(about), although they exclude each other"
-    case .staleRead: "\(worker) acted\(about) on a snapshot of \(subject) that was older than its `max_age`"
-    case .staleWrite: "\(worker) overwrote \(subject)\(about): another attempt wrote it between its read and its write"
-    case .overloaded: "\(subject) does not keep up\(about), although no fault is active"
+      (
+        "\(subject) did part of its work\(about)" + (effects.map { " (\($0))" } ?? "") + ", and then skipped the rest",
+        story?.halfDone
+      )
+    case .groupSplit:
+      ("of \(subject), only \(effects ?? "some") took effect\(about), and nothing undid that", story?.halfDone)
+    case .runAborted: ("\(subject) gave up\(about), and left \(effects ?? "effects") in place", story?.halfDone)
+    case .overwritten:
+      (
+        "\(subject) was overwritten\(about) by the effect of an older trigger",
+        "the older \(request) overwrites \(subject)"
+      )
+    case .storedOutOfOrder:
+      (
+        "\(subject) stored the message of an older trigger\(about) after that of a newer one",
+        "\(subject) stores the older \(request) last"
+      )
+    case .parkedBehind:
+      (
+        "a parked message has yet to perform \(subject)\(about), after a newer trigger did",
+        "\(request) is parked, and newer work passes it"
+      )
+    case .callFailed:
+      (
+        "\(subject) got an error or no answer from \(other)\(about), although effects of the call exist",
+        story?.unnoticedEffect
+      )
+    case .replyIgnored:
+      (
+        "the reply of \(other)\(about) came when \(subject) no longer waited, and its effects exist",
+        story?.unnoticedEffect
+      )
+    case .signalUnused:
+      (
+        "\(subject) received \(other)\(about), but no `wait` step consumed it",
+        "\(subject) gets \(other) with no wait for it"
+      )
+    case .decidedTwice: ("\(subject) took two branches that exclude each other\(about)", story?.secondBranch)
+    case .bothExclusive:
+      ("\(count) of \(subject) happened\(about), although they exclude each other", story?.secondBranch)
+    case .staleRead:
+      (
+        "\(worker) acted\(about) on a snapshot of \(subject) that was older than its `max_age`",
+        "\(worker) reads a stale \(subject) (max_age)"
+      )
+    case .staleWrite:
+      (
+        "\(worker) overwrote \(subject)\(about): another attempt wrote it between its read and its write",
+        "\(worker) overwrites \(subject) for \(request)"
+      )
+    case .overloaded:
+      (
+        "\(subject) does not keep up\(about), although no fault is active",
+        story?.isChannel == true ? "the backlog of \(subject) stays" : "\(subject) is still not served in time"
+      )
     }
   }
 
-  private func code(_ name: String) -> String { "`\(clipped(name))`" }
+  private func code(_ name: String) -> String { story == nil ? "`\(clipped(name))`" : shortName(name) }
   private var worker: String { account.worker.map(code) ?? "its consumer" }
   private var other: String { account.other.map(code) ?? "another node" }
 

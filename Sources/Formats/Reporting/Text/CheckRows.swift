@@ -21,6 +21,7 @@ struct CheckRows {
     }
     text.row("WEAKENED", parts { $0.weakened.map(\.clippedWords) }, .bad)
     text.row("broken", parts(broken), .bad)
+    text.row("implied", parts { $0.expectations.originWords }, .muted)
     let permitted = known(\.isWaived, "under `allow` or `tolerate`") + known(\.isKnown, "in the baseline")
     text.row("known", parts(declared) + permitted, parts(declared).isEmpty ? .muted : .warning)
     if isFull {
@@ -188,6 +189,15 @@ struct CheckRows {
   private func figure(_ value: Double) -> String {
     guard value.isFinite else { return "unbounded" }
     return value == value.rounded() ? "\(Int(value))" : "\((value * 10_000).rounded() / 10_000)"
+  }
+}
+
+extension [ExpectationReport] {
+  /// Where the broken ones come from that the file does not spell out.
+  var originWords: [String] {
+    filter(\.isBroken).grouped(by: \.origin).compactMap { alike in
+      alike[0].origin.map { "\(Text.enumerated(alike.map { "`\(clipped($0.name))`" }, limit: 3)): \($0)" }
+    }
   }
 }
 

@@ -1,3 +1,4 @@
+import GraphFile
 import Primitives
 public import Results
 
@@ -63,7 +64,7 @@ struct CheckText {
 
   private func writeEntries(within room: Int, to text: inout StyledText) {
     // A mistyped name may be the cause of all other entries.
-    let isTypo = { (problem: Problem) in problem.isAboutFile && problem.help?.hasPrefix("did you mean") == true }
+    let isTypo = { (problem: Problem) in problem.diagnostic?.isMistypedName == true }
     let all = ProblemEntry.folding(problems.filter(isTypo) + problems.filter { !isTypo($0) }, isImported: false)
     let entries = all.filter { !$0.isRare } + all.filter(\.isRare)
     var isSpaced = true

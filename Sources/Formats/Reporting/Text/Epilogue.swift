@@ -1,8 +1,8 @@
+import Explaining
 import Primitives
 import ProgressGraph
 import Properties
 import Results
-import Stepping
 import Text
 
 /// The closing paragraph of a run: what was lost, doubled or left half done, in words, and which fault did it.

@@ -1,5 +1,6 @@
 import DesignRules
 import Documents
+import GraphFile
 import Primitives
 import ProgressGraph
 import Properties
@@ -53,7 +54,7 @@ final class ProblemEntry {
     case .rare:
       text.heading(lead.severity, lead.code, (lead.violation?.complaint ?? lead.message) + lead.causeSuffix, .plain)
       var notes = [Excerpt.Note(label: "at", text: places)]
-      notes.add("fix", fix)
+      notes += remedies
       notes += offers
       notes.add("look", lead.run?.command("lab", on: lead.design, in: report), isCommand: true)
       Excerpt.write(notes, gutter: 1, to: &text)
@@ -61,7 +62,7 @@ final class ProblemEntry {
       let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
       let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
       text.heading(lead.severity, lead.code, words, .plain)
-      if size == .placesAndFix, let fix { Excerpt.write([.init(label: "fix", text: fix)], gutter: 1, to: &text) }
+      if size == .placesAndFix { Excerpt.write(remedies, gutter: 1, to: &text) }
     }
   }
 
@@ -95,7 +96,9 @@ final class ProblemEntry {
     for other in lead.merged where other.scenario != nil { notes.add("also", other.message) }
     notes.add("again", lead.run?.command("run", on: lead.design, in: report), isCommand: true)
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
-    notes.add("help", lead.scenario == nil ? lead.help.map { $0 + explain } : nil)
+    // The epilogue of a scenario has its advice.
+    notes.add("fix", lead.scenario == nil ? lead.advice?.help : nil)
+    notes.add("help", lead.diagnostic?.hint.map { $0 + explain })
     return notes + offers
   }
 
@@ -122,7 +125,7 @@ final class ProblemEntry {
     if isUnnamed || problems.count > 1 && !isImported { notes.add("at", places) }
     notes.add("seen", story?.joined(separator: glyphs == .ascii ? " -> " : " → "))
     notes.add("row", history(glyphs))
-    notes.add("fix", fix)
+    notes += remedies
     notes += offers
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
     notes.add("look", lead.run?.command("lab", on: lead.design, in: report) ?? explain, isCommand: true)
@@ -159,37 +162,23 @@ final class ProblemEntry {
   private lazy var story = tellStory()
 
   private func tellStory() -> [String]? {
-    guard let story = lead.witness.map({ Story(of: $1) }) ?? undeclared.map({ Story(of: $0, in: lead.trace) })
-    else { return nil }
-    return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text).withoutRepeats
+    guard let anomaly = lead.witness?.violation.anomaly ?? undeclared else { return nil }
+    let story = Story(of: anomaly, in: lead.witness?.violation.trace ?? lead.trace)
+    return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text)
   }
 
   /// The anomaly by which a scenario fails.
   private var undeclared: AnomalyReport? {
-    guard let scenario = lead.scenario else { return nil }
-    let all = scenario.anomalies.filter { scenario.expected?.contains($0.code) != true }
-    let expected = all.first { anomaly in scenario.violated.contains { $0.hasSuffix(" " + anomaly.subject) } }
-    return expected ?? all.first { $0.code.rawValue == lead.code } ?? all.first
+    lead.scenario.flatMap { run in run.decisiveAnomaly.map { run.anomalies[$0] } }
   }
 
-  private var fix: String? {
-    if let hint = lead.diagnostic?.hint, let help = lead.help {
-      return help + (help != hint && problems.count > 1 ? ", and likewise at the other places" : "")
-    }
-    if lead.scenario?.unstruck.isEmpty == false { return "name a point that the run reaches, or a lower `nth`" }
-    if let key = lead.scenario?.mismatches.first?.key { return "change the design, or the scenario's `\(key)`" }
-    guard let code = lead.witness?.violation.code ?? undeclared?.code else {
-      return lead.scenario?.expected == nil ? nil : "set the scenario's `outcome` to what it shows"
-    }
-    if lead.witness?.violation.mechanism == .lostWrites, lead.advice?.remedies.isEmpty != false {
-      return "make the channel's `log` sync each write, or replicate it"
-    }
-    let hasNoReason = [.budget, .unrepeatable, nil].contains(lead.advice?.obstacle)
-    let wording = AnomalyWording(code: code, account: lead.witness?.violation.account)
-    guard hasNoReason, lead.advice?.remedies.isEmpty != false else { return lead.help }
-    // Designs with states differ too much for a general fix to be trusted.
-    let isAboutRow = code == .state || lead.witness?.violation.account?.row != nil
-    return wording.remedy + (isAboutRow ? " (general advice, not tested on this design)" : "")
+  /// `fix` is the result of trying edits, and `help` is a suggestion that nobody has tried.
+  private var remedies: [Excerpt.Note] {
+    var notes: [Excerpt.Note] = []
+    let place = problems.count > 1 ? "at \(lead.label): " : ""
+    notes.add("fix", lead.advice.map { place + $0.help })
+    notes.add("help", lead.hint)
+    return notes
   }
 }
 
@@ -216,8 +205,7 @@ extension Problem {
     let marked = token.split { $0 == " " || $0 == ":" }.map(String.init)
     let effect =
       witness.flatMap { $1.subject == subject ? nil : $1.subject } ?? finding.names.first(where: marked.contains)
-    // Lambda's queue of asynchronous events is in no file, and has the name of its function.
-    return [subject, effect ?? subject].map { clipped($0.replacing(".async", with: "")) }.withoutRepeats
+    return [subject, effect ?? subject].map { clipped($0.withoutAsyncSuffix) }.withoutRepeats
       .joined(separator: "/")
   }
 

@@ -1,8 +1,8 @@
 import DesignRules
+import Explaining
 import Primitives
 import ProgressGraph
 public import Results
-import Stepping
 import Text
 
 /// The words for a problem that all formats share.
@@ -58,16 +58,23 @@ extension Problem {
   var isMinorNote: Bool { topic == .guess || topic == .unmodeled }
   var race: Race? { violation?.race ?? scenario?.race }
 
-  /// A rule's own hint names the edit, except for a duplicate, where only a run finds the key to use.
-  var takesAdvice: Bool { diagnostic?.hint == nil || witness?.violation.code == .dup }
+  /// False for a finding whose run, if it has one, is listed under another problem.
+  var takesAdvice: Bool { diagnostic == nil || violation != nil }
   var advice: Advice? { takesAdvice ? witness?.violation.advice ?? scenario?.advice : nil }
 
-  public var help: String? {
+  /// What the reader or a rule suggests. No run has tested it, so an edit that ends the problem replaces it.
+  var hint: String? {
     if case .skippedInput(let input) = source { return input.hint }
-    guard let hint = diagnostic?.hint else { return advice?.help }
-    guard let advice, advice.remaining.isEmpty, !advice.remedies.isEmpty else { return hint }
-    return enumerated(advice.remedies.map(\.edit).withoutRepeats)
+    if scenario?.unstruck.isEmpty == false { return "name a point that the run reaches, or a lower `nth`" }
+    if let key = scenario?.mismatches.first?.key { return "change the design, or the scenario's `\(key)`" }
+    if let scenario, scenario.expected != nil, scenario.decisiveAnomaly == nil {
+      return "set the scenario's `outcome` to what it shows"
+    }
+    return advice?.isComplete == true ? nil : diagnostic?.hint
   }
+
+  /// For formats with room for only one of the two.
+  public var help: String? { hint ?? advice?.help }
 }
 
 extension Report {

@@ -1,5 +1,5 @@
+import Explaining
 public import Results
-import Stepping
 import Text
 
 /// What was injected into a run: real faults, and `hold`s, which break nothing and only force an order of events.

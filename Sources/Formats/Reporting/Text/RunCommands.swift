@@ -1,7 +1,7 @@
 import Primitives
 import Results
 
-extension RunReference {
+extension RunSpecification {
   /// The shell command that repeats the run.
   ///
   /// - Parameter verb: `run` or `lab`, which take the same options.

@@ -50,6 +50,7 @@ struct RunText {
       ProgressText(workflows: unfinished).write(to: &text)
       text.line()
     }
+    text.row("implied", graph.expectations.originWords, .muted)
     let alike = run.requests.grouped(by: \.words)
     for (position, same) in alike.enumerated() {
       let count = same.reduce(0) { $0 + $1.count }
@@ -90,4 +91,4 @@ struct RunText {
 }
 
 /// Names a run in a title. A run with faults and no scenario is stored under the name `faults`.
-func scenarioTitle(_ name: String) -> String { name == "faults" ? "with injected faults" : "scenario \(name)" }
+package func scenarioTitle(_ name: String) -> String { name == "faults" ? "with injected faults" : "scenario \(name)" }

@@ -72,7 +72,7 @@ struct VerdictLine {
   /// The verdict of one run.
   init(of run: ScenarioReport, in graph: GraphReport, verdict: Verdict, result: String) {
     let end = "\(counted(run.steps, "step")), state \(hexadecimal(run.stateHash))"
-    let failures = max(1, run.anomalies.map { Advice.Symptom($0.code, $0.subject) }.withoutRepeats.count)
+    let failures = max(1, run.anomalies.map { $0.failure }.withoutRepeats.count)
     let isKnown = verdict == .pass && run.showsFailure
     word = verdict == .pass && !graph.blindSpots.isEmpty ? .incomplete : isKnown ? .known : VerdictWord(verdict)
     var reason = result

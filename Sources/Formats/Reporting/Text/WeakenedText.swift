@@ -1,10 +1,10 @@
 import Documents
-import Results
+package import Results
 import Text
 
 extension StyledText {
   /// One line, where anything is weakened: what follows is not what the protocol does.
-  mutating func warn(ofWeakened logs: [WeakenedLog]) {
+  package mutating func warn(ofWeakened logs: [WeakenedLog]) {
     guard !logs.isEmpty else { return }
     line("WEAKENED: " + logs.map(\.clippedWords).joined(separator: ", "), .bad)
   }

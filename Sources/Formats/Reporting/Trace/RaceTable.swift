@@ -1,5 +1,5 @@
+public import Explaining
 import Results
-public import Stepping
 import Text
 
 /// Formats a race condition as a table: one column for each concurrent attempt, one row for each event.
@@ -142,10 +142,10 @@ public struct RaceTable {
 extension ScenarioReport {
   /// The race in the trace; nil if nothing went wrong, because overlapping attempts alone are not a problem.
   var race: Race? {
-    anomalies.isEmpty && violated.isEmpty ? nil : Race(in: trace, about: anomalies.map(\.subject))
+    anomalies.isEmpty && violated.isEmpty ? nil : Race(in: trace, about: anomalies.flatMap(\.failure.members))
   }
 }
 
 extension ViolationReport {
-  var race: Race? { Race(in: trace, about: [subject]) }
+  var race: Race? { Race(in: trace, about: failure.members) }
 }

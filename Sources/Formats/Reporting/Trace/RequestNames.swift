@@ -1,3 +1,4 @@
+import Explaining
 import LabEngine
 public import Results
 

@@ -15,7 +15,7 @@ enum TracePart: Equatable {
 
   /// The trace in about `limit` lines, and the events that decide a race or a lock.
   static func shortened(_ events: [TraceEvent], to limit: Int) -> [TracePart] {
-    let kept = DecisiveEvents.ofRowsAndLocks(in: events)
+    let kept = TraceExcerpt.ofRowsAndLocks(in: events)
     let parts = withoutRepetitions(events, keeping: kept)
     guard parts.count > limit else { return parts }
     let (head, tail) = (parts.prefix(limit * 3 / 4), parts.suffix(limit / 4))

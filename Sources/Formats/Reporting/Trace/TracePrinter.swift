@@ -1,9 +1,9 @@
+import Explaining
 import GraphNodes
 public import LabEngine
 import MachineContract
 import ProgressGraph
 public import Results
-public import Stepping
 import Text
 
 /// Formats trace events, identically for the command line, the lab, reports and lessons.
@@ -15,13 +15,13 @@ public enum TracePrinter: Sendable {
   case former
 
   /// The event's text without its actor: `calls stock`. No line breaks.
-  func text(of event: TraceEvent) -> String {
+  package func text(of event: TraceEvent) -> String {
     let parts = Parts(event, self)
     if self == .former, let phrase = parts.formerPhrase { return phrase }
     return (self == .current ? nil : parts.previousPhrase) ?? parts.phrase
   }
 
-  func noun(for message: TraceEvent.Message) -> String {
+  package func noun(for message: TraceEvent.Message) -> String {
     switch message.kind {
     case .request: "the request"
     case .reply: self == .former ? "the answer" : "the reply"
@@ -138,6 +138,7 @@ extension TracePrinter.Parts {
         ? "drops \(key) after its last delivery" : "drops \(key): its deliveries are used up, or \(number) others wait"
     case .expired: "deletes \(key) unfinished: its retention has expired"
     case .declined: "cannot take the delivery now, and leaves it in \(subject)"
+    case .sentUnconfirmed: "sends to \(subject), and does not wait for a confirmation"
     case .storedAgain: "does not recognise the repeated send: \(key) is stored again, with a new id"
     case .passedOver: "never delivers \(key): \(subject) has no position yet and will start at the latest record"
     case .suspended: "has no attempt left at \(subject), and waits for a person"
@@ -244,26 +245,6 @@ extension TraceEvent {
   public var text: String { TracePrinter.current.text(of: self) }
   /// The event with its actor: `shop calls stock`.
   public var sentence: String { "\(actor) \(text)" }
-}
-
-extension Explanation {
-  public var title: String {
-    switch question {
-    case .violation(let name): "Why is \(name) broken?"
-    case .holds(let name): "\(name) holds"
-    case .notJudged(let name, let reason): "\(name) is not tested: \(reason)"
-    case .wait(let name): "Why does \(name) wait?"
-    }
-  }
-}
-
-extension Fact {
-  public var value: String { event?.text ?? reading }
-  /// The watched value as releases 0.1.0 and 0.2.0 worded it, but with current machine names.
-  public var formerValues: [String] {
-    guard let event else { return [formerReading ?? reading] }
-    return [TracePrinter.former.text(of: event), TracePrinter.previous.text(of: event)]
-  }
 }
 
 extension Passage {

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 import Results
 import Text
 
@@ -121,7 +121,7 @@ struct TraceText {
 }
 
 /// A point of virtual time: seconds to the millisecond, from an hour on hours, minutes and seconds.
-func clock(_ instant: SimInstant) -> String {
+package func clock(_ instant: SimInstant) -> String {
   let milliseconds = instant.microseconds / 1_000
   let seconds = milliseconds / 1_000
   let fraction = padded(milliseconds % 1_000, to: 3)

@@ -3,6 +3,7 @@ import LabGraph
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 import Text
 

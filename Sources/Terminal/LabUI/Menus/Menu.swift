@@ -1,6 +1,7 @@
 public import LabEngine
-public import Reporting
+import Reporting
 public import Screen
+public import SessionText
 
 /// Lines to choose from, over the screen.
 public struct Menu: Sendable {

@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Reporting
 import Screen
+import SessionText
 import Stepping
 
 /// Menus of what the engine says can be done at this step.

@@ -52,14 +52,15 @@ extension AppState {
 
   private func items(of plan: FixPlan) -> [Menu.Item] {
     let isCut = plan.verdict == nil || !plan.untried.isEmpty
-    guard let old = plan.coupling, !plan.offers.isEmpty else {
+    guard !plan.offers.isEmpty else {
       let none = isCut ? "No fix for the whole design was found in time." : "No edit fixes the whole design."
       return plan.holds ? [] : [.heading(none + (isCut ? " headway fix --budget 5m searches on." : ""), Style(.muted))]
     }
     let fixes = plan.offers.enumerated().map { position, fix in
       var item = item(running: DesignEdit(fix), as: "remedy \(position + 1)", label: "\(fix.sizeWords): \(fix.title)")
       (item.key, item.keyName) = (Self.digit(position), String(position + 1))
-      item.detail = "\(fix.couplingWords(since: old)). Enter runs it beside this one, p accepts it in parts"
+      item.detail =
+        "\(fix.priceWords.first.map { "Price: \($0). " } ?? "")Enter runs it beside this one, p accepts it in parts"
       item.verbs.append(Menu.Verb(key: .character("p"), name: "pick parts", effect: .edit(.pick(fix.parts))))
       return item
     }
@@ -87,7 +88,7 @@ extension AppState {
     switch defect.source {
     case .scenario(let scenario): return "\(name) in \(scenario)"
     case .bound: return "its check does not finish"
-    case .finding, .search, .savedRun: return name
+    case .finding, .search, .harm, .savedRun: return name
     }
   }
 }

@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import SessionText
 import Stepping
 
 /// Everything about the selected node, channel or edge; what changed in this step shows its old value. A long value

@@ -1,9 +1,11 @@
+import Explaining
 import LabEngine
 import LabGraph
 import ProgressGraph
 import Reporting
 import Results
 import Screen
+import SessionText
 public import Stepping
 
 /// The explanation of the current branch, with its story, which is too costly to derive for each frame.
@@ -60,7 +62,9 @@ extension AppState {
 
   /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
   mutating func add(advised explanation: Explanation) {
-    guard why?.explanation.question == explanation.question, why?.explanation.lines == explanation.lines else { return }
+    guard why?.explanation.question == explanation.question,
+      why?.explanation.evidence?.topic == explanation.evidence?.topic
+    else { return }
     let advised = DockedExplanation(explanation)
     why = advised
     for (position, layer) in layers.enumerated() {

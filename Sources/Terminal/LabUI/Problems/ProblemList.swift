@@ -125,7 +125,7 @@ extension AppState {
     var paragraphs = [(message, Style.plain)]
     if let problem = problems.selected {
       let line = problem.span.map { " (line \($0.line))" } ?? ""
-      if let help = problem.help { paragraphs.append(("Fix\(line): \(help)", Style(.good, bold: true))) }
+      if let help = problem.help { paragraphs.append(("Help\(line): \(help)", Style(.good, bold: true))) }
       if problem.diagnostic != nil {
         paragraphs.append(("Found without a run. More: headway explain \(problem.code)", Style(.muted)))
       }

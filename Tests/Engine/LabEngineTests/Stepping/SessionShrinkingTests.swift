@@ -36,7 +36,7 @@ import Testing
     #expect(session.moment.step == session.firstViolation)
     let recipe = session.recipe(of: session.point.branch)
     #expect(recipe.parts == 1)
-    let failure = SeenFailure(code: shrinking.code, subject: shrinking.subject)
+    let failure = FailureID(shrinking.code, shrinking.subject)
     func isShown(by recipe: RunRecipe) -> Bool {
       let run = recipe.perform(in: session.deployment, seed: 1).run
       return failure.isShown(by: run.judgement, in: session.deployment.graph)

@@ -1,13 +1,13 @@
+import Explaining
 import Primitives
 import Results
-import Stepping
 
 /// Selects the events that explain a run, for formats that cannot hold all of them.
 ///
 /// Long runs are long because something repeats, such as a record that is redelivered for days. So the first and last
 /// repetitions of every series rank above the middle ones of any series: thousands of failures cannot crowd out the one
 /// effect between them.
-enum DecisiveEvents {
+enum TraceExcerpt {
   /// The most events that a report shows of one run, because GitHub code scanning displays no more.
   static let limit = 1_000
   /// When an event repeats, this many of its first and of its last occurrences rank above the rest.
@@ -50,7 +50,9 @@ enum DecisiveEvents {
   static func ofRowsAndLocks(in trace: [TraceEvent]) -> Set<Int> {
     let race = Race(in: trace)?.lines.map(\.position) ?? []
     var kept = Set(race.prefix(8) + race.suffix(8))
-    let decisive = trace.indices.filter { trace[$0].verb.decidesRace }
+    let decisive = trace.indices.filter {
+      trace[$0].isOne(of: .held, .released, .overwrote, .lockExpired, .codeChanged)
+    }
     for positions in decisive.grouped(by: { trace[$0].verb }) { kept.formUnion(positions.prefix(3)) }
     // Keep the last lock acquisition: if a lock is never released, it is that one.
     if let last = trace.lastIndex(where: { $0.verb == .locked }) { kept.insert(last) }
@@ -83,16 +85,5 @@ enum DecisiveEvents {
       return counts[series, default: 0]
     }
     return zip(events, fromStart).map { min($1, counts[$0, default: 0] - 1 - $1) }
-  }
-}
-
-extension TraceEvent.Verb {
-  /// Uses patterns, because `==` would compare the raw strings for each of a million events.
-  fileprivate var decidesRace: Bool {
-    if case .held = self { return true }
-    if case .released = self { return true }
-    if case .overwrote = self { return true }
-    if case .lockExpired = self { return true }
-    return if case .codeChanged = self { true } else { false }
   }
 }

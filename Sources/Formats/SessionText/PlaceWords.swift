@@ -1,6 +1,7 @@
 public import LabEngine
 import LogPictures
 import ProgressGraph
+import Reporting
 public import Stepping
 import Text
 
@@ -36,5 +37,14 @@ extension LogStatus {
     let ends = picture.rows.filter { !$0.cells.isEmpty }.map { $0.firstPosition + UInt64($0.cells.count) }
     let copies = ends.count { $0 == ends.max() }
     return copies == 0 ? "appends" : counted(copies, "copy", "copies")
+  }
+}
+
+extension Fact {
+  public var value: String { event?.text ?? reading }
+  /// The watched value as releases 0.1.0 and 0.2.0 worded it, but with current machine names.
+  public var formerValues: [String] {
+    guard let event else { return [formerReading ?? reading] }
+    return [TracePrinter.former.text(of: event), TracePrinter.previous.text(of: event)]
   }
 }

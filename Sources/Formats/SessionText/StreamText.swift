@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Reporting
 import Results
 import Stepping
 

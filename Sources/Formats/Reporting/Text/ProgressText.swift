@@ -1,12 +1,14 @@
 import Documents
-import Results
+package import Results
 import Text
 
 /// The tree of every workflow, one line for each piece of work and each step.
-struct ProgressText {
+package struct ProgressText {
   let workflows: [WorkflowReport]
 
-  func write(to text: inout StyledText) {
+  package init(workflows: [WorkflowReport]) { self.workflows = workflows }
+
+  package func write(to text: inout StyledText) {
     for line in workflows.outline {
       text.add(line.name, indent: 2 * line.depth, line.subject.ink)
       text.blanks(2)

@@ -1,5 +1,5 @@
 import ProgressGraph
-import Results
+package import Results
 
 /// The attempts in a trace that accessed a row, each with its events. Parallel branches that access rows count apart.
 struct RowAttempts {
@@ -69,13 +69,13 @@ struct RowAttempts {
 }
 
 extension TraceEvent {
-  var beginsWork: Bool { [.began, .started, .timerFired, .durableTimerFired].contains(verb) }
-  fileprivate var readsRow: Bool { verb == .foundRow || verb == .missedRow }
+  package var beginsWork: Bool { [.began, .started, .timerFired, .durableTimerFired].contains(verb) }
+  var readsRow: Bool { isOne(of: .foundRow, .missedRow) }
 
   /// True if both trace events concern the same database row, or the same effect with the same key.
-  func isAbout(sameAs other: TraceEvent) -> Bool {
+  package func isAbout(sameAs other: TraceEvent) -> Bool {
     (subject, key) == (other.subject, other.key) && (place == other.place || isRowShared && other.isRowShared)
   }
 
-  var subjectName: String? { if case .name(let name) = subject { name } else { nil } }
+  package var subjectName: String? { if case .name(let name) = subject { name } else { nil } }
 }

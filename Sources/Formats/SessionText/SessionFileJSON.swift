@@ -1,6 +1,7 @@
 public import Documents
 import LabEngine
 import Primitives
+import Reporting
 import Results
 public import Stepping
 

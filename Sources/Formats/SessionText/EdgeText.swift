@@ -1,5 +1,6 @@
 import GraphDrawing
 import ProgressGraph
+import Reporting
 import Stepping
 import Text
 

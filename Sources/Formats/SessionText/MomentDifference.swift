@@ -1,6 +1,7 @@
 import LogPictures
 import Primitives
 public import ProgressGraph
+import Reporting
 public import Stepping
 
 /// Everything that is known at two moments and not the same: of nodes and channels, then of logs, then of properties.

@@ -1,4 +1,5 @@
 import LabEngine
+import Reporting
 import Results
 import Stepping
 

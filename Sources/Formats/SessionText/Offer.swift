@@ -1,6 +1,7 @@
 public import LabEngine
 import Primitives
 import ProgressGraph
+public import Reporting
 import Results
 public import Stepping
 

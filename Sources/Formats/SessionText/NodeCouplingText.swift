@@ -1,6 +1,7 @@
 import CouplingAnalysis
 import CouplingRuns
 import ProgressGraph
+import Reporting
 
 /// The coupling of every node, as the overlay of the graph shows that of the selected one.
 struct NodeCouplingText {

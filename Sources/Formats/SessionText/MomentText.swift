@@ -4,6 +4,7 @@ import LogPictures
 import LogStories
 import Primitives
 public import ProgressGraph
+public import Reporting
 import Results
 public import Stepping
 import Text

@@ -1,4 +1,3 @@
-import Properties
 public import Results
 
 /// The two or three attempts that raced on a row in a failing run, and their events in order.
@@ -36,7 +35,7 @@ public struct Race: Equatable, Sendable {
 
   /// Finds a race in a trace: attempts that overlapped on a row, or that a `hold` fault ordered. Nil if there is none.
   ///
-  /// - Parameter subjects: the subjects of the anomalies to explain, as reports print them.
+  /// - Parameter subjects: the `FailureID.members` of the anomalies to explain.
   public init?(in trace: [TraceEvent], about subjects: [String] = []) {
     guard trace.contains(where: { $0.attempt != nil }) else { return nil }
     let finder = RaceFinder(RowAttempts(in: trace), subjects: subjects)
@@ -69,7 +68,7 @@ private struct RaceFinder {
 
   init(_ attempts: RowAttempts, subjects: [String]) {
     self.attempts = attempts
-    names = Set(subjects + subjects.flatMap(AnomalySubject.names))
+    names = Set(subjects)
     hasHolds = attempts.trace.contains { $0.verb == .held }
   }
 
@@ -105,7 +104,7 @@ private struct RaceFinder {
   private func rival(at anchor: Int) -> Int? {
     let event = trace[anchor]
     let earlier = (0..<anchor).last { position in
-      guard let owner = attempts.owners[position], owner != attempts.owners[anchor], trace[position].isEffect
+      guard let owner = attempts.owners[position], owner != attempts.owners[anchor], trace[position].changesState
       else { return false }
       guard event.kind == .effect else { return trace[position].isAbout(sameAs: event) }
       return isAskedAbout(position) && trace[position].subject != event.subject
@@ -185,9 +184,7 @@ private struct RaceFinder {
 }
 
 extension TraceEvent {
-  fileprivate var isEffect: Bool { [.wrote, .movedRow, .did, .sent, .published].contains(verb) }
-
   fileprivate var isPartOfRace: Bool {
-    attempt != nil || isEffect || [.stopped, .locked, .unlocked, .lockExpired].contains(verb)
+    attempt != nil || changesState || [.stopped, .locked, .unlocked, .lockExpired].contains(verb)
   }
 }

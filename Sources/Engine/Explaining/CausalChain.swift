@@ -1,0 +1,146 @@
+import MachineContract
+import Primitives
+public import ProgressGraph
+import Properties
+public import Results
+
+/// The few events that explain an anomaly or a wait (docs/runtime.md#explanations).
+///
+/// Each is an ancestor of the anomaly's own events, one of those, or a fault that the anomaly needs.
+public struct CausalChain: Equatable, Sendable {
+  public struct Link: Equatable, Sendable {
+    /// What an event means for the anomaly, where its verb does not say that.
+    public enum Role: Hashable, Sendable {
+      case event
+      /// The fault at this position, shown where it first hits the request.
+      case fault(Int)
+      /// The failure of a call that nothing repeats, after this many attempts.
+      case lastAttempt(Int)
+      /// The failure of a call, after which its caller goes on.
+      case ignoredError
+      /// The start of an attempt that is still at work when its lease ends.
+      case slowAttempt
+      /// The redelivery of another request's record, behind which this one waits.
+      case blocker
+    }
+
+    public let position: Int
+    public var role = Role.event
+    /// How many equal events it stands for; `.max` if they never end.
+    public var count = 1
+    /// The links with the highest go first when a chain is too long.
+    var expendability = 0
+  }
+
+  public let trace: [TraceEvent]
+  /// The request that it is about.
+  public private(set) var root: UInt64?
+  /// In the order of the run, without `end`.
+  public private(set) var links: [Link] = []
+  /// The event that is the anomaly or the wait; nil if the anomaly is that something never happens.
+  public private(set) var end: Int?
+  /// The effects that stay although the work failed.
+  public private(set) var standing: [Int] = []
+
+  public static let mostLinks = 7
+
+  public init(to anomaly: AnomalyReport, in whole: [TraceEvent]) {
+    // An anomaly of the first rest owes nothing to the recovery.
+    trace = anomaly.account?.recovery == nil ? Array(whole.prefix { !$0.isOne(of: .recoveryBegan) }) : whole
+    guard anomaly.code != .overload else {
+      addOverload()
+      return
+    }
+    let events = AnomalyEvents(anomaly, in: trace)
+    root = events.last.flatMap { trace[$0].root } ?? anomaly.origin?.root
+    end = events.last
+    standing = events.standing
+    let faults = faultLinks(struckAt: anomaly.origin?.necessaryFaults)
+    let causes = DecidingEvents(of: anomaly, events, hasFault: !faults.isEmpty, in: CausalGraph(trace)).links
+    keep(faults + causes.filter { cause in !faults.contains { $0.position == cause.position } })
+  }
+
+  /// The open calls from a place down to the work that they wait for, and the faults that hold that up.
+  ///
+  /// - Parameter past: the trace up to the moment of the wait.
+  public init(toWaitAt place: Edge.End, after past: [TraceEvent]) {
+    trace = past
+    let graph = CausalGraph(past)
+    let lastCrash = past.lastIndex { $0.place == place && $0.isOne(of: .crashed, .wiped) } ?? 0
+    end = past.indices.last { $0 >= lastCrash && past[$0].place == place && graph.isOpenWait(at: $0) }
+    let below = end.map { end in [end] + graph.frontier(of: graph.receiver(of: past[end])).filter { $0 > end } } ?? []
+    root = end.flatMap { past[$0].root }
+    let nodes = Set(below.flatMap { [past[$0].node, past[$0].links.callee] })
+    let faults = faultLinks(before: past.count).filter { link in
+      let event = past[link.position]
+      guard event.place != nil else { return event.cause.map(below.contains) == true }
+      return (event.place == place || nodes.contains(event.node))
+        && past.end(ofFault: link.position) ?? .max > end ?? past.count
+    }
+    keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, expendability: 1) })
+  }
+
+  /// No one request leads to an overload: it is what stays when the faults are over.
+  private mutating func addOverload() {
+    let faults = faultLinks()
+    let after = trace[(faults.first?.position ?? 0)...]
+    let failure = after.firstIndex { $0.isOne(of: .gaveUp, .shed) }
+    let retry = after.firstIndex { $0.isOne(of: .retrying) }
+    let recovery = trace.lastIndex { $0.kind == .recovery }
+    root = failure.flatMap { trace[$0].root }
+    keep(faults + [failure, retry, recovery].compactMap { $0.map { Link(position: $0) } })
+  }
+
+  private mutating func keep(_ all: [Link]) {
+    let kept = all.indices.sorted { (all[$0].expendability, $0) < (all[$1].expendability, $1) }.prefix(Self.mostLinks)
+    links = kept.sorted { (all[$0].position, $0) < (all[$1].position, $1) }.map { all[$0] }
+  }
+
+  // MARK: Faults
+
+  /// - Parameter steps: as `AnomalyOrigin.necessaryFaults`.
+  private func faultLinks(struckAt steps: [Int]? = nil, before limit: Int? = nil) -> [Link] {
+    var faults = (0..<(limit ?? end ?? trace.count)).filter { trace[$0].kind == .fault }
+    if let steps { faults = steps.compactMap { step in faults.first { trace[$0].step >= step } } }
+    // One fault has an event for each instance, and for each direction of a link.
+    let distinct = faults.grouped { [trace[$0].verb.rawValue, trace[$0].node, trace[$0].object] + trace[$0].ends }
+    return distinct.enumerated().map { rank, same in
+      Link(
+        position: firstHit(of: same[0]) ?? same[0], role: .fault(same[0]), count: same.count,
+        expendability: rank / 3 * 2)
+    }
+  }
+
+  private func firstHit(of fault: Int) -> Int? {
+    let event = trace[fault]
+    guard event.isOne(of: .poisoned, .severed) else { return nil }
+    return (fault..<trace.count).first { position in
+      let other = trace[position]
+      guard event.isOne(of: .severed) else {
+        return other.detail == .failure(.poisoned) && other.subject == event.subject
+      }
+      return other.isOne(of: .lost) && other.ends == event.ends && trace.request(at: position) == root
+    }
+  }
+}
+
+extension TraceEvent {
+  /// The two parties of a link or a message, sorted; empty for other events.
+  package var ends: [String] {
+    switch subject {
+    case .link(let from, let to): [from, to].map { $0.withoutInstance }.sorted()
+    case .message(let message): [message.from, message.to].map { $0.withoutInstance }.sorted()
+    case .name, nil: []
+    }
+  }
+}
+
+extension CausalGraph {
+  /// True for a call, wait or backoff that has not ended by the end of the trace.
+  fileprivate func isOpenWait(at position: Int) -> Bool {
+    let event = trace[position]
+    guard event.isOne(of: .called, .waiting, .sleeping, .retrying), !event.links.isEarly else { return false }
+    if case .duration(let length) = event.detail, trace[trace.count - 1].time - event.time >= length { return false }
+    return !trace[(position + 1)...].contains { $0.owner == event.owner }
+  }
+}

@@ -1,0 +1,265 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Picks, among the ancestors of an anomaly, the events at which its run left the usual path.
+struct DecidingEvents {
+  typealias Link = CausalChain.Link
+
+  private let anomaly: AnomalyReport
+  private let events: AnomalyEvents
+  private let hasFault: Bool
+  private let graph: CausalGraph
+  /// Ascending, without the anomaly's last event.
+  private let ancestors: [Int]
+  /// Nil if an event is the anomaly.
+  private let unfinished: UnfinishedWork?
+
+  private var trace: [TraceEvent] { graph.trace }
+  private var reason: AnomalyReason? { anomaly.account?.reason }
+
+  init(of anomaly: AnomalyReport, _ events: AnomalyEvents, hasFault: Bool, in graph: CausalGraph) {
+    self.anomaly = anomaly
+    self.events = events
+    self.hasFault = hasFault
+    self.graph = graph
+    let roots = Set(([anomaly.origin?.root] + events.standing.map { graph.trace[$0].root }).compactMap { $0 })
+    unfinished = events.last == nil ? UnfinishedWork(behind: anomaly, of: roots, in: graph) : nil
+    let ends = [events.last, events.rival].compactMap { $0 } + events.standing + (unfinished?.ends ?? [])
+    ancestors = graph.ancestors(of: ends).filter { $0 != events.last }
+  }
+
+  var links: [Link] {
+    let endings = endings
+    // The last attempt at a call says how many there were.
+    let counted = Set(endings.map { trace[$0.position].site })
+    let troubles = troubles.filter {
+      !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
+    }
+    return (effects + rowAccesses + decisions + troubles + endings + loop + blocker)
+      .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
+  }
+
+  private struct Identity: Hashable {
+    let position: Int
+    let role: Link.Role
+  }
+
+  /// Equal for the repetitions of an event.
+  private struct Series: Hashable {
+    let verb: UInt8
+    let place: Edge.End?
+    let subject: TraceEvent.Subject?
+    let detail: TraceEvent.Detail?
+
+    init(_ event: TraceEvent) {
+      verb = event.verb.tag
+      place = event.place
+      subject = event.subject
+      detail = event.count > 0 || event.isRepeat ? nil : event.detail
+    }
+  }
+
+  /// One link for each series, at its first event.
+  private func links(_ positions: [Int], expendability: Int = 0) -> [Link] {
+    positions.grouped { Series(trace[$0]) }.map { Link(position: $0[0], count: $0.count, expendability: expendability) }
+  }
+
+  // MARK: Effects and rows
+
+  private var effects: [Link] {
+    let isAboutRow = anomaly.code == .state || anomaly.account?.row != nil
+    let standing = links(events.standing, expendability: isAboutRow ? 1 : 3).suffix(isAboutRow ? 3 : 1)
+    let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
+    return [events.rival, anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
+  }
+
+  /// The reads on which the anomaly's events rest, the guards that turned work away, and the writes that decided them.
+  private var rowAccesses: [Link] {
+    let actions =
+      [events.last, events.rival].compactMap { $0 } + (anomaly.code == .state ? events.standing.suffix(2) : [])
+    var reads = actions.compactMap { action in
+      graph.ancestors(of: [action], isDirect: true).last { trace[$0].readsRow || trace[$0].isOne(of: .scanned) }
+    }
+    // If the second attempt began after the first had acted, what the first read does not matter.
+    if let rival = events.rival, let read = reads.first, read > rival { reads = [read] }
+    let refusals = ancestors.filter { position in
+      isUnfinished(position)
+        && (trace[position].isOne(of: .writeRefused)
+          || trace[position].readsRow && graph.next(after: position)?.verb == .stopped)
+    }
+    let guards = links(refusals).map { $0.position }
+    let overtaking = ancestors.filter { write in
+      trace[write].writesRow
+        && reads.contains {
+          $0 < write && trace[$0].isAbout(sameAs: trace[write]) && trace[$0].owner != trace[write].owner
+        }
+        && trace[write].step != events.last.map { trace[$0].step }
+    }
+    let writes = guards.compactMap { graph.parents[$0].dependency } + overtaking.prefix(2)
+    return (reads + guards + writes).map { Link(position: $0, expendability: 1) }
+  }
+
+  // MARK: Decisions
+
+  private func isUnfinished(_ position: Int) -> Bool {
+    trace[position].links.work.map { unfinished?.ids.contains($0) == true } ?? false
+  }
+
+  /// What lets work disappear or run twice without an error.
+  private var decisions: [Link] {
+    let runs = ancestors.filter { trace[$0].isOne(of: .journaled) }.grouped { trace[$0].links.work }
+    let choices = ancestors.filter(isDecidingChoice).suffix(2)
+    let heldLock = ancestors.last { reason == .lockHeld && trace[$0].isOne(of: .locked) }
+    return links(ancestors.filter(decides) + runs.compactMap { $0.dropFirst().first } + [heldLock].compactMap { $0 })
+      + links(Array(choices), expendability: 2) + slowAttempt
+  }
+
+  private func decides(_ position: Int) -> Bool {
+    let event = trace[position]
+    if event.isOne(of: .lockExpired, .storedAgain, .redriven, .resumedRun, .rerun) { return true }
+    guard let unfinished, anomaly.code != .orphan else { return false }
+    if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed) { return true }
+    if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
+    if event.isOne(of: .called) {
+      return event.links.isEarly && graph.receiver(of: event).map(unfinished.ids.contains) != false
+    }
+    guard isUnfinished(position) else { return false }
+    if event.isOne(of: .acknowledged) { return event.links.isEarly }
+    if event.isOne(of: .replied) { return isEarlyReply(position) }
+    if event.isOne(of: .deduplicated, .attached) { return reason == .keyShared || reason == .runShared }
+    if event.isOne(of: .stopped) {
+      // The guard that turned it away has a link of its own.
+      return graph.parents[position].previous.map { !trace[$0].readsRow && !trace[$0].isOne(of: .writeRefused) } ?? true
+    }
+    return event.isOne(of: .compensating, .skipped)
+  }
+
+  /// A journal keeps the work of a durable node, however early that replies.
+  private func isEarlyReply(_ position: Int) -> Bool {
+    guard let work = trace[position].links.work,
+      !ancestors.contains(where: { trace[$0].links.work == work && trace[$0].isOne(of: .journaled) })
+    else { return false }
+    return reason == .repliedEarly
+      || graph.next(after: position).map { !$0.isOne(of: .unlocked, .sent, .published) }
+        ?? trace[position...].contains { $0.links.interrupted.contains(work) }
+  }
+
+  /// A branch that declines the work, or that lacks the effect which no fault has prevented.
+  private func isDecidingChoice(_ position: Int) -> Bool {
+    guard unfinished != nil, trace[position].isOne(of: .chose) else { return false }
+    let rest = graph.rest(after: position).prefix { !$0.isOne(of: .chose) }
+    return rest.contains { $0.detail == .failure(.terminal) || $0.isOne(of: .stopped) }
+      || !hasFault && !rest.contains { anomaly.account?.effects.contains($0.object) == true }
+  }
+
+  private var slowAttempt: [Link] {
+    let expiry = ancestors.first { trace[$0].isOne(of: .leaseExpired) }
+    guard !hasFault, let expiry, let latest = graph.parents[expiry].dependency,
+      graph.rest(after: latest).contains(where: { $0.step > trace[expiry].step })
+    else { return [] }
+    return [Link(position: latest, role: .slowAttempt, expendability: 1)]
+  }
+
+  // MARK: Failures and repeats
+
+  /// The failures, and the retries, redeliveries and restarts that answer them.
+  private var troubles: [Link] {
+    var own = ancestors
+    if let last = events.last, let rival = events.rival {
+      // What led to both of two effects does not explain why there are two.
+      let shared = Set(graph.ancestors(of: [last])).intersection(graph.ancestors(of: [rival]))
+      own.removeAll(where: shared.contains)
+    }
+    let repeats = own.filter(repeatsWork).grouped { Series(trace[$0]) }.map { series in
+      let last = series[series.count - 1]
+      let count = series.count > 1 && isEndless(last) ? .max : max(1, trace[last].count - 1)
+      return Link(position: series[0], count: count, expendability: 1)
+    }
+    // Of several ways in which one call fails, the first is enough.
+    let failures = own.filter(beginsFailure).grouped { [trace[$0].node, trace[$0].object] }.map { $0[0] }
+    let parkings = own.filter { trace[$0].isOne(of: .parked, .suspended) }
+    return repeats + links(parkings, expendability: 2)
+      + failures.enumerated().map { Link(position: $1, expendability: $0 == 0 ? 1 : 4) }
+  }
+
+  private func repeatsWork(_ position: Int) -> Bool {
+    let event = trace[position]
+    guard event.isOne(of: .restarted) else {
+      return event.isOne(of: .retrying, .rewound) || event.isOne(of: .delivered) && event.count > 1
+    }
+    return ancestors.contains {
+      graph.parents[$0].trigger == position && trace[$0].isOne(of: .began, .replayed, .booted)
+    }
+  }
+
+  private func isEndless(_ last: Int) -> Bool {
+    let event = trace[last]
+    guard unfinished != nil, !trace[last...].contains(where: { $0.isOne(of: .recoveryBegan) }) else { return false }
+    return !trace[last...].contains { later in
+      guard later.links.work == event.links.work else { return false }
+      if event.isOne(of: .delivered) { return later.isOne(of: .acknowledged, .parked, .discarded, .expired) }
+      return later.site != event.site || later.isOne(of: .receivedReply, .suspended, .failed)
+    }
+  }
+
+  /// False for a failure that only passes another one on.
+  private func beginsFailure(_ position: Int) -> Bool {
+    let event = trace[position]
+    let parents = graph.parents[position]
+    if event.isOne(of: .gaveUp) {
+      return parents.trigger.map { !trace[$0].isOne(of: .repliedError, .failed, .shed) } ?? true
+    }
+    guard event.isOne(of: .failed, .branchFailed) else {
+      return event.isOne(of: .shed, .timedOut, .unserializable, .deadlocked)
+    }
+    return !trace[..<position].reversed().prefix { $0.step == event.step }.contains {
+      $0.kind == .failure && $0.links.work == event.links.work && !$0.isOne(of: .writeRefused, .repliedError)
+    }
+  }
+
+  /// The errors that were ignored, and the last caller that could have tried again.
+  private var endings: [Link] {
+    let final = ancestors.filter {
+      trace[$0].isOne(of: .gaveUp) && isUnfinished($0) && graph.next(after: $0)?.verb != .retrying
+    }
+    let ignored = final.filter { position in
+      !graph.rest(after: position).contains {
+        $0.isOne(of: .failed, .branchFailed, .stopped, .compensating, .suspended)
+      }
+    }
+    var found = links(ignored).map { Link(position: $0.position, role: .ignoredError) }
+    if let last = final.last, ignored.last != last, trace[last].detail != .failure(.terminal),
+      graph.next(after: last)?.verb != .stopped,
+      !ancestors.contains(where: {
+        $0 > last && trace[$0].isAboutRecord && trace[$0].links.work == trace[last].links.work
+          && !trace[$0].isOne(of: .acknowledged)
+      })
+    {
+      let call = trace[..<last].last { $0.site == trace[last].site && $0.owner == trace[last].owner && $0.count > 0 }
+      found.append(Link(position: last, role: .lastAttempt(call?.count ?? 1), expendability: 1))
+    }
+    return found
+  }
+
+  // MARK: Work that never ends, or never starts
+
+  private var loop: [Link] {
+    guard reason == .endless else { return [] }
+    let messages = ancestors.filter { trace[$0].isOne(of: .sent, .published, .called) }
+    return links(messages).filter { $0.count > 10 }.map { Link(position: $0.position, count: .max) }
+  }
+
+  private var blocker: [Link] {
+    let deliveries = trace.indices.lazy.filter {
+      trace[$0].isOne(of: .delivered) && trace[$0].node == anomaly.subject
+        && trace[$0].object == anomaly.account?.worker
+    }
+    guard unfinished != nil, !deliveries.contains(where: { trace[$0].root == anomaly.origin?.root }),
+      let other = deliveries.first(where: { trace[$0].count > 1 })
+    else { return [] }
+    return [Link(position: other, role: .blocker)]
+  }
+}

@@ -1,0 +1,57 @@
+package import ProgressGraph
+package import Results
+
+extension [TraceEvent] {
+  /// The request of an event. The network's events belong to the request that sent the message.
+  package func request(at position: Int) -> UInt64? {
+    let event = self[position]
+    if let root = event.root { return root }
+    guard event.place == nil, let cause = event.cause, cause < position else { return nil }
+    return request(at: cause)
+  }
+
+  /// The name of a request, such as `web-1`.
+  package func name(ofRequest root: UInt64?) -> String? { first { $0.root == root && $0.namesRequest }?.key }
+
+  /// The place of the first event by any instance or replica of `owner`.
+  package func firstPlace(ofOwner owner: String) -> Edge.End? { first { $0.node == owner }?.place }
+
+  /// The event that ends the fault of a machine; nil if it lasts.
+  package func end(ofFault position: Int) -> Int? {
+    self[position...].firstIndex { $0.kind == .recovery && $0.lane == self[position].lane }
+  }
+}
+
+extension TraceEvent {
+  /// The actor without the number of its instance or replica.
+  package var node: String { actor.withoutInstance }
+  /// The name of the step, effect or consumer that the event is about; empty if there is none.
+  package var object: String { subjectName ?? "" }
+  /// The number of the attempt or delivery; 0 if there is none.
+  package var count: Int { if case .number(let number) = detail { Int(clamping: number) } else { 0 } }
+  package var message: Message? { if case .message(let message) = subject { message } else { nil } }
+  package var isEffect: Bool { isOne(of: .wrote, .did, .sent, .published) }
+  package var isRepeat: Bool { if case .repeated = detail { true } else { false } }
+  /// True if `key` is the name of the request itself, and not the value of one of its fields.
+  package var namesRequest: Bool {
+    isOne(of: .started, .began, .delivered, .timerFired, .durableTimerFired, .timerMissed, .booted)
+  }
+
+  var changesState: Bool { isEffect || isOne(of: .movedRow) }
+  var writesRow: Bool { attempt != nil && isOne(of: .wrote, .movedRow) }
+  /// True for what a channel does about a record for one consumer.
+  var isAboutRecord: Bool {
+    isOne(of: .delivered, .leaseExpired, .acknowledged, .parked, .discarded, .expired, .passedOver, .redriven)
+  }
+
+  package func isOne(of verbs: Verb...) -> Bool { verbs.contains { $0.tag == verb.tag } }
+}
+
+extension TraceEvent.Verb {
+  /// The number of the case. `==` would compare the raw strings, for each of a million events.
+  var tag: UInt8 { unsafeBitCast(self, to: UInt8.self) }
+}
+
+extension String {
+  package var withoutInstance: String { String(prefix { $0 != "/" }) }
+}

@@ -1,0 +1,81 @@
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Where the work behind an anomaly came to its end. What never happens has no event, so these events stand for it.
+struct UnfinishedWork {
+  /// The last events of its attempts and records.
+  private(set) var ends: [Int] = []
+  /// The ids of the pieces of work whose last attempt did not get through all its steps.
+  private(set) var ids: Set<UInt64> = []
+  private let graph: CausalGraph
+  private var trace: [TraceEvent] { graph.trace }
+
+  /// - Parameter roots: the requests that the anomaly is about.
+  init(behind anomaly: AnomalyReport, of roots: Set<UInt64>, in graph: CausalGraph) {
+    self.graph = graph
+    let trace = graph.trace
+    let own = trace.indices.filter { trace[$0].root.map(roots.contains) == true }
+    let pieces = own.filter { trace[$0].links.work != nil }.grouped { trace[$0].links.work }
+    let crashes = trace.indices.filter { !trace[$0].links.interrupted.isEmpty }
+    let blamed = blamedWork(by: anomaly, among: own)
+    let related = blamed.isEmpty ? nil : callTree(around: blamed, among: own)
+    for events in pieces {
+      guard let id = trace[events[0]].links.work, related?.contains(id) != false,
+        blamed.contains(id) || isUnfinished(events, id: id, crashes: crashes)
+      else { continue }
+      ids.insert(id)
+      ends += events.grouped { trace[$0].isAboutRecord ? nil : trace[$0].owner }.compactMap { $0.last }
+    }
+    ends += own.filter { trace[$0].isOne(of: .timerMissed, .shed, .expired) && trace[$0].links.work == nil }
+    // All work has finished, on a path without the effect.
+    if ends.isEmpty || anomaly.account?.reason == .endless { ends = pieces.compactMap { $0.last } }
+  }
+
+  /// Empty for an anomaly of a group, a row or a whole request, which any work can cause.
+  private func blamedWork(by anomaly: AnomalyReport, among own: [Int]) -> Set<UInt64> {
+    guard let account = anomaly.account, account.members == nil, account.waits.last?.kind != .signal else { return [] }
+    if let work = anomaly.origin?.work { return [work] }
+    let records = own.map { trace[$0] }.filter { $0.isAboutRecord && $0.node == anomaly.subject }
+    return Set(records.filter { $0.object == account.worker }.compactMap { $0.links.work })
+  }
+
+  /// This work, its callers and its callees.
+  private func callTree(around work: Set<UInt64>, among own: [Int]) -> Set<UInt64> {
+    let calls = own.filter { trace[$0].isOne(of: .called) }.compactMap { position in
+      trace[position].links.work.flatMap { caller in graph.receiver(of: trace[position]).map { (caller, $0) } }
+    }
+    var below = work
+    var above = work
+    for (caller, callee) in calls where below.contains(caller) { below.insert(callee) }
+    for (caller, callee) in calls.reversed() where above.contains(callee) { above.insert(caller) }
+    return below.union(above)
+  }
+
+  private func isUnfinished(_ events: [Int], id: UInt64, crashes: [Int]) -> Bool {
+    let steps = events.filter { !trace[$0].isAboutRecord && trace[$0].owner != nil }
+    guard let last = steps.last else { return true }
+    if let record = events.last(where: { trace[$0].isAboutRecord }), !trace[record].isOne(of: .acknowledged) {
+      return true
+    }
+    if crashes.contains(where: { $0 > last && trace[$0].links.interrupted.contains(id) }) { return true }
+    if steps.contains(where: { trace[$0].isOne(of: .compensating, .aborted) }) { return true }
+    if trace[last].isOne(of: .called, .waiting, .retrying, .blockedOnRow), !trace[last].links.isEarly { return true }
+    return steps.contains { trace[$0].owner?.attempt == trace[last].owner?.attempt && leavesWorkOut(at: $0) }
+  }
+
+  private func leavesWorkOut(at position: Int) -> Bool {
+    let event = trace[position]
+    if event.isOne(of: .gaveUp) { return graph.next(after: position)?.verb != .retrying }
+    if event.isOne(of: .called) { return event.links.isEarly && graph.receiver(of: event) == nil }
+    if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
+    return event.isOne(of: .failed, .branchFailed, .stopped, .suspended, .timedOut, .writeRefused, .skipped)
+  }
+}
+
+extension CausalGraph {
+  func isNeverStored(_ send: Int) -> Bool {
+    !trace[send...].contains { $0.site == trace[send].site && $0.isEffect && $0.links.work == trace[send].links.work }
+  }
+}

@@ -1,0 +1,102 @@
+import CouplingAnalysis
+import DesignRules
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// The kinds of remedy that a run points to.
+extension Diagnosis {
+  struct Lead {
+    let kind: RemedyKind
+    let nodes: [NodeID]
+    let channels: [ChannelID]
+  }
+
+  /// Best first: those that remove the cause, make it harmless, or change how a node works.
+  var leads: [Lead] {
+    let keys = lead(.key, at: suspects)
+    // No lease is long enough for every pause, and a second durable run makes any other edit useless.
+    let prefersKeys = count(of: .paused) > 0 || !nodes(repeating: .journaled).isEmpty
+    let groups = [
+      slips, prefersKeys ? [] : lockLeases, rows, prefersKeys ? [] : leases, nodeSettings, channelSettings, ordering,
+      keys,
+      prefersKeys ? lockLeases + leases : [], calls, workControls,
+    ]
+    return (nodes(repeating: .journaled).isEmpty ? [] : keys) + groups.joined()
+  }
+
+  private func lead(
+    _ kinds: RemedyKind..., at nodes: [NodeID] = [], on channels: [ChannelID] = [], if applies: Bool = true
+  ) -> [Lead] {
+    applies ? kinds.map { Lead(kind: $0, nodes: nodes, channels: channels) } : []
+  }
+
+  /// One word of the design that throws a guarantee away.
+  private var slips: [Lead] {
+    let lacksWork = showsUnfinishedWork || shows(.state)
+    return lead(.confirmation, at: nodes(.sentUnconfirmed, .called), if: lacksWork)
+      + lead(.propagation, at: nodes(.gaveUp), if: lacksWork) + lead(.pinned, at: nodes(.codeChanged))
+  }
+
+  private var lockLeases: [Lead] {
+    let abandoned = shows(.stuck) ? nodes(.locked).filter { graph[$0].lockLease == .forever } : []
+    return lead(.lockLease, at: abandoned + nodes(.lockExpired).filter { !nodes(.crashed).contains($0) })
+  }
+
+  private var leases: [Lead] {
+    lead(.lease, on: channels(.leaseExpired) + graph.channelIDs.filter { shows(.stuck) && graph[$0].lease == .forever })
+  }
+
+  private var rows: [Lead] {
+    let isRace = shows(.stale, .dup, .diverge, .state) || count(of: .held) > 0
+    let races = nodes(.foundRow, .missedRow).flatMap { node in
+      let locks = lead(.lock, at: [node], if: isRace)
+      let conditions = lead(.conditionalWrite, .isolation, at: [node], if: isRace)
+      return Proposer(draft, index, about: []).actsBeforeWriting(node) ? locks + conditions : conditions + locks
+    }
+    return lead(.transition, at: nodes(.movedRow), if: shows(.stuck, .state, .stale))
+      + lead(.transaction, at: nodes(.movedRow), if: shows(.state, .stale) && !shows(.stuck)) + races
+  }
+
+  private var nodeSettings: [Lead] {
+    let active = eachOnce(nodes(.published, .sent, .began, .outputAborted) + suspects)
+    let forgetful = active.filter { graph[$0].startMemory != .forever || anomalies.contains(where: \.isForgotten) }
+    let groups = [
+      lead(.runtime, at: nodes(.failed) { $0.detail == .failure(.killed) }), lead(.guarantee, at: active),
+      lead(.dedupWindow, at: forgetful, on: channels(.storedAgain), if: shows(.dup)),
+      lead(.acknowledgement, at: suspects.filter { graph[$0].acknowledgement.isEarly }, if: showsUnfinishedWork),
+      lead(.durableTimer, at: suspects, if: showsUnfinishedWork),
+    ]
+    return Array(groups.joined())
+  }
+
+  private var channelSettings: [Lead] {
+    let groups = [
+      lead(.retention, on: channels(.expired)), lead(.log, on: Array(graph.channelIDs), if: shows(.lost)),
+      lead(.freshness, at: nodes(.readTable), if: shows(.stale)), lead(.reader, on: Array(graph.channelIDs)),
+      lead(.deliveries, on: channels(.parked, .discarded), if: !isPoisoned),
+    ]
+    return Array(groups.joined())
+  }
+
+  private var ordering: [Lead] {
+    lead(.recorded, at: nodes(.began).filter { graph[$0].work == .durable })
+      + lead(.order, .version, at: suspects, if: shows(.ooo))
+  }
+
+  private var calls: [Lead] {
+    let failing = nodes(.failed, .rewound, .retrying)
+    let sources = failing.flatMap { graph[$0].handlers }.flatMap { graph[$0].channels }.withoutRepeats
+    return lead(.fewerRetries, .timeouts, .retry)
+      + lead(.reliable, at: nodes(.called), if: shows(.lost, .partial, .saga))
+      + lead(.deadLetters, at: failing, on: sources, if: isPoisoned && shows(.stuck, .lost))
+  }
+
+  private var workControls: [Lead] {
+    guard unsweptRow == nil else { return lead(.sweep, at: nodes(.movedRow)) }
+    return lead(.acknowledgement, .transaction, at: suspects, if: showsUnfinishedWork)
+      + lead(.transactional, .durable, at: suspects)
+  }
+}

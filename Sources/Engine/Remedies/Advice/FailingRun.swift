@@ -1,0 +1,42 @@
+import GraphNodes
+package import LabEngine
+package import Primitives
+import ProgressGraph
+package import Results
+
+/// The inputs of a run, by name, so that it can be repeated on an edited design.
+package struct FailingRun {
+  let load: NamedLoad
+  let faults: [NamedFault]
+  let choices: ForcedChoices
+  let options: RunOptions
+  let interventions: [SavedIntervention]
+  /// The further faults under which its anomalies must be gone too.
+  package var scope = Scope.thisRun
+
+  package enum Scope {
+    case thisRun
+    /// Every single fault or, in a large design, its own at every length. A longer timeout fails here.
+    case everyFault
+  }
+
+  package init(
+    load: NamedLoad, faults: [NamedFault], choices: ForcedChoices = .none, options: RunOptions,
+    interventions: [SavedIntervention] = []
+  ) {
+    (self.load, self.faults, self.choices) = (load, faults, choices)
+    (self.options, self.interventions) = (options, interventions)
+  }
+
+  init(_ run: RunSpecification, in graph: Graph, _ options: RunOptions) {
+    self.init(
+      load: NamedLoad(run.load(in: graph), in: graph), faults: run.faults, choices: run.choices,
+      options: RunOptions(seed: run.seed ?? options.seed, logs: options.logs))
+  }
+
+  /// The plan that repeats this run on an edited design; nil if one of its faults has no target in that design.
+  func plan(on deployment: Deployment) -> RunPlan? {
+    guard let read = faults.bound(in: deployment.graph) else { return nil }
+    return RunPlan(name: "advice", load: load.load(in: deployment.graph), faults: read, choices: choices, outcome: nil)
+  }
+}

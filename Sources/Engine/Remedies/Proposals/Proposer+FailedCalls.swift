@@ -1,0 +1,95 @@
+import CouplingAnalysis
+import DesignRules
+import Documents
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Timeouts and retries that fit the calls which failed in a run.
+extension Proposer {
+  func timeouts(after run: Diagnosis) -> [Proposal] {
+    let late = run.steps(failing: .timedOut)
+    let ofSteps = late.filter { graph[$0].verb.callee == nil && graph.serverTimeout(of: $0) != nil }.map { id in
+      let node = graph.node(of: id)
+      let work = graph.workTime(ofAttemptAt: id).typical + run.outage
+      return [set("timeout", .duration(max(work, graph[node].stepTimeout).withMargin), on: node, .timeouts)]
+    }
+    // A crashed callee never replies.
+    let crashed = run.nodes(.crashed)
+    return ofSteps
+      + failedCalls(in: run).filter { late.contains($1) && !crashed.contains($0.target) }.flatMap {
+        timeouts(for: $0, $1, run)
+      }
+  }
+
+  func retries(after run: Diagnosis) -> [Proposal] {
+    failedCalls(in: run).flatMap { [retries(for: $0, $1, run), endlessRetries(at: $1)] }
+  }
+
+  /// At most 256: each proposal lists all upstream callers, and no search budget could try more.
+  private func failedCalls(in run: Diagnosis) -> [(Call, StepID)] {
+    run.steps(.gaveUp).prefix(256).compactMap { id in
+      // Only a durable workflow can wait out an outage of hours.
+      guard case .call(let call) = graph[id].verb, !run.isLongOutage || graph[graph.node(of: id)].work == .durable
+      else { return nil }
+      return (call, id)
+    }
+  }
+
+  /// A proposal to drop retries and shorten timeouts on optional calls (`on_error: ignore`) that delay callers.
+  func failingFast(after run: Diagnosis) -> Proposal {
+    run.steps(failing: .timedOut).flatMap { id -> Proposal in
+      guard run.shows(.orphan), case .call(let call) = graph[id].verb, call.onError == .ignore else { return [] }
+      let shorter = SimDuration.milliseconds(call.timeout.microseconds / 4_000)
+      return [set("retry", "0", on: id, .fewerRetries)]
+        + (shorter > run.workTime(of: call.target) ? [set("timeout", .duration(shorter), on: id, .timeouts)] : [])
+    }
+  }
+
+  /// Two proposals for a call's timeout: long enough for the callee's own work, and for the callee's backlog too.
+  private func timeouts(for call: Call, _ id: StepID, _ run: Diagnosis) -> [Proposal] {
+    let work = max(call.timeout, run.workTime(of: call.target) + run.outage).withMargin
+    let backlog = run.span(upTo: .replied) { $0.place == .node(call.target) }
+    return [work, max(work, backlog)].map {
+      [set("timeout", .duration($0), on: id, .timeouts)] + callersWaiting($0, for: id)
+    }
+  }
+
+  private func retries(for call: Call, _ id: StepID, _ run: Diagnosis) -> Proposal {
+    let (waits, made) = (graph.backoff(of: id), graph.retry(of: id))
+    guard made != .forever || call.policy.byKind != nil else { return [] }
+    // A workflow that must outlast an outage of hours retries without limit.
+    let count = (run.isLongOutage ? [] : [3, 5, 8, 10, 15, 20, 30, 50]).first {
+      waits.total(ofRetries: $0) * 4 >= run.outage * 5
+        && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
+    }
+    var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: id, .retry)
+    retry.isLastResort = count == nil
+    return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
+  }
+
+  /// No number of retries outlasts every outage, but a durable node can wait.
+  private func endlessRetries(at id: StepID) -> Proposal {
+    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever else { return [] }
+    var retry = set("retry", "forever", on: id, .retry)
+    retry.isLastResort = true
+    return [retry]
+  }
+
+  /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.
+  private func callersWaiting(_ length: SimDuration, for step: StepID) -> Proposal {
+    var (level, seen, length, changes) = ([step], Set([step]), length, Proposal())
+    while !level.isEmpty {
+      length = length.withMargin
+      level = level.flatMap { index.callers(of: graph[$0].handler) }.filter { seen.insert($0).inserted }
+      for id in level {
+        guard case .call(let call) = graph[id].verb, call.isAwaited, call.timeout < length else { continue }
+        changes.append(set("timeout", .duration(length), on: id, .timeouts))
+      }
+    }
+    return changes
+  }
+
+}

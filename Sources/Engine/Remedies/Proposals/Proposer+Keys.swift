@@ -1,0 +1,165 @@
+import Checking
+import CouplingAnalysis
+import DesignRules
+import Documents
+import LabEngine
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Text
+
+/// Remedies that make a repeat harmless: idempotency keys, and how long they are remembered.
+extension Proposer {
+  /// The fields to try as an idempotency key. A field that the triggers may share comes before an invented one, and the
+  /// check rejects it if it makes two different requests look like a repeat.
+  var keyFields: [String] {
+    let fields = graph.keyFields.filter { field in !graph.steps.contains { $0.verb.version == field } }
+    if let own = fields.first(where: namesOneTrigger) { return [graph[own]] }
+    // To invent a key name such as `order_id`, use a write named after a thing (`order`), not an action (`reserved`).
+    let stored = graph.stepIDs.filter(isWrite).compactMap { graph[$0].verb.ownEffect }.map { graph[$0] }
+    let made = stored.first { fields.isEmpty && !$0.hasSuffix("ed") }.map { $0.replacing("-", with: "_") + "_id" }
+    return fields.prefix(1).map { graph[$0] } + [
+      made.flatMap { index.name(spelled: $0) == nil ? $0 : nil } ?? "request_id"
+    ]
+  }
+
+  /// The name of a field whose value is unique to each trigger, for use as an idempotency key.
+  var identity: String { keyFields.last ?? "request_id" }
+
+  private func namesOneTrigger(_ field: NameID) -> Bool {
+    let shared =
+      graph.expectations.ordered.map(\.field) + graph.nodes.compactMap(\.serial) + graph.usualLoad.same
+      + graph.scenarios.flatMap(\.load.same)
+    let isComputed = graph.steps.contains { if case .compute = $0.verb { $0.label == graph[field] } else { false } }
+    return !graph.isFresh(field) && !shared.contains(field) && !isComputed
+  }
+
+  /// Sets the key of a step, and of the steps in other handlers that perform the same effect: a receiver deduplicates
+  /// only if all of them pass it. An effect that `once` counts by a field needs that field.
+  func key(_ field: String, on id: StepID) -> Change {
+    // The field of the row as its key would drop the second request.
+    if let counting = counting(at: id) { return counting }
+    let (effect, key) = (graph[id].verb.ownEffect, graph[id].verb.key)
+    let same = graph.stepIDs.filter {
+      effect != nil && graph[$0].verb.ownEffect == effect && graph[$0].verb.key == key
+        && graph[graph.node(of: $0)].kind != .external
+    }
+    // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
+    let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
+    let value = YamlValue.string(countingField(at: id).map { graph[$0] } ?? field)
+    var change = Change(.key, subject(of: steps[0]), steps.map { .set(graph.part($0), "key", value) })
+    if let shared = countingField(at: id) {
+      change.assumption =
+        "requests with one `\(clipped(graph[shared]))` are the same work, and the second may be dropped"
+    } else if case .effect = graph[id].verb {
+      change.assumption = "the receiver of a keyed `effect` drops a repeat"
+    }
+    return change
+  }
+
+  func countingField(at step: StepID) -> NameID? {
+    graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
+  }
+
+  private func keys(_ field: String, for steps: [StepID]) -> Proposal {
+    // Keep an idempotency key on a checked row's field: triggers share it on purpose, as they request the same work.
+    let guarded = graph.steps.filter { $0.readsRow && $0.row?.branches.isEmpty == false }.compactMap(\.row?.field)
+    return steps.filter { id in
+      guard countingField(at: id) == nil, let key = graph[id].verb.key else { return true }
+      return !namesOneTrigger(key) && !guarded.contains(key)
+    }.map { key(field, on: $0) }
+  }
+
+  /// Proposals to set idempotency keys: on effects only, and also on calls and sends so that receivers can deduplicate.
+  var keys: [Proposal] {
+    let effects = steps.filter { graph[$0].effect != nil }
+    let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
+    return keyFields.flatMap { [keys($0, for: effects), keys($0, for: effects + calls.map(\.step) + sent)] }
+  }
+
+  var providerKeys: [Proposal] {
+    calls.filter { graph[$0.to].kind == .external && !graph[$0.to].acceptsKeys }.flatMap { call in
+      keyFields.map { [acceptingKeys(call.to)] + keys($0, for: [call.step]) }
+    }
+  }
+
+  func keys(after run: Diagnosis) -> [Proposal] {
+    let tables = graph.channelIDs.filter {
+      graph[$0].kind == .table && graph[$0].key == nil && run.symptoms.contains(FailureID(.dup, graph[$0].name))
+    }
+    return runKeys(after: run) + tables.map { [set("key", .string(identity), on: $0, .key)] } + effectKeys(after: run)
+  }
+
+  /// Proposals to give a key to the calls of a durable node that started two runs for one request.
+  private func runKeys(after run: Diagnosis) -> [Proposal] {
+    let handlers = run.nodes(repeating: .journaled).flatMap { graph[$0].handlers }
+    let calls = handlers.flatMap(index.callers).filter { graph[$0].verb.key == nil }
+    return calls.isEmpty ? [] : keyFields.map { field in calls.map { self.key(field, on: $0) } }
+  }
+
+  /// Proposals to set idempotency keys on effects that were duplicated, or wrongly deduplicated as another trigger's.
+  private func effectKeys(after run: Diagnosis) -> [Proposal] {
+    let names = run.symptoms.filter { $0.code == .dup }.map { TraceEvent.Subject.name($0.subject) }
+    let doubled = run.steps(.wrote, .did, .sent, .published) { $0.subject.map(names.contains) ?? false }
+    let mistaken = run.shows(.lost) ? run.steps(.deduplicated).filter { graph[$0].verb.key != nil } : []
+    return keyFields.map { field in
+      (doubled + mistaken).flatMap { id -> Proposal in
+        let (verb, node, key) = (graph[id].verb, graph.node(of: id), self.key(field, on: id))
+        if countingField(at: id) != nil { return [key] }
+        if case .call(let call) = verb { return [key, acceptingKeys(call.target)] }
+        let requests = index.callers(of: graph[id].handler).filter { graph[$0].verb.key == nil }
+          .map { self.key(field, on: $0) }
+        if graph[node].kind == .external { return requests + [acceptingKeys(node)] }
+        // Do not key a step in a loop: with one idempotency key for all iterations, only the first would take effect.
+        if verb.output == nil, graph.mostExecutions(of: id) == 1 { return [key] }
+        let idempotent =
+          graph[node].work == .none
+          ? Proposer(draft, index, about: [], suspects: [node]).work(.idempotent, .idempotent) : []
+        return idempotent.joined() + requests + (verb.output.map { [deduplication(at: $0)] } ?? [])
+      }
+    }
+  }
+
+  /// Counts an effect by its own key, where only a row that decides nothing has made `once` count it by another field.
+  private func counting(at id: StepID) -> Change? {
+    guard let effect = graph[id].verb.ownEffect, let field = countingField(at: id), let key = graph[id].verb.key,
+      key != field, !graph.isFresh(key),
+      !graph.steps.contains(where: { $0.row?.field == field && ($0.readsRow || $0.row?.states != nil) }),
+      let position = draft.text[["expect", "once"]]?.elements?.firstIndex(where: { $0.text == graph[effect] })
+    else { return nil }
+    let entry: YamlValue = [graph[effect]: .string(graph[key])]
+    var change = Change(.counting, graph[effect], [.set(["expect", "once", String(position)], to: entry)])
+    change.assumption =
+      "two requests with one `\(clipped(graph[field]))` each deserve their `\(clipped(graph[effect]))`"
+    return change
+  }
+
+  private func acceptingKeys(_ provider: NodeID) -> Change {
+    var change = set("idempotency", "true", on: provider, .providerKeys)
+    change.assumption = "the real `\(clipped(graph[provider].name))` accepts idempotency keys"
+    return change
+  }
+
+  /// Proposals for longer deduplication windows: `dedup_window` on nodes, and `dedup` on channels.
+  var memories: [Proposal] {
+    let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.flatMap { node in
+      let horizon =
+        run?.span(upTo: .wrote, .did)
+        ?? graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite?.withMargin
+      let length = horizon.map { max($0, .hours(24)) } ?? .forever
+      // Also propose an unlimited deduplication window, because an outage can outlast every finite one.
+      return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
+    }
+    let ofChannels = channels.flatMap { channel in
+      [deduplication(at: channel), set("dedup", "forever", on: channel, .dedupWindow)]
+    }
+    return (ofNodes + ofChannels).map { [$0] }
+  }
+
+  private func deduplication(at channel: ChannelID) -> Change {
+    let window = run.map { max($0.span(upTo: .storedAgain, .sent, .published), .seconds(300)) } ?? .hours(24)
+    return set("dedup", .duration(window), on: channel, .dedupWindow)
+  }
+}

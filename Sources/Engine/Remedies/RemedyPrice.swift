@@ -1,0 +1,67 @@
+import Checking
+import LabEngine
+import Primitives
+import ProgressGraph
+public import Results
+
+/// What a remedy changes for a request, from runs of the design with and without it.
+public struct RemedyPrice: Sendable {
+  /// Who starts a request.
+  public let caller: String?
+  /// The effects that now happen only after the caller has its answer.
+  public let lateEffects: [String]
+  /// The effects that the caller now waits for.
+  public let awaitedEffects: [String]
+  /// The outages that the work now waits out, or waits out for much longer.
+  public let waits: [OutageLimit]
+  /// The work that is now parked or blocked until a person acts.
+  public let tasks: [Incident]
+  /// The new repeats and losses that the file tolerates.
+  public let tolerated: [FailureID]
+
+  init(from old: Behavior, to new: Behavior, tolerated: [FailureID]) {
+    caller = new.caller
+    lateEffects = new.afterAnswer.filter(old.beforeAnswer.contains)
+    awaitedEffects = new.beforeAnswer.filter(old.afterAnswer.contains)
+    waits = new.limits.filter { limit in
+      let before = old.limits.first { $0.place == limit.place && $0.isChannel == limit.isChannel }
+      return before?.bound == .result && limit.length > max(.milliseconds(100), (before?.length ?? .zero) * 2)
+    }
+    tasks = new.tasks.filter { task in
+      !old.tasks.contains { $0.request?.result == task.request?.result && $0.request?.holder == task.request?.holder }
+    }
+    self.tolerated = tolerated
+  }
+}
+
+/// What the runs of one design show, as far as a price compares it.
+struct Behavior {
+  let limits: [OutageLimit]
+  let tasks: [Incident]
+  let caller: String?
+  /// The effects of the first request in a run without faults.
+  let beforeAnswer: [String]
+  let afterAnswer: [String]
+
+  /// Nil if it was stopped, or the design has no limits.
+  init?(of loaded: LoadedGraph, _ checked: GraphReport, _ options: RunOptions, pace: @escaping () -> Pace) {
+    var report = checked
+    report.measureLimits(of: loaded, options, pace: pace)
+    guard let graph = loaded.graph, let measured = report.limits, measured.omitted.isEmpty,
+      let calm = Lab.run(loaded, .calm(of: graph), options, progress: { _ in pace() }).scenarios.first, pace() == .goOn
+    else { return nil }
+    limits = measured.measured
+    tasks = (report.search?.incidents ?? []).filter(\.needsPerson)
+    let start = calm.trace.first { $0.verb == .started }
+    let events = calm.trace.filter { $0.root == start?.root }
+    let answer = events.lastIndex { $0.lane == start?.lane } ?? events.endIndex - 1
+    func effects(_ part: ArraySlice<TraceEvent>) -> [String] {
+      part.compactMap { if [.wrote, .did].contains($0.verb), case .name(let name) = $0.subject { name } else { nil } }
+        .withoutRepeats
+    }
+    caller = start?.actor
+    let after = effects(events.dropFirst(answer + 1))
+    afterAnswer = after
+    beforeAnswer = effects(events.prefix(answer + 1)).filter { !after.contains($0) }
+  }
+}

@@ -1,0 +1,47 @@
+package import MachineContract
+import ProgressGraph
+package import Properties
+
+/// Where the trace of its run shows an anomaly.
+public struct AnomalyOrigin: Equatable, Codable, Sendable {
+  public let root: UInt64
+  /// As `TraceEvent.Links.work`; nil if no work began, or the anomaly is about a whole request.
+  public let work: UInt64?
+  public let step: Int
+  /// The steps at which the faults struck that it needs; nil if it needs all.
+  public package(set) var necessaryFaults: [Int]?
+
+  package init(_ anomaly: Anomaly) {
+    root = anomaly.root
+    work = anomaly.unit?.workID
+    step = anomaly.step
+  }
+
+  package init(_ failure: CleanFailure) {
+    root = failure.root
+    work = nil
+    step = failure.step
+  }
+}
+
+extension WorkUnit {
+  package var workID: UInt64 { TraceEvent.Links.work(root: root, path: path, at: node) }
+}
+
+extension ViolationReport {
+  /// Its anomaly, as the report of its run has it.
+  public var anomaly: AnomalyReport {
+    var anomaly = AnomalyReport(code: code, subject: subject, key: key, count: count, step: origin?.step ?? steps)
+    anomaly.account = account
+    anomaly.origin = origin
+    return anomaly
+  }
+}
+
+extension ScenarioReport {
+  /// The position of the anomaly by which it fails.
+  public var decisiveAnomaly: Int? {
+    let undeclared = anomalies.indices.filter { expected?.contains(anomalies[$0].code) != true }
+    return undeclared.first { failures.contains(anomalies[$0].failure) } ?? undeclared.first
+  }
+}

@@ -1,0 +1,46 @@
+package import ProgressGraph
+package import Properties
+
+/// A repeat, a loss or half-done work in one run, whether or not an expectation forbids it.
+package struct Harm: Hashable, Codable, Sendable {
+  package let failure: FailureID
+  package let isTolerated: Bool
+  package let breaksExpectation: Bool
+
+  /// A repeated message is none: it matters only by what its consumers repeat.
+  package static func all(in judgement: Judgement, of graph: Graph) -> [Harm] {
+    let violations = judgement.violations.map { FailureID($0.cause, in: graph) }
+    let repeats = judgement.anomalies.filter { $0.code == .dup && $0.reason != .sentTwice }.map { anomaly in
+      let failure = FailureID(anomaly, in: graph)
+      return Harm(
+        failure: failure, isTolerated: anomaly.tolerance != nil, breaksExpectation: violations.contains(failure))
+    }
+    let unfinished = judgement.requests.filter { $0.outcome.result == .lost || $0.outcome.result == .partial }
+    return repeats
+      + unfinished.map { request in
+        let holder = request.outcome.holder.map { graph[graph[$0].node].name } ?? graph.name
+        return Harm(
+          failure: FailureID(request.outcome.result == .lost ? .lost : .partial, holder),
+          isTolerated: judgement.anomalies.contains {
+            $0.root == request.root && $0.code != .dup && $0.tolerance != nil
+          },
+          breaksExpectation: violations.contains { $0.code != .dup })
+      }
+  }
+
+  /// An edit can move the place at which work ends, so all unfinished work is alike.
+  package func isLike(_ other: Harm) -> Bool {
+    failure.code == .dup ? failure == other.failure : other.failure.code != .dup
+  }
+}
+
+/// One run of a search, with or without any harm.
+package struct RunHarms: Equatable, Codable, Sendable {
+  package let run: RunSpecification
+  package let harms: [Harm]
+
+  package init(_ harms: [Harm], in run: RunSpecification) {
+    self.harms = harms
+    self.run = run
+  }
+}

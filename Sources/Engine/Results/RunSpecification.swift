@@ -1,0 +1,30 @@
+public import Primitives
+
+/// All that repeats one run of a check, on a command line or on an edited design. The fields are those of `ViolationReport`.
+public struct RunSpecification: Equatable, Codable, Sendable {
+  public var scenario: String?
+  public var faults: [NamedFault]
+  public var choices = ForcedChoices.none
+  public var same: [String]?
+  public var starts: [String]?
+  public var seed: UInt64?
+  public var isInterleaving = false
+  public var savedRun: String?
+
+  package init(faults: [NamedFault]) { self.faults = faults }
+
+  public init(_ scenario: ScenarioReport) {
+    faults = scenario.faults
+    self.scenario = scenario.name
+  }
+
+  public init(_ violation: ViolationReport) {
+    faults = violation.faults
+    choices = violation.choices
+    same = violation.same
+    starts = violation.starts
+    seed = violation.seed
+    isInterleaving = violation.path != nil
+    savedRun = violation.run
+  }
+}

@@ -1,0 +1,45 @@
+package import GraphNodes
+package import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+package import Results
+import Synchronization
+
+/// A search of single faults that tests an edit: it stops at the first failure that the edit was meant to end.
+package struct FaultSurvey {
+  /// The first runs with such a failure.
+  package let failing: [RunPlan]
+  /// Empty if there is such a run.
+  package let harms: [RunHarms]
+
+  /// Nil if the search exceeds its budget, and has found nothing.
+  ///
+  /// - Parameters:
+  ///   - sites: the faults to try, each at all the lengths that this design calls for; nil for every fault.
+  ///   - budget: the number of actions left for all runs.
+  package init?(
+    of deployment: Deployment, seed: UInt64, for failures: [FailureID] = [], at sites: Set<NamedFault.Site>? = nil,
+    budget: inout Int
+  ) {
+    let graph = deployment.graph
+    var options = SearchOptions(seed: seed)
+    options.onlySites = sites
+    options.mostSteps = budget
+    options.notesHarms = true
+    var search = WholeSearch(deployment, options, crew: OneByOne())
+    let isWanted: @Sendable (SearchTally.Finding) -> Bool = {
+      failures.contains(FailureID($0.code, $0.subject(in: graph)))
+    }
+    let isFound = Atomic(false)
+    search.onFindings = { isFound.store($0.contains(where: isWanted), ordering: .relaxed) }
+    let tally = search.run { _ in isFound.load(ordering: .relaxed) ? .stop : .goOn }.tally
+    budget -= tally.steps
+    failing = tally.findings.filter(isWanted).map {
+      let load = graph.usualLoad(sharing: $0.same, starts: $0.starts)
+      return RunPlan(name: "advice", load: load, faults: $0.faults, choices: $0.choices, outcome: nil)
+    }
+    guard !failing.isEmpty || tally.isComplete && budget > 0 else { return nil }
+    harms = failing.isEmpty ? tally.harms(in: graph) : []
+  }
+}

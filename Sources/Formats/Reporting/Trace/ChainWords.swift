@@ -1,0 +1,245 @@
+import Explaining
+import GraphNodes
+import MachineContract
+import Primitives
+import ProgressGraph
+import Results
+import Text
+
+/// The words for the links of one `CausalChain`. It selects nothing.
+struct ChainWords {
+  let chain: CausalChain
+  let graph: Graph?
+  /// True if the links belong to several requests, and so have to name them.
+  private let namesRequests: Bool
+
+  private var trace: [TraceEvent] { chain.trace }
+
+  init(_ chain: CausalChain, graph: Graph?) {
+    self.chain = chain
+    self.graph = graph
+    namesRequests = chain.links.contains { ![nil, chain.root].contains(chain.trace[$0.position].root) }
+  }
+
+  func line(_ link: CausalChain.Link) -> Story.Line {
+    let event = trace[link.position]
+    let node = shortName(event.node)
+    var line = Story.Line(
+      text: "", step: event.step, place: event.place, kind: event.kind == .anomaly ? .failure : event.kind)
+    switch link.role {
+    case .event:
+      line.text =
+        repetition(link) ?? rowAccess(at: link.position) ?? decision(event) ?? failure(event)
+        ?? clipped(event.sentence, to: 90)
+      if event.verb == .delivered { line.kind = .timer }
+    case .fault(let fault):
+      line.text = text(ofFault: fault, shownBy: event, isShared: link.count > 1)
+      line.kind = .fault
+      line.place =
+        event.place ?? (event.message?.to ?? event.ends.last).flatMap(place(named:))
+        ?? event.cause.flatMap { trace[$0].place }
+    case .lastAttempt(let attempts):
+      let error = event.cause.map { trace[$0].verb } == .repliedError ? "gets an error and " : ""
+      line.text =
+        attempts > 1
+        ? "\(node) gives up after \(attempts) attempts\(retries(of: event))" : "\(node) \(error)does not retry"
+    case .ignoredError: line.text = "\(node) catches the error of \(callee(of: event)) and goes on"
+    case .slowAttempt: line.text = "\(node) works longer than the lease"
+    case .blocker: line.text = "the message of \(name(of: event.root)) blocks \(node)"
+    }
+    return line
+  }
+
+  func name(of root: UInt64?) -> String { trace.name(ofRequest: root).map(shortName) ?? "the request" }
+
+  func place(named name: String) -> Edge.End? {
+    let owner = name.withoutInstance
+    return graph?.node(named: owner).map { .node($0) } ?? graph?.channel(named: owner).map { .channel($0) }
+      ?? trace.firstPlace(ofOwner: owner)
+  }
+
+  /// The step of the design that an event is about; nil for steps that the deployment adds.
+  func step(of event: TraceEvent) -> Step? {
+    guard let graph, let site = event.site, site.index < graph.steps.count else { return nil }
+    return graph[site]
+  }
+
+  func call(of event: TraceEvent) -> Call? { if case .call(let call)? = step(of: event)?.verb { call } else { nil } }
+
+  /// An effect or a decision: `pay performs charge`.
+  func action(_ event: TraceEvent) -> String {
+    let node = shortName(event.node)
+    let object = shortName(event.object)
+    if case .state(let state) = event.detail { return "\(node) sets \(object) to \(shortName(state))" }
+    if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
+    let verbs: [TraceEvent.Verb: String] = [
+      .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on", .called: "calls",
+    ]
+    return "\(node) \(verbs[event.verb].map { "\($0) \(object)" } ?? performs(object))"
+  }
+
+  func awaited(by event: TraceEvent) -> String {
+    if event.verb == .sleeping { return "its timer" }
+    if event.verb == .retrying { return "its backoff to end" }
+    return event.verb == .waiting ? "the signal \(shortName(event.object))" : callee(of: event)
+  }
+
+  // MARK: Events
+
+  private func callee(of event: TraceEvent) -> String { shortName(event.links.callee ?? event.object) }
+
+  private func request(of event: TraceEvent) -> String { namesRequests ? " for \(name(of: event.root))" : "" }
+
+  private func repetition(_ link: CausalChain.Link) -> String? {
+    let event = trace[link.position]
+    let node = shortName(event.node)
+    if event.verb == .retrying {
+      let isPassedOn = event.cause.map { trace[$0].verb } == .repliedError
+      let verb = link.count == .max ? "keeps retrying" : "retries"
+      return "\(node) \(isPassedOn ? "gets an error and " : "")\(verb)\(retries(of: event))"
+    }
+    guard event.verb == .delivered else { return link.count == .max ? "\(action(event)), again and again" : nil }
+    let verb = link.count == .max ? "keeps redelivering" : "redelivers" + (link.count > 1 ? " \(link.count) times" : "")
+    let earlier = trace[..<link.position].last { $0.lane == event.lane && $0.links == event.links }
+    guard earlier?.verb == .leaseExpired else { return "\(node) \(verb) to \(shortName(event.object))" }
+    var lease = "lease"
+    if let graph, case .channel(let id) = event.place, graph[id].lease == graph[id].hold, graph[id].lease != .forever {
+      lease = "\(graph[id].lease.written) lease"
+    }
+    return "the \(lease) expires and \(node) \(verb)"
+  }
+
+  private func rowAccess(at position: Int) -> String? {
+    let event = trace[position]
+    guard event.isOne(of: .foundRow, .missedRow, .writeRefused) else { return nil }
+    let row = shortName(event.object)
+    var finding =
+      event.verb == .missedRow ? "finds no \(row)" : event.verb == .foundRow ? "reads \(row)" : "finds \(row) changed"
+    if case .state(let state) = event.detail { finding = "finds \(row) in \(shortName(state))" }
+    let stops = trace[(position + 1)...].first { $0.owner == event.owner }?.verb == .stopped
+    let isSecond = chain.links.contains { link in
+      let other = trace[link.position]
+      return link.position < position && (other.verb, other.site, other.root) == (event.verb, event.site, event.root)
+    }
+    let result = stops ? ", and stops" : event.verb == .writeRefused ? ", and cannot write it" : ""
+    return "\(shortName(event.node)) \(finding)\(request(of: event))\(isSecond ? " in a second attempt" : "")\(result)"
+  }
+
+  private func decision(_ event: TraceEvent) -> String? {
+    if event.isEffect || event.isOne(of: .movedRow, .chose) { return action(event) + request(of: event) }
+    let node = shortName(event.node)
+    let object = shortName(event.object)
+    let request = name(of: event.root)
+    let phrases: [TraceEvent.Verb: String] = [
+      .started: "\(request) starts first",
+      .called: "\(node) calls \(callee(of: event))" + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
+      .sentUnconfirmed: "\(node) sends to \(object), without waiting",
+      .acknowledged: "\(node) acknowledges before the work",
+      .replied: "\(node) replies ok before its work is done",
+      .stopped: "\(node) stops early (\(object))",
+      .lockExpired: "the lock of \(node) expires",
+      .storedAgain: "the send is retried, and \(node) stores it again",
+      .journaled: "\(node) starts a second run for the same request",
+      .compensating: "\(node) undoes its earlier steps",
+      .restarted: "\(node) restarts" + (resumes(event) ? " and runs the work again" : ""),
+      .rewound: "\(node) rolls back to its checkpoint",
+      .scanned: "\(node) scans \(object) and selects the row",
+      .redriven: "an operator redrives \(request)",
+      .resumedRun: "an operator resumes \(request)",
+      .rerun: "an operator reruns \(request)",
+    ]
+    return phrases[event.verb]
+  }
+
+  private func resumes(_ restart: TraceEvent) -> Bool {
+    restart.verb == .restarted && trace.contains { $0.verb == .began && $0.cause.map { trace[$0] } == restart }
+  }
+
+  private func failure(_ event: TraceEvent) -> String? {
+    guard case .failure(let reason) = event.detail else { return nil }
+    let node = shortName(event.node)
+    let target = callee(of: event)
+    let isCall = event.verb == .gaveUp
+    let step = event.object.isEmpty ? "" : " at \(shortName(event.object))"
+    return switch reason {
+    case .timedOut: "\(node) times out" + (isCall ? " on \(target)" : step) + timeout(of: event)
+    case .refused: isCall ? "\(target) refuses the call of \(node)" : "\(node) is refused\(step)"
+    case .failed: isCall ? "\(node) gets an error from \(target)" : "\(node) fails\(step)"
+    case .terminal: "\(node) fails\(step) with a terminal error"
+    case .cancelled: "\(node) fails\(step): its key was cancelled"
+    case .poisoned: "\(node) always fails\(step) (poison)"
+    case .killed: "\(node) exceeds its time limit"
+    case .conflict: "\(node) fails\(step): the database refuses it"
+    case .mismatched: "\(node) fails\(step): the journal differs"
+    }
+  }
+
+  private func timeout(of event: TraceEvent) -> String {
+    if let call = call(of: event) { return call.timeout.finite.map { " (timeout: \($0.written))" } ?? " (no timeout)" }
+    // Without the design, the time since the call is the timeout.
+    guard let call = event.cause.map({ trace[$0] }), call.verb == .called, call.site == event.site,
+      call.time < event.time
+    else { return "" }
+    return " after \((event.time - call.time).rounded)"
+  }
+
+  private func retries(of event: TraceEvent) -> String {
+    guard let graph, let site = event.site, step(of: event) != nil, call(of: event)?.policy.byKind == nil
+    else { return "" }
+    switch graph.retry(of: site) {
+    case .times(let count): return count > 0 ? " (retry: \(count))" : ""
+    case .forever: return " (retry: forever)"
+    }
+  }
+
+  // MARK: Faults
+
+  /// - Parameter isShared: true if it hits several instances of a node.
+  private func text(ofFault position: Int, shownBy event: TraceEvent, isShared: Bool) -> String {
+    let fault = trace[position]
+    let actor = if isShared, case .node = fault.place { shortName(fault.node) } else { shortName(fault.actor) }
+    let object = shortName(fault.object)
+    let amount = TracePrinter.Parts(fault, .current).detail
+    let duration = trace.end(ofFault: position).map { trace[$0].time - fault.time }
+    let length = duration.flatMap { $0 > .zero ? " for \($0.rounded)" : nil } ?? ""
+    if fault.verb == .severed {
+      return "a partition separates \(enumerated(fault.ends.withoutRepeats.map(shortName)))\(length)"
+    }
+    if let message = fault.message {
+      let noun = message.kind == .ack ? "the ack" : TracePrinter.current.noun(for: message)
+      let route = "\(noun) from \(shortName(message.from.withoutInstance)) to \(shortName(message.to.withoutInstance))"
+      return "\(route) is \(fault.verb == .delayed ? "\(amount) late" : fault.verb == .heldBack ? "overtaken" : "lost")"
+    }
+    let phrases: [TraceEvent.Verb: String] = [
+      .crashed: "\(actor) \(fault.text)" + (duration ?? .zero > .seconds(1) ? " and is down\(length)" : ""),
+      .paused: "\(actor) pauses\(length)",
+      .refusing: "\(actor) is down\(length)",
+      .slowed: "\(actor) is slow by \(amount)",
+      .clockAhead: "the clock of \(actor) jumps by \(amount)",
+      .poisoned:
+        "\(shortName(fault.node)) always fails at \(object)\(event.root == nil ? "" : request(of: event)) (poison)",
+      .storingTwice: "\(actor) stores a record twice",
+      .codeChanged: "a deploy changes \(object) in \(actor)",
+      .duplicated: "the network duplicates \(message(sentAt: fault.cause))",
+    ]
+    return phrases[fault.verb] ?? "\(actor) \(fault.text)"
+  }
+
+  private func message(sentAt position: Int?) -> String {
+    guard let sent = position.map({ trace[$0] }) else { return "a message" }
+    if sent.verb == .called { return "the call to \(callee(of: sent))" }
+    return sent.verb == .delivered
+      ? "the delivery to \(shortName(sent.object))" : "a message of \(shortName(sent.node))"
+  }
+}
+
+/// A name from the design, cut to fit a line of a story.
+func shortName(_ name: String) -> String { clipped(name, to: 32) }
+
+/// Without the noun, a name such as `charged` reads as a second verb.
+func performs(_ effect: String) -> String { "performs \(effect.hasSuffix("ed") ? "the effect " : "")\(effect)" }
+
+extension SimDuration {
+  /// To the millisecond.
+  var rounded: String { SimDuration.milliseconds(microseconds / 1_000).written }
+}

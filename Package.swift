@@ -121,8 +121,8 @@ let layers: [[Module]] = [
     cold(
       "Engine/Remedies",
       """
-      Checking CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabEngine MachineContract
-      Primitives ProgressGraph Properties Results Searching Simulation Text
+      Checking CouplingAnalysis DesignRules Documents Explaining GraphFile GraphNodes Infrastructure LabEngine
+      MachineContract Primitives ProgressGraph Properties Results Searching Simulation Text
       """)
   ],
   [
@@ -222,7 +222,7 @@ let tests: [Module] = [
   test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
   test("Engine/CouplingRunsTests", "CouplingRuns LabTesting"),
-  test("Engine/RemediesTests", "LabTesting Reporting"),
+  test("Engine/RemediesTests", "LabTesting Remedies"),
   test("Engine/ObservingTests", "LabTesting Interchange"),
   test("Formats/DocumentsTests", "Documents"),
   test("Formats/SpansTests", "Primitives Spans"),

@@ -43,7 +43,26 @@ struct LoadCommandTests {
     let limits = found.filter { $0["key"] as? String == "max_waiting" }
     #expect(limits.filter { $0["remaining"] as? [String] == [] }.map { $0["node"] as? String } == ["shop"])
 
-    for run in [bears] + found.compactMap({ $0["run"] as? [String: Any] }) {
+    try expectReplays(of: [bears] + found.compactMap { $0["run"] as? [String: Any] })
+  }
+
+  /// Near its highest load, this shop misses its share by chance in a short run.
+  @Test func `a recovery holds in the run that is printed for it`() throws {
+    let folder = try Folder()
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {instances: 2, latency: ~300ms, concurrency: 2, do: []}
+      expect: {answers: [{of: web, at_least: 95%}]}
+      """
+    let study = try JSONReport(Program.run(["load", folder.write("shop.yaml", design), "--format", "json"]).output).root
+    let runs = (study["faults"] as? [[String: Any]] ?? []).compactMap { $0["run"] as? [String: Any] }
+    #expect(runs.count > 10)
+    try expectReplays(of: runs)
+  }
+
+  private func expectReplays(of runs: [[String: Any]]) throws {
+    for run in runs {
       let command = try #require(run["again"] as? String)
       let words = command.matches(of: /'([^']*)'|\S+/).map { String($0.output.1 ?? $0.output.0) }
       let outcome = try JSONReport(Program.run(words.dropFirst() + ["--format", "json"]).output).list("scenarios")

@@ -3,6 +3,7 @@ import Foundation
 import LabEngine
 import Primitives
 import Reporting
+import SessionText
 import Stepping
 import Testing
 

@@ -21,7 +21,14 @@ extension CouplingStudy {
 
   /// One line for the nodes with each result, the safe ones last.
   public var retrySummary: [String] {
-    let nodes = graph.nodeIDs.filter { graph[$0].kind != .client }.map { (name: graph[$0].name, claim: retry(of: $0)) }
+    let nodes = graph.nodeIDs.filter { graph[$0].kind != .client }.map { id in
+      var claim = retry(of: id)
+      // The effect of an external without steps has the name of that node.
+      claim.effects = claim.effects.map {
+        graph.node(named: $0).map { graph[$0].kind } == .external ? "whatever \($0) does" : $0
+      }
+      return (name: graph[id].name, claim: claim)
+    }
     return [.repeats, .unsafe, .safe].flatMap { (verdict: RetryClaim.Verdict) in
       nodes.filter { $0.claim.verdict == verdict }.grouped(by: \.claim.words)
         .map { "\(enumerated($0.map(\.name), limit: 8)): \($0[0].claim.words)" }

@@ -22,6 +22,8 @@ public struct CausalChain: Equatable, Sendable {
       case slowAttempt
       /// The redelivery of another request's record, behind which this one waits.
       case blocker
+      /// A message in a cycle of work.
+      case loop
     }
 
     public let position: Int

@@ -71,7 +71,12 @@ struct DecidingEvents {
 
   private var effects: [Link] {
     let isAboutRow = anomaly.code == .state || anomaly.account?.row != nil
-    let standing = links(events.standing, expendability: isAboutRow ? 1 : 3).suffix(isAboutRow ? 3 : 1)
+    // A write that leaves a row as it was says nothing.
+    let changes = events.standing.indices.filter {
+      $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
+    }.map { events.standing[$0] }
+    let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 3 : 1)
+    let standing = shown.map { Link(position: $0, expendability: isAboutRow ? 1 : 3) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
     return [events.rival, anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
   }
@@ -98,7 +103,7 @@ struct DecidingEvents {
         }
         && trace[write].step != events.last.map { trace[$0].step }
     }
-    let writes = guards.compactMap { graph.parents[$0].dependency } + overtaking.prefix(2)
+    let writes = guards.compactMap { graph.parents[$0].dependency } + overtaking.prefix(anomaly.code == .dup ? 0 : 2)
     return (reads + guards + writes).map { Link(position: $0, expendability: 1) }
   }
 
@@ -190,8 +195,10 @@ struct DecidingEvents {
     guard event.isOne(of: .restarted) else {
       return event.isOne(of: .retrying, .rewound) || event.isOne(of: .delivered) && event.count > 1
     }
-    return ancestors.contains {
-      graph.parents[$0].trigger == position && trace[$0].isOne(of: .began, .replayed, .booted)
+    // A restart also makes a channel redeliver, which has a link of its own.
+    return (ancestors + [events.last].compactMap { $0 }).contains {
+      graph.parents[$0].trigger == position && trace[$0].place == event.place && !trace[$0].isAboutRecord
+        && trace[$0].root != nil
     }
   }
 
@@ -248,8 +255,10 @@ struct DecidingEvents {
 
   private var loop: [Link] {
     guard reason == .endless else { return [] }
-    let messages = ancestors.filter { trace[$0].isOne(of: .sent, .published, .called) }
-    return links(messages).filter { $0.count > 10 }.map { Link(position: $0.position, count: .max) }
+    // The run ends as soon as it is known to be endless, which can be after one round.
+    let sent = ancestors.filter { trace[$0].isOne(of: .sent, .published, .called) }.dropFirst()
+    let messages = sent.filter { !trace[$0].isOne(of: .called) }
+    return links(messages.isEmpty ? Array(sent) : messages).map { Link(position: $0.position, role: .loop) }
   }
 
   private var blocker: [Link] {

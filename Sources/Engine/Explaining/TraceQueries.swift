@@ -10,6 +10,11 @@ extension [TraceEvent] {
     return request(at: cause)
   }
 
+  /// The events that an event has waited for, and that event.
+  package func path(to position: Int) -> [TraceEvent] {
+    CausalGraph(self).ancestors(of: [position], isDirect: true).map { self[$0] }
+  }
+
   /// The name of a request, such as `web-1`.
   package func name(ofRequest root: UInt64?) -> String? { first { $0.root == root && $0.namesRequest }?.key }
 

@@ -1,4 +1,5 @@
 import Checking
+import Explaining
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -39,7 +40,7 @@ struct Behavior {
   let limits: [OutageLimit]
   let tasks: [Incident]
   let caller: String?
-  /// The effects of the first request in a run without faults.
+  /// The effects of the first request in a run without faults: those that its answer waits for, and the later ones.
   let beforeAnswer: [String]
   let afterAnswer: [String]
 
@@ -53,15 +54,13 @@ struct Behavior {
     limits = measured.measured
     tasks = (report.search?.incidents ?? []).filter(\.needsPerson)
     let start = calm.trace.first { $0.verb == .started }
-    let events = calm.trace.filter { $0.root == start?.root }
-    let answer = events.lastIndex { $0.lane == start?.lane } ?? events.endIndex - 1
-    func effects(_ part: ArraySlice<TraceEvent>) -> [String] {
-      part.compactMap { if [.wrote, .did].contains($0.verb), case .name(let name) = $0.subject { name } else { nil } }
-        .withoutRepeats
+    let answer = calm.trace.lastIndex { $0.lane == start?.lane && $0.root == start?.root }
+    func effects(_ events: [TraceEvent]) -> [String] {
+      events.filter { $0.root == start?.root && $0.isOne(of: .wrote, .did) }.map(\.object).withoutRepeats
     }
     caller = start?.actor
-    let after = effects(events.dropFirst(answer + 1))
-    afterAnswer = after
-    beforeAnswer = effects(events.prefix(answer + 1)).filter { !after.contains($0) }
+    let awaited = effects(answer.map(calm.trace.path) ?? [])
+    beforeAnswer = awaited
+    afterAnswer = effects(answer.map { Array(calm.trace[$0...]) } ?? []).filter { !awaited.contains($0) }
   }
 }

@@ -10,7 +10,10 @@ package struct Harm: Hashable, Codable, Sendable {
   /// A repeated message is none: it matters only by what its consumers repeat.
   package static func all(in judgement: Judgement, of graph: Graph) -> [Harm] {
     let violations = judgement.violations.map { FailureID($0.cause, in: graph) }
-    let repeats = judgement.anomalies.filter { $0.code == .dup && $0.reason != .sentTwice }.map { anomaly in
+    // A request that is dropped as a repeat of another counts as done.
+    let repeats = judgement.anomalies.filter {
+      $0.code == .dup ? $0.reason != .sentTwice : [.keyShared, .runShared].contains($0.reason)
+    }.map { anomaly in
       let failure = FailureID(anomaly, in: graph)
       return Harm(
         failure: failure, isTolerated: anomaly.tolerance != nil, breaksExpectation: violations.contains(failure))
@@ -26,11 +29,6 @@ package struct Harm: Hashable, Codable, Sendable {
           },
           breaksExpectation: violations.contains { $0.code != .dup })
       }
-  }
-
-  /// An edit can move the place at which work ends, so all unfinished work is alike.
-  package func isLike(_ other: Harm) -> Bool {
-    failure.code == .dup ? failure == other.failure : other.failure.code != .dup
   }
 }
 

@@ -5,6 +5,7 @@ import LabEngine
 import Primitives
 import Reporting
 import Results
+import SessionText
 import Stepping
 import Testing
 

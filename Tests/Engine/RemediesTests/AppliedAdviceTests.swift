@@ -21,18 +21,43 @@ import Testing
     return report.verdict(failOn: .error) == .fail ? (loaded, report) : nil
   }
 
+  /// Returns how many entries got an edit.
+  @discardableResult
+  private func checkEntries(of loaded: LoadedGraph, _ checked: GraphReport, _ text: String = "") throws -> Int {
+    var report = checked
+    let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs)
+    for violation in report.search?.violations ?? [] where violation.isEvidence != true {
+      let run = try #require(rerun(RunSpecification(violation), on: loaded), "\(violation.faults.texts)\n\(text)")
+      #expect(
+        run.failures.contains(violation.failure) && run.faults.texts == violation.faults.texts,
+        "\(violation.faults.texts)\n\(text)")
+    }
+    for (position, draft) in advised {
+      let entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
+      let violation = try #require(entry.violation)
+      guard let advice = violation.advice, advice.coversEveryFault else { continue }
+      let after = check(load(String(decoding: draft.bytes, as: UTF8.self)))
+      let context: Comment = "\(entry.code) \(violation.subject): \(draft.changes.title)\n\(text)"
+      #expect(after.search?.violations.contains(where: violation.isSameAnomaly) == false, context)
+      #expect(entry.diagnostic == nil || !advice.remainingFindings.isEmpty || entry.isMissing(in: after), context)
+    }
+    return advised.count
+  }
+
   @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml"])
   func `the advice of an entry removes that entry`(path: String) throws {
-    guard case (let loaded, var report)? = try broken(path) else { return }
-    let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs)
-    for (position, draft) in advised {
-      let violation = try #require(report.search?.violations[position])
-      let after = check(load(String(decoding: draft.bytes, as: UTF8.self))).search?.violations ?? []
-      #expect(
-        !after.contains(where: violation.isSameAnomaly),
-        "\(violation.code) \(violation.subject): \(draft.changes.title)")
-    }
-    #expect(path != "naive-checkout.yaml" || advised.count >= 3)
+    guard let (loaded, report) = try broken(path) else { return }
+    #expect(try checkEntries(of: loaded, report) >= (path == "naive-checkout.yaml" ? 3 : 0))
+  }
+
+  @Test(arguments: 0..<UInt64(Sweep.isComplete ? 500 : 12))
+  func `with odd names, the printed faults of an entry show it and its advice removes it`(seed: UInt64) throws {
+    let text = OddNames.design(seed: seed)
+    let loaded = load(text)
+    try #require(loaded.graph != nil, "\(text)")
+    var options = CheckOptions(run: idealLogs, rules: RuleOptions())
+    options.isTraced = false
+    try checkEntries(of: loaded, Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }, text)
   }
 
   @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml"])

@@ -33,3 +33,12 @@ let library = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?
   .sorted()
 
 func libraryText(_ path: String) throws -> String { try #require(TextFile.read(Repository.path("Graphs/" + path))) }
+
+/// Runs it from the texts of its faults, as a command line does; nil if they do not fit the design.
+func rerun(_ run: RunSpecification, on loaded: LoadedGraph) -> ScenarioReport? {
+  guard let graph = loaded.graph,
+    case .plan(var plan) = Lab.plan(loaded, scenario: nil, faults: run.faults.texts, choices: run.choices, as: "")
+  else { return nil }
+  plan.load = run.load(in: graph)
+  return Lab.run(loaded, plan, idealLogs, isTold: false).scenarios.first
+}

@@ -80,9 +80,9 @@ enum Checkout {
   }()
 
   static var explanation: Explanation {
-    Explanation(
-      .violation("all_or_none shop"),
-      lines: [0, 1, 5, 6, 8, 9].map { Explanation.Line(event: trace[$0], isDecisive: $0 == 5) })
+    let anomaly = AnomalyReport(code: .dup, subject: "reserved", key: "order-1", count: 2, step: 30)
+    let question = Explanation.Question.violation("once reserved")
+    return (try? Explanation(question, about: .anomaly(anomaly), in: trace, of: graph())) ?? Explanation(question)
   }
 
   static var report: GraphReport {

@@ -7,6 +7,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import SessionText
 import Stepping
 import Testing
 

@@ -4,6 +4,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 import Testing
 
@@ -57,7 +58,7 @@ import Testing
     session.go(to: try #require(session.firstViolation))
     let explanation = session.explain(.property("fresh_write stock"))
     #expect(explanation.race?.attempts.map(\.trigger) == ["user-1", "user-2"])
-    #expect(!explanation.lines.contains { $0.isDecisive })
+    #expect(explanation.evidence?.chain.links.allSatisfy { $0.role == .event } == true)
     let stale = session.moment.step
     session.go(to: 0)
     var state = state(of: session, width: width, height: height)

@@ -3,6 +3,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 import Testing
 

@@ -21,7 +21,7 @@ extension Diagnosis {
     let prefersKeys = count(of: .paused) > 0 || !nodes(repeating: .journaled).isEmpty
     let groups = [
       slips, prefersKeys ? [] : lockLeases, rows, prefersKeys ? [] : leases, nodeSettings, channelSettings, ordering,
-      keys,
+      keys, lead(.dedupWindow, on: channels(.storedAgain), if: shows(.dup)),
       prefersKeys ? lockLeases + leases : [], calls, workControls,
     ]
     return (nodes(repeating: .journaled).isEmpty ? [] : keys) + groups.joined()
@@ -65,7 +65,7 @@ extension Diagnosis {
     let forgetful = active.filter { graph[$0].startMemory != .forever || anomalies.contains(where: \.isForgotten) }
     let groups = [
       lead(.runtime, at: nodes(.failed) { $0.detail == .failure(.killed) }), lead(.guarantee, at: active),
-      lead(.dedupWindow, at: forgetful, on: channels(.storedAgain), if: shows(.dup)),
+      lead(.dedupWindow, at: forgetful, if: shows(.dup)),
       lead(.acknowledgement, at: suspects.filter { graph[$0].acknowledgement.isEarly }, if: showsUnfinishedWork),
       lead(.durableTimer, at: suspects, if: showsUnfinishedWork),
     ]
@@ -91,7 +91,7 @@ extension Diagnosis {
     let sources = failing.flatMap { graph[$0].handlers }.flatMap { graph[$0].channels }.withoutRepeats
     return lead(.fewerRetries, .timeouts, .retry)
       + lead(.reliable, at: nodes(.called), if: shows(.lost, .partial, .saga))
-      + lead(.deadLetters, at: failing, on: sources, if: isPoisoned && shows(.stuck, .lost))
+      + lead(.deadLetters, at: failing, on: sources, if: isPoisoned && shows(.stuck, .lost, .partial, .saga, .state))
   }
 
   private var workControls: [Lead] {

@@ -74,7 +74,7 @@ extension Lab {
     func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, finding: Diagnostic? = nil) -> (
       Advice, Draft?
     )? {
-      let budget = min(left, adviceBudget.finding, 300_000 + 8 * steps)
+      let budget = min(left, adviceBudget.finding)
       let goal = RunGoal(failure, budget: budget, pace: pace)
       goal.findings = finding.map { [$0] } ?? []
       let advice = goal.advice(

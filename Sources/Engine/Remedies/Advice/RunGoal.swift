@@ -31,12 +31,18 @@ final class RunGoal: Goal {
   /// The limit on simulator actions in one trial run.
   private var limit = Int.max
   /// The sets of anomalies for which edits have already been proposed, so that none is diagnosed twice. Look-up only.
-  private var diagnosed: Set<[RunTrial.Problem]> = []
+  private var diagnosed: Set<Situation> = []
 
   /// The faults that have shown the anomalies, in this design or an edited one.
   private var sites: Set<NamedFault.Site>
 
-  private static let mostDiagnoses = 12
+  private struct Situation: Hashable {
+    let problems: [RunTrial.Problem]
+    /// The same problems call for other edits once the design has a queue or a journal.
+    let structure: [Change]
+  }
+
+  private static let mostDiagnoses = 16
   /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and no small edit fixes them.
   private static let mostSymptoms = 1_000
 
@@ -79,7 +85,9 @@ final class RunGoal: Goal {
 
   /// Proposes edits for all of a trial's anomalies at once, so it returns none for a set of anomalies seen before.
   func proposals(against problem: RunTrial.Problem, in trial: RunTrial) -> [Proposal] {
-    guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(trial.problems).inserted else { return [] }
+    let situation = Situation(
+      problems: trial.problems, structure: trial.draft.changes.filter { $0.kind.scope == .structure })
+    guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(situation).inserted else { return [] }
     let open = trial.findings.map { findings[$0] }
     return Proposer.proposals(
       against: open.map(\.code) + trial.open.map(\.code.rawValue),
@@ -169,12 +177,13 @@ final class RunGoal: Goal {
       }
       let additions = baseline?.additions(in: found.harms) { !$0.isTolerated } ?? []
       for addition in additions {
-        guard let plan = FailingRun(addition.run, in: draft.graph, failure.options).plan(on: deployment),
-          let run = execute(plan, on: deployment, draft, limit: budget)
+        guard let plan = FailingRun(addition.run, in: draft.graph, failure.options).plan(on: deployment)
         else { return false }
         sites.formUnion(addition.run.faults.compactMap(\.site))
         harm = harm ?? addition.harm.failure
-        trial.include(harm: addition.harm.failure, from: run)
+        trial.include(harm: addition.harm.failure) { [options = failure.options] in
+          Lab.execute(deployment, plan, options, recording: true, linksCauses: false, fewRounds: true).trace
+        }
       }
       if !found.failing.isEmpty || !additions.isEmpty { break }
     }
@@ -193,7 +202,8 @@ final class RunGoal: Goal {
     let run = Lab.execute(deployment, plan, options, recording: isRecorded, linksCauses: false, pace: limitedPace)
     budget -= run.execution.simulator.steps
     guard let judgement = run.judgement else { return nil }
-    return RunTrial(run.execution, judgement, of: draft) { [trace = run.trace] in
+    return RunTrial(run.execution, judgement, of: draft, countsExcused: failure.scope == .thisRun) {
+      [trace = run.trace] in
       isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true, linksCauses: false).trace
     }
   }

@@ -39,8 +39,12 @@ struct RunTrial: Trial {
 
   /// - Parameters:
   ///   - run: a finished run.
+  ///   - countsExcused: false to see only what breaks an expectation, as an entry of a check does.
   ///   - record: gives the trace of the run. It is called at most once, and for most trials never.
-  init(_ run: Execution, _ judgement: Judgement, of draft: Draft, record: @escaping () -> [TraceEvent]) {
+  init(
+    _ run: Execution, _ judgement: Judgement, of draft: Draft, countsExcused: Bool = true,
+    record: @escaping () -> [TraceEvent]
+  ) {
     let trace = LazyTrace(record)
     let (graph, deployed) = (draft.graph, run.deployment.graph)
     (self.draft, faults, traces) = (draft, run.faults, [trace])
@@ -51,8 +55,13 @@ struct RunTrial: Trial {
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     let hasPoison = run.faults.contains(where: \.kind.isPoison)
     parksOnlyPoison = parked.isEmpty || hasPoison && parked.count <= trace.index.count(of: [.poisoned])
+    let violations = Set(judgement.violations.map { FailureID($0.cause, in: deployed) })
     for anomaly in judgement.anomalies {
       let symptom = FailureID(anomaly, in: deployed)
+      // Parking work that could succeed is no remedy.
+      guard countsExcused || violations.contains(symptom) || anomaly.code == .parked && run.faults.isEmpty else {
+        continue
+      }
       if anomalies[symptom] == nil { symptoms.append(symptom) }
       anomalies[symptom, default: []].append(anomaly)
     }
@@ -75,10 +84,9 @@ struct RunTrial: Trial {
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
-  mutating func include(harm: FailureID, from other: RunTrial) {
+  mutating func include(harm: FailureID, record: @escaping () -> [TraceEvent]) {
     harms.append(harm)
-    traces += other.traces
-    anomalies[harm] = anomalies[harm] ?? other.anomalies[harm]
+    traces.append(LazyTrace(record))
   }
 
   /// The run's anomalies, except the dead-lettering of a trigger that always fails, which no design can avoid.

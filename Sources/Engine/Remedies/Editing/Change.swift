@@ -55,8 +55,12 @@ public struct Change: Hashable, Sendable {
     }
   }
 
-  /// Searches take an edit only if none with a lower number helps. A team adopts a workflow engine last.
-  var reluctance: Int { isLastResort ? 2 : kind == .durable || kind == .reliable ? 1 : 0 }
+  /// Searches take an edit only if none with a lower number helps. A team would rather change what it runs than add a
+  /// queue, and adopts a workflow engine last.
+  var reluctance: Int {
+    if isLastResort { return 3 }
+    return [.durable, .reliable].contains(kind) ? 2 : [.queue, .event].contains(kind) ? 1 : 0
+  }
 
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow
   /// engine; otherwise it would be the smallest fix for nearly everything.

@@ -89,11 +89,13 @@ extension Proposer {
   /// Replaces a call by a record in a new channel that triggers the callee. Not possible for an external, which reads
   /// none of our queues, or for a caller that needs the result.
   func message(insteadOf wired: WiredCall, _ kind: ChannelKind) -> Change? {
-    needsResult(of: wired) ? nil : rerouting(wired, through: kind)
+    // With the default retention, a long outage would lose work that the call refused.
+    needsResult(of: wired)
+      ? nil : rerouting(wired, through: kind, settings: [.init(key: "retention", value: "forever")])
   }
 
   /// The same, even if the caller then goes without a result that it needs.
-  func rerouting(_ wired: WiredCall, through kind: ChannelKind) -> Change? {
+  func rerouting(_ wired: WiredCall, through kind: ChannelKind, settings: [YamlValue.Entry] = []) -> Change? {
     let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
     let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
     // A named handler is triggered by the channel of the same name, so name the new channel after the handler.
@@ -107,7 +109,10 @@ extension Proposer {
     ]
     var operations = callOnly.filter { draft.writes($0, of: step) }.map { Change.Operation.remove(step, $0) }
     operations.append(.replace(step, verb: "call", by: kind == .queue ? "send" : "publish", object: name))
-    let channel: YamlValue = ["kind": .word(kind.rawValue), "dlq": "true", "redrive": team(of: wired.to)]
+    let usual: KeyValuePairs<String, YamlValue> = [
+      "kind": .word(kind.rawValue), "dlq": "true", "redrive": team(of: wired.to),
+    ]
+    let channel = YamlValue.map(usual.map { .init(key: $0, value: $1) } + settings)
     operations.append(.set(.path(["channels"]), name, channel))
     if handler.name == nil {
       operations.append(

@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 import Results
 
 /// What each single fault does to the unedited design, to tell which harm an edit adds.
@@ -35,7 +36,7 @@ final class HarmBaseline {
       for harm in run.harms where counts(harm) && !found.contains(where: { $0.harm.failure == harm.failure }) {
         // An edit adds steps and queues, whose faults are compared with the most similar ones.
         let before = Self.keys(of: run.run).compactMap { known[$0] }.first ?? []
-        if !before.contains(where: harm.isLike) { found.append(Addition(harm: harm, run: run.run)) }
+        if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
       }
     }
     return found
@@ -47,5 +48,12 @@ final class HarmBaseline {
       .exact(fault?.site, fault?.cause), .site(fault?.site), .target(keyword: fault?.keyword, fault?.names.first),
       .kind(fault?.keyword),
     ]
+  }
+}
+
+extension Harm {
+  /// An edit can move the place at which work ends, so only the subjects of repeats are compared.
+  fileprivate func isNoWorse(than old: Harm) -> Bool {
+    failure.code == .dup ? failure == old.failure : old.failure.code == .lost || old.failure.code == failure.code
   }
 }

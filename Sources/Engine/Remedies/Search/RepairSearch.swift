@@ -88,14 +88,12 @@ struct RepairSearch<Target: Goal> {
       Array(result.draft.changes.dropFirst(trial.draft.changes.count)).reluctance
     }
     for level in Set(ranked.map(reluctance)).sorted() {
+      let fallbacks = ranked.filter { reluctance($0) > level && !$0.problems.contains(problem) }
+      // Long detours would use up the budget that a fallback needs.
+      let depth = fallbacks.isEmpty ? detours : min(detours, 1)
+      let found = best(of: ranked.filter { reluctance($0) == level }, after: trial, against: problem, depth)
       // A detour must not end in the very edit that it was meant to avoid.
-      let found = best(of: ranked.filter { reluctance($0) == level }, after: trial, against: problem, detours)
-      if let found,
-        reluctance(found) == level
-          || !ranked.contains(where: { reluctance($0) > level && $0.problems.count < trial.problems.count })
-      {
-        return found
-      }
+      if let found, reluctance(found) == level || fallbacks.isEmpty { return found }
     }
     return nil
   }

@@ -1,6 +1,9 @@
 /// A word as a POSIX shell takes it.
 public func quoted(_ word: String) -> String {
   if !word.isEmpty, word.unicodeScalars.allSatisfy({ $0.isAlphanumeric(or: "-_./+,:=") }) { return word }
+  if word.contains("'"), !word.unicodeScalars.contains(where: #"$`"\!"#.unicodeScalars.contains) {
+    return "\"\(word)\""
+  }
   return "'" + word.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "'\\''") + "'"
 }
 

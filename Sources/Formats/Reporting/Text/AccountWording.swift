@@ -127,7 +127,7 @@ struct AccountWording {
         account.waits.last.flatMap { story?.wait($0) } ?? "\(subject) never finishes \(request)"
       )
     case .endless:
-      ("\(subject) still had work\(about) when the run hit its limit", "the work for \(request) never ends")
+      ("\(subject) still had work\(about) when the run hit its limit", "this goes on forever")
     case .rowStuck: ("\(row)\(about) stays in \(state), but must end in \(expected)", "\(row) stays in \(state)")
     case .rowCycles:
       ("\(row)\(about) returns to \(state) forever, but must end in \(expected)", "\(row) returns to \(state) forever")
@@ -205,7 +205,7 @@ struct AccountWording {
     case .staleWrite:
       (
         "\(worker) overwrote \(subject)\(about): another attempt wrote it between its read and its write",
-        "\(worker) overwrites \(subject) for \(request)"
+        story?.staleWrite
       )
     case .overloaded:
       (

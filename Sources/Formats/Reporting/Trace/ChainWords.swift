@@ -44,6 +44,7 @@ struct ChainWords {
         attempts > 1
         ? "\(node) gives up after \(attempts) attempts\(retries(of: event))" : "\(node) \(error)does not retry"
     case .ignoredError: line.text = "\(node) catches the error of \(callee(of: event)) and goes on"
+    case .loop: line.text = "\(action(event)) in turn"
     case .slowAttempt: line.text = "\(node) works longer than the lease"
     case .blocker: line.text = "the message of \(name(of: event.root)) blocks \(node)"
     }
@@ -68,7 +69,7 @@ struct ChainWords {
 
   /// An effect or a decision: `pay performs charge`.
   func action(_ event: TraceEvent) -> String {
-    let node = shortName(event.node)
+    let node = worker(event)
     let object = shortName(event.object)
     if case .state(let state) = event.detail { return "\(node) sets \(object) to \(shortName(state))" }
     if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
@@ -86,6 +87,18 @@ struct ChainWords {
 
   // MARK: Events
 
+  /// The node, with its handler if two of those race.
+  func worker(_ event: TraceEvent) -> String {
+    func handler(_ event: TraceEvent) -> String {
+      trace.first { $0.owner?.attempt == event.owner?.attempt && $0.isOne(of: .began) }?.object ?? ""
+    }
+    let own = event.attempt == nil ? "" : handler(event)
+    let others = (chain.links.map(\.position) + [chain.end].compactMap(\.self)).map { trace[$0] }
+    let hasRival =
+      !own.isEmpty && others.contains { $0.place == event.place && $0.attempt != nil && handler($0) != own }
+    return shortName(hasRival ? "\(event.node).\(own)" : event.node)
+  }
+
   private func callee(of event: TraceEvent) -> String { shortName(event.links.callee ?? event.object) }
 
   private func request(of event: TraceEvent) -> String { namesRequests ? " for \(name(of: event.root))" : "" }
@@ -98,7 +111,7 @@ struct ChainWords {
       let verb = link.count == .max ? "keeps retrying" : "retries"
       return "\(node) \(isPassedOn ? "gets an error and " : "")\(verb)\(retries(of: event))"
     }
-    guard event.verb == .delivered else { return link.count == .max ? "\(action(event)), again and again" : nil }
+    guard event.verb == .delivered else { return nil }
     let verb = link.count == .max ? "keeps redelivering" : "redelivers" + (link.count > 1 ? " \(link.count) times" : "")
     let earlier = trace[..<link.position].last { $0.lane == event.lane && $0.links == event.links }
     guard earlier?.verb == .leaseExpired else { return "\(node) \(verb) to \(shortName(event.object))" }
@@ -122,7 +135,7 @@ struct ChainWords {
       return link.position < position && (other.verb, other.site, other.root) == (event.verb, event.site, event.root)
     }
     let result = stops ? ", and stops" : event.verb == .writeRefused ? ", and cannot write it" : ""
-    return "\(shortName(event.node)) \(finding)\(request(of: event))\(isSecond ? " in a second attempt" : "")\(result)"
+    return "\(worker(event)) \(finding)\(request(of: event))\(isSecond ? " in a second attempt" : "")\(result)"
   }
 
   private func decision(_ event: TraceEvent) -> String? {
@@ -141,7 +154,7 @@ struct ChainWords {
       .storedAgain: "the send is retried, and \(node) stores it again",
       .journaled: "\(node) starts a second run for the same request",
       .compensating: "\(node) undoes its earlier steps",
-      .restarted: "\(node) restarts" + (resumes(event) ? " and runs the work again" : ""),
+      .restarted: "\(node) restarts and resumes the work",
       .rewound: "\(node) rolls back to its checkpoint",
       .scanned: "\(node) scans \(object) and selects the row",
       .redriven: "an operator redrives \(request)",
@@ -149,10 +162,6 @@ struct ChainWords {
       .rerun: "an operator reruns \(request)",
     ]
     return phrases[event.verb]
-  }
-
-  private func resumes(_ restart: TraceEvent) -> Bool {
-    restart.verb == .restarted && trace.contains { $0.verb == .began && $0.cause.map { trace[$0] } == restart }
   }
 
   private func failure(_ event: TraceEvent) -> String? {

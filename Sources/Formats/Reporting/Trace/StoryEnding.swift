@@ -60,6 +60,7 @@ struct StoryEnding {
   var subject: String { enumerated(members.map(shortName), limit: 3) }
   var request: String { words.name(of: chain.root) }
   var isChannel: Bool { if case .channel = words.place(named: anomaly.subject) { true } else { false } }
+  var staleWrite: String? { event.map { "\(words.worker($0)) overwrites \(subject) for \(request)" } }
   var secondBranch: String? { action.map { "\($0) as well" } }
   private var action: String? { event.map(words.action) }
 
@@ -74,7 +75,9 @@ struct StoryEnding {
   var halfDone: String {
     let done = standing.map(\.object).withoutRepeats
     guard !done.isEmpty else { return "\(subject) is left half done" }
-    let kept = enumerated(done.map(shortName), limit: 3) + (done.count == 1 ? " stays" : " stay")
+    let nouns = standing.map { ($0.isOne(of: .sent, .published) ? "the message in " : "") + shortName($0.object) }
+      .withoutRepeats
+    let kept = enumerated(nouns, limit: 3) + (done.count == 1 ? " stays" : " stay")
     let missing = members.count > 1 ? members.filter { !done.contains($0) } : skipped
     return kept
       + (missing.isEmpty ? ", and the rest is never done" : " without \(enumerated(missing.map(shortName), limit: 3))")

@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import SessionText
 import Testing
 
 @testable import LabEngine

@@ -1,14 +1,17 @@
 import Checking
 import ClusterModel
 import GraphNodes
+import LabTesting
 import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Reporting
 import Results
 import Simulation
 import Testing
 
+@testable import Explaining
 @testable import LabEngine
 @testable import Stepping
 
@@ -31,41 +34,59 @@ import Testing
     return session.moment.properties.filter { $0.verdict == .violated }.map(\.name)
   }
 
-  /// Method: the first three violations that a check finds in each design; every line of the explanation of each is
-  /// looked for in what its last line can know of, which is worked out here forwards, as sets that travel with
-  /// messages. Then the run without the first fault of the chain: the violation is gone.
-  @Test(arguments: ["naive-checkout.yaml", "checkout/queue-entry.yaml", "checkout/choreographed-outbox.yaml"])
-  func everyStepHadAPartAndTheFirstFaultDecides(name: String) throws {
-    let options = CheckOptions(run: RunOptions(logs: .ideal))
-    let found = try #require(Lab.check(try Files.load(name), options).search).violations
-    var explained = 0
-    for violation in found.filter({ $0.faults.count == 1 }).prefix(3) {
-      let (session, plan) = try session(name, violation.faults.texts)
-      let property = try #require(violation.expectations.first)
-      let explanation = session.explain(.property(property))
-      let last = try #require(explanation.lines.last, "\(violation.code) \(violation.faults.texts) has no explanation")
-      let known = Knowledge(of: plan, in: session)
-      for line in explanation.lines {
-        let isKnown = known.reaches(from: line.event.step, to: last.event.step, isLost: violation.code != .dup)
-        #expect(isKnown, "\(violation.faults.texts): \(line.event)")
+  /// Method: each link of each violation is looked for in what the anomaly's events can know of, which is worked out
+  /// here forwards, as sets that travel with messages. Each fault is tested by the run without it.
+  private func checkChains(_ text: String) throws {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
+    var options = CheckOptions(run: RunOptions(logs: .ideal))
+    options.isTraced = false
+    var report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
+    var tracer = try #require(FailureTracer(loaded, options.run))
+    report.search?.violations.removeAll { $0.steps > 2_000 || $0.isEvidence == true }
+    tracer.trace(in: &report) { .goOn }
+    for violation in report.search?.violations ?? [] {
+      let chain = CausalChain(to: violation.anomaly, in: violation.trace)
+      let context: Comment = "\(violation.failure) \(violation.faults.texts)\n\(text)"
+      var plan = try #require(Lab.plan(of: violation, in: loaded))
+      let known = Knowledge(of: plan, in: Deployment(graph, logs: .ideal))
+      let events = AnomalyEvents(violation.anomaly, in: chain.trace)
+      let ends = ([events.last, events.rival].compactMap(\.self) + events.standing).map { chain.trace[$0] }
+      let faults = chain.links.filter { if case .fault = $0.role { true } else { false } }
+      for link in chain.links where !faults.contains(link) && link.role != .blocker {
+        let event = chain.trace[link.position]
+        // Missing work has no event of its own, so the request's last one stands for it.
+        let roots = [chain.root] + ends.map(\.root)
+        let lasts =
+          chain.end == nil ? chain.trace.filter { roots.contains($0.root) }.grouped(by: \.lane).compactMap(\.last) : []
+        #expect(
+          (ends + lasts).contains { known.reaches(from: event.step, to: $0.step) }, "\(event.sentence): \(context)")
       }
-      let fault = try #require(explanation.lines.first { $0.event.kind == .fault }, "\(explanation.lines)")
-      #expect(fault.isDecisive)
-      #expect(!violated(try self.session(name, []).0).contains(property))
-      explained += 1
+      plan.faults.removeAll { !$0.kind.isHold }
+      let calm = Lab.run(loaded, plan, options.run, isTold: false).scenarios[0]
+      // A variant, or a loss that another mechanism causes without a fault, is not the mildest run of its name.
+      if !violation.isVariant, !violation.isCleanFailure {
+        #expect(faults.isEmpty == calm.failures.contains(violation.failure), context)
+      }
     }
-    #expect(explained > 0)
   }
 
-  /// Method: a fault that does no harm before the one that does; only the latter is called decisive, and the first
-  /// fault of the chain is it.
+  @Test(arguments: Sweep.sample(Files.library))
+  func `every link of a library failure is an ancestor or a necessary fault`(name: String) throws {
+    try checkChains(OddNames.withoutScenarios(try #require(TextFile.read(Repository.path("Graphs/" + name)))))
+  }
+
+  @Test(arguments: 0..<UInt64(Sweep.isComplete ? 500 : 24))
+  func `every link of a random failure is an ancestor or a necessary fault`(seed: UInt64) throws {
+    try checkChains(OddNames.design(seed: seed))
+  }
+
+  /// Method: a fault that does no harm before the one that does; only the latter is in the chain.
   @Test func aFaultThatDoesNoHarmIsNotBlamed() throws {
     let harm = "{crash: pay, after: work}"
     let (session, _) = try session("naive-checkout.yaml", ["{slow: mailer, at: 0s, by: 10ms, for: 1s}", harm])
     let property = try #require(violated(session).first)
-    let lines = session.explain(.property(property)).lines
-    #expect(lines.first { $0.event.kind == .fault }?.event.actor == "pay")
-    #expect(lines.filter(\.isDecisive).count == 1)
+    #expect(session.explain(.property(property)).events.filter { $0.kind == .fault }.map(\.actor) == ["pay"])
   }
 
   /// Method: while a called node lies crashed, its caller waits; the explanation names the crash, although no message
@@ -75,10 +96,10 @@ import Testing
     let shop = try #require(session.graph.node(named: "shop"))
     let crash = try #require(session.history.events.first { $0.actor == "pay" && $0.kind == .fault })
     session.go(to: crash.step + 1)
-    let lines = session.explain(.place(.node(shop))).lines
-    #expect(lines.contains { $0.event == crash })
+    let lines = session.explain(.place(.node(shop))).events
+    #expect(lines.contains(crash))
     session.go(to: 0)
-    #expect(session.explain(.place(.node(shop))).lines.isEmpty)
+    #expect(session.explain(.place(.node(shop))).events.isEmpty)
   }
 
   @Test func `a message that is dropped later has no part in an earlier wait`() throws {
@@ -86,7 +107,7 @@ import Testing
     let shop = Riddle.place(.node(try #require(session.graph.node(named: "shop"))))
     let waiting = try #require(session.history.events.first { $0.actor == "pay" && $0.kind == .fault }).step + 1
     session.go(to: waiting)
-    let before = session.explain(shop).lines
+    let before = session.explain(shop).events
     let later = (waiting + 1...session.history.tip).first { step in
       session.go(to: step)
       return !session.moment.inFlight.isEmpty
@@ -94,15 +115,21 @@ import Testing
     try #require(later != nil)
     let isDropped = session.intervene(.message(.drop, try #require(session.moment.inFlight.first).code, text: "drop"))
     session.go(to: waiting)
-    #expect(isDropped && !before.isEmpty && session.explain(shop).lines == before)
+    #expect(isDropped && !before.isEmpty && session.explain(shop).events == before)
   }
 
-  @Test func `a cycle of calls is explained up to where it is known to be endless`() throws {
+  @Test func `a cycle of calls is explained by one round`() throws {
     let text = "nodes: {web: {kind: client, do: [{call: a}]}, a: {do: [{call: a, await: false}]}}"
     let graph = try #require(Lab.load(Array(text.utf8), file: "cycle.yaml").graph)
     let session = LabSession(graph, .calm(of: graph), RunOptions(logs: .ideal))
-    let lines = session.explain(.property("settles")).lines
-    #expect(lines.count > 100 && lines.allSatisfy { $0.event.step < session.history.tip / 10 })
+    let lines = session.explain(.property("settles")).events
+    #expect(lines.map(\.sentence) == ["a calls a"])
+  }
+}
+
+extension Explanation {
+  fileprivate var events: [TraceEvent] {
+    evidence.map { all in all.chain.links.map { all.chain.trace[$0.position] } } ?? []
   }
 }
 
@@ -114,15 +141,11 @@ private struct Knowledge {
   private var messages: [EnvelopeID: Set<Int>] = [:]
   private var owed: [MachineID: Set<MachineID>] = [:]
   private var lost: [(ends: Set<MachineID>, known: Set<Int>)] = []
-  /// What everybody who still waits at the end could say.
-  private var end: Set<Int> = []
-
-  init(of plan: RunPlan, in session: LabSession) {
+  init(of plan: RunPlan, in deployment: Deployment) {
     var knowledge = Knowledge()
     _ = RunRecipe(plan: plan).perform(
-      in: session.deployment, seed: session.options.seed,
+      in: deployment, seed: 1,
       observe: { action, _, run in knowledge.take(action, run.simulator) })
-    for machine in knowledge.machines.keys { knowledge.end.formUnion(knowledge.silence(around: machine)) }
     self = knowledge
   }
 
@@ -180,7 +203,7 @@ private struct Knowledge {
     atStep.append(known)
   }
 
-  func reaches(from earlier: Int, to later: Int, isLost: Bool) -> Bool {
-    atStep[later].contains(earlier) || (isLost && end.contains(earlier))
+  func reaches(from earlier: Int, to later: Int) -> Bool {
+    atStep[later].contains(earlier)
   }
 }

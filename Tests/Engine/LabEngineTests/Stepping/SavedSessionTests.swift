@@ -2,6 +2,7 @@ import LabTesting
 import Primitives
 import ProgressGraph
 import Reporting
+import SessionText
 import Testing
 
 @testable import LabEngine

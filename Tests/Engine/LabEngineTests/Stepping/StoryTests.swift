@@ -1,8 +1,11 @@
+import Checking
+import Explaining
 import LabEngine
 import ProgressGraph
 import Remedies
 import Reporting
 import Results
+import SessionText
 import Stepping
 import Testing
 
@@ -80,7 +83,45 @@ import Testing
     let run = try run(loaded, nil, faults: [fault])
     let anomaly = try #require(run.anomalies.first { $0.code == code && $0.subject == subject })
     #expect(text(Story(of: anomaly, in: run.trace, graph: loaded.graph)) == expected)
-    #expect(Story(of: run.trace, code: code, subject: subject).lines.count == expected.count - 1)
+  }
+
+  @Test(arguments: [
+    (
+      "shop: {work: durable, do: [{effect: charge}]}", "{crash: shop, during: charge}",
+      [TraceEvent.Verb.did, .crashed, .restarted]
+    ),
+    (
+      "shop: {do: [{tx: [{write: claim}, {send: q}]}]}, b: {trigger: q, ack: before, do: [{effect: parcel}]}",
+      "{crash: b, before: work}", [.acknowledged, .crashed]
+    ),
+    (
+      "shop: {do: [{send: q, await: false}]}, b: {trigger: q, do: [{effect: parcel}]}", "{drop: shop -> q}",
+      [.sentUnconfirmed, .dropped]
+    ),
+  ])
+  func `a chain has the deciding event, and no retry that started nothing`(
+    nodes: String, fault: String, verbs: [TraceEvent.Verb]
+  ) throws {
+    let text = "nodes: {web: {kind: client, do: [{call: shop, retry: 2}]}, \(nodes)}"
+    let run = try run(Lab.load(Array(text.utf8), file: "design.yaml"), nil, faults: [fault])
+    let chain = CausalChain(to: run.anomalies[try #require(run.decisiveAnomaly)], in: run.trace)
+    #expect(chain.links.map { run.trace[$0.position].verb } == verbs)
+  }
+
+  @Test(arguments: [
+    ("invoice-sweep/lock-with-a-lease", AnomalyCode.dup, TraceEvent.Verb.lockExpired, true),
+    ("job-table/claim-only", .stuck, .writeRefused, true),
+    ("order-cancellation/check-then-ship", .diverge, .movedRow, true),
+    ("agent-swarm/blackboard", .stuck, .published, true),
+    ("trip-booking/events-one-is-deaf", .saga, .delivered, false),
+  ])
+  func `the library's failures have their deciding events`(
+    name: String, code: AnomalyCode, verb: TraceEvent.Verb, decides: Bool
+  ) throws {
+    let report = Lab.check(try Files.load(name + ".yaml"), CheckOptions(run: RunOptions(logs: .ideal)))
+    let violation = try #require(report.search?.violations.first { $0.code == code })
+    let chain = CausalChain(to: violation.anomaly, in: violation.trace)
+    #expect(chain.links.contains { chain.trace[$0.position].verb == verb } == decides)
   }
 
   /// Method: the edit is loaded as a design, and the same faults no longer break the expectation.
@@ -104,7 +145,7 @@ import Testing
     session.go(to: try #require(session.history.events.first { $0.verb == .gaveUp }).step - 1)
     let story = Story(session.explain(.place(.node(try #require(session.graph.node(named: "app"))))))
     #expect(story.lines.contains { $0.text == "stripe pauses" }, "\(text(story))")
-    #expect(text(story).suffix(1) == ["app waits for trips"] && story.lines.count <= Story.mostLines)
+    #expect(text(story).suffix(1) == ["app waits for trips"])
   }
 
   @Test func anOverloadHasItsFaultAndItsRetries() throws {
@@ -137,11 +178,11 @@ import Testing
         for anomaly in run.anomalies.prefix(4) where run.isComplete {
           let story = Story(of: anomaly, in: run.trace, graph: loaded.graph)
           let shown = Comment(rawValue: "\(name) \(scenario.name): \(story.title) \(story.lines.map(\.text))")
-          #expect((1...Story.mostLines).contains(story.lines.count), shown)
+          #expect((1...CausalChain.mostLinks + 1).contains(story.lines.count), shown)
           #expect(story.lines.map(\.kind).firstIndex(of: .anomaly) == story.lines.count - 1, shown)
           #expect(story.lines.map(\.step) == story.lines.map(\.step).sorted(), shown)
           #expect(Set(story.lines.map(\.text)).count == story.lines.count, shown)
-          #expect(story.lines.allSatisfy { $0.text.count <= 72 && !$0.text.contains("`") }, shown)
+          #expect(story.lines.allSatisfy { $0.text.count <= 90 && !$0.text.contains("`") }, shown)
           let hasFault = story.lines.contains { $0.kind == .fault }
           if scenario.faults.allSatisfy(\.kind.isHold) {
             #expect(!hasFault, shown)

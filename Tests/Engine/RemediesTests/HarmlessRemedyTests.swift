@@ -1,0 +1,110 @@
+import Checking
+import DesignRules
+import LabEngine
+import LabTesting
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Testing
+
+@testable import Remedies
+
+/// Method: each fault that a check tries on the first remedy is run on both designs, and their reports are compared.
+@Suite struct HarmlessRemedyTests {
+  private static let paysTwice = """
+    nodes:
+      app: {kind: client, do: [{call: orders}]}
+      orders: {do: [{write: order}, {call: payments}, {send: placed}]}
+      payments: {kind: external}
+      notifier: {trigger: placed, do: [{write: ticket, key: order_id}]}
+    channels: {placed: {kind: queue, dlq: true, redrive: ops}}
+    """
+
+  private func expectNoHarm(by fix: Fix, to loaded: LoadedGraph) {
+    func repeats(_ run: ScenarioReport) -> Set<String> {
+      Set(run.anomalies.filter { $0.code == .dup && $0.account?.reason != .sentTwice }.map(\.subject))
+    }
+    func isUnfinished(_ run: ScenarioReport) -> Bool {
+      run.requests.contains { [.lost, .partial].contains($0.result) }
+    }
+    let tolerated = fix.price?.tolerated ?? []
+    // After an edit, the same draws can lead to other branches.
+    guard !fix.text.contains("choose") else { return }
+    for run in (fix.report.search?.harms ?? []).map(\.run) where !run.faults.contains(where: \.isHold) {
+      guard let new = rerun(run, on: fix.design), !repeats(new).isEmpty || isUnfinished(new),
+        let old = rerun(run, on: loaded), old.unstruck.isEmpty
+      else { continue }
+      let context: Comment = "\(run.faults.texts) after \(fix.changes.title)"
+      #expect(repeats(new).subtracting(tolerated.map(\.subject)).isSubset(of: repeats(old)), context)
+      #expect(!isUnfinished(new) || isUnfinished(old) || tolerated.contains { $0.code != .dup }, context)
+    }
+  }
+
+  @Test func `no remedy pays twice, and a workflow engine comes last`() throws {
+    let loaded = load(Self.paysTwice)
+    let fixes = plan(loaded).fixes
+    for fix in fixes {
+      expectNoHarm(by: fix, to: loaded)
+      #expect(fix.changes.contains { $0.kind == .providerKeys && $0.assumption != nil })
+    }
+    #expect(fixes.firstIndex { $0.changes.contains { $0.kind == .durable } } == fixes.count - 1 && fixes.count > 1)
+    let price = try #require(fixes.first?.price)
+    #expect(price.lateEffects == ["order", "payments"] && price.tasks.contains { $0.request?.result == .parked })
+  }
+
+  /// The mutants lack their first key, or acknowledge before their first consumer's work.
+  @Test(arguments: Sweep.sample(library), 0..<(Sweep.isComplete ? 3 : 1))
+  func `the first remedy of a library design adds no harm`(path: String, mutant: Int) throws {
+    let text = OddNames.withoutScenarios(try libraryText(path))
+    let texts = [
+      text, text.replacing(/((?:effect|write): \w+), key: \w+/, maxReplacements: 1) { $0.1 },
+      text.replacing("\n    trigger: ", with: "\n    ack: before\n    trigger: ", maxReplacements: 1),
+    ]
+    let loaded = load(texts[mutant])
+    guard mutant == 0 || texts[mutant] != text, loaded.graph?.nodes.count ?? .max < 15,
+      let fix = plan(loaded, mostRuns: 4_000).fixes.first
+    else { return }
+    expectNoHarm(by: fix, to: loaded)
+  }
+
+  @Test(arguments: [
+    ("{send: next, await: false}", RemedyKind.confirmation), ("{call: mailer, on_error: ignore}", .propagation),
+  ])
+  func `a slip is fixed by taking it out`(step: String, kind: RemedyKind) {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [\(step)]}
+        mailer: {trigger: [rpc, next], do: [{effect: mail, key: id}]}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}, next: {kind: queue, dlq: true, redrive: ops}}
+      expect: {once: [mail]}
+      """
+    #expect(plan(load(design)).fixes.first?.changes.map(\.kind) == [kind])
+  }
+
+  @Test func `a row that decides nothing does not make two requests one`() {
+    let design = """
+      rows: {pupil: {by: pupil_id, states: [idle, active], initial: idle}}
+      channels: {questions: {kind: queue, dlq: true, redrive: tutors}}
+      nodes:
+        app: {kind: client, do: [{send: questions}]}
+        tutor: {trigger: questions, do: [{write: pupil, to: active}, {effect: answer, key: question_id}]}
+      expect: {once: [answer]}
+      """
+    #expect(plan(load(design)).fixes.first?.text == design.replacing("[answer]", with: "[{answer: question_id}]"))
+  }
+
+  @Test(arguments: ["bullmq", "sidekiq", "rabbitmq_classic"])
+  func `a product keeps its own log`(product: String) throws {
+    let design = """
+      channels: {jobs: {product: \(product)}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}]}
+      """
+    let draft = try #require(Draft(load(design)))
+    let logs = Proposer(draft, about: ["jobs"]).proposals(of: .log).map { draft.making($0).graph.channels[0].log }
+    #expect(logs.count == 1 && logs[0] != draft.graph.channels[0].log && logs[0]?.layout.machineCount == 1)
+  }
+}

@@ -136,16 +136,15 @@ let layers: [[Module]] = [
     cold(
       "Formats/Reporting",
       """
-      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphDrawing GraphFile
-      GraphNodes LabEngine LogBench LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies
-      Results Text
+      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphFile GraphNodes
+      LabEngine LogBench LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Text
       """),
   ],
   [
     cold(
       "Formats/SessionText",
       """
-      CouplingRuns Documents Explaining GraphDrawing GraphNodes LabEngine LogPictures LogStories Primitives
+      CouplingAnalysis CouplingRuns Documents Explaining GraphDrawing LabEngine LogPictures LogStories Primitives
       ProgressGraph Reporting Results Stepping Text
       """)
   ],
@@ -173,8 +172,8 @@ let layers: [[Module]] = [
     cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures LogStories
-      MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText Stepping Text
+      Checking CouplingAnalysis CouplingRuns Explaining GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures
+      LogStories MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText Stepping Text
       """)
   ],
   [

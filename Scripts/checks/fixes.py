@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -19,6 +20,7 @@ from library import small_designs
 from mutants import mutants
 
 FOUND = ("holds", "passes")
+UNFINISHED = ("lost", "partial")
 # In runs, so that the share does not depend on the machine. A design without a remedy uses all of them.
 BUDGET = 6000
 
@@ -38,8 +40,9 @@ def designs(root: pathlib.Path, every: int) -> Iterator[tuple[str, str, list[str
 
 
 def run(program: pathlib.Path, command: str, path: pathlib.Path, *options: str) -> subprocess.CompletedProcess[bytes]:
+    jobs = () if command == "run" else ("--jobs", "1")
     return subprocess.run(
-        [program, command, str(path), "--format", "json", "--quiet", "--jobs", "1", *options],
+        [program, command, str(path), "--format", "json", "--quiet", *jobs, *options],
         capture_output=True,
         stdin=subprocess.DEVNULL,
         check=False,
@@ -48,6 +51,25 @@ def run(program: pathlib.Path, command: str, path: pathlib.Path, *options: str) 
 
 def comments(text: str) -> collections.Counter[str]:
     return collections.Counter(re.findall(r"(?:^|\s)(#.*)", text))
+
+
+def new_harm(program: pathlib.Path, original: pathlib.Path, check: bytes) -> str | None:
+    """Runs the original under the fault of each repeat or unfinished request that the check of its remedy lists."""
+    for incident in json.loads(check)["graphs"][0].get("incidents", []):
+        is_repeat = incident.get("code") == "DUP"
+        if "because" in incident or not (is_repeat or incident.get("result") in UNFINISHED):
+            continue
+        before = run(program, "run", original, *shlex.split(incident["command"])[3:])
+        # The fault may need a step or a queue that only the remedy has.
+        if before.returncode == 2 or (scenario := json.loads(before.stdout)["graphs"][0]["scenarios"][0])["unstruck"]:
+            continue
+        if is_repeat:
+            known = any((found["code"], found["subject"]) == ("DUP", incident["subject"]) for found in scenario["anomalies"])
+        else:
+            known = any(request["result"] in UNFINISHED for request in scenario["results"])
+        if not known:
+            return f"{incident.get('subject') or incident['result']} with {incident['faults']}"
+    return None
 
 
 def outcome(program: pathlib.Path, path: pathlib.Path, texts: list[str]) -> tuple[str, str]:
@@ -64,8 +86,13 @@ def outcome(program: pathlib.Path, path: pathlib.Path, texts: list[str]) -> tupl
         return "sound", ""
     if not plan["remedies"]:
         return "none", "; ".join(flaw["message"] for flaw in plan["remaining"][:2]) or "the budget ended"
-    if run(program, "check", path).returncode != 0:
+    checked = run(program, "check", path)
+    if checked.returncode != 0:
         return "wrong", "the changed design does not pass its check"
+    original = path.with_suffix(".original.yaml")
+    original.write_text(text, encoding="utf-8")
+    if harm := new_harm(program, original, checked.stdout):
+        return "wrong", f"new harm: {harm}"
     if comments(text) - comments(path.read_text(encoding="utf-8")):
         return "wrong", "a comment is gone"
     remedy = plan["remedies"][0]

@@ -42,7 +42,10 @@ import Testing
   @Test func nothingIsWrittenWithoutApply() throws {
     let shown = try run("fix", "shop.yaml", "--explain")
     #expect(shown.status == 0 && shown.messages.split(separator: "\n").last?.hasPrefix("tried ") == true)
-    for words in ["1  2 edits: a `key`", "+   pay: {do: [{effect: charge, key: order_id}]}", "web retries shop"] {
+    for words in [
+      "Each of them needs a `key` for `charge`", "1  2 edits in all: a `key`",
+      "+   pay: {do: [{effect: charge, key: order_id}]}", "web retries shop",
+    ] {
       #expect(shown.output.contains(words), "\(shown.output)")
     }
     #expect(try run("fix", "shop.yaml", "--explain", "--jobs", "1").output == shown.output)

@@ -23,13 +23,16 @@ import Testing
   @Test func `a durable run that undoes another is named as the cause`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/one-key-missing.yaml")))
     let words = try run(["check", "shop.yaml"], on: design).output.split(whereSeparator: \.isWhitespace)
-    let story = "shipments starts a second run for the same request → one run fails and undoes the work of the other"
+    let story =
+      /shipments starts a second run for the same request → [^=]*one run fails and undoes the work of the other/
     #expect(words.joined(separator: " ").contains(story))
   }
 
   @Test func anEntryHasItsEditAndACommandThatShowsTheFailure() throws {
     let check = try run(["check", "shop.yaml"])
-    #expect(check.status == 1 && check.output.contains("= fix:  `key: order_id` on step `order` of `shop`"))
+    #expect(
+      check.status == 1
+        && check.output.contains("= fix:  make repeats harmless (`key: order_id` on step `order` of `shop`"))
     let look = try #require(check.output.firstMatch(of: /= look: headway lab shop\.yaml --fault '([^']+)'\n/))
     let shown = try run(["run", "shop.yaml", "--fault", String(look.1)])
     #expect(shown.status == 1 && shown.output.contains("`order` happened twice"))

@@ -58,7 +58,8 @@ import Testing
     #expect(report.contains("`seat_hold` and `charge` happened, but no `sale`"))
     #expect(report.contains("nothing finishes partial work: the caller `fan-app` must follow up"))
     #expect(
-      report.contains(/mails any outage beyond \w+: done[^:]+: team `[^`]+` must clear a dead letter of `tickets`/))
+      report.contains(
+        /mails any outage beyond \w+: done[^:]+: team backlog: 4d `[^`]+` must clear a dead letter of `tickets`/))
   }
 
   @Test func `coupling has the limits of check`() throws {

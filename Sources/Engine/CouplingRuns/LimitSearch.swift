@@ -111,6 +111,7 @@ private struct LimitSearch {
     }
     return limit
   }
+
   /// A request can be done although its caller has given up, or its record was parked meanwhile.
   private mutating func longestUnnoticed(at use: Use) -> Limit? {
     var use = use

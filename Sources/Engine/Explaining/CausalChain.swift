@@ -26,12 +26,16 @@ public struct CausalChain: Equatable, Sendable {
       case loop
     }
 
+    /// The last of these go first when a chain is too long.
+    enum Rank: Comparable {
+      case essential, cause, context, standingEffect, laterFailure
+    }
+
     public let position: Int
     public var role = Role.event
     /// How many equal events it stands for; `.max` if they never end.
     public var count = 1
-    /// The links with the highest go first when a chain is too long.
-    var expendability = 0
+    var rank = Rank.essential
   }
 
   public let trace: [TraceEvent]
@@ -57,9 +61,11 @@ public struct CausalChain: Equatable, Sendable {
     root = events.last.flatMap { trace[$0].root } ?? anomaly.origin?.root
     end = events.last
     standing = events.standing
-    let faults = faultLinks(struckAt: anomaly.origin?.necessaryFaults)
+    let faults = faultLinks(anomaly.origin?.necessaryFaults)
     let causes = DecidingEvents(of: anomaly, events, hasFault: !faults.isEmpty, in: CausalGraph(trace)).links
-    keep(faults + causes.filter { cause in !faults.contains { $0.position == cause.position } })
+    // The link of a poison stands for all its failures.
+    let hasPoison = faults.contains { trace[$0.position].detail == .failure(.poisoned) }
+    keep(faults + causes.filter { !hasPoison || $0.role != .event || trace[$0.position].detail != .failure(.poisoned) })
   }
 
   /// The open calls from a place down to the work that they wait for, and the faults that hold that up.
@@ -79,7 +85,7 @@ public struct CausalChain: Equatable, Sendable {
       return (event.place == place || nodes.contains(event.node))
         && past.end(ofFault: link.position) ?? .max > end ?? past.count
     }
-    keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, expendability: 1) })
+    keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, rank: .cause) })
   }
 
   /// No one request leads to an overload: it is what stays when the faults are over.
@@ -94,22 +100,28 @@ public struct CausalChain: Equatable, Sendable {
   }
 
   private mutating func keep(_ all: [Link]) {
-    let kept = all.indices.sorted { (all[$0].expendability, $0) < (all[$1].expendability, $1) }.prefix(Self.mostLinks)
+    let kept = all.indices.sorted { (all[$0].rank, $0) < (all[$1].rank, $1) }.prefix(Self.mostLinks)
     links = kept.sorted { (all[$0].position, $0) < (all[$1].position, $1) }.map { all[$0] }
   }
 
   // MARK: Faults
 
-  /// - Parameter steps: as `AnomalyOrigin.necessaryFaults`.
-  private func faultLinks(struckAt steps: [Int]? = nil, before limit: Int? = nil) -> [Link] {
-    var faults = (0..<(limit ?? end ?? trace.count)).filter { trace[$0].kind == .fault }
-    if let steps { faults = steps.compactMap { step in faults.first { trace[$0].step >= step } } }
+  /// - Parameter strikes: as `AnomalyOrigin.necessaryFaults`.
+  private func faultLinks(_ strikes: [AnomalyOrigin.Strike]? = nil, before limit: Int? = nil) -> [Link] {
     // One fault has an event for each instance, and for each direction of a link.
-    let distinct = faults.grouped { [trace[$0].verb.rawValue, trace[$0].node, trace[$0].object] + trace[$0].ends }
-    return distinct.enumerated().map { rank, same in
+    let all = (0..<(limit ?? end ?? trace.count)).filter { trace[$0].kind == .fault }.grouped { position in
+      let event = trace[position]
+      let moment = event.message == nil ? event.time.microseconds : Int64(position)
+      return [event.verb.rawValue, event.node, event.object, "\(moment)"] + event.ends
+    }
+    let needed = strikes?.compactMap { strike in
+      let later = all.filter { trace[$0[$0.count - 1]].step >= strike.step }
+      return later.first { trace[$0[0]].isEvent(of: strike.fault) } ?? later.first
+    }
+    return (needed?.withoutRepeats ?? all).enumerated().map { number, same in
       Link(
         position: firstHit(of: same[0]) ?? same[0], role: .fault(same[0]), count: same.count,
-        expendability: rank / 3 * 2)
+        rank: number < 3 ? .essential : .context)
     }
   }
 
@@ -127,6 +139,15 @@ public struct CausalChain: Equatable, Sendable {
 }
 
 extension TraceEvent {
+  fileprivate func isEvent(of fault: NamedFault) -> Bool {
+    let keywords: [Verb: String] = [
+      .paused: "pause", .slowed: "slow", .clockAhead: "skew", .poisoned: "poison", .severed: "partition",
+    ]
+    let places = fault.names.map { $0.withoutInstance }
+    return keywords[verb].map { $0 == fault.keyword } ?? !keywords.values.contains(fault.keyword ?? "")
+      && (place == nil ? ends.isEmpty || ends.contains(where: places.contains) : places.first == node)
+  }
+
   /// The two parties of a link or a message, sorted; empty for other events.
   package var ends: [String] {
     switch subject {

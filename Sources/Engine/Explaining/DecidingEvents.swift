@@ -63,8 +63,8 @@ struct DecidingEvents {
   }
 
   /// One link for each series, at its first event.
-  private func links(_ positions: [Int], expendability: Int = 0) -> [Link] {
-    positions.grouped { Series(trace[$0]) }.map { Link(position: $0[0], count: $0.count, expendability: expendability) }
+  private func links(_ positions: [Int], rank: Link.Rank = .essential) -> [Link] {
+    positions.grouped { Series(trace[$0]) }.map { Link(position: $0[0], count: $0.count, rank: rank) }
   }
 
   // MARK: Effects and rows
@@ -76,7 +76,7 @@ struct DecidingEvents {
       $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
     }.map { events.standing[$0] }
     let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 3 : 1)
-    let standing = shown.map { Link(position: $0, expendability: isAboutRow ? 1 : 3) }
+    let standing = shown.map { Link(position: $0, rank: isAboutRow ? .cause : .standingEffect) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
     return [events.rival, anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
   }
@@ -104,7 +104,7 @@ struct DecidingEvents {
         && trace[write].step != events.last.map { trace[$0].step }
     }
     let writes = guards.compactMap { graph.parents[$0].dependency } + overtaking.prefix(anomaly.code == .dup ? 0 : 2)
-    return (reads + guards + writes).map { Link(position: $0, expendability: 1) }
+    return (reads + guards + writes).map { Link(position: $0, rank: .cause) }
   }
 
   // MARK: Decisions
@@ -116,10 +116,14 @@ struct DecidingEvents {
   /// What lets work disappear or run twice without an error.
   private var decisions: [Link] {
     let runs = ancestors.filter { trace[$0].isOne(of: .journaled) }.grouped { trace[$0].links.work }
+    // Some tests scan the trace, and the thousandth round of a loop is like the first.
+    let candidates = ancestors.grouped { Series(trace[$0]) }.flatMap {
+      $0.count > 16 ? Array($0.prefix(8) + $0.suffix(8)) : $0
+    }.sorted()
     let choices = ancestors.filter(isDecidingChoice).suffix(2)
     let heldLock = ancestors.last { reason == .lockHeld && trace[$0].isOne(of: .locked) }
-    return links(ancestors.filter(decides) + runs.compactMap { $0.dropFirst().first } + [heldLock].compactMap { $0 })
-      + links(Array(choices), expendability: 2) + slowAttempt
+    return links(candidates.filter(decides) + runs.compactMap { $0.dropFirst().first } + [heldLock].compactMap { $0 })
+      + links(Array(choices), rank: .context) + slowAttempt
   }
 
   private func decides(_ position: Int) -> Bool {
@@ -165,7 +169,7 @@ struct DecidingEvents {
     guard !hasFault, let expiry, let latest = graph.parents[expiry].dependency,
       graph.rest(after: latest).contains(where: { $0.step > trace[expiry].step })
     else { return [] }
-    return [Link(position: latest, role: .slowAttempt, expendability: 1)]
+    return [Link(position: latest, role: .slowAttempt, rank: .cause)]
   }
 
   // MARK: Failures and repeats
@@ -178,16 +182,23 @@ struct DecidingEvents {
       let shared = Set(graph.ancestors(of: [last])).intersection(graph.ancestors(of: [rival]))
       own.removeAll(where: shared.contains)
     }
-    let repeats = own.filter(repeatsWork).grouped { Series(trace[$0]) }.map { series in
+    let repeats = own.filter(repeatsWork).grouped { Series(trace[$0]) }.compactMap { series -> Link? in
       let last = series[series.count - 1]
       let count = series.count > 1 && isEndless(last) ? .max : max(1, trace[last].count - 1)
-      return Link(position: series[0], count: count, expendability: 1)
+      return count == .max || !isCompensating(at: series[0])
+        ? Link(position: series[0], count: count, rank: .cause) : nil
     }
     // Of several ways in which one call fails, the first is enough.
-    let failures = own.filter(beginsFailure).grouped { [trace[$0].node, trace[$0].object] }.map { $0[0] }
+    let failures = own.filter(beginsFailure).grouped { [trace[$0].node, trace[$0].links.callee ?? trace[$0].object] }
+      .map { $0[0] }
     let parkings = own.filter { trace[$0].isOne(of: .parked, .suspended) }
-    return repeats + links(parkings, expendability: 2)
-      + failures.enumerated().map { Link(position: $1, expendability: $0 == 0 ? 1 : 4) }
+    return repeats + links(parkings, rank: .context)
+      + failures.enumerated().map { Link(position: $1, rank: $0 == 0 ? .cause : .laterFailure) }
+  }
+
+  private func isCompensating(at position: Int) -> Bool {
+    unfinished != nil
+      && trace[..<position].contains { $0.isOne(of: .compensating) && $0.owner == trace[position].owner }
   }
 
   private func repeatsWork(_ position: Int) -> Bool {
@@ -246,7 +257,7 @@ struct DecidingEvents {
       })
     {
       let call = trace[..<last].last { $0.site == trace[last].site && $0.owner == trace[last].owner && $0.count > 0 }
-      found.append(Link(position: last, role: .lastAttempt(call?.count ?? 1), expendability: 1))
+      found.append(Link(position: last, role: .lastAttempt(call?.count ?? 1), rank: .cause))
     }
     return found
   }
@@ -267,7 +278,7 @@ struct DecidingEvents {
         && trace[$0].object == anomaly.account?.worker
     }
     guard unfinished != nil, !deliveries.contains(where: { trace[$0].root == anomaly.origin?.root }),
-      let other = deliveries.first(where: { trace[$0].count > 1 })
+      let other = deliveries.last, trace[other].count > 1
     else { return [] }
     return [Link(position: other, role: .blocker)]
   }

@@ -21,9 +21,17 @@ extension [TraceEvent] {
   /// The place of the first event by any instance or replica of `owner`.
   package func firstPlace(ofOwner owner: String) -> Edge.End? { first { $0.node == owner }?.place }
 
-  /// The event that ends the fault of a machine; nil if it lasts.
+  /// The event that ends a fault; nil if it lasts until the recovery or the end of the trace.
   package func end(ofFault position: Int) -> Int? {
-    self[position...].firstIndex { $0.kind == .recovery && $0.lane == self[position].lane }
+    let fault = self[position]
+    let endings: [TraceEvent.Verb: TraceEvent.Verb] = [
+      .crashed: .restarted, .wiped: .restarted, .paused: .resumed, .refusing: .accepting, .slowed: .spedUp,
+      .clockAhead: .clockBack, .severed: .healed,
+    ]
+    guard let ending = endings[fault.verb] else { return nil }
+    return self[position...].prefix { !$0.isOne(of: .recoveryBegan) }.firstIndex {
+      $0.isOne(of: ending) && $0.lane == fault.lane && $0.subject == fault.subject
+    }
   }
 }
 

@@ -15,6 +15,8 @@ public struct RemedyPrice: Sendable {
   public let awaitedEffects: [String]
   /// The outages that the work now waits out, or waits out for much longer.
   public let waits: [OutageLimit]
+  /// The outages that now hurt much sooner.
+  public let shorterLimits: [OutageLimit]
   /// The work that is now parked or blocked until a person acts.
   public let tasks: [Incident]
   /// The new repeats and losses that the file tolerates.
@@ -24,10 +26,14 @@ public struct RemedyPrice: Sendable {
     caller = new.caller
     lateEffects = new.afterAnswer.filter(old.beforeAnswer.contains)
     awaitedEffects = new.beforeAnswer.filter(old.afterAnswer.contains)
-    waits = new.limits.filter { limit in
-      let before = old.limits.first { $0.place == limit.place && $0.isChannel == limit.isChannel }
-      return before?.bound == .result && limit.length > max(.milliseconds(100), (before?.length ?? .zero) * 2)
+    let pairs = new.limits.compactMap { limit in
+      old.limits.first { $0.place == limit.place && $0.isChannel == limit.isChannel }.map { (old: $0, new: limit) }
     }
+    func isMuchLonger(_ long: OutageLimit, than short: OutageLimit) -> Bool {
+      short.bound == .result && long.length > max(.milliseconds(100), short.length * 2)
+    }
+    waits = pairs.filter { isMuchLonger($0.new, than: $0.old) }.map(\.new)
+    shorterLimits = pairs.filter { isMuchLonger($0.old, than: $0.new) }.map(\.new)
     tasks = new.tasks.filter { task in
       !old.tasks.contains { $0.request?.result == task.request?.result && $0.request?.holder == task.request?.holder }
     }

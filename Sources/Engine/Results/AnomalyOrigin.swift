@@ -4,12 +4,22 @@ package import Properties
 
 /// Where the trace of its run shows an anomaly.
 public struct AnomalyOrigin: Equatable, Codable, Sendable {
+  public struct Strike: Equatable, Codable, Sendable {
+    public let fault: NamedFault
+    public let step: Int
+
+    package init(of fault: NamedFault, at step: Int) {
+      self.fault = fault
+      self.step = step
+    }
+  }
+
   public let root: UInt64
   /// As `TraceEvent.Links.work`; nil if no work began, or the anomaly is about a whole request.
   public let work: UInt64?
   public let step: Int
-  /// The steps at which the faults struck that it needs; nil if it needs all.
-  public package(set) var necessaryFaults: [Int]?
+  /// The faults that it needs; nil if it needs all.
+  public package(set) var necessaryFaults: [Strike]?
 
   package init(_ anomaly: Anomaly) {
     root = anomaly.root

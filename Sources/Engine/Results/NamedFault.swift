@@ -32,7 +32,7 @@ public struct NamedFault: Hashable, Codable, Sendable {
   public let site: Site?
   public let cause: Cause
 
-  package init(text: String, entries: [Entry] = [], site: Site?, cause: Cause = .shortFault) {
+  package init(text: String, entries: [Entry], site: Site?, cause: Cause = .shortFault) {
     self.text = text
     self.entries = entries
     self.site = site

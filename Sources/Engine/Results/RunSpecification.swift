@@ -1,6 +1,8 @@
 public import Primitives
 
-/// All that repeats one run of a check, on a command line or on an edited design. The fields are those of `ViolationReport`.
+/// All that repeats one run of a check, on a command line or on an edited design.
+///
+/// The fields are those of `ViolationReport`.
 public struct RunSpecification: Equatable, Codable, Sendable {
   public var scenario: String?
   public var faults: [NamedFault]

@@ -21,7 +21,10 @@ import Testing
     let plan = try #require(Lab.plan(graph, scenario: nil, faults: [fault]))
     let deployment = Deployment(graph, logs: .ideal)
     var expected = Lab.execute(deployment, plan, RunOptions(), recording: true).trace
-    for position in expected.indices { (expected[position].cause, expected[position].owner) = (nil, nil) }
+    for position in expected.indices {
+      (expected[position].cause, expected[position].owner) = (nil, nil)
+      expected[position].links = TraceEvent.Links()
+    }
     #expect(Lab.execute(deployment, plan, RunOptions(), recording: true, linksCauses: false).trace == expected)
   }
 }

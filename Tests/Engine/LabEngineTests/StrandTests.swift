@@ -4,6 +4,7 @@ import ProgressGraph
 import Properties
 import Reporting
 import Results
+import SessionText
 import Stepping
 import Testing
 

@@ -62,7 +62,9 @@ import Testing
       """
     let found = plan(load(design))
     let fix = try #require(found.fixes.first { $0.changes.contains { $0.kind == .queue } })
-    #expect(fix.text.hasPrefix("channels:\n  mailer-requests: {kind: queue, dlq: true, redrive: mailer-team}\nnodes:"))
+    #expect(
+      fix.text.hasPrefix(
+        "channels:\n  mailer-requests: {kind: queue, dlq: true, redrive: mailer-team, retention: forever}\nnodes:"))
     #expect(fix.text.contains("[{send: mailer-requests}]") && fix.text.contains("{trigger: mailer-requests, do:"))
     let waits = fix.coupling.changes(in: .waitsFor, since: try #require(found.coupling))
     #expect(waits.map(\.subject) == ["web"] && waits.map(\.before) == [["mailer"]] && waits.map(\.after) == [[]])

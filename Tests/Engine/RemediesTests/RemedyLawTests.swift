@@ -16,6 +16,12 @@ import Testing
     return text.split(separator: "\n").enumerated().map { "\($1)  # note \($0);\n" }.joined()
   }
 
+  /// An edit may also be there only to stop a repeat that no expectation forbids.
+  private func addsRepeats(_ design: LoadedGraph, to other: LoadedGraph) -> Bool {
+    let subjects = [design, other].map { check($0).search?.incidents.count { $0.request == nil } ?? 0 }
+    return subjects[0] > subjects[1]
+  }
+
   @Test func remediesPassKeepCommentsAndAreMinimal() throws {
     var mended = 0
     for seed in 1...UInt64(Sweep.count(14)) {
@@ -42,6 +48,7 @@ import Testing
           // An edit may also end an error of `lint` that only a full check lowers to a warning.
           let without = original.making(fix.changes.filter { $0 != change }).loaded
           let passesLint = Lab.lint(without, RuleOptions()).verdict(failOn: .error) == .pass
+          guard !addsRepeats(without, to: fix.design) else { continue }
           #expect(!holds(without) || !passesLint, "\(change.kind) of \(context)")
         }
       }

@@ -87,7 +87,7 @@ import Testing
 
       """
     let draft = Draft(load(text))
-    let swept = draft.flatMap { draft in Proposer(draft, about: ["job=running"]).sweeps.first.map(draft.making) }
+    let swept = draft.flatMap { draft in Proposer(draft, about: ["worker"]).sweeps.first.map(draft.making) }
     let loaded = load(String(decoding: swept?.bytes ?? [], as: UTF8.self))
     #expect(Lab.check(load(text), CheckOptions()).search?.violations.isEmpty == false)
     #expect(Lab.check(loaded, CheckOptions()).search?.violations.isEmpty == true)

@@ -40,6 +40,13 @@ import Testing
       return copy
     }
 
+    /// For a remedy that would otherwise need a key too, because it lets another fault repeat an effect.
+    var toleratingRepeats: Case {
+      var copy = self
+      copy.rest += "\nexpect: {tolerate: [{anomaly: DUP, because: harmless}]}"
+      return copy
+    }
+
     func loaded(isMended: Bool = false) -> LoadedGraph {
       let scenario = "scenarios: {it: {load: \(load), faults: [\(fault)]}}"
       let text = (["nodes:"] + nodes.map { "  " + $0 } + [rest, scenario]).joined(separator: "\n")
@@ -65,16 +72,19 @@ import Testing
     doubled,
     .worker(
       "`timeout: 10s` on `worker`", "kind: queue", node: "engine: temporal, timeout: «2s|10s»",
-      steps: "{compute: plan, takes: 4s}, {effect: mail}"),
+      steps: "{compute: plan, takes: 4s}, {effect: mail}"
+    ).toleratingRepeats,
     // No `dlq` for a lease that is too short.
     .worker(
       "`lease: 4h` on `jobs`", "kind: queue, lease: «1h|4h»", node: "latency: 3h", steps: "{effect: mail, key: id}"),
     .worker("`lease: 1m`", "product: sqs, dlq: true«|, lease: 1m»", node: "latency: 40s"),
     .worker("`max_hold: 10m`", "kind: topic, dlq: true«|, max_hold: 10m»", node: "latency: 7m"),
-    .worker("`lease: 1m`", "kind: queue, lease: «forever|1m»", fault: "{crash: worker, before: mail}"),
+    .worker("`lease: 1m`", "kind: queue, lease: «forever|1m»", fault: "{crash: worker, before: mail}")
+      .toleratingRepeats,
     .worker("`dedup: 5m`", "kind: queue«|, dedup: 5m»", node: "work: idempotent", fault: "{drop: jobs -> web}"),
     .worker("`key: request_id`", "product: sqs", steps: "{effect: mail«|, key: id»}", fault: "{drop: jobs -> web}"),
-    .worker("`ack: after`", "product: sidekiq", node: "«|ack: after»", fault: "{crash: worker, before: mail}"),
+    .worker("`ack: after`", "product: sidekiq", node: "«|ack: after»", fault: "{crash: worker, before: mail}")
+      .toleratingRepeats,
     .worker("`retention: 4h`", "kind: queue, retention: «1h|4h»", fault: "{crash: worker, at: 0s, restart: 2h}"),
     .worker(
       "`start: earliest`", "kind: topic", reader: "start: «latest|earliest»", fault: "{down: worker, at: 0s, for: 1m}"),
@@ -89,7 +99,8 @@ import Testing
       fault: "{poison: worker/mail, nth: 3}", load: "{count: 3, every: 1ms}", leaves: [.parked]),
     .worker(
       "`commit: record`", "kind: topic, partitions: 1", reader: "commit: «5s|record»",
-      fault: "{crash: worker, before: mail, nth: 3}", load: "{count: 3, every: 100ms}"),
+      fault: "{crash: worker, before: mail, nth: 3}", load: "{count: 3, every: 100ms}"
+    ).toleratingRepeats,
     .worker(
       "`max_deliveries: 10`", "kind: queue, max_deliveries: 2", reader: "«|max_deliveries: 10»", steps: "{call: smtp}",
       fault: "{down: smtp, at: 0s, for: 3m}"),
@@ -105,7 +116,8 @@ import Testing
     .worker(
       "`transaction_timeout: 2h`", "kind: topic", node: "kind: stream, transaction_timeout: «15m|2h»",
       steps: "{publish: sums}", fault: "{crash: worker, during: checkpoint, restart: 1h}"),
-    .worker("`max_runtime: 10s`", "kind: queue, dlq: true", node: "kind: function, latency: 5s, max_runtime: «3s|10s»"),
+    .worker("`max_runtime: 10s`", "kind: queue, dlq: true", node: "kind: function, latency: 5s, max_runtime: «3s|10s»")
+      .toleratingRepeats,
     .worker(
       "`work: idempotent`", "kind: queue", node: "«|work: idempotent»", steps: "{each: 2, do: [{effect: mail}]}",
       fault: "{crash: worker, after: work}"),
@@ -142,12 +154,14 @@ import Testing
     Case(
       advice: ["`work: durable` on `shop`"],
       nodes: [
-        "web: {kind: client, do: [{call: shop}]}", "shop: {«|work: durable, »do: [{reply: ok}, {effect: mail}]}",
+        "web: {kind: client, do: [{call: shop, on_error: [{stop: sorry}]}]}",
+        "shop: {«|work: durable, »do: [{reply: ok}, {effect: mail, key: id}]}",
       ],
       fault: "{crash: shop, before: mail}"),
     Case(
       advice: ["`trigger: every 1m`"], nodes: ["job: {trigger: «cron|every» 1m, do: [{effect: report}]}"],
-      fault: "{down: job, at: 0s, for: 150s}", load: "{count: 3, every: 1m}"),
+      fault: "{down: job, at: 0s, for: 150s}", load: "{count: 3, every: 1m}"
+    ).toleratingRepeats,
     Case(
       advice: ["`retry: 10`", "`exhausted: pause`"],
       nodes: [
@@ -163,7 +177,8 @@ import Testing
         "web: {kind: client, concurrency: 2, do: [{call: shop, retry: 1}]}",
         "shop: {concurrency: 2, do: [{read: cart, row: id}, {wait: 50ms},"
           + " {write: cart, row: id«|, if: unchanged»}]}",
-      ], load: "{count: 2, every: 1ms, same: [id]}"),
+      ], load: "{count: 2, every: 1ms, same: [id]}"
+    ).toleratingRepeats,
     // In this order only `a` overwrites, but a condition on `a` alone leaves the opposite order broken.
     Case(
       advice: ["`else: [{stop: done}]` on step `paid-2` of `shop.a`", "on step `paid-2` of `shop.b`"],
@@ -212,19 +227,22 @@ import Testing
     let parked = Case.worker("", "kind: queue, dlq: true", fault: "{poison: worker/mail}")
     #expect(
       try parked.run().advice?.sentence == """
-        No setting fixes this: step `mail` of `worker` fails on every attempt, until its input or its code \
+        No edit was found: step `mail` of `worker` fails on every attempt, until its input or its code \
         is fixed.
         """)
+  }
+
+  @Test func `a declined saga gets an undo`() throws {
     let saga = Case.worker(
       "", "kind: queue", node: "work: durable", steps: "{effect: pay}, {fail: SoldOut}, {effect: ship}")
-    #expect(try saga.run().advice?.help.contains("step `pay` of `worker` has no `undo`") == true)
+    #expect(try saga.run().advice?.help.contains(/`undo: .*` on step `pay` of `worker`/) == true)
   }
 
   @Test(arguments: ["{crash: shop, after: mail, restart: 5h}", "{partition: shop -> web, at: 0s, for: 5h}"])
   func noCallerIsToldToWaitThroughAnOutageOfHours(_ fault: String) throws {
     let nodes = ["web: {kind: client, do: [{call: shop, retry: 2}]}", "shop: {do: [{effect: mail, key: id}]}"]
     let advice = try #require(try Case(advice: [], nodes: nodes, fault: fault).run().advice)
-    #expect(advice.remedies.isEmpty && advice.help.contains("an outage of 5h is too long for retries"))
+    #expect(advice.remedies.map(\.purpose) == ["send to a queue instead"], "\(advice.help)")
   }
 
   @Test func theAdviceOnARaceOfACheckUsesItsSharedField() throws {
@@ -236,6 +254,17 @@ import Testing
     let race = try #require(report.search?.violations.first { $0.code == .stale })
     #expect(race.same == ["sku"])
     #expect(race.advice?.remedies.count == 1 && race.advice?.remaining == [], "\(race.advice?.help ?? "")")
+  }
+
+  @Test(arguments: ["", ", {crash: other, at: 0s, restart: never}"])
+  func `a later acknowledgement comes with a key, even if another anomaly stays`(fault: String) throws {
+    let nodes = [
+      "web: {kind: client, do: [{publish: jobs}]}", "worker: {trigger: jobs, ack: before, do: [{effect: mail}]}",
+      "other: {trigger: jobs, do: [{effect: note, key: id}]}",
+    ]
+    let advice = try Case(advice: [], nodes: nodes, fault: "{crash: worker, before: mail}" + fault).run().advice
+    #expect(
+      advice?.remedies.map(\.edit).contains("`key: id` on step `mail` of `worker`") == true, "\(advice?.help ?? "")")
   }
 
   @Test func nothingIsNamedThatWasNotTried() throws {

@@ -41,7 +41,7 @@ import Testing
             |               ^^^^^^^^^^^^^^
             = seen:  reached in 9 steps (seed 1): {crash: pay, after: work}
             = again: headway run Graphs/naive.yaml --fault '{crash: pay, after: work}'
-            = help:  make repeats harmless (a `key` on step `charge` of `pay`)
+            = fix:   make repeats harmless (a `key` on step `charge` of `pay`)
 
           step     time    who  what
              1   0.000s    web  starts order-1

@@ -29,7 +29,11 @@ enum Sample {
     event(9, 31_200, "pay", .did, "charge", .repeated(2, isKeyForgotten: false), cause: 4),
   ]
 
-  static let advice = Advice([.init(purpose: "make repeats harmless", edit: "a `key` on step `charge` of `pay`")])
+  static var advice: Advice {
+    var advice = Advice([.init(purpose: "make repeats harmless", edit: "a `key` on step `charge` of `pay`")])
+    advice.coversEveryFault = true
+    return advice
+  }
 
   static func scenario() -> ScenarioReport {
     var run = ScenarioReport(name: "payment-dies")
@@ -95,6 +99,6 @@ enum Sample {
 /// Sample reports have no graph to resolve their faults in.
 extension NamedFault: ExpressibleByStringLiteral {
   public init(stringLiteral text: String) {
-    self.init(text: text, site: text.contains("hold: ") ? nil : Site(keyword: "", names: [], point: text))
+    self.init(text: text, entries: [], site: text.contains("hold: ") ? nil : Site(keyword: "", names: [], point: text))
   }
 }

@@ -96,7 +96,7 @@ import Testing
   @Test func `a rule and the run that proves it are one entry`() {
     let lines = lines(check(Self.shop))
     #expect(lines.filter { $0.hasPrefix("error[") }.map { $0.prefix(12) } == ["error[HW202]"])
-    for label in ["at:", "seen:", "fix:", "look:"] { #expect(lines.count { $0.contains("= \(label)") } == 1) }
+    for label in ["at:", "seen:", "help:", "look:"] { #expect(lines.count { $0.contains("= \(label)") } == 1) }
     #expect(lines.last == "FAIL  2 errors in a.yaml; 2 of 2 expectations broken")
   }
 
@@ -131,7 +131,7 @@ import Testing
   @Test func `problems are sorted by their cause`() {
     var graph = GraphReport(file: "a.yaml", name: "a")
     let violations = Cause.allCases.reversed().map { cause in
-      let fault = NamedFault(text: "", site: nil, cause: cause)
+      let fault = NamedFault(text: "", entries: [], site: nil, cause: cause)
       return ViolationReport(code: .dup, subject: cause.rawValue, faults: [fault], steps: 1, isDeclared: false)
     }
     graph.search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: true, violations: violations)

@@ -136,6 +136,8 @@ import Text
     #expect(wrapped("", to: 8) == [""])
   }
 
-  @Test(arguments: [("a.yaml", "a.yaml"), ("a b", "'a b'"), ("it's", "'it'\\''s'"), ("", "''"), ("$x", "'$x'")])
+  @Test(arguments: [
+    ("a.yaml", "a.yaml"), ("a b", "'a b'"), ("it's", "\"it's\""), ("it's!", "'it'\\''s!'"), ("", "''"), ("$x", "'$x'"),
+  ])
   func shellWords(_ word: String, _ expected: String) { #expect(quoted(word) == expected) }
 }

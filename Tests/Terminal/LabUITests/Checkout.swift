@@ -92,7 +92,8 @@ enum Checkout {
       ViolationReport(
         code: .dup, subject: "reserved",
         faults: [
-          NamedFault(text: "{crash: pay, after: work}", site: .init(keyword: "crash", names: ["pay"], point: ""))
+          NamedFault(
+            text: "{crash: pay, after: work}", entries: [], site: .init(keyword: "crash", names: ["pay"], point: ""))
         ], steps: 40, isDeclared: false)
     ]
     report.search = search

@@ -62,7 +62,7 @@ import Testing
     #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no run fails"))
     state.focus = .problems
     _ = state.moveInProblems(to: 0)
-    #expect(state.text.contains("Fix (line 1): ") && state.text.contains("headway explain HW201"))
+    #expect(state.text.contains("Help (line 1): ") && state.text.contains("headway explain HW201"))
     #expect(state.name(of: state.selection) == "shop")
   }
 
@@ -104,8 +104,8 @@ import Testing
   @Test func `an explanation that is stopped has no lines`() throws {
     var (session, _) = try open(load("naive-checkout"))
     let isInjected = session.intervene(.fault(try session.fault(written: "{crash: pay, after: work}")))
-    #expect(isInjected && !session.explain(.property("once charge")).lines.isEmpty)
-    #expect(session.explain(.property("once charge")) { .stop }.lines.isEmpty)
+    #expect(isInjected && session.explain(.property("once charge")).evidence != nil)
+    #expect(session.explain(.property("once charge")) { .stop }.evidence == nil)
   }
 
   @Test(arguments: large, [(160, 48), (120, 35)])

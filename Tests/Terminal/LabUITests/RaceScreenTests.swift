@@ -1,3 +1,4 @@
+import Explaining
 import LabEngine
 import LabUI
 import ProgressGraph

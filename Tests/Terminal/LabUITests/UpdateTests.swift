@@ -57,7 +57,7 @@ import Testing
     let commands = Checkout.press("fc", on: &state)
     let fault = Fault(
       kind: .crash(.node(shop), restart: .seconds(1), disk: .keep), point: .at(state.moment.time),
-      text: "{crash: shop, at: 161ms}")
+      text: "{crash: shop, at: 161ms, restart: 1s}")
     #expect(commands == [.intervene(.fault(fault))])
     #expect(state.layers.isEmpty)
   }
@@ -122,7 +122,7 @@ import Testing
     _ = update(&state, .explained(Checkout.explanation))
     #expect(state.text.contains("pay crashes"))
     _ = Checkout.press([.home, .enter], on: &state)
-    #expect(state.moment.step == 3)
+    #expect(state.moment.step == 8)
     state.selection = .channel(try #require(state.graph.channel(named: "orders")))
     #expect(Checkout.press("e", on: &state).isEmpty)
     #expect(state.notice.contains("orders is not waiting"))

@@ -108,11 +108,17 @@ public struct FaultText: Sendable {
 
   private func point(of fault: Fault) -> NamedFault.Entry {
     switch fault.point {
-    case .at(let instant): .init("at", [instant == .start ? "0s" : (instant - .start).exact])
+    case .at(let instant): .init("at", [text(of: instant)])
     case .before(let site): .init("before", [name(site, in: fault.kind)])
     case .during(let site): .init("during", [name(site, in: fault.kind)])
     case .after(let site): .init("after", [name(site, in: fault.kind)])
     }
+  }
+
+  private func text(of instant: SimInstant) -> String {
+    let (milliseconds, rest) = instant.microseconds.quotientAndRemainder(dividingBy: 1_000)
+    guard rest == 0 else { return "\(milliseconds).\(String(1_000 + rest).dropFirst())ms" }
+    return instant == .start ? "0s" : (instant - .start).written
   }
 
   /// With its node in front, where the reader would take the bare name for something else.

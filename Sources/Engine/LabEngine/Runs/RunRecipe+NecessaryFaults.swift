@@ -8,7 +8,7 @@ import Simulation
 extension RunRecipe {
   /// As `AnomalyOrigin.necessaryFaults`. Each fault is tested by a run without it.
   package func necessaryFaults(for failure: FailureID, in deployment: Deployment, seed: UInt64, pace: () -> Pace)
-    -> [Int]?
+    -> [AnomalyOrigin.Strike]?
   {
     func shows(_ recipe: RunRecipe) -> Bool {
       let run = recipe.perform(in: deployment, seed: seed, pace: pace).run
@@ -21,13 +21,14 @@ extension RunRecipe {
     }
     let planned = plan.faults.indices.filter { !plan.faults[$0].kind.isHold }
     let faults = planned + partsThatAddFaults
-    let necessary = faults.filter { !shows(without($0)) }
+    // Each stays out for the next test, since several can each be enough. The latest go first.
+    var least = self
+    var necessary: [Int] = []
+    for part in faults.reversed() {
+      if shows(least.without(part)) { least = least.without(part) } else { necessary.insert(part, at: 0) }
+    }
     guard necessary.count < faults.count else { return nil }
-    guard necessary.isEmpty else { return strikes(of: necessary, in: deployment, seed: seed, pace: pace) }
-    // Several faults can each be enough.
-    var calm = RunRecipe(plan: plan)
-    calm.plan.faults.removeAll { !$0.kind.isHold }
-    return faults.count == 1 || shows(calm) ? [] : nil
+    return necessary.isEmpty ? [] : strikes(of: necessary, in: deployment, seed: seed, pace: pace)
   }
 
   private var partsThatAddFaults: [Int] {
@@ -35,13 +36,15 @@ extension RunRecipe {
   }
 
   /// The steps at which these parts are injected.
-  private func strikes(of wanted: [Int], in deployment: Deployment, seed: UInt64, pace: () -> Pace) -> [Int] {
+  private func strikes(of wanted: [Int], in deployment: Deployment, seed: UInt64, pace: () -> Pace) -> [AnomalyOrigin
+    .Strike]
+  {
     let parts = Array(plan.faults.indices) + partsThatAddFaults
     var steps: [Int: Int] = [:]
     for (position, deed) in deeds.enumerated() {
       if case .message = deed.intervention { steps[plan.faults.count + position] = deed.step + 1 }
     }
-    _ = perform(
+    let (run, _) = perform(
       in: deployment, seed: seed, pace: pace,
       observe: { _, _, run in
         for (position, part) in zip(run.faults.indices, parts) where steps[part] == nil {
@@ -51,6 +54,9 @@ extension RunRecipe {
           steps[part] = run.simulator.steps
         }
       })
-    return wanted.compactMap { steps[$0] }
+    return zip(run.faults, parts).compactMap { fault, part in
+      guard wanted.contains(part), let step = steps[part] else { return nil }
+      return AnomalyOrigin.Strike(of: FaultText(graph: deployment.graph).named(fault), at: step)
+    }
   }
 }

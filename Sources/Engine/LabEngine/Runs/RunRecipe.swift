@@ -21,9 +21,9 @@ package struct RunRecipe: Sendable {
   package var plan: RunPlan
   /// In the order of their steps.
   package var deeds: [Deed] = []
-  /// The part that is not done. It keeps its place, for what takes back a fault names the fault by its place; what
-  /// comes behind it is done by the instant.
-  private var omitted: Int?
+  /// The parts that are not done. Each keeps its place, for what takes back a fault names the fault by its place;
+  /// what comes behind it is done by the instant.
+  private var omitted: [Int] = []
 
   package init(plan: RunPlan, deeds: [Deed] = []) {
     (self.plan, self.deeds) = (plan, deeds)
@@ -32,11 +32,10 @@ package struct RunRecipe: Sendable {
   /// The faults of the plan, and behind them the deeds: what can be left out.
   package var parts: Int { plan.faults.count + deeds.count }
 
-  /// The same but for one part. To go on from there, take the recipe that `perform` returns.
+  /// The same but for one part.
   package func without(_ part: Int) -> RunRecipe {
-    precondition(omitted == nil, "one part at a time")
     var less = self
-    less.omitted = part
+    less.omitted.append(part)
     return less
   }
 
@@ -66,7 +65,7 @@ package struct RunRecipe: Sendable {
     in deployment: Deployment, seed: UInt64, limit: Int? = nil, isForgetting: Bool = false,
     pace: () -> Pace = { .goOn }, observe: ((Action<LabMachine>, Cluster<LabMachine>, Execution) -> Void)? = nil
   ) -> (run: Execution, recipe: RunRecipe) {
-    let planned = plan.faults.indices.filter { $0 != omitted }
+    let planned = plan.faults.indices.filter { !omitted.contains($0) }
     var done = RunRecipe(plan: plan)
     done.plan.faults = planned.map { plan.faults[$0] }
     // Where in this run each fault is that the recipe knows by its place; nil for one that is not in it.
@@ -84,10 +83,10 @@ package struct RunRecipe: Sendable {
     }
     for (position, deed) in deeds.enumerated() {
       let part = plan.faults.count + position
-      let isMoved = omitted.map { part > $0 } ?? false
+      let isMoved = omitted.contains { part > $0 }
       while isMoved ? run.simulator.now < deed.instant : run.simulator.steps < deed.step, advance() {}
       let place = run.faults.count
-      let intervention = part == omitted ? nil : deed.intervention.aimed(at: places)
+      let intervention = omitted.contains(part) ? nil : deed.intervention.aimed(at: places)
       let isDone = intervention.map { run.carryOut($0) } ?? false
       if deed.intervention.addsFault { places.append(isDone ? place : nil) }
       guard isDone, let intervention else { continue }

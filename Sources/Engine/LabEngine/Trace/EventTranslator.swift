@@ -316,10 +316,12 @@ struct EventTranslator: Sendable {
   private func lane(_ node: NodeID) -> TraceEvent.Lane {
     TraceEvent.Lane(actor: graph[node].name, place: deployment.owner(of: deployment.machine(of: node)))
   }
+
   private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }
   private func label(_ field: NameID?, _ root: UInt64) -> String {
     graph.label(ofKey: deployment.value(of: field, root: root).packed)
   }
+
   private func name(_ step: StepID) -> TraceEvent.Subject { .name(graph[step].label) }
   private func number(_ count: Int) -> TraceEvent.Detail { .number(UInt64(clamping: count)) }
 

@@ -98,6 +98,7 @@ public enum Expectation: Hashable, Sendable {
       return nil
     }
   }
+
   /// Every expectation on work that a graph holds, in the order of the list above, each once.
   static func all(in catalogue: EffectCatalogue) -> [Expectation] {
     let graph = catalogue.graph

@@ -14,7 +14,7 @@ final class AdviceSurvey {
   private(set) lazy var whole: (baseline: HarmBaseline, actions: Int)? = {
     var left = mostActions
     guard left > 0, let survey = FaultSurvey(of: deployment, seed: options.seed, budget: &left) else { return nil }
-    return (HarmBaseline { survey.harms }, mostActions - left)
+    return (HarmBaseline(of: draft.graph, options) { survey.harms }, mostActions - left)
   }()
 
   init(of draft: Draft, _ options: RunOptions, mostActions: Int = 300_000) {
@@ -24,7 +24,7 @@ final class AdviceSurvey {
   }
 
   func baseline(at sites: Set<NamedFault.Site>) -> HarmBaseline {
-    HarmBaseline { [self] in
+    HarmBaseline(of: draft.graph, options) { [self] in
       var left = Lab.adviceBudget.finding
       return FaultSurvey(of: deployment, seed: options.seed, at: sites, budget: &left)?.harms
     }

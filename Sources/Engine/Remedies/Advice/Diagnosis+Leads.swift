@@ -19,9 +19,12 @@ extension Diagnosis {
     let keys = lead(.key, at: suspects)
     // No lease is long enough for every pause, and a second durable run makes any other edit useless.
     let prefersKeys = count(of: .paused) > 0 || !nodes(repeating: .journaled).isEmpty
+    // An idempotent consumer only needs the channel to recognize a repeated send.
+    let resends = lead(.dedupWindow, on: channels(.storedAgain), if: shows(.dup))
+    let repeats = suspects.contains { graph[$0].work == .idempotent } ? resends + keys : keys + resends
     let groups = [
       slips, prefersKeys ? [] : lockLeases, rows, prefersKeys ? [] : leases, nodeSettings, channelSettings, ordering,
-      keys, lead(.dedupWindow, on: channels(.storedAgain), if: shows(.dup)),
+      repeats,
       prefersKeys ? lockLeases + leases : [], calls, workControls,
     ]
     return (nodes(repeating: .journaled).isEmpty ? [] : keys) + groups.joined()

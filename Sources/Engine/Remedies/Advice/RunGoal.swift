@@ -19,6 +19,9 @@ final class RunGoal: Goal {
   /// The findings of rules that the run proves. The edits should end them too.
   var findings: [Diagnostic] = []
   private var survey: AdviceSurvey?
+  /// False while there is hope of ending all anomalies, since the steps on the way need no search each.
+  private var surveysPartialCures = false
+  private var hasCutSurvey = false
   private var baseline: HarmBaseline?
   /// The first harm for which an edit was rejected that would have helped.
   private var harm: FailureID?
@@ -66,16 +69,26 @@ final class RunGoal: Goal {
     start.compare(with: start, removing: wanted)
     // Limit each trial run: a design that stays stuck retries until the run's time limit, and would use up the budget.
     (target, limit) = ((start, wanted), slack + min(2 * steps, 2_000 * failure.load.count))
-    var search = RepairSearch(self)
-    let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
+    var best = repaired(start)
+    if !best.open.isEmpty, !best.draft.changes.isEmpty {
+      surveysPartialCures = true
+      diagnosed = []
+      best = compared(best.draft).flatMap { $0.hasSideEffects ? nil : $0 } ?? repaired(start)
+    }
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle =
-      remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? (isSpent ? .budget : harm.map { .harm($0) })
+      remaining.isEmpty
+      ? nil : Diagnosis(best, of: remaining).obstacle ?? (isSpent || hasCutSurvey ? .budget : harm.map { .harm($0) })
     var advice = Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)
     advice.remainingFindings = best.findings.map { findings[$0].code }
-    advice.coversEveryFault = best.open.isEmpty && !advice.remedies.isEmpty && self.survey?.whole != nil
+    advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
     return advice
+  }
+
+  private func repaired(_ start: RunTrial) -> RunTrial {
+    var search = RepairSearch(self)
+    return search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: start.draft)
   }
 
   // MARK: Goal
@@ -136,7 +149,8 @@ final class RunGoal: Goal {
     }
     trial.findings = Array(findings.indices)
     trial.compare(with: original, removing: wanted)
-    guard trial.open.isEmpty, !trial.hasSideEffects else { return trial }
+    let cures = trial.open.isEmpty || surveysPartialCures && trial.open.count < original.open.count
+    guard cures, !trial.hasSideEffects else { return trial }
     guard tryOtherFaults(on: &trial, against: failure.scope == .thisRun ? [] : wanted) else { return nil }
     if !wanted.contains(where: trial.avoidable.contains) { trial.findings = remainingFindings(in: draft) }
     trial.compare(with: original, removing: wanted)
@@ -166,10 +180,7 @@ final class RunGoal: Goal {
     let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)
     // The known faults come first, because they cost a fraction of all.
     for scope in (sites.isEmpty ? [] : [sites]) + (survey.whole == nil ? [] : [nil]) as [Set?] {
-      guard pace() == .goOn,
-        let found = FaultSurvey(
-          of: deployment, seed: failure.options.seed, for: wanted, at: scope, budget: &searchBudget)
-      else { return false }
+      guard let found = search(deployment, for: wanted, at: scope) else { return false }
       for plan in found.failing {
         guard let run = execute(plan, on: deployment, draft, limit: budget) else { return false }
         sites.formUnion(plan.faults.compactMap { FaultText(graph: deployment.graph).named($0).site })
@@ -188,6 +199,19 @@ final class RunGoal: Goal {
       if !found.failing.isEmpty || !additions.isEmpty { break }
     }
     return true
+  }
+
+  /// One edit can multiply the races of a design, and must leave some of the budget to the next.
+  private func search(_ deployment: Deployment, for wanted: [FailureID], at sites: Set<NamedFault.Site>?)
+    -> FaultSurvey?
+  {
+    guard pace() == .goOn else { return nil }
+    let share = min(searchBudget, Lab.adviceBudget.finding / 2 + 3 * (survey?.whole?.actions ?? 0))
+    var left = share
+    let found = FaultSurvey(of: deployment, seed: failure.options.seed, for: wanted, at: sites, budget: &left)
+    searchBudget -= share - max(0, left)
+    hasCutSurvey = hasCutSurvey || found == nil
+    return found
   }
 
   private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft, limit: Int? = nil) -> RunTrial? {

@@ -71,10 +71,13 @@ extension Change.Operation {
   static func set(_ path: [String], to value: YamlValue) -> Self {
     .set(.path(path.dropLast()), path.last ?? "", value)
   }
+
   static func remove(_ path: [String]) -> Self { .remove(.path(path.dropLast()), path.last ?? "") }
 }
 
 extension [Change] {
+  public var assumptions: [String] { compactMap(\.assumption).withoutRepeats }
+
   /// Such as `a key for charge and order; work: durable for shop`.
   public var title: String {
     map(\.kind).withoutRepeats.map { kind in

@@ -243,8 +243,7 @@ private struct LoadSearch {
     return candidates.map { [precision] remedy in
       Job(part: .help, changes: [remedy]) { rig in
         let served = try rig.highestServed(after: worst, beyond: down, upTo: top, precision: precision)
-        let trial = try served.map { try rig.confirmed($0) }
-        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: trial?.isServed == true ? trial : nil)) }
+        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: served)) }
       }
     }
   }
@@ -319,8 +318,15 @@ extension LoadRig {
     let low = try disturb(min(top, down.rate * 1.35), by: disturbance, seed: down.seed)
     guard low.isServed else { return nil }
     let high = try low.rate == top ? low : disturb(top, by: disturbance, seed: down.seed)
-    if high.isServed { return high }
-    return try threshold(of: disturbance, above: low, below: high, near: top * 0.8, precision: precision).served
+    var served =
+      try high.isServed
+      ? high : threshold(of: disturbance, above: low, below: high, near: top * 0.8, precision: precision).served
+    while let candidate = served {
+      if case let trial = try confirmed(candidate), trial.isServed { return trial }
+      let rate = candidate.rate * (1 - precision)
+      served = try low.rate <= rate && rate < candidate.rate ? disturb(rate, by: disturbance, seed: down.seed) : nil
+    }
+    return nil
   }
 
   /// Finds the shortest of these disturbances that the design never recovers from, by bisecting durations to 100 ms.

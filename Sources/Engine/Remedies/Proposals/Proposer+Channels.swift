@@ -63,7 +63,7 @@ extension Proposer {
       guard !broken.contains(graph[reading.handler].node) else { return [] }
       let lease = length > channel.lease ? [set("lease", .duration(length), on: id, .lease)] : []
       let hold = length > channel.hold ? [set("max_hold", .duration(length), on: id, .lease)] : []
-      return [lease, hold, lease + hold]
+      return (run == nil || channel.hold == channel.lease ? [lease, hold] : [hold, lease]) + [lease + hold]
     }
   }
 

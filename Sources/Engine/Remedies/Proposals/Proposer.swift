@@ -55,6 +55,7 @@ final class Proposer: ChangeSource {
     return (measured + codes.flatMap(RemedyKind.against).withoutRepeats.flatMap(usual.proposals)).feasible(
       in: draft.graph)
   }
+
   func proposals(of kind: RemedyKind) -> [Proposal] {
     let all: [Proposal] =
       switch kind {

@@ -145,7 +145,7 @@ final class CheckGoal: Goal {
   /// overload, which has its own remedies, or a declared `outcome`, which the edits have to update.
   func begin(with original: GraphReport, of draft: Draft) {
     // The report of `check` itself has no harms.
-    baseline = HarmBaseline { [unowned self] in
+    baseline = HarmBaseline(of: draft.graph, request.run) { [unowned self] in
       (original.search?.harms.isEmpty == false ? original : check(draft)).search?.harms
     }
     _ = learn(from: original)
@@ -204,6 +204,7 @@ final class CheckGoal: Goal {
       Defect(source: .harm, code: $0.harm.failure.code.rawValue, subject: $0.harm.failure.subject, run: $0.run)
     }
   }
+
   private func options(for draft: Draft?) -> CheckOptions {
     // Inject no faults into an imported design without expectations: its runs only illustrate the rules' findings.
     let faults = draft?.loaded.decoded.platform?.hasGoals == false ? 0 : 1

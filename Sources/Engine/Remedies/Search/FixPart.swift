@@ -16,12 +16,14 @@ public struct ProblemFix: Sendable {
   public let ends: [Problem]
   /// The problems that it causes or uncovers.
   public let adds: [Problem]
+  public let assumptions: [String]
   /// True if it only helps by retrying without end.
   public let isLastResort: Bool
 
   init(_ fix: Fix, since report: GraphReport) {
     (title, edit) = (fix.changes.isEmpty ? Fix.declarations : fix.changes.title, DesignEdit(fix))
     ends = report.labProblems.filter { $0.isMissing(in: fix.report) }
+    assumptions = fix.changes.assumptions
     isLastResort = fix.changes.hasLastResort
     adds = fix.report.labProblems.filter { $0.isMissing(in: report) }
   }

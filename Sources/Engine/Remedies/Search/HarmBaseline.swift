@@ -1,6 +1,10 @@
+import GraphNodes
+import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
+import Simulation
 
 /// What each single fault does to the unedited design, to tell which harm an edit adds.
 ///
@@ -14,38 +18,76 @@ final class HarmBaseline {
 
   /// Describes a fault more or less exactly.
   private enum Key: Hashable {
-    case exact(NamedFault.Site?, Cause?)
+    case exact(NamedFault.Site?, Cause?, same: [String]?, starts: [String]?)
     case site(NamedFault.Site?)
     case target(keyword: String?, String?)
     case kind(String?)
   }
 
+  private let deployment: Deployment
+  private let options: RunOptions
   private let search: () -> [RunHarms]?
   /// Lazy, because most edits do no harm at all. For lookup only.
-  private lazy var known: [Key: Set<Harm>] = (search() ?? []).reduce(into: [:]) { known, run in
-    for key in Self.keys(of: run.run) { known[key, default: []].formUnion(run.harms) }
+  private lazy var known: [Key: [FailureID]] = (search() ?? []).reduce(into: [:]) { known, run in
+    for key in Self.keys(of: run.run) {
+      known[key] = (known[key, default: []] + run.harms.map(\.failure)).withoutRepeats
+    }
   }
 
+  /// By faults and load: what that very run does. Nil if its faults do not fit or never strike. For lookup only.
+  private var reruns: [[[String]?]: [FailureID]?] = [:]
+
   /// - Parameter search: of the unedited design; nil if it was cut, and every harm then counts as new.
-  init(search: @escaping () -> [RunHarms]?) { self.search = search }
+  init(of graph: Graph, _ options: RunOptions, search: @escaping () -> [RunHarms]?) {
+    deployment = Deployment(graph, logs: options.logs.deployed)
+    self.options = options
+    self.search = search
+  }
 
   /// The harms that the same fault does not do to the unedited design, each once.
   func additions(in runs: [RunHarms], where counts: (Harm) -> Bool) -> [Addition] {
     var found: [Addition] = []
     for run in runs {
       for harm in run.harms where counts(harm) && !found.contains(where: { $0.harm.failure == harm.failure }) {
-        // An edit adds steps and queues, whose faults are compared with the most similar ones.
-        let before = Self.keys(of: run.run).compactMap { known[$0] }.first ?? []
+        // A failure that the check still reports has hundreds of runs, whose timing any edit shifts.
+        let before = (harm.breaksExpectation ? nil : rerun(run.run)) ?? similar(to: run.run)
         if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
       }
     }
     return found
   }
 
+  private func rerun(_ run: RunSpecification) -> [FailureID]? {
+    guard !run.faults.contains(where: \.isHold) else { return nil }
+    let key = [run.faults.texts, run.same, run.starts]
+    if let known = reruns[key] { return known }
+    let failures = FailingRun(run, in: deployment.graph, options).plan(on: deployment).flatMap(failures)
+    reruns[key] = .some(failures)
+    return failures
+  }
+
+  private func failures(in plan: RunPlan) -> [FailureID]? {
+    var run = Execution(deployment, load: plan.load, faults: plan.faults, seed: options.seed)
+    run.finishSkippingLoops { .goOn }
+    // After an edit, the same draws can lead to other branches.
+    guard run.isComplete, run.unstruck.isEmpty, run.simulator.choiceCount == 0 else { return nil }
+    let judgement = run.judgement
+    // A request that is stuck can have lost work too.
+    return Harm.all(in: judgement, of: deployment.graph).map(\.failure)
+      + judgement.violations.map { FailureID($0.cause, in: deployment.graph) }.filter { $0.code == .partial }
+      + judgement.anomalies.filter { $0.code == .lost && !$0.isExcused }.map { FailureID($0, in: deployment.graph) }
+  }
+
+  /// What the search of the unedited design has seen under the faults most like that of a run.
+  private func similar(to run: RunSpecification) -> [FailureID] {
+    Self.keys(of: run).compactMap { known[$0] }.first ?? []
+  }
+
   private static func keys(of run: RunSpecification) -> [Key] {
     let fault = run.faults.withoutHolds.first
     return [
-      .exact(fault?.site, fault?.cause), .site(fault?.site), .target(keyword: fault?.keyword, fault?.names.first),
+      .exact(fault?.site, fault?.cause, same: run.same, starts: run.starts), .site(fault?.site),
+      .target(keyword: fault?.keyword, fault?.names.first),
       .kind(fault?.keyword),
     ]
   }
@@ -53,7 +95,7 @@ final class HarmBaseline {
 
 extension Harm {
   /// An edit can move the place at which work ends, so only the subjects of repeats are compared.
-  fileprivate func isNoWorse(than old: Harm) -> Bool {
-    failure.code == .dup ? failure == old.failure : old.failure.code == .lost || old.failure.code == failure.code
+  fileprivate func isNoWorse(than old: FailureID) -> Bool {
+    failure.code == .dup ? failure == old : old.code == .lost || old.code == failure.code
   }
 }

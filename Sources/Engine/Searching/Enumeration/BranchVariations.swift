@@ -58,6 +58,8 @@ struct BranchVariations {
   private var repeats: [SIMD2<UInt64>: Int] = [:]
   /// A retry can decide again without end. The third time shows nothing that the second does not.
   private static let mostRepeats = 2
+  /// Each is a path of its own, and a timer draws without end.
+  private static let mostForcedSuccesses = 16
 
   init(hasRows: Bool = false) { (self.hasRows, waiting) = (hasRows, [Plan()]) }
 
@@ -123,15 +125,19 @@ struct BranchVariations {
     defer { if hasFailed { failures.append(decision.machine) } }
     guard current.choices[decision.ordinal] == nil else { return combinations.removeSubrange(inherited...) }
     guard failures.isEmpty || failures.count == 1 && hasFailed else { return }
+    // Whatever the seed draws, one path has to get through without any failure.
+    let leadsToSuccess = hasFailed && failures.isEmpty && current.choices.entries.count < Self.mostForcedSuccesses
     for option in decision.options where option != decision.taken {
-      guard draws.insert(Draw(machine: decision.machine, earlier: failures.first, option: option)).inserted else {
-        continue
-      }
+      guard
+        draws.insert(Draw(machine: decision.machine, earlier: failures.first, option: option)).inserted
+          || leadsToSuccess
+      else { continue }
       var plan = Plan(choices: current.choices, holds: current.holds)
       plan.choices[decision.ordinal] = option
       waiting.append(plan)
     }
   }
+
   private mutating func branch(at step: StepID, of root: UInt64, took taken: Int, of options: [Int], ordinal: Int) {
     // The first decision of the rival stands for it: all its decisions together would make the ways exponential.
     let rival = firstDecision.flatMap { $0.root == root ? nil : [$0.step.index, $0.option] }

@@ -27,6 +27,7 @@ public struct FixPartText {
     for need in part.changes.compactMap(\.kind.needs).withoutRepeats {
       text.paragraph("in SQL, this needs \(need)", indent: 3)
     }
+    for assumption in part.changes.assumptions { text.paragraph("this assumes that \(assumption)", indent: 3) }
     return text.bytes
   }
 

@@ -108,7 +108,8 @@ public struct FixText {
     text.line()
     let own = fix.changes.filter { shared?.changes.contains($0) != true }
     let size = fix.sizeWords + (shared == nil ? "" : " in all")
-    let head = "\(size): \(own.isEmpty ? "only its declarations are out of date" : own.title)"
+    let nothing = shared == nil ? "only its declarations are out of date" : "nothing more"
+    let head = "\(size): \(own.isEmpty ? nothing : own.title)"
     for (row, words) in wrapped(printable(head, text.style.glyphs), to: text.style.width - Self.indent).enumerated() {
       text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
       text.line(words, .strong)

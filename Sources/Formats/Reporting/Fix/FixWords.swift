@@ -16,8 +16,6 @@ extension Fix {
 
   public var sizeWords: String { counted(words, "edit") }
 
-  public var assumptions: [String] { changes.compactMap(\.assumption).withoutRepeats }
-
   /// What it changes for a request, as clauses; empty if that was not measured.
   public var priceWords: [String] { price?.words ?? [] }
 }
@@ -32,6 +30,9 @@ extension RemedyPrice {
       let lengths = [alike[0], alike[alike.count - 1]].map(\.lengthWords).withoutRepeats.joined(separator: " to ")
       let wait = "in an outage of \(few(alike.map(\.place))), the work now waits"
       return wait + (alike[0].bound == .result ? " for \(lengths)" : "") + "; then it is \(alike[0].request.headline)"
+    }
+    clauses += shorterLimits.map {
+      "an outage of \(clipped($0.place)) hurts sooner: after \($0.length.roundedDown), the work is \($0.request.headline)"
     }
     clauses += tasks.grouped(by: \.request?.result).map { alike in
       let requests = alike.compactMap(\.request)

@@ -90,7 +90,8 @@ extension [RequestReport] {
   /// What several requests with one headline and circumstance have in common.
   var generalWords: String {
     guard self[0].circumstance == .expired else { return self[0].headline }
-    return "\(self[0].headline): the record expires (alert \(abridged(compactMap(\.owner).withoutRepeats)))"
+    let owners = map { $0.owner ?? $0.person }.withoutRepeats
+    return "\(self[0].headline): the record expires (alert \(abridged(owners)))"
   }
 
   /// The headline of a single request, or the count of each result; nil without requests.

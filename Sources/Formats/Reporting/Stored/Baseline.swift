@@ -24,6 +24,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     /// Of its code in the list; nil for an entry that was never read.
     var span: SourceSpan?
   }
+
   /// The list's own file, as it is to be printed.
   public var file: String
   private(set) var entries: [Entry]

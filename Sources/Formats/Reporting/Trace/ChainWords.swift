@@ -42,7 +42,8 @@ struct ChainWords {
       let error = event.cause.map { trace[$0].verb } == .repliedError ? "gets an error and " : ""
       line.text =
         attempts > 1
-        ? "\(node) gives up after \(attempts) attempts\(retries(of: event))" : "\(node) \(error)does not retry"
+        ? "\(node) gives up on \(callee(of: event)) after \(attempts) attempts\(retries(of: event))"
+        : "\(node) \(error)does not retry"
     case .ignoredError: line.text = "\(node) catches the error of \(callee(of: event)) and goes on"
     case .loop: line.text = "\(action(event)) in turn"
     case .slowAttempt: line.text = "\(node) works longer than the lease"
@@ -143,6 +144,9 @@ struct ChainWords {
     let node = shortName(event.node)
     let object = shortName(event.object)
     let request = name(of: event.root)
+    let hasSecondRun = chain.links.map { trace[$0.position] }.contains {
+      $0.verb == .journaled && $0.links.work == event.links.work
+    }
     let phrases: [TraceEvent.Verb: String] = [
       .started: "\(request) starts first",
       .called: "\(node) calls \(callee(of: event))" + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
@@ -153,7 +157,8 @@ struct ChainWords {
       .lockExpired: "the lock of \(node) expires",
       .storedAgain: "the send is retried, and \(node) stores it again",
       .journaled: "\(node) starts a second run for the same request",
-      .compensating: "\(node) undoes its earlier steps",
+      .compensating: hasSecondRun
+        ? "one run fails and undoes the work of the other" : "\(node) undoes its earlier steps",
       .restarted: "\(node) restarts and resumes the work",
       .rewound: "\(node) rolls back to its checkpoint",
       .scanned: "\(node) scans \(object) and selects the row",

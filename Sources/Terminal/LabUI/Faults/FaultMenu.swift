@@ -49,15 +49,16 @@ struct FaultMenuBuilder {
   mutating func add(_ way: FaultWay?, _ label: String, _ kind: FaultKind, instance: Int? = nil, refusal: String? = nil)
   {
     let fault = fault(kind, instance: instance)
-    add(way, label, detail: state.machineNames(fault.text), .fault(fault), refusal: refusal)
+    add(way, label, detail: fault.text, .fault(fault), refusal: refusal)
   }
 
   func fault(_ kind: FaultKind, instance: Int? = nil) -> Fault {
     var fault = Fault(kind: kind, point: .at(state.moment.time), text: "")
     fault.instance = instance
-    fault.text = texts.text(of: fault)
+    fault.text = state.machineNames(texts.text(of: fault))
     return fault
   }
+
   /// Ways that have no meaning for this thing.
   mutating func refuse(_ ways: [FaultWay], because reason: String) {
     for way in ways { add(way, way.words, detail: "", nil, refusal: reason) }

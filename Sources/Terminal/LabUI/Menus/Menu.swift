@@ -22,6 +22,7 @@ public struct Menu: Sendable {
     case cycle(Setting)
     case edit(EditStep)
   }
+
   /// Something else that can be done with a line, by a key of its own.
   public struct Verb: Sendable {
     var key: Key

@@ -59,8 +59,9 @@ extension AppState {
     let fixes = plan.offers.enumerated().map { position, fix in
       var item = item(running: DesignEdit(fix), as: "remedy \(position + 1)", label: "\(fix.sizeWords): \(fix.title)")
       (item.key, item.keyName) = (Self.digit(position), String(position + 1))
-      item.detail =
-        "\(fix.priceWords.first.map { "Price: \($0). " } ?? "")Enter runs it beside this one, p accepts it in parts"
+      let remarks =
+        fix.changes.assumptions.map { "Assumes that \($0). " } + fix.priceWords.prefix(1).map { "Price: \($0). " }
+      item.detail = "Enter runs it beside this one, p accepts it in parts. " + remarks.joined()
       item.verbs.append(Menu.Verb(key: .character("p"), name: "pick parts", effect: .edit(.pick(fix.parts))))
       return item
     }

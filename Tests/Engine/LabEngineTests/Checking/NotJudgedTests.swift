@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Searching
+import SessionText
 import Stepping
 import Testing
 

@@ -42,6 +42,17 @@ import Testing
     #expect(try Self.violations(text, seed: seed)?.contains { $0.hasPrefix("partial [\"{crash") } == true)
   }
 
+  @Test(arguments: 1...UInt64(5))
+  func `the steps behind several random failures are reached`(seed: UInt64) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: ext}, {call: ext}, {call: ext}, {call: pay, retry: 2}]}
+        ext: {kind: external, fails: 50%}
+        pay: {do: [{effect: charge}]}
+      """
+    #expect(try Self.violations(text, seed: seed)?.contains { $0.hasPrefix("dup") } == true)
+  }
+
   @Test(arguments: batches)
   func `no verdict depends on the seed, and a lower max_outage breaks nothing`(first: Int) throws {
     var compared = 0

@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import SessionText
 import Stepping
 import Testing
 

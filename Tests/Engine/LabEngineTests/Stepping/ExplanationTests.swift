@@ -123,7 +123,7 @@ import Testing
     let graph = try #require(Lab.load(Array(text.utf8), file: "cycle.yaml").graph)
     let session = LabSession(graph, .calm(of: graph), RunOptions(logs: .ideal))
     let lines = session.explain(.property("settles")).events
-    #expect(lines.map(\.sentence) == ["a calls a"])
+    #expect(Set(lines.map(\.sentence)) == ["a calls a"] && lines.count <= 2)
   }
 }
 

@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Reporting
 import Results
+import SessionText
 import Stepping
 import Testing
 

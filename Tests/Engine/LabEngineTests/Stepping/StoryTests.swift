@@ -66,7 +66,7 @@ import Testing
       "{crash: payments, after: stripe, restart: 10m}", .orphan, "app",
       [
         "Why did app fail with work done?", "stripe performs authorize", "payments crashes and is down for 10m",
-        "trips times out on payments (timeout: 1s)", "app gives up after 3 attempts (retry: 2)",
+        "trips times out on payments (timeout: 1s)", "app gives up on trips after 3 attempts (retry: 2)",
         "app sees a failure, but authorize is done",
       ]
     ),
@@ -137,6 +137,23 @@ import Testing
     #expect(explanation.edit?.summary.first?.hasPrefix("+ key: ") == true)
     let edited = try self.session(try #require(explanation.edit).design, faults)
     #expect(edited.explain(.property("once push")).question == .holds("once push"))
+  }
+
+  @Test(arguments: [
+    (
+      ["{slow: notifier, at: 0s, by: 1ms, for: 10s}", "{slow: stripe, at: 0s, by: 3s, for: 2s}"], "stripe is slow by 3s"
+    ),
+    (
+      ["{slow: notifier, at: 0s, by: 1ms, for: 10s}", "{drop: payments -> trips}", "{drop: trips -> app}"],
+      "the reply from payments to trips is lost"
+    ),
+  ])
+  func `of faults that strike together or each suffice, one that is needed is named`(faults: [String], line: String)
+    throws
+  {
+    let session = try session(Lab.load(Array(Self.rides.utf8), file: "rides.yaml"), faults)
+    #expect(
+      Story(session.explain(.property("once authorize"))).lines.filter { $0.kind == .fault }.map(\.text) == [line])
   }
 
   @Test func aWaitIsFollowedDownToTheFault() throws {

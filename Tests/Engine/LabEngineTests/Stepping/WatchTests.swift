@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import SessionText
 import Stepping
 import Testing
 

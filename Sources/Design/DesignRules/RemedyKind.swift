@@ -73,7 +73,7 @@ public struct RemedyKind: Hashable, Sendable {
   public static let contract = Self("contract", "a compatible `schema`", to: "version the events")
   public static let limit = Self("limit", "limits that fit the load", to: "relieve the overload")
   public static let transition = Self(
-    "transition", "a guarded transition", to: "write the state only from the states that precede it", .design,
+    "transition", "a guarded transition", to: "write the row only if it has an expected value", .design,
     needs: "the states in the WHERE clause and a test of the row count, or for an insert a unique index")
   public static let sweep = Self(
     "sweep", "a sweep", to: "queue the work of old rows again", .structure)

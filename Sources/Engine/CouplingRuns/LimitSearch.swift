@@ -39,6 +39,8 @@ private struct LimitSearch {
     let shown: Trial
     /// Set if some harmless outage here made the caller give up, or left a dead letter.
     var noticedAt: Use?
+    /// What the longest harmless outage did, if a longer one hurts.
+    var within: RequestOutcome?
   }
 
   private var experiments: Experiments
@@ -83,6 +85,7 @@ private struct LimitSearch {
     var limit = OutageLimit(
       of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shown.plan),
       request: RequestReport(shown.request, in: graph))
+    limit.deadLetter = deadLetter(within: shortest)
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
     if let later = midRequestLimit(of: place, besides: shortest, uses: uses) { limits.midRequest.append(later) }
@@ -108,8 +111,13 @@ private struct LimitSearch {
         of: place, in: graph, length: found.length, bound: .result, run: reference(to: found.shown.plan),
         request: RequestReport(found.shown.request, in: graph))
       limit?.isMidRequest = true
+      limit?.deadLetter = deadLetter(within: found)
     }
     return limit
+  }
+
+  private func deadLetter(within limit: Limit) -> RequestReport? {
+    limit.within.flatMap { $0.circumstance == .strayDeadLetter ? RequestReport($0, in: graph) : nil }
   }
 
   /// A request can be done although its caller has given up, or its record was parked meanwhile.
@@ -139,15 +147,17 @@ private struct LimitSearch {
   private mutating func bisect(from harmless: SimDuration, to harmful: Trial, at use: Use) -> Limit? {
     var low = harmless
     var high = harmful
+    var within: RequestOutcome?
     while let length = SimDuration.between(low, high.length) {
       guard let middle = trial(use, for: length) else { return nil }
       if middle.isHarmless { low = length } else { high = middle }
+      if middle.isHarmless { within = middle.request }
     }
     // A shorter outage can hurt where a longer one does not, as when it ends between two retries.
     if low.lessATenth > .zero, let shorter = trial(use, for: low.lessATenth), !shorter.isHarmless {
       return bisect(from: harmless < shorter.length ? harmless : .zero, to: shorter, at: use)
     }
-    return Limit(length: low, bound: .result, shown: high)
+    return Limit(length: low, bound: .result, shown: high, within: within)
   }
 
   /// Nil if the run was cut.

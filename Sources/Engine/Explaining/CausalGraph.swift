@@ -106,6 +106,7 @@ struct CausalGraph {
   private func trigger(of position: Int) -> Int? {
     let event = trace[position]
     if event.isOne(of: .restarted) { return latest.crash[event.lane] }
+    if let cause = event.cause, trace[cause].isOne(of: .scanned) { return cause }
     // Another request only made room for this one.
     let cause = event.cause.flatMap { [nil, trace.request(at: position)].contains(trace.request(at: $0)) ? $0 : nil }
     guard event.isOne(of: .began, .journaled), let work = event.links.work, let message = event.links.message else {

@@ -14,7 +14,7 @@ struct DecidingEvents {
   private let graph: CausalGraph
   /// Ascending, without the anomaly's last event.
   private let ancestors: [Int]
-  /// Nil if an event is the anomaly.
+  /// Nil if the anomaly consists of events that happened.
   private let unfinished: UnfinishedWork?
 
   private var trace: [TraceEvent] { graph.trace }
@@ -26,7 +26,8 @@ struct DecidingEvents {
     self.hasFault = hasFault
     self.graph = graph
     let roots = Set(([anomaly.origin?.root] + events.standing.map { graph.trace[$0].root }).compactMap { $0 })
-    unfinished = events.last == nil ? UnfinishedWork(behind: anomaly, of: roots, in: graph) : nil
+    let lacksWork = events.last == nil && anomaly.account?.reason != .contradiction
+    unfinished = lacksWork ? UnfinishedWork(behind: anomaly, of: roots, in: graph) : nil
     let ends = [events.last, events.rival].compactMap { $0 } + events.standing + (unfinished?.ends ?? [])
     ancestors = graph.ancestors(of: ends).filter { $0 != events.last }
   }
@@ -38,7 +39,7 @@ struct DecidingEvents {
     let troubles = troubles.filter {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
-    return (effects + rowAccesses + decisions + troubles + endings + loop + blocker)
+    return (effects + handover + rowAccesses + decisions + troubles + endings + loop + blocker)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -75,10 +76,17 @@ struct DecidingEvents {
     let changes = events.standing.indices.filter {
       $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
     }.map { events.standing[$0] }
-    let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 3 : 1)
+    let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 4 : 1)
     let standing = shown.map { Link(position: $0, rank: isAboutRow ? .cause : .standingEffect) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
     return [events.rival, anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
+  }
+
+  /// The message by which unfinished work has set off an effect that stays.
+  private var handover: [Link] {
+    guard anomaly.code == .saga else { return [] }
+    let path = graph.ancestors(of: events.standing, isDirect: true)
+    return links(path.filter { trace[$0].isOne(of: .sent, .published) && isUnfinished($0) }.suffix(1), rank: .cause)
   }
 
   /// The reads on which the anomaly's events rest, the guards that turned work away, and the writes that decided them.

@@ -29,8 +29,23 @@ struct UnfinishedWork {
       ends += events.grouped { trace[$0].isAboutRecord ? nil : trace[$0].owner }.compactMap { $0.last }
     }
     ends += own.filter { trace[$0].isOne(of: .timerMissed, .shed, .expired) && trace[$0].links.work == nil }
+    if let (position, work) = firstDeterredRequest(besides: roots) {
+      ends.append(position)
+      ids.insert(work)
+    }
     // All work has finished, on a path without the effect.
     if ends.isEmpty || anomaly.account?.reason == .endless { ends = pieces.compactMap { $0.last } }
+  }
+
+  /// Where another request would have done the work, but found it marked as done.
+  private func firstDeterredRequest(besides roots: Set<UInt64>) -> (position: Int, work: UInt64)? {
+    let position = trace.indices.first { position in
+      guard trace[position].isOne(of: .foundRow, .writeRefused), trace[position].root.map(roots.contains) == false,
+        let write = graph.parents[position].dependency, trace[write].place == trace[position].place
+      else { return false }
+      return trace[write].links.work.map(ids.contains) == true && graph.next(after: position)?.verb == .stopped
+    }
+    return position.flatMap { position in trace[position].links.work.map { (position, $0) } }
   }
 
   /// Empty for an anomaly of a group, a row or a whole request, which any work can cause.

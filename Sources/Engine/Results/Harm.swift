@@ -18,7 +18,12 @@ package struct Harm: Hashable, Codable, Sendable {
       return Harm(
         failure: failure, isTolerated: anomaly.tolerance != nil, breaksExpectation: violations.contains(failure))
     }
-    let unfinished = judgement.requests.filter { $0.outcome.result == .lost || $0.outcome.result == .partial }
+    let unfinished = judgement.requests.filter { request in
+      guard request.outcome.result == .lost || request.outcome.result == .partial else { return false }
+      // A caller that is refused between two of its own calls knows that, and leaves no work half done.
+      return request.outcome.told == .ok || request.outcome.caller == nil
+        || judgement.anomalies.contains { $0.root == request.root && [.lost, .partial, .saga].contains($0.code) }
+    }
     return repeats
       + unfinished.map { request in
         let holder = request.outcome.holder.map { graph[graph[$0].node].name } ?? graph.name

@@ -27,6 +27,8 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   /// Where every outage ends `done`, but a long one is noticed: the longest that is not.
   public package(set) var unnoticed: SimDuration?
 
+  /// A request that was done after an outage within the limit, but left a dead letter.
+  public package(set) var deadLetter: RequestReport?
   /// True for an entry of `OutageLimits.midRequest`.
   public package(set) var isMidRequest = false
   package init(

@@ -121,10 +121,10 @@ import Testing
     let user = try User(["lab", "parcels.yaml"], in: folder)
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: 13")
-    try user.fixAll(tolerating: "sendgrid")
+    try user.fixAll(tolerating: "buy_label")
     #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
     let text = try folder.text("parcels.yaml")
-    #expect(text.contains("tolerate: [{anomaly: DUP, of: email, because: a second one is harmless}]"))
+    #expect(text.contains("tolerate: [{anomaly: DUP, of: buy_label, because: a second one is harmless}]"))
     #expect(text.contains("gateway: {instances: 3, do:") && !text.contains("allow"))
   }
 

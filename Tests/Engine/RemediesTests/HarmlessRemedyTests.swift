@@ -37,6 +37,10 @@ import Testing
       else { continue }
       let context: Comment = "\(run.faults.texts) after \(fix.changes.title)"
       #expect(repeats(new).subtracting(tolerated.map(\.subject)).isSubset(of: repeats(old)), context)
+      guard
+        new.requests.contains(where: { $0.told == .ok })
+          || !Set(new.outcome).isDisjoint(with: [.lost, .partial, .saga])
+      else { continue }
       #expect(!isUnfinished(new) || isUnfinished(old) || tolerated.contains { $0.code != .dup }, context)
     }
   }

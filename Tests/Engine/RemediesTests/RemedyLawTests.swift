@@ -2,6 +2,7 @@ import Checking
 import DesignRules
 import LabEngine
 import LabTesting
+import ProgressGraph
 import Results
 import Testing
 
@@ -18,8 +19,11 @@ import Testing
 
   /// An edit may also be there only to stop a repeat that no expectation forbids.
   private func addsRepeats(_ design: LoadedGraph, to other: LoadedGraph) -> Bool {
-    let subjects = [design, other].map { check($0).search?.incidents.count { $0.request == nil } ?? 0 }
-    return subjects[0] > subjects[1]
+    var options = CheckOptions(run: idealLogs)
+    options.notesHarms = true
+    let runs = [design, other].map { Lab.check($0, options).search?.harms ?? [] }
+    let repeats = runs.map { $0.flatMap(\.harms).count { $0.failure.code == .dup } }
+    return repeats[0] > repeats[1]
   }
 
   @Test func remediesPassKeepCommentsAndAreMinimal() throws {

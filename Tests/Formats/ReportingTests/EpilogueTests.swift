@@ -38,7 +38,8 @@ import Testing
     #expect(
       text == """
         `charge` happened twice for order-1 (DUP, step 9). Caused by one fault: {crash: pay, after: work} \
-        (pay at step 4, 0.012s). Broken expectation: `once charge`. What would help: make repeats harmless (a `key` \
+        (pay at step 4, 0.012s). Broken expectation: `once charge`. What would help in this run: \
+        make repeats harmless (a `key` \
         on step `charge` of `pay`).
         """)
   }

@@ -76,8 +76,8 @@ import Testing
         although effects of the call exist (ORPHAN, step 6). Caused
         by one fault: {crash: pay, after: work} (pay at step 4,
         0.012s). The file declares exactly this outcome. What would
-        help: make repeats harmless (a `key` on step `charge` of
-        `pay`).
+        help in this run: make repeats harmless (a `key` on step
+        `charge` of `pay`).
 
         KNOWN  2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
 

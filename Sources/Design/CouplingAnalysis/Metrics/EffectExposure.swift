@@ -81,7 +81,8 @@ public struct EffectExposure: CouplingMetric {
     switch worst.exposure {
     case .safe: return MetricReading(figure, .good, "Every effect survives a crash at any point.")
     case .dup: return MetricReading(figure, .fair, "The effect \(worst.name) can happen twice.\(others)")
-    case .partial: return MetricReading(figure, .bad, "The effect \(worst.name) can be left half done.\(others)")
+    case .partial:
+      return MetricReading(figure, .bad, "The effect \(worst.name) can be missing from half-done work.\(others)")
     case .lost: return MetricReading(figure, .bad, "The effect \(worst.name) can be lost.\(others)")
     }
   }

@@ -57,6 +57,6 @@ public struct PathAvailability: CouplingMetric {
     let retries = hope > lowest ? ", at best \(percentage(hope, places: 2)) with retries" : ""
     return MetricReading(
       percentage(lowest, places: 2), lowest >= 0.998 ? .good : lowest >= 0.995 ? .fair : .bad,
-      "\(graph[weakest].name) is available \(percentage(lowest, places: 2)) of the time\(retries).")
+      "\(graph[weakest].name) is available an estimated \(percentage(lowest, places: 2)) of the time\(retries).")
   }
 }

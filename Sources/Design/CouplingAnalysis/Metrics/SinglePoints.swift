@@ -50,10 +50,12 @@ public struct SinglePoints: CouplingMetric {
       return MetricReading("0", .plain, "No node or channel is on every path to an expected effect.")
     }
     let names = enumerated(needed.map { graph.name(of: $0) }, limit: 6)
-    let copies = single.isEmpty ? "each is replicated" : "\(single.count) of them not replicated"
+    let alone = enumerated(single.map { graph.name(of: $0) }, limit: 6)
     return MetricReading(
       "\(single.count) of \(needed.count)", single.isEmpty ? .good : .fair,
-      "Expected effects depend on \(names); \(copies).")
+      single.isEmpty
+        ? "Expected effects depend on \(names); each is replicated."
+        : "One crash of \(alone) holds up expected effects: add instances or replicas.")
   }
 }
 

@@ -5,6 +5,11 @@ import Results
 import Text
 
 extension Change {
+  /// True for a `tx` that commits nothing together, and only stops a repeat.
+  var wrapsOneStep: Bool {
+    operations.contains { if case .group(let first, let last) = $0 { first == last } else { false } }
+  }
+
   /// This edit described for the user: its purpose, and which keys to set where.
   var remedy: Advice.Remedy {
     let edits = operations.map { operation in
@@ -22,7 +27,8 @@ extension Change {
       }
     }
     var remedy = Advice.Remedy(
-      purpose: kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "), needs: kind.needs)
+      purpose: wrapsOneStep ? RemedyKind.key.purpose : kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "),
+      needs: kind.needs)
     remedy.assumption = assumption
     return remedy
   }

@@ -42,6 +42,8 @@ public struct Change: Hashable, Sendable {
   /// True for an edit that passes a check more easily than a review, such as `retry: forever`. Searches try it last.
   var isLastResort = false
 
+  /// True if it takes a workflow engine that the design does not run yet.
+  var needsEngine = false
   /// What it claims about another system or the business, which no run can test. Continues "this assumes that".
   public internal(set) var assumption: String?
   init(_ kind: RemedyKind, _ subject: String, _ operations: [Operation]) {
@@ -59,7 +61,7 @@ public struct Change: Hashable, Sendable {
   /// queue, and adopts a workflow engine last.
   var reluctance: Int {
     if isLastResort { return 3 }
-    return [.durable, .reliable].contains(kind) ? 2 : [.queue, .event].contains(kind) ? 1 : 0
+    return kind == .durable || needsEngine ? 2 : [.queue, .event].contains(kind) ? 1 : 0
   }
 
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow

@@ -13,9 +13,19 @@ extension Proposer {
   }
 
   var confirmations: [Proposal] {
-    (steps.filter { graph[$0].verb.isUnconfirmed } + unawaitedCalls).map {
+    (steps.filter { graph[$0].verb.isUnconfirmed } + unawaitedCalls.filter(isAnsweredInTime)).map {
       [Change(.confirmation, subject(of: $0), [.remove(graph.part($0), "await")])]
     }
+  }
+
+  /// A call that starts long work is not awaited on purpose.
+  private func isAnsweredInTime(_ id: StepID) -> Bool {
+    guard case .call(let call) = graph[id].verb else { return false }
+    return graph[call.target].latency.typical < call.timeout
+      && index.steps(of: call.handler).allSatisfy { step in
+        if case .compute(let takes) = graph[step].verb { return takes.typical < call.timeout }
+        return if case .wait = graph[step].verb { false } else { true }
+      }
   }
 
   /// Removes an `on_error` that only hides the error. A fallback with steps of its own stays.
@@ -28,7 +38,11 @@ extension Proposer {
   }
 
   var reliableCalls: [Proposal] {
-    (run == nil ? calls.map(\.step) : unawaitedCalls).map { [set("reliable", "true", on: $0, .reliable)] }
+    (run == nil ? calls.map(\.step) : unawaitedCalls).map { step in
+      var change = set("reliable", "true", on: step, .reliable)
+      change.needsEngine = !graph.nodes.contains { $0.work == .durable }
+      return [change]
+    }
   }
 
   /// Proposals to add retries to calls that give up at the first failure, as a non-durable caller's do by default.

@@ -20,7 +20,8 @@ extension Proposer {
     // To invent a key name such as `order_id`, use a write named after a thing (`order`), not an action (`reserved`).
     let stored = graph.stepIDs.filter(isWrite).compactMap { graph[$0].verb.ownEffect }.map { graph[$0] }
     let made = stored.first { fields.isEmpty && !$0.hasSuffix("ed") }.map { $0.replacing("-", with: "_") + "_id" }
-    return fields.prefix(1).map { graph[$0] } + [
+    // Requests that have an order are different work, although they share its field.
+    return fields.filter { !graph.expectations.ordered.map(\.field).contains($0) }.prefix(1).map { graph[$0] } + [
       made.flatMap { index.name(spelled: $0) == nil ? $0 : nil } ?? "request_id"
     ]
   }

@@ -52,8 +52,11 @@ final class Proposer: ChangeSource {
   {
     let measured = run.map { run in run.leads.flatMap { Proposer($0, of: run).proposals(of: $0.kind) } } ?? []
     let usual = Proposer(draft, run?.index, about: names.withoutRepeats, suspects: run?.suspects ?? [])
-    return (measured + codes.flatMap(RemedyKind.against).withoutRepeats.flatMap(usual.proposals)).feasible(
+    let all = (measured + codes.flatMap(RemedyKind.against).withoutRepeats.flatMap(usual.proposals)).feasible(
       in: draft.graph)
+    // Against missing work, it would only move the point at which the fault strikes.
+    let isAboutRepeats = codes.contains { [nil, .dup].contains(AnomalyCode(rawValue: $0)) }
+    return all.filter { isAboutRepeats || !$0.contains(where: \.wrapsOneStep) }
   }
 
   func proposals(of kind: RemedyKind) -> [Proposal] {

@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -160,7 +161,9 @@ struct AcceptanceCriteria: Sendable {
       // Count a "never tested" warning only after a full check, because a quick check skips most runs.
       guard let defect = Self.finding(problem), isWhole || defect.code != Lab.neverReachedCode else { return [] }
       let fails = found.severity >= failOn && (isWhole || !minor.contains(defect.identity))
-      return fails || !known.contains(defect.identity) ? [defect] : []
+      // A lease ends the only expectation of some designs: that their lock is released.
+      let isNew = !known.contains(defect.identity) && defect.code != DiagnosticCode.nothingExpected.rawValue
+      return fails || isNew ? [defect] : []
     case .violation(let found):
       // A fix updates an `outcome` that its scenario no longer shows, and the code is then not declared any more.
       let staysDeclared = report.scenarios.contains {

@@ -26,6 +26,7 @@ final class HarmBaseline {
 
   private let deployment: Deployment
   private let options: RunOptions
+  private let hasDraws: Bool
   private let search: () -> [RunHarms]?
   /// Lazy, because most edits do no harm at all. For lookup only.
   private lazy var known: [Key: [FailureID]] = (search() ?? []).reduce(into: [:]) { known, run in
@@ -42,6 +43,9 @@ final class HarmBaseline {
     deployment = Deployment(graph, logs: options.logs.deployed)
     self.options = options
     self.search = search
+    hasDraws =
+      graph.nodes.contains { $0.failureShare > 0 }
+      || graph.steps.contains { if case .choose = $0.verb { true } else { false } }
   }
 
   /// The harms that the same fault does not do to the unedited design, each once.
@@ -49,8 +53,10 @@ final class HarmBaseline {
     var found: [Addition] = []
     for run in runs {
       for harm in run.harms where counts(harm) && !found.contains(where: { $0.harm.failure == harm.failure }) {
-        // A failure that the check still reports has hundreds of runs, whose timing any edit shifts.
-        let before = (harm.breaksExpectation ? nil : rerun(run.run)) ?? similar(to: run.run)
+        // A failure that the check still reports has hundreds of runs, whose timing any edit shifts. And after an edit
+        // the same draws can lead to other branches, where other work is left undone.
+        let isComparable = !harm.breaksExpectation && (harm.failure.code == .dup || !hasDraws)
+        let before = (isComparable ? rerun(run.run) : nil) ?? similar(to: run.run)
         if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
       }
     }
@@ -59,7 +65,7 @@ final class HarmBaseline {
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
     guard !run.faults.contains(where: \.isHold) else { return nil }
-    let key = [run.faults.texts, run.same, run.starts]
+    let key = [run.faults.texts, run.same, run.starts, [run.choices.text]]
     if let known = reruns[key] { return known }
     let failures = FailingRun(run, in: deployment.graph, options).plan(on: deployment).flatMap(failures)
     reruns[key] = .some(failures)
@@ -67,10 +73,9 @@ final class HarmBaseline {
   }
 
   private func failures(in plan: RunPlan) -> [FailureID]? {
-    var run = Execution(deployment, load: plan.load, faults: plan.faults, seed: options.seed)
+    var run = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     run.finishSkippingLoops { .goOn }
-    // After an edit, the same draws can lead to other branches.
-    guard run.isComplete, run.unstruck.isEmpty, run.simulator.choiceCount == 0 else { return nil }
+    guard run.isComplete, run.unstruck.isEmpty else { return nil }
     let judgement = run.judgement
     // A request that is stuck can have lost work too.
     return Harm.all(in: judgement, of: deployment.graph).map(\.failure)

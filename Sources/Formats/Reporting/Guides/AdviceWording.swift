@@ -21,7 +21,7 @@ extension Advice {
   }
 
   public var sentence: String {
-    remedies.isEmpty ? help.capitalizedFirst + "." : "What would help: \(help)."
+    remedies.isEmpty ? help.capitalizedFirst + "." : "What would help in this run: \(help)."
   }
 
   /// The remedies as a phrase. Remedies with the same purpose share one clause: `purpose (edit, edit)`.
@@ -43,10 +43,10 @@ extension Advice.Obstacle {
     case .poison(let step): "\(step.words) fails on every attempt, until its input or its code is fixed"
     case .noUndo(let step): "\(step.words) has no `undo` that takes it back when a later step fails"
     case .noSweep(let row, let state):
-      "no sweep scans `\(clipped(row))` for rows that stay in `\(clipped(state))`"
+      "no timer looks for `\(clipped(row))` rows that stay in `\(clipped(state))`"
     case .longOutage(let length):
       "an outage of \(length.written) is too long for retries, and nothing stores the work"
-    case .harm(let failure): "the edits that end it add \(failure.words)"
+    case .harm(let failure): "those that end it add \(failure.words), and `headway fix` tries more"
     case .budget: "the search was cut short, and `headway fix` tries more"
     case .unrepeatable: "this run cannot be repeated from its faults and seed, so no edit could be tried"
     }

@@ -51,7 +51,8 @@ struct LimitTable {
         return first.bound == limit.bound && first.request.headline == limit.request.headline
           && first.request.circumstance == limit.request.circumstance
           && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
-          && (first.unnoticed == nil && limit.request.circumstance != .strayDeadLetter && !limit.request.needsPerson
+          && (first.unnoticed == nil && first.deadLetter == nil && limit.deadLetter == nil
+            && limit.request.circumstance != .strayDeadLetter && !limit.request.needsPerson
             || first.consequence == limit.consequence)
       }
       if let position { groups[position].append(limit) } else { groups.append([limit]) }

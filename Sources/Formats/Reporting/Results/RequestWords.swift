@@ -27,7 +27,7 @@ extension RequestReport {
     if isDeclined, result != .parked, result != .undone { return "the design declines it" }
     let never = missing.isEmpty ? nil : "no \(list(missing, or: true))"
     return switch result {
-    case .done: circumstance == .strayDeadLetter ? "\(person) must clear a dead letter of \(queue ?? worker)" : nil
+    case .done: circumstance == .strayDeadLetter ? cleanUp : nil
     case .refused: remaining.isEmpty ? nil : "only \(list(remaining)) happened"
     case .undone: "\(list(undone)) \(undone.count == 1 ? "is" : "are") compensated"
     case .failed:
@@ -41,6 +41,8 @@ extension RequestReport {
           + (circumstance == .fellBack ? "; the design goes on without it, so nobody has to act" : "")
     }
   }
+
+  fileprivate var cleanUp: String { "\(person) must clear a dead letter of \(queue ?? worker)" }
 
   /// Where parked or waiting work is, and who has to act.
   var task: String {
@@ -120,7 +122,9 @@ extension OutageLimit {
   var isNegligible: Bool { length < .milliseconds(10) }
 
   var consequence: String {
-    guard request.result == .done else { return request.words }
+    guard request.result == .done else {
+      return request.words + (deadLetter.map { "; after a shorter one, \($0.cleanUp)" } ?? "")
+    }
     if let unnoticed, unnoticed >= .milliseconds(10) { return "beyond \(unnoticed.roundedDown): \(request.words)" }
     let isUnnoticed = request.circumstance == nil && (request.told == .ok || request.caller == nil)
     guard isUnnoticed else { return request.words }

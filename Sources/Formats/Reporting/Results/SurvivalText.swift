@@ -107,7 +107,7 @@ struct SurvivalText {
         let remark = group[0].because == nil ? ", which breaks no expectation" : group[0].acceptance
         return Entry(words: found[0].code.headline(of: names) + remark, run: group[0].run)
       }
-      let question = "say what \(found.count == 1 ? "it does" : "they do") under `do`, to check whether that is safe"
+      let question = "say what \(found.count == 1 ? "it does" : "they do") under `do`, or pass a `key`"
       return Entry(words: "\(names) called twice: \(question)", run: group[0].run)
     }
   }

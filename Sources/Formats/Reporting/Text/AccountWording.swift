@@ -41,7 +41,10 @@ struct AccountWording {
     case .sentTwice: ("\(subject) stored the same message \(times)\(about)", story?.repeated())
     case .calledTwice: ("the call to \(subject) took effect \(times)\(about)", story?.repeated())
     case .recordGone:
-      ("\(message) is gone, and \(worker) has not done its work", "\(request) is gone from \(subject), unprocessed")
+      (
+        "\(message) is gone, and \(worker) has not done its work",
+        "the message of \(request) is gone from \(subject), unprocessed"
+      )
     case .outputLost:
       ("the output of \(worker)\(about) never reached \(subject)", "the output of \(worker) never reaches \(subject)")
     case .unconfirmed:
@@ -114,7 +117,7 @@ struct AccountWording {
     case .recordKept:
       (
         "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored"),
-        "\(request) stays in \(subject) forever"
+        "the message of \(request) stays in \(subject) forever"
       )
     case .notAcknowledged:
       (

@@ -140,7 +140,7 @@ struct Epilogue {
       }
     }
     sentences += run.mismatches.map { "The scenario \($0.words)." }
-    sentences += run.excuses.grouped(by: \.reason).map { "Excused for \($0.words())." }
+    sentences += run.excuses.grouped(by: \.reason).map { "This does not break \($0.words())." }
     if run.isRecoveryConfirmed {
       sentences.append(
         "The recovery confirmed this: afterwards no expectation needs parked or waiting work as an excuse.")

@@ -18,7 +18,9 @@ struct ChainWords {
   init(_ chain: CausalChain, graph: Graph?) {
     self.chain = chain
     self.graph = graph
-    namesRequests = chain.links.contains { ![nil, chain.root].contains(chain.trace[$0.position].root) }
+    namesRequests = chain.links.map { chain.trace[$0.position] }.contains {
+      ![nil, chain.root].contains($0.root) && $0.verb != .scanned
+    }
   }
 
   func line(_ link: CausalChain.Link) -> Story.Line {
@@ -140,7 +142,12 @@ struct ChainWords {
   }
 
   private func decision(_ event: TraceEvent) -> String? {
-    if event.isEffect || event.isOne(of: .movedRow, .chose) { return action(event) + request(of: event) }
+    if event.isEffect || event.isOne(of: .movedRow, .chose) {
+      let isAgain = chain.links.map { trace[$0.position] }.contains {
+        $0.step < event.step && ($0.verb, $0.site, $0.root) == (event.verb, event.site, event.root)
+      }
+      return action(event) + (isAgain ? " again" : "") + request(of: event)
+    }
     let node = shortName(event.node)
     let object = shortName(event.object)
     let request = name(of: event.root)
@@ -177,9 +184,9 @@ struct ChainWords {
     let step = event.object.isEmpty ? "" : " at \(shortName(event.object))"
     return switch reason {
     case .timedOut: "\(node) times out" + (isCall ? " on \(target)" : step) + timeout(of: event)
-    case .refused: isCall ? "\(target) refuses the call of \(node)" : "\(node) is refused\(step)"
+    case .refused: isCall ? "\(target) refuses the call from \(node)" : "\(node) is refused\(step)"
     case .failed: isCall ? "\(node) gets an error from \(target)" : "\(node) fails\(step)"
-    case .terminal: "\(node) fails\(step) with a terminal error"
+    case .terminal: "\(node) fails with a terminal error" + (step.isEmpty ? "" : " (\(shortName(event.object)))")
     case .cancelled: "\(node) fails\(step): its key was cancelled"
     case .poisoned: "\(node) always fails\(step) (poison)"
     case .killed: "\(node) exceeds its time limit"

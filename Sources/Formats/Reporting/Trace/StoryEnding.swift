@@ -95,7 +95,7 @@ struct StoryEnding {
 
   private var keyRemark: String {
     guard let event else { return "" }
-    if case .repeated(_, isKeyForgotten: true) = event.detail { return " (key forgotten)" }
+    if case .repeated(_, isKeyForgotten: true) = event.detail { return " (its key has expired)" }
     // The call of an external node without steps is its own effect, and the key is then the caller's.
     guard event.isOne(of: .did, .wrote), let step = words.step(of: event), step.verb.key == nil,
       !chain.trace.contains(where: { $0.root == event.root && words.call(of: $0)?.key != nil })

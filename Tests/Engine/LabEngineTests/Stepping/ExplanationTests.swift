@@ -58,7 +58,9 @@ import Testing
         // Missing work has no event of its own, so the request's last one stands for it.
         let roots = [chain.root] + ends.map(\.root)
         let lasts =
-          chain.end == nil ? chain.trace.filter { roots.contains($0.root) }.grouped(by: \.lane).compactMap(\.last) : []
+          chain.end == nil
+          ? chain.trace.filter { roots.contains($0.root) || $0.verb == .stopped }.grouped(by: \.lane).compactMap(\.last)
+          : []
         #expect(
           (ends + lasts).contains { known.reaches(from: event.step, to: $0.step) }, "\(event.sentence): \(context)")
       }

@@ -74,7 +74,7 @@ import Testing
       "{poison: notifier/push}", .stuck, "pushes",
       [
         "Why is a message stuck in pushes?", "notifier always fails at push (poison)",
-        "the 30s lease expires and pushes keeps redelivering", "app-1 stays in pushes forever",
+        "the 30s lease expires and pushes keeps redelivering", "the message of app-1 stays in pushes forever",
       ]
     ),
   ])

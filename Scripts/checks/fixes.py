@@ -64,7 +64,7 @@ def new_harm(program: pathlib.Path, original: pathlib.Path, check: bytes) -> str
         if before.returncode == 2 or (scenario := json.loads(before.stdout)["graphs"][0]["scenarios"][0])["unstruck"]:
             continue
         if is_repeat:
-            known = any((found["code"], found["subject"]) == ("DUP", incident["subject"]) for found in scenario["anomalies"])
+            known = incident["subject"] in [seen["subject"] for seen in scenario["anomalies"] if seen["code"] == "DUP"]
         else:
             known = any(request["result"] in UNFINISHED for request in scenario["results"])
         if not known:

@@ -6,7 +6,7 @@ import Results
 struct AnomalyEvents {
   /// The one that makes it true; nil if the anomaly is that something never happens.
   private(set) var last: Int?
-  /// The earlier one that `last` conflicts with: the same effect, a newer write or the other branch.
+  /// The earlier one that `last` conflicts with: the same effect, a newer write, a read or the other branch.
   private(set) var rival: Int?
   /// The effects that stay although the work failed, or the writes that brought a row to its state.
   private(set) var standing: [Int] = []
@@ -25,12 +25,16 @@ struct AnomalyEvents {
     standing = standing(among: own)
   }
 
+  /// A snapshot's age counts when it is acted on, so that anomaly is the effect and not the read.
+  private var isStaleRead: Bool { anomaly.account?.reason == .staleRead }
+
   private func isAnomaly(_ position: Int) -> Bool {
     let event = trace[position]
     let isMember = members.contains(event.object)
     switch anomaly.code {
     case .dup: return event.isRepeat && isMember
-    case .stale: return event.isOne(of: .overwrote, .readTable) && isMember
+    case .stale where isStaleRead: return event.changesState && rival(of: position) != nil
+    case .stale: return event.isOne(of: .overwrote) && isMember
     case .ooo: return event.isEffect && isMember && rival(of: position) != nil
     case .diverge:
       let decides = event.isOne(of: .chose) && (isMember || event.node == anomaly.subject)
@@ -50,6 +54,9 @@ struct AnomalyEvents {
       if event.isOne(of: .chose) {
         return other.isOne(of: .chose) && other.site == event.site && other.subject != event.subject
           && other.root == event.root
+      }
+      if isStaleRead {
+        return other.isOne(of: .readTable) && members.contains(other.object) && other.links.work == event.links.work
       }
       guard other.changesState else { return false }
       let isSame = other.subject == event.subject

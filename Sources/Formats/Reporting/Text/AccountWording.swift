@@ -203,7 +203,7 @@ struct AccountWording {
     case .staleRead:
       (
         "\(worker) acted\(about) on a snapshot of \(subject) that was older than its `max_age`",
-        "\(worker) reads a stale \(subject) (max_age)"
+        "\(worker) acts on a stale \(subject) (max_age)"
       )
     case .staleWrite:
       (

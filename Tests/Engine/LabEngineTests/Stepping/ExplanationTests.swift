@@ -59,7 +59,8 @@ import Testing
         let roots = [chain.root] + ends.map(\.root)
         let lasts =
           chain.end == nil
-          ? chain.trace.filter { roots.contains($0.root) || $0.verb == .stopped }.grouped(by: \.lane).compactMap(\.last)
+          ? chain.trace.filter { roots.contains($0.root) || $0.verb == .stopped }
+            .grouped { [$0.actor, $0.isAboutRecord ? "broker" : "node"] }.compactMap(\.last)
           : []
         #expect(
           (ends + lasts).contains { known.reaches(from: event.step, to: $0.step) }, "\(event.sentence): \(context)")
@@ -68,7 +69,10 @@ import Testing
       let calm = Lab.run(loaded, plan, options.run, isTold: false).scenarios[0]
       // A variant, or a loss that another mechanism causes without a fault, is not the mildest run of its name.
       if !violation.isVariant, !violation.isCleanFailure {
-        #expect(faults.isEmpty == calm.failures.contains(violation.failure), context)
+        // A clean failure has the name of a loss, but is no anomaly.
+        let needsNoFault =
+          calm.failures.contains(violation.failure) && calm.anomalies.contains { $0.failure == violation.failure }
+        #expect(faults.isEmpty == needsNoFault, context)
       }
     }
   }
@@ -89,6 +93,27 @@ import Testing
     let (session, _) = try session("naive-checkout.yaml", ["{slow: mailer, at: 0s, by: 10ms, for: 1s}", harm])
     let property = try #require(violated(session).first)
     #expect(session.explain(.property(property)).events.filter { $0.kind == .fault }.map(\.actor) == ["pay"])
+  }
+
+  /// The snapshot is fresh when it is read, and grows old during the pause.
+  @Test func `a pause between a read and its use explains stale data`() throws {
+    let text = """
+      horizon: 1m
+      nodes:
+        shop: {trigger: every 5s, do: [{publish: sales}]}
+        buyer: {trigger: sales, do: [{read: stock, max_age: 20s}, {effect: order, key: id}]}
+      channels:
+        sales: topic
+        stock: {kind: table, from: sales, every: 5s, key: id}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let faults = ["{pause: buyer, after: stock, for: 1h}"]
+    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "test") else {
+      throw Unreadable(faults: faults)
+    }
+    let session = LabSession(try #require(loaded.graph), plan, RunOptions(logs: .ideal))
+    let verbs = session.explain(.property("max_age stock")).events.map(\.verb)
+    #expect(verbs.contains(.readTable) && verbs.contains(.paused))
   }
 
   /// Method: while a called node lies crashed, its caller waits; the explanation names the crash, although no message
@@ -200,7 +225,10 @@ private struct Knowledge {
     }
     for case .sent(let id) in simulator.events {
       messages[id] = known
-      if let sent = simulator.cluster[id], sent.purpose == .work { owed[sent.from, default: []].insert(sent.to) }
+      guard let sent = simulator.cluster[id] else { continue }
+      // A broker reacts to a broken connection in the step of its consumer's crash.
+      machines[sent.from, default: []].formUnion(known)
+      if sent.purpose == .work { owed[sent.from, default: []].insert(sent.to) }
     }
     atStep.append(known)
   }

@@ -79,6 +79,17 @@ import Testing
     }
   }
 
+  @Test func `a broker's restart does not make finished work stale`() throws {
+    let text = """
+      channels: {facts: topic, view: {kind: table, from: facts, every: 5s}}
+      nodes:
+        client: {kind: client, do: [{call: reader}]}
+        reader: {do: [{publish: facts}, {read: view, max_age: 1m}, {effect: decision}]}
+      scenarios: {cell: {faults: [{crash: facts/broker, at: 2s, restart: 5m}]}}
+      """
+    #expect(try LabRun(text, scenario: "cell", logs: .ideal).codes == [])
+  }
+
   /// `rates: table` says that there is one, and not who makes it.
   @Test func aTableWithoutASourceIsEmptyAndCanBeRead() throws {
     let text = """

@@ -393,6 +393,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
         work.rare.reads.append(TableRead(step: at, table: table, bound: bound, missing: missing))
       }
     case .effect(let effect):
+      // A broker that restarts reports its old records again.
+      if let record = effect.record, origins[record] != nil { return }
       let index = workRecord(of: effect.unit)
       for read in works[index].rare.reads where !works[index].rare.stale.contains(where: { $0.table == read.table }) {
         guard let age = freshness.age(of: read.table, missing: read.missing, at: instant), age > read.bound

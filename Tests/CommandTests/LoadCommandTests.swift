@@ -61,6 +61,16 @@ struct LoadCommandTests {
     try expectReplays(of: runs)
   }
 
+  @Test func `the faults of a durable node's instance are ones that run accepts`() throws {
+    let folder = try Folder()
+    let design = "nodes: {web: {kind: client, do: [{call: shop}]}, shop: {work: durable, instances: 2, do: []}}"
+    let arguments = ["load", try folder.write("shop.yaml", design), "--load", "2/s", "--logs", "ideal"]
+    let study = try JSONReport(Program.run(arguments + ["--format", "json"]).output).root
+    let runs = (study["faults"] as? [[String: Any]] ?? []).compactMap { $0["run"] as? [String: Any] }
+    #expect(runs.contains { ($0["again"] as? String)?.contains("shop/1") == true })
+    try expectReplays(of: runs)
+  }
+
   private func expectReplays(of runs: [[String: Any]]) throws {
     for run in runs {
       let command = try #require(run["again"] as? String)

@@ -27,7 +27,10 @@ public struct Disturbance: Equatable, Sendable {
     for id in graph.nodeIDs where graph[id].kind != .client && !graph[id].isManaged {
       for instance in [nil] + (graph[id].instances > 1 ? [1] : []) {
         let place = graph[id].name + (instance.map { "/\($0)" } ?? "")
-        disturbances += [(Kind.pause, 10), (.slow, 10), (.down, 10), (.pause, 1), (.crash, 1)].map {
+        // An instance without a machine of its own can only crash.
+        let hasMachine = instance == nil || graph[id].machineCount > 1
+        let stalls: [(Kind, Int64)] = hasMachine ? [(.pause, 10), (.slow, 10), (.down, 10), (.pause, 1)] : []
+        disturbances += (stalls + [(.crash, 1)]).map {
           Disturbance(kind: $0, place: place, length: .seconds($1), targets: [.node(id)], instance: instance)
         }
       }

@@ -87,7 +87,8 @@ public struct LoadStudyText {
     let channel = measures.channels.first { $0.name == longest && !measures.isOverloaded }
     let advice =
       if let channel {
-        channel.drains == nil ? "add `drains: {\(clipped(channel.name)): 30s}` to `expect`" : "shorten its `drains`"
+        channel.drains == nil
+          ? "add `drains: {\(FaultText.quoted(clipped(channel.name))): 30s}` to `expect`" : "shorten its `drains`"
       } else if study.answers.contains(where: \.isExpected) {
         "give `answers` a shorter `within`"
       } else {

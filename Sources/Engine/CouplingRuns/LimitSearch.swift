@@ -79,20 +79,21 @@ private struct LimitSearch {
       }
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
-    guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
+    guard let shortest else { return limits.omitted.append(graph.name(of: place)) }
     let unnoticed = shortest.noticedAt.flatMap { longestUnnoticed(at: $0) }
-    let shown = (unnoticed ?? shortest).shown
-    var limit = OutageLimit(
-      of: place, in: graph, length: shortest.length, bound: shortest.bound, run: reference(to: shown.plan),
-      request: RequestReport(shown.request, in: graph))
-    limit.deadLetter = deadLetter(within: shortest)
+    guard let later = midRequestLimits(of: place, besides: shortest, uses: uses), !experiments.isStopped else {
+      return limits.omitted.append(graph.name(of: place))
+    }
+    var limit = report(shortest, of: place, showing: (unnoticed ?? shortest).shown)
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
-    if let later = midRequestLimit(of: place, besides: shortest, uses: uses) { limits.midRequest.append(later) }
+    limits.midRequest += later.suffix(1)
   }
 
   /// A refusal at the first use hides what a later one loses, and a node that is `down` finishes the work that it has.
-  private mutating func midRequestLimit(of place: Edge.End, besides first: Limit, uses: [Use]) -> OutageLimit? {
+  ///
+  /// - Returns: ever shorter limits; nil if a run was cut, so that the shortest is not known.
+  private mutating func midRequestLimits(of place: Edge.End, besides first: Limit, uses: [Use]) -> [OutageLimit]? {
     let refuses = first.shown.request.result == .refused
     let crashes = successes.flatMap { baseline, usual in
       baseline.middlesOfLongWork(at: place).map {
@@ -100,24 +101,25 @@ private struct LimitSearch {
       }
     }
     var length = refuses ? ladder[ladder.count - 1] : first.bound == .result ? first.length.lessATenth : first.length
-    var limit: OutageLimit?
+    var limits: [OutageLimit] = []
     for use in (refuses ? uses.filter { $0.start != uses[0].start } : []) + crashes where length > .zero {
-      guard let probe = trial(use, for: length), !probe.isHarmless, probe.request.result != .refused else { continue }
-      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound == .result,
-        found.shown.request.result != .refused
-      else { continue }
+      if let probe = trial(use, for: length), probe.isHarmless || probe.request.result == .refused { continue }
+      guard let found = climb(ladder.filter { $0 < length } + [length], at: use) else { return nil }
+      guard found.bound == .result || found.bound == .steps, found.shown.request.result != .refused else { continue }
       length = found.length.lessATenth
-      limit = OutageLimit(
-        of: place, in: graph, length: found.length, bound: .result, run: reference(to: found.shown.plan),
-        request: RequestReport(found.shown.request, in: graph))
-      limit?.isMidRequest = true
-      limit?.deadLetter = deadLetter(within: found)
+      var limit = report(found, of: place, showing: found.shown)
+      limit.isMidRequest = true
+      limits.append(limit)
     }
-    return limit
+    return limits
   }
 
-  private func deadLetter(within limit: Limit) -> RequestReport? {
-    limit.within.flatMap { $0.circumstance == .strayDeadLetter ? RequestReport($0, in: graph) : nil }
+  private func report(_ found: Limit, of place: Edge.End, showing trial: Trial) -> OutageLimit {
+    var limit = OutageLimit(
+      of: place, in: graph, length: found.length, bound: found.bound, run: reference(to: trial.plan),
+      request: RequestReport(trial.request, in: graph))
+    limit.deadLetter = found.within.flatMap { $0.circumstance == .strayDeadLetter ? RequestReport($0, in: graph) : nil }
+    return limit
   }
 
   /// A request can be done although its caller has given up, or its record was parked meanwhile.

@@ -56,7 +56,7 @@ final class HarmBaseline {
         // A failure that the check still reports has hundreds of runs, whose timing any edit shifts. And after an edit
         // the same draws can lead to other branches, where other work is left undone.
         let isComparable = !harm.breaksExpectation && (harm.failure.code == .dup || !hasDraws)
-        let before = (isComparable ? rerun(run.run) : nil) ?? similar(to: run.run)
+        let before = (isComparable ? rerun(run.run) : nil) ?? similar(to: run.run, at: harm.failure.subject)
         if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
       }
     }
@@ -65,15 +65,16 @@ final class HarmBaseline {
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
     guard !run.faults.contains(where: \.isHold) else { return nil }
-    let key = [run.faults.texts, run.same, run.starts, [run.choices.text]]
+    let key = [run.faults.texts, run.same, run.starts, [run.choices.text], run.seed.map { ["\($0)"] }]
     if let known = reruns[key] { return known }
-    let failures = FailingRun(run, in: deployment.graph, options).plan(on: deployment).flatMap(failures)
+    let inputs = FailingRun(run, in: deployment.graph, options)
+    let failures = inputs.plan(on: deployment).flatMap { self.failures(in: $0, seed: inputs.options.seed) }
     reruns[key] = .some(failures)
     return failures
   }
 
-  private func failures(in plan: RunPlan) -> [FailureID]? {
-    var run = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
+  private func failures(in plan: RunPlan, seed: UInt64) -> [FailureID]? {
+    var run = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
     run.finishSkippingLoops { .goOn }
     guard run.isComplete, run.unstruck.isEmpty else { return nil }
     let judgement = run.judgement
@@ -84,8 +85,12 @@ final class HarmBaseline {
   }
 
   /// What the search of the unedited design has seen under the faults most like that of a run.
-  private func similar(to run: RunSpecification) -> [FailureID] {
-    Self.keys(of: run).compactMap { known[$0] }.first ?? []
+  ///
+  /// A fault at another target excuses only a harm with the same subject.
+  private func similar(to run: RunSpecification, at subject: String) -> [FailureID] {
+    guard let key = Self.keys(of: run).first(where: { known[$0] != nil }) else { return [] }
+    let failures = known[key] ?? []
+    return if case .kind = key { failures.filter { $0.subject == subject } } else { failures }
   }
 
   private static func keys(of run: RunSpecification) -> [Key] {

@@ -61,6 +61,8 @@ public enum FixJSON {
       writer.field("subject", change.subject)
     }
     writer.words("needs", fix.needs)
+    writer.words("assumptions", fix.changes.assumptions)
+    writer.words("price", fix.priceWords)
     writer.words("stillBroken", fix.stillBroken)
     write(fix.coupling, to: &writer)
     writer.field("file", fix.patch.file)

@@ -54,7 +54,7 @@ public struct CausalChain: Equatable, Sendable {
     // An anomaly of the first rest owes nothing to the recovery.
     trace = anomaly.account?.recovery == nil ? Array(whole.prefix { !$0.isOne(of: .recoveryBegan) }) : whole
     guard anomaly.code != .overload else {
-      addOverload()
+      addOverload(anomaly)
       return
     }
     let events = AnomalyEvents(anomaly, in: trace)
@@ -88,15 +88,17 @@ public struct CausalChain: Equatable, Sendable {
     keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, rank: .cause) })
   }
 
-  /// No one request leads to an overload: it is what stays when the faults are over.
-  private mutating func addOverload() {
-    let faults = faultLinks()
-    let after = trace[(faults.first?.position ?? 0)...]
-    let failure = after.firstIndex { $0.isOne(of: .gaveUp, .shed) }
-    let retry = after.firstIndex { $0.isOne(of: .retrying) }
-    let recovery = trace.lastIndex { $0.kind == .recovery }
-    root = failure.flatMap { trace[$0].root }
-    keep(faults + [failure, retry, recovery].compactMap { $0.map { Link(position: $0) } })
+  /// No one request leads to an overload, so the last that fails at its subject stands for all.
+  private mutating func addOverload(_ anomaly: AnomalyReport) {
+    let faults = faultLinks(anomaly.origin?.necessaryFaults)
+    let last = trace.lastIndex {
+      $0.isOne(of: .gaveUp, .shed) && [$0.node, $0.links.callee].contains(anomaly.subject)
+    }
+    let ancestors = last.map { CausalGraph(trace).ancestors(of: [$0]) } ?? []
+    let failure = ancestors.first { trace[$0].isOne(of: .gaveUp, .shed) }
+    let retry = ancestors.first { trace[$0].isOne(of: .retrying) }
+    root = last.flatMap { trace[$0].root }
+    keep(faults + [failure, retry].compactMap { $0.map { Link(position: $0) } })
   }
 
   private mutating func keep(_ all: [Link]) {

@@ -281,13 +281,6 @@ struct DecidingEvents {
   }
 
   private var blocker: [Link] {
-    let deliveries = trace.indices.lazy.filter {
-      trace[$0].isOne(of: .delivered) && trace[$0].node == anomaly.subject
-        && trace[$0].object == anomaly.account?.worker
-    }
-    guard unfinished != nil, !deliveries.contains(where: { trace[$0].root == anomaly.origin?.root }),
-      let other = deliveries.last, trace[other].count > 1
-    else { return [] }
-    return [Link(position: other, role: .blocker)]
+    unfinished?.blocker.map { [Link(position: $0, role: .blocker)] } ?? []
   }
 }

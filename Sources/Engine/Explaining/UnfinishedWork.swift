@@ -9,6 +9,8 @@ struct UnfinishedWork {
   private(set) var ends: [Int] = []
   /// The ids of the pieces of work whose last attempt did not get through all its steps.
   private(set) var ids: Set<UInt64> = []
+  /// The last redelivery of another request's record, while this one's was stored and never delivered.
+  private(set) var blocker: Int?
   private let graph: CausalGraph
   private var trace: [TraceEvent] { graph.trace }
 
@@ -35,6 +37,17 @@ struct UnfinishedWork {
     }
     // All work has finished, on a path without the effect.
     if ends.isEmpty || anomaly.account?.reason == .endless { ends = pieces.compactMap { $0.last } }
+    blocker = redelivery(aheadOf: own, anomaly)
+    if let blocker { ends.append(blocker) }
+  }
+
+  private func redelivery(aheadOf own: [Int], _ anomaly: AnomalyReport) -> Int? {
+    func isDelivery(_ event: TraceEvent) -> Bool {
+      event.isOne(of: .delivered) && event.node == anomaly.subject && event.object == anomaly.account?.worker
+    }
+    guard !own.contains(where: { isDelivery(trace[$0]) }) else { return nil }
+    let expiry = own.first { trace[$0].isOne(of: .expired) && trace[$0].node == anomaly.subject }
+    return trace[..<(expiry ?? trace.count)].lastIndex(where: isDelivery).flatMap { trace[$0].count > 1 ? $0 : nil }
   }
 
   /// Where another request would have done the work, but found it marked as done.

@@ -10,7 +10,7 @@ public import Results
 
 /// Questions that take more than a look: they execute the run again, and others like it.
 extension LabSession {
-  /// The steps that led to what somebody asks about.
+  /// Explains a broken expectation, an anomaly or a wait by the events that led to it.
   ///
   /// - Parameter loaded: the session's design, to get advice on a broken expectation too.
   public func explain(_ riddle: Riddle, advisingOn loaded: LoadedGraph? = nil, pace: @escaping () -> Pace = { .goOn })
@@ -27,11 +27,9 @@ extension LabSession {
         return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name))
       }
       var anomaly = first.cause.report(in: deployment.graph)
-      if anomaly.code != .overload {
-        let necessary = recipe(of: point.branch)
-          .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
-        anomaly.origin?.necessaryFaults = necessary
-      }
+      let necessary = recipe(of: point.branch)
+        .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
+      anomaly.origin?.necessaryFaults = necessary
       guard pace() == .goOn else { return Explanation(.violation(name)) }
       var explanation = Explanation(.violation(name), about: .anomaly(anomaly), in: branch.trace, of: graph)
       if let loaded { advise(on: &explanation, of: loaded, pace: pace) }

@@ -53,7 +53,12 @@ import Testing
       let events = AnomalyEvents(violation.anomaly, in: chain.trace)
       let ends = ([events.last, events.rival].compactMap(\.self) + events.standing).map { chain.trace[$0] }
       let faults = chain.links.filter { if case .fault = $0.role { true } else { false } }
-      for link in chain.links where !faults.contains(link) && link.role != .blocker {
+      // A record that is never delivered has no event, so the last one of its broker stands for it.
+      let own = chain.trace.filter { $0.root == chain.root && $0.actor == violation.subject }
+      let broker =
+        own.contains { $0.verb == .delivered && $0.object == violation.anomaly.account?.worker }
+        ? [] : chain.trace.filter { $0.isAboutRecord && $0.actor == violation.subject }.suffix(1)
+      for link in chain.links where !faults.contains(link) {
         let event = chain.trace[link.position]
         // Missing work has no event of its own, so the request's last one stands for it.
         let roots = [chain.root] + ends.map(\.root)
@@ -63,7 +68,8 @@ import Testing
             .grouped { [$0.actor, $0.isAboutRecord ? "broker" : "node"] }.compactMap(\.last)
           : []
         #expect(
-          (ends + lasts).contains { known.reaches(from: event.step, to: $0.step) }, "\(event.sentence): \(context)")
+          (ends + lasts + broker).contains { known.reaches(from: event.step, to: $0.step) },
+          "\(event.sentence): \(context)")
       }
       plan.faults.removeAll { !$0.kind.isHold }
       let calm = Lab.run(loaded, plan, options.run, isTold: false).scenarios[0]
@@ -93,6 +99,23 @@ import Testing
     let (session, _) = try session("naive-checkout.yaml", ["{slow: mailer, at: 0s, by: 10ms, for: 1s}", harm])
     let property = try #require(violated(session).first)
     #expect(session.explain(.property(property)).events.filter { $0.kind == .fault }.map(\.actor) == ["pay"])
+  }
+
+  @Test(arguments: [(3, true), (20, false)])
+  func `an overload names only the fault that it needs`(rate: Int, needsFault: Bool) throws {
+    let text = """
+      nodes:
+        app: {kind: client, do: [{call: search, timeout: 1s, retry: 3}]}
+        search: {concurrency: 1, latency: 200ms, do: []}
+      expect: {answers: [{of: app, at_least: 90%, recovers: 10s}]}
+      scenarios:
+        storm: {load: \(rate)/s for 30s, faults: [{pause: search, at: 2s, for: 5s}]}
+      """
+    let graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    let plan = try #require(Lab.plan(graph, scenario: "storm", faults: []))
+    let events = LabSession(graph, plan, RunOptions(logs: .ideal)).explain(.property("answers app")).events
+    #expect(events.map(\.verb) == (needsFault ? [.paused] : []) + [.gaveUp, .retrying])
+    #expect(Set(events.compactMap(\.root)).count == 1)
   }
 
   /// The snapshot is fresh when it is read, and grows old during the pause.

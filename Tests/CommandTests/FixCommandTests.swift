@@ -26,6 +26,11 @@ import Testing
     try #require(JSONSerialization.jsonObject(with: Data(program.output.utf8)) as? [String: Any])
   }
 
+  @Test func `the JSON of a remedy has its assumptions`() throws {
+    let remedies = try json(run("fix", "shop.yaml", "--format", "json"))["remedies"] as? [[String: Any]]
+    #expect(remedies?.first?["assumptions"] as? [String] == ["the receiver of a keyed `effect` drops a repeat"])
+  }
+
   @Test(arguments: [
     ("y\ny\n", 0, "2 parts written"), ("what?\nn\ny\n", 1, "1 part written"), ("q\n", 1, "Nothing was written"),
     ("", 1, "Nothing was written"), ("t\nno: 1\ny\n", 0, "2 parts written"),

@@ -71,13 +71,33 @@ struct LoadCommandTests {
     try expectReplays(of: runs)
   }
 
+  /// In 52 and 484, work piles up although the file expects nothing of a load.
+  @Test(arguments: Sweep.isComplete ? Array(0..<500) : [4, 8, 10, 52, 484] as [UInt64])
+  func `each command of a random design shows its result`(seed: UInt64) throws {
+    let folder = try Folder()
+    let file = try folder.write("design.yaml", OddNames.design(seed: seed))
+    let program = try Program.run(["load", file, "--load", "2/s", "--logs", "ideal", "--format", "json"])
+    // Some designs have no entry point that takes a load.
+    guard program.status != 2 || !Sweep.isComplete else { return }
+    func runs(in value: Any) -> [[String: Any]] {
+      guard let object = value as? [String: Any] else { return (value as? [Any] ?? []).flatMap(runs) }
+      return object["again"] == nil ? object.values.flatMap(runs) : [object]
+    }
+    let printed = runs(in: try JSONReport(program.output).root)
+    #expect(!printed.isEmpty || program.status == 3)
+    try expectReplays(of: printed.filter { $0["result"] as? String != "undecided" })
+  }
+
   private func expectReplays(of runs: [[String: Any]]) throws {
     for run in runs {
       let command = try #require(run["again"] as? String)
-      let words = command.matches(of: /'([^']*)'|\S+/).map { String($0.output.1 ?? $0.output.0) }
-      let outcome = try JSONReport(Program.run(words.dropFirst() + ["--format", "json"]).output).list("scenarios")
-        .first?["outcome"]
-      #expect((outcome as? [String])?.contains("OVERLOAD") == (run["result"] as? String != "served"), "\(command)")
+      let words = try Program.words(of: command).dropFirst() + ["--format", "json"]
+      let scenario = try #require(JSONReport(Program.run(Array(words)).output).list("scenarios").first)
+      let load = try #require(scenario["load"] as? [String: Any])
+      let isOverloaded =
+        (scenario["outcome"] as? [String])?.contains("OVERLOAD") == true || load["pilesUpAt"] is String
+        || (load["answers"] as? [[String: Any]])?.first?["overload"] is String
+      #expect(isOverloaded == (run["result"] as? String != "served"), "\(command)")
     }
   }
 

@@ -33,6 +33,16 @@ struct Program {
       output: try scratch.text("stdout"), messages: try scratch.text("stderr"), status: status(of: process))
   }
 
+  /// The words of a printed command, as a shell splits them.
+  static func words(of command: String) throws -> [String] {
+    let pipe = Pipe()
+    _ = try start(
+      ["-c", "printf '%s\\0' \(command)"], program: URL(fileURLWithPath: "/bin/sh"), output: pipe,
+      messages: FileHandle.nullDevice)
+    let bytes = pipe.fileHandleForReading.readDataToEndOfFile()
+    return bytes.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
+  }
+
   /// Starts it with these streams and does not wait.
   static func start(
     _ arguments: [String], program: URL = executable, in folder: URL? = nil, environment: [String: String] = [:],

@@ -137,6 +137,17 @@ public struct LoadReport: Equatable, Codable, Sendable {
     case tooMuchLoad = "too much load"
   }
 
+  /// A queue that is long without a disturbance, or does not shrink after one.
+  public struct Backlog: Equatable, Codable, Sendable {
+    public let name: String
+    public let most: Int
+
+    package init(name: String, most: Int) {
+      self.name = name
+      self.most = most
+    }
+  }
+
   /// The load, in the notation of a graph file.
   public var load: String
   public var triggers: Int
@@ -153,6 +164,8 @@ public struct LoadReport: Equatable, Codable, Sendable {
   public var nodes: [Node]
   public var channels: [Channel]
   public var charts: [LoadChart]
+  /// The longest such queue, whether or not an expectation limits it.
+  public var backlog: Backlog?
 
   package init(
     load: String, triggers: Int, span: SimDuration, length: SimDuration, afterwards: SimInstant? = nil,

@@ -54,13 +54,39 @@ extension LoadMeter {
 
   /// - Parameter isOver: false if requests in progress may still be answered.
   fileprivate func report(isJudged: Bool, isOver: Bool) -> LoadReport {
-    LoadReport(
+    var whole = LoadReport(
       load: load.written, triggers: triggers, span: span, length: length,
       afterwards: isJudged ? phases.afterwards : nil,
       periodEnds: phases.cuts + [max(.start + span, phases.cuts.last ?? .start)],
       answers: answers.indices.map { report(onAnswers: $0, isJudged: isJudged, isOver: isOver) },
       calls: graph.stepIDs.compactMap(report), nodes: graph.nodeIDs.map(report),
       channels: graph.channelIDs.map { report(on: $0, isJudged: isJudged) }, charts: charts)
+    if isJudged { whole.backlog = backlog }
+    return whole
+  }
+
+  private var backlog: LoadReport.Backlog? {
+    let read = graph.channelIDs.filter { !deployment.consumers[$0.index].isEmpty }
+    let queues =
+      graph.nodeIDs.map { (graph[$0].name, nodes[$0.index].line) }
+      + read.map { (graph[$0].name, channels[$0.index].line) }
+    let growing = queues.filter { _, line in
+      phases.afterwards == .start
+        ? triggers >= 1_000 && line.most > triggers / 50
+        : phases.afterwards < load.end && !shrinks(line.closed(at: now.time))
+    }
+    return growing.map { LoadReport.Backlog(name: $0, most: $1.most) }.max { $0.most < $1.most }
+  }
+
+  /// Compares the end of the load with the middle of the time since the last disturbance.
+  private func shrinks(_ line: Gauge) -> Bool {
+    let halfway = phases.afterwards + .microseconds((load.end - phases.afterwards).microseconds / 2)
+    return level(of: line, before: load.end) < max(Self.shortLine, level(of: line, before: halfway))
+  }
+
+  private func level(of line: Gauge, before end: SimInstant) -> Double {
+    let slot = SimDuration.microseconds(line.series.slotLength)
+    return line.series.sum(in: max(.start, end + (.zero - slot))..<end) / Double(slot.microseconds)
   }
 
   private func report(onAnswers position: Int, isJudged: Bool, isOver: Bool) -> LoadReport.Answers {
@@ -93,15 +119,8 @@ extension LoadMeter {
     // A channel without consumers never drains, so any backlog left at the end violates its `drains` limit.
     let staysFull = meter.limit != nil && line.level > 0 && deployment.consumers[channel.index].isEmpty
     guard isJudged, meter.overdueAt != nil || staysFull else { return report }
-    let slot = SimDuration.microseconds(line.series.slotLength)
-    func level(before end: SimInstant) -> Double {
-      line.series.sum(in: max(.start, end + (.zero - slot))..<end) / Double(slot.microseconds)
-    }
-    let halfway = phases.afterwards + .microseconds((load.end - phases.afterwards).microseconds / 2)
-    let last = level(before: load.end)
     report.overload = overload(
-      wasSustained: level(before: phases.cuts.first ?? load.end) < Self.shortLine,
-      recovers: last < max(Self.shortLine, level(before: halfway)))
+      wasSustained: level(of: line, before: phases.cuts.first ?? load.end) < Self.shortLine, recovers: shrinks(line))
     return report
   }
 

@@ -12,6 +12,7 @@ extension JSONWriter {
     field("length", time: load.length)
     field("afterwards", at: load.afterwards)
     field("judgedFrom", at: load.answers.first.flatMap { $0.isExpected ? $0.judgedFrom : load.afterwards })
+    field("pilesUpAt", load.backlog?.name)
     list("answers", load.answers) { $0.fields(of: $1, in: load) }
     list("calls", load.calls) { $0.fields(of: $1) }
     list("nodes", load.nodes) { $0.fields(of: $1, in: load) }

@@ -148,15 +148,12 @@ struct LoadSummary {
       + "records waited, the oldest for \(channel.oldest.rough)."
   }
 
-  /// A note if a backlog exceeds 2% of all requests. `headway load` rejects that even if the design sets no limit.
+  /// `headway load` rejects a growing backlog even if the design sets no limit.
   private var unlimitedLine: [String] {
-    guard load.afterwards == .start, load.triggers >= 1_000, !load.isOverloaded else { return [] }
-    let channels = load.channels.filter { $0.ended > 0 }.map { ($0.name, $0.mostWaiting) }
-    guard let (name, length) = (load.nodes.map { ($0.name, $0.mostWaiting) } + channels).max(by: { $0.1 < $1.1 }),
-      length > load.triggers / 50
-    else { return [] }
+    guard let backlog = load.backlog, !load.isOverloaded else { return [] }
     return [
-      "Work piles up at `\(clipped(name))`: its backlog reached \(thousands(length)), which breaks no expectation."
+      "Work piles up at `\(clipped(backlog.name))`: its backlog reached \(thousands(backlog.most)), "
+        + "which breaks no expectation."
     ]
   }
 

@@ -39,7 +39,9 @@ struct RunText {
     TraceText(run.trace + run.recoveryTrace).write(to: &text)
     if !run.trace.isEmpty { text.line() }
     if let race = run.race { RaceTable(race).write(to: &text) }
-    if let load = run.load, run.trace.isEmpty || run.overloadSpan != nil { LoadSummary(load: load).write(to: &text) }
+    if let load = run.load, run.trace.isEmpty || run.overloadSpan != nil || load.backlog != nil {
+      LoadSummary(load: load).write(to: &text)
+    }
     let declarer = report.command == .replay ? "saved run" : "file"
     let epilogue = Epilogue(run, declaredBy: declarer, isTrusted: graph.replay?.holds ?? true)
     text.paragraph(epilogue.sentences.joined(separator: " "))

@@ -268,8 +268,8 @@ extension TracePrinter.Parts {
     case .raft: "leads term"
     case .multipaxos: "leads ballot"
     case .bookkeeper: "writes ledger"
-    case .virtualLog: "sequences loglet"
-    case .sequencedLog: "sequences epoch"
+    case .virtualLog: "is sequencer of loglet"
+    case .sequencedLog: "is sequencer in epoch"
     case .kafka, .objectLog, .ideal, nil: "leads epoch"
     }
   }

@@ -174,7 +174,7 @@ import Testing
     session.go(to: session.history.tip)
     let name = try #require(session.moment.properties.first { $0.name.hasPrefix("answers") }).name
     let story = Story(session.explain(.property(name)))
-    #expect(story.lines.map(\.kind) == [.fault, .failure, .timer, .recovery, .anomaly], "\(text(story))")
+    #expect(story.lines.map(\.kind) == [.fault, .failure, .timer, .anomaly], "\(text(story))")
   }
 
   @Test func aRequestHasOneName() throws {

@@ -79,21 +79,18 @@ private struct LimitSearch {
       }
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
-    guard let shortest else { return limits.omitted.append(graph.name(of: place)) }
+    guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
     let unnoticed = shortest.noticedAt.flatMap { longestUnnoticed(at: $0) }
-    guard let later = midRequestLimits(of: place, besides: shortest, uses: uses), !experiments.isStopped else {
-      return limits.omitted.append(graph.name(of: place))
-    }
     var limit = report(shortest, of: place, showing: (unnoticed ?? shortest).shown)
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
-    limits.midRequest += later.suffix(1)
+    addMidRequestLimit(of: place, besides: shortest, uses: uses, to: &limits)
   }
 
   /// A refusal at the first use hides what a later one loses, and a node that is `down` finishes the work that it has.
-  ///
-  /// - Returns: ever shorter limits; nil if a run was cut, so that the shortest is not known.
-  private mutating func midRequestLimits(of place: Edge.End, besides first: Limit, uses: [Use]) -> [OutageLimit]? {
+  private mutating func addMidRequestLimit(
+    of place: Edge.End, besides first: Limit, uses: [Use], to limits: inout OutageLimits
+  ) {
     let refuses = first.shown.request.result == .refused
     let crashes = successes.flatMap { baseline, usual in
       baseline.middlesOfLongWork(at: place).map {
@@ -101,17 +98,21 @@ private struct LimitSearch {
       }
     }
     var length = refuses ? ladder[ladder.count - 1] : first.bound == .result ? first.length.lessATenth : first.length
-    var limits: [OutageLimit] = []
+    var limit: OutageLimit?
+    var isCut = false
     for use in (refuses ? uses.filter { $0.start != uses[0].start } : []) + crashes where length > .zero {
       if let probe = trial(use, for: length), probe.isHarmless || probe.request.result == .refused { continue }
-      guard let found = climb(ladder.filter { $0 < length } + [length], at: use) else { return nil }
-      guard found.bound == .result || found.bound == .steps, found.shown.request.result != .refused else { continue }
+      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound != .steps else {
+        isCut = true
+        continue
+      }
+      guard found.bound == .result, found.shown.request.result != .refused else { continue }
       length = found.length.lessATenth
-      var limit = report(found, of: place, showing: found.shown)
-      limit.isMidRequest = true
-      limits.append(limit)
+      limit = report(found, of: place, showing: found.shown)
+      limit?.isMidRequest = true
     }
-    return limits
+    if let limit { limits.midRequest.append(limit) }
+    if isCut { limits.omitted.append(graph.name(of: place)) }
   }
 
   private func report(_ found: Limit, of place: Edge.End, showing trial: Trial) -> OutageLimit {

@@ -88,17 +88,18 @@ public struct CausalChain: Equatable, Sendable {
     keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, rank: .cause) })
   }
 
-  /// No one request leads to an overload, so the last that fails at its subject stands for all.
+  /// No one request leads to an overload, so the last that fails at its subject, or that it delivers, stands for all.
   private mutating func addOverload(_ anomaly: AnomalyReport) {
     let faults = faultLinks(anomaly.origin?.necessaryFaults)
     let last = trace.lastIndex {
-      $0.isOne(of: .gaveUp, .shed) && [$0.node, $0.links.callee].contains(anomaly.subject)
+      $0.isOne(of: .gaveUp, .shed, .delivered) && [$0.node, $0.links.callee].contains(anomaly.subject)
     }
     let ancestors = last.map { CausalGraph(trace).ancestors(of: [$0]) } ?? []
     let failure = ancestors.first { trace[$0].isOne(of: .gaveUp, .shed) }
     let retry = ancestors.first { trace[$0].isOne(of: .retrying) }
+    let delivery = last.flatMap { trace[$0].isOne(of: .delivered) ? $0 : nil }
     root = last.flatMap { trace[$0].root }
-    keep(faults + [failure, retry].compactMap { $0.map { Link(position: $0) } })
+    keep(faults + [failure, retry, delivery].compactMap { $0.map { Link(position: $0) } })
   }
 
   private mutating func keep(_ all: [Link]) {

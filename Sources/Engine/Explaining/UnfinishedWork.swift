@@ -9,7 +9,7 @@ struct UnfinishedWork {
   private(set) var ends: [Int] = []
   /// The ids of the pieces of work whose last attempt did not get through all its steps.
   private(set) var ids: Set<UInt64> = []
-  /// The last redelivery of another request's record, while this one's was stored and never delivered.
+  /// The last redelivery of another request's record, while this one's was never delivered.
   private(set) var blocker: Int?
   private let graph: CausalGraph
   private var trace: [TraceEvent] { graph.trace }

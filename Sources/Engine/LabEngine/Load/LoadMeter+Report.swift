@@ -70,13 +70,19 @@ extension LoadMeter {
     let queues =
       graph.nodeIDs.map { (graph[$0].name, nodes[$0.index].line) }
       + read.map { (graph[$0].name, channels[$0.index].line) }
-    let growing = queues.filter { _, line in
-      phases.afterwards == .start
-        ? triggers >= 1_000 && line.most > triggers / 50
-        : phases.afterwards < load.end && !shrinks(line.closed(at: now.time))
-    }
+    let growing = queues.filter { pilesUp($1.closed(at: now.time)) }
     return growing.map { LoadReport.Backlog(name: $0, most: $1.most) }.max { $0.most < $1.most }
   }
+
+  private func pilesUp(_ line: Gauge) -> Bool {
+    guard phases.afterwards > .start else { return triggers >= 1_000 && line.most > Self.longQueue(among: triggers) }
+    // A queue that is steady at its old length has recovered.
+    return phases.afterwards < load.end && !shrinks(line)
+      && level(of: line, before: load.end) > 2 * level(of: line, before: phases.cuts.first ?? .start)
+  }
+
+  /// A longer queue shows that a load is not sustained.
+  package static func longQueue(among triggers: Int) -> Int { triggers / 50 }
 
   /// Compares the end of the load with the middle of the time since the last disturbance.
   private func shrinks(_ line: Gauge) -> Bool {

@@ -61,7 +61,9 @@ struct LoadRig: Sendable {
         return $0.target.isMet(by: all - $0.judged.ended + $0.judged.inTime, of: all) || shape.count > 1
       }
       if part == 20 || shape.count == 1,
-        Recovery.Sample(meter, at: run.simulator.now).lines.contains(where: { $0 > load.count / 50 })
+        Recovery.Sample(meter, at: run.simulator.now).lines.contains(where: {
+          $0 > LoadMeter.longQueue(among: load.count)
+        })
       {
         isSustained = false
       }

@@ -11,7 +11,7 @@ steps:
 
       For each of them `billing` does two things: it charges the card and sends
       the parcel. Crash it between the two. Its box marks the charge as done,
-      and after the crash with `!`: it happened, and `billing` has forgotten it.
+      but only in memory: after the crash, `billing` no longer knows that.
     task: Crash `billing` when it has charged, and go to the end of the run.
     begin: [run calm, go start]
     goal: struck(crash, billing) and times(charge) >= 2

@@ -1,3 +1,5 @@
+import Properties
+
 /// One line of the tree of a workflow. The pane of the lab and the text without a screen print the same lines.
 public struct ProgressLine: Equatable, Sendable {
   /// What a line is about; both give each its own weight.
@@ -5,10 +7,6 @@ public struct ProgressLine: Equatable, Sendable {
     case workflow, work, step
     /// What was left out.
     case remark
-  }
-
-  public enum Tone: Sendable {
-    case done, active, failed, idle
   }
 
   /// Steps of a workflow, as far as they are known: a call not yet made may hide more.
@@ -22,7 +20,8 @@ public struct ProgressLine: Equatable, Sendable {
   public var subject: Subject
   public var name: String
   public var words = ""
-  public var tone = Tone.idle
+  public var mark = StepMark.notReached
+  fileprivate var isSkipped = false
   /// Of a workflow that has begun.
   public var steps: Steps?
 }
@@ -41,10 +40,10 @@ extension WorkflowReport {
     let head = lines.count
     lines.append(ProgressLine(depth: 0, subject: .workflow, name: trigger))
     for work in works { work.write(to: &lines, depth: 1) }
-    let steps = lines[head...].filter { $0.subject == .step }
+    let steps = lines[head...].filter { $0.subject == .step && !$0.isSkipped }
     lines[head].words = isComplete ? "complete" : works.isEmpty ? "not started" : ""
-    lines[head].tone = isComplete ? .done : .active
-    if !steps.isEmpty { lines[head].steps = .init(done: steps.count { $0.tone == .done }, known: steps.count) }
+    lines[head].mark = isComplete ? .done : .current
+    if !steps.isEmpty { lines[head].steps = .init(done: steps.count { $0.mark.isDone }, known: steps.count) }
     if isCut { lines.append(ProgressLine(depth: 1, subject: .remark, name: "and more, left out here")) }
   }
 }
@@ -52,27 +51,32 @@ extension WorkflowReport {
 extension WorkReport {
   fileprivate func write(to lines: inout [ProgressLine], depth: Int) {
     let again = attempts > 1 ? ", attempt \(attempts)" : ""
-    lines.append(ProgressLine(depth: depth, subject: .work, name: place, words: state + again, tone: tone(of: state)))
+    lines.append(
+      ProgressLine(depth: depth, subject: .work, name: place, words: state.rawValue + again, mark: state.mark))
     for step in steps { step.write(to: &lines, depth: depth + 1) }
   }
 }
 
 extension StepReport {
   fileprivate func write(to lines: inout [ProgressLine], depth: Int) {
-    var words = state
-    if let waitsFor { words += ", waits for \(waitsFor)" }
+    let isSkipped = state == .skipped && mark == .notReached
+    var words = (isSkipped ? nil : mark?.rawValue) ?? state.rawValue
+    if let waitsFor, mark == .waiting { words += " for \(waitsFor)" }
     if retries > 0 { words += ", retried \(retries == 1 ? "once" : "\(retries) times")" }
-    lines.append(ProgressLine(depth: depth, subject: .step, name: step, words: words, tone: tone(of: state)))
+    lines.append(
+      ProgressLine(
+        depth: depth, subject: .step, name: step, words: words, mark: mark ?? .notReached, isSkipped: isSkipped))
     for work in below { work.write(to: &lines, depth: depth + 1) }
   }
 }
 
-/// Of the states that `WorkProgress` and `StepProgress` have.
-private func tone(of state: String) -> ProgressLine.Tone {
-  switch state {
-  case "done", "skipped": .done
-  case "failed", "interrupted", "aborted", "parked", "dropped": .failed
-  case "running", "requested", "stored": .active
-  default: .idle
+extension WorkProgress.State {
+  fileprivate var mark: StepMark {
+    switch self {
+    case .done: .done
+    case .failed, .interrupted, .aborted, .parked, .dropped: .failed
+    case .running: .current
+    case .requested, .stored: .waiting
+    }
   }
 }

@@ -2,6 +2,7 @@ package import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
+package import Results
 package import Screen
 import Stepping
 
@@ -28,7 +29,7 @@ package struct BoxProgress {
     ]
     if let (_, name) = stores.first(where: { request.stores.contains($0.0) }) {
       custody = ("\(glyphs.stored) in \(name)", "\(glyphs.stored) \(name)", Style(.good, bold: true))
-    } else if request.works.contains(where: { $0.node == node }) {
+    } else if ![.client, .external].contains(graph[node].kind), request.works.contains(where: { $0.node == node }) {
       custody = ("\(glyphs.inMemory) in memory", "\(glyphs.inMemory) memory", Style(.accent))
     } else {
       custody = nil
@@ -38,9 +39,12 @@ package struct BoxProgress {
   /// The marks in a row, for a box that has no room for its steps. If they are too many, those up to the latest.
   func strip(width: Int) -> StyledLine.Piece? {
     guard !marks.isEmpty else { return nil }
+    // Without brackets, ASCII marks would vanish in a border.
+    let width = glyphs == .ascii ? max(1, width - 2) : width
     let end = max(width, (marks.lastIndex { $0 != .notReached } ?? 0) + 2)
-    let telling = [.current, .waiting, .failed, .forgotten, .undone, .saved, .done].first(where: marks.contains)
-    return .init(marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined(), (telling ?? .notReached).style)
+    let telling = [.current, .waiting, .failed, .uncommitted, .undone, .saved, .done].first(where: marks.contains)
+    let text = marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined()
+    return .init(glyphs == .ascii ? "[\(text)]" : text, (telling ?? .notReached).style)
   }
 
   /// For a row of the tree.
@@ -58,43 +62,29 @@ extension Graph {
 
 extension GlyphSet {
   var stored: String { pick("■", "#") }
-  var inMemory: String { pick("□", "o") }
+  var inMemory: String { pick("□", "m") }
 }
 
 extension StepMark {
-  func glyph(_ glyphs: GlyphSet) -> String {
+  package func glyph(_ glyphs: GlyphSet) -> String {
     switch self {
     case .saved: glyphs.stored
-    // A `+` would vanish in an ASCII border.
-    case .done: glyphs.pick("✓", "v")
+    case .done: glyphs.pick("✓", "+")
+    case .uncommitted: glyphs.inMemory
     case .current: glyphs.pick("▸", "@")
-    case .waiting: glyphs.pick("◔", "?")
+    case .waiting: glyphs.pick("◔", "w")
     case .failed: glyphs.pick("✗", "x")
-    case .undone: glyphs.pick("↶", "<")
-    case .forgotten: "!"
+    case .undone: glyphs.pick("↶", "u")
     case .notReached: glyphs.pick("·", ".")
     }
   }
 
-  var word: String {
-    switch self {
-    case .saved: "saved"
-    case .done: "done"
-    case .current: "running"
-    case .waiting: "waiting"
-    case .failed: "failed"
-    case .undone: "undone"
-    case .forgotten: "forgotten"
-    case .notReached: "not reached"
-    }
-  }
-
-  var style: Style {
+  package var style: Style {
     switch self {
     case .saved, .done: Style(.good)
     case .current, .waiting: Style(.accent, bold: true)
     case .failed: Style(.bad)
-    case .undone, .forgotten: Style(.warning)
+    case .undone, .uncommitted: Style(.warning)
     case .notReached: Style(.muted)
     }
   }

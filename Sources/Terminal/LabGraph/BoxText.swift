@@ -3,6 +3,7 @@ import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
+import Results
 import Screen
 import Stepping
 

@@ -13,7 +13,7 @@ extension FaultMark {
       length.map { "\(who)was \(state) \($0.rounded)" } ?? "\(sign(glyphs)) \(who)\(state)"
     }
     return switch kind {
-    case .crashed: "\(sign(glyphs)) \(who)crashed at \((time - .start).rounded)"
+    case .crashed: length == nil ? "\(sign(glyphs)) \(who)crashed at \((time - .start).rounded)" : "\(who)restarted"
     case .paused: lasting("paused")
     case .down: lasting("down")
     case .slow: lasting("slow")
@@ -30,12 +30,13 @@ extension FaultMark {
   /// One cell, for a line or a dot.
   func sign(_ glyphs: GlyphSet) -> String {
     switch kind {
+    case .crashed where length != nil: "!"
     case .crashed, .lost: glyphs.pick("✗", "x")
     case .paused: PlaceStatus.Health.paused.glyph(glyphs)
     case .down: PlaceStatus.Health.down.glyph(glyphs)
     case .slow, .delayed: glyphs.pick("≈", "%")
     case .cut: glyphs.pick("╳", "X")
-    case .duplicated: glyphs.pick("◆", "2")
+    case .duplicated: glyphs.pick("◆", "&")
     case .skewed, .poisoned, .changed: "!"
     }
   }

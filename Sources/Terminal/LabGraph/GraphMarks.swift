@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Screen
 import Stepping
 

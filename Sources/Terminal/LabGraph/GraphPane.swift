@@ -3,6 +3,7 @@ import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
+import Results
 package import Screen
 import Stepping
 
@@ -195,7 +196,7 @@ package struct GraphPane {
     if !state.edited.isEmpty { line.append("+ edited  ", Self.editStyle) }
     for mark in usedMarks {
       line.append(mark.glyph(glyphs), mark.style)
-      line.append(" \(mark.word)  ", Style(.muted))
+      line.append(" \(mark.rawValue)  ", Style(.muted))
     }
     let kinds: [(Edge.Kind, String)] =
       glyphs == .unicode

@@ -16,8 +16,8 @@ struct GraphTokens {
     func glyph(_ glyphs: GlyphSet) -> Unicode.Scalar {
       switch self {
       case .request: glyphs == .unicode ? "●" : "*"
-      case .reply: glyphs == .unicode ? "○" : "o"
-      case .duplicate: glyphs == .unicode ? "◆" : "#"
+      case .reply: glyphs == .unicode ? "◦" : "o"
+      case .duplicate: glyphs == .unicode ? "◆" : "&"
       case .lost: glyphs == .unicode ? "✗" : "x"
       }
     }

@@ -102,7 +102,7 @@ package struct OverlayView {
     var mark = OverlayMark(
       impact.glyph(isASCII: isASCII), impact.label, long.isEmpty ? [] : [impact.words()], impact.style)
     if impact <= .starved, coupling?.needed.contains(node) == true {
-      mark = OverlayMark(glyphs.pick("▲", "^"), "needed", ["must be up"] + mark.words, Style(.warning, bold: true))
+      mark = OverlayMark(glyphs.pick("△", "^"), "needed", ["must be up"] + mark.words, Style(.warning, bold: true))
     }
     if !brief.isEmpty, brief[node.index].impact != impact {
       mark.words.append("\(report.graph.duration(of: .brief).written): \(brief[node.index].impact.words())")
@@ -126,9 +126,8 @@ package struct OverlayView {
       case .unsafe: ("!", Style(.warning, bold: true))
       case .repeats: (glyphs.pick("✗", "x"), Style(.bad, bold: true))
       }
-    let trigger = report.trigger(of: node) == nil ? "no trigger" : "has trigger"
     return OverlayMark(
-      claim.witness == nil || claim.isDoubtful ? "?" : glyph, claim.verdict.rawValue, [claim.words, trigger], style)
+      claim.witness == nil || claim.isDoubtful ? "?" : glyph, claim.verdict.rawValue, [claim.words], style)
   }
 
   /// What lies in a channel, as far as the engine counts it.
@@ -236,7 +235,7 @@ package struct OverlayView {
     }
     var signs = suffering.map { "\($0.glyph(isASCII: isASCII)) \($0.words())\(teams($1))" }
     if let needed = coupling?.needed, !needed.isEmpty {
-      signs.append("\(glyphs.pick("▲", "^")) must be up\(teams(needed))")
+      signs.append("\(glyphs.pick("△", "^")) must be up\(teams(needed))")
     }
     return (signs + ["bold: direct edge"]).joined(separator: "  ")
   }

@@ -90,12 +90,12 @@ package struct PlaceStory {
   }
 
   private static func count(of places: [Edge.End], inHand: Int, in state: GraphState) -> StyledLine.Piece? {
-    let number = { (count: Int) in count > 9 ? "+" : String(count) }
+    let number = { (count: Int) in count > 9 ? "9+" : String(count) }
     if inHand > 0 {
-      return StyledLine.Piece(String(state.spinner ?? state.glyphs.pick("▸", ">")) + number(inHand), Style(.accent))
+      return StyledLine.Piece(String(state.spinner ?? state.glyphs.pick("▸", "@")) + number(inHand), Style(.accent))
     }
     let done = places.reduce(0) { $0 + state.moment[$1].finished }
-    return done == 0 ? nil : StyledLine.Piece(state.glyphs.pick("✓", "=") + number(done), Style(.good))
+    return done == 0 ? nil : StyledLine.Piece(state.glyphs.pick("✓", "+") + number(done), Style(.good))
   }
 }
 

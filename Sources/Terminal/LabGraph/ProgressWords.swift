@@ -1,11 +1,12 @@
 import GraphNodes
 package import LabEngine
-import Primitives
+package import Primitives
 package import ProgressGraph
+import Results
 package import Screen
 import Text
 
-/// A request's progress in three sentences: how far it is, where it is stored, and what a crash would do.
+/// A request's progress in two sentences: how far it is, and where it is stored.
 ///
 /// Each comes in several forms, the longest first, so that a narrow screen loses detail and not the end.
 package struct ProgressWords {
@@ -30,22 +31,26 @@ package struct ProgressWords {
   /// False before the request starts, and once nothing is left of it.
   package var isActive: Bool { subject != nil || !request.stores.isEmpty || !request.destinations.isEmpty }
 
+  /// The node of the design's own that has the request, or had it last.
+  package var worker: NodeID? {
+    let begun = request.handlers.reversed().filter { $0.index < graph.handlers.count }.map { graph[$0].node }
+    return ([subject?.node].compactMap(\.self) + request.destinations + begun).first {
+      ![.client, .external].contains(graph[$0].kind)
+    }
+  }
+
   // MARK: How far
 
   package var position: [String] {
     guard let subject else { return ["\(request.name) \(whereabouts).", "\(whereabouts.capitalizedFirst)."] }
-    let steps = graph[subject.handler].steps
-    let done = steps.count { [.done, .saved].contains(request.marks[$0]) }
-    var (long, short) = (" has done \(done) of \(counted(steps.count, "step")) and", " \(done)/\(steps.count) done,")
-    if steps.isEmpty { (long, short) = ("", "") }
-    if subject.held.isCompensating { (long, short) = (" is undoing its steps and", " undoes,") }
+    let undoing = subject.held.isCompensating ? " is undoing its steps and" : ""
     let (node, now) = (graph[subject.node].name, activity(of: subject))
     let last = request.works.last.flatMap {
       $0.node == subject.node ? nil : "; \(graph[$0.node].name) \(activity(of: $0))"
     }
     return [
-      "\(request.name): \(node)\(long) \(now)\(last ?? "").", "\(request.name): \(node)\(long) \(now).",
-      "\(request.name): \(node)\(short) \(now).", "\(node)\(short) \(now).",
+      "\(request.name): \(node)\(undoing) \(now)\(last ?? "").", "\(request.name): \(node)\(undoing) \(now).",
+      "\(node) \(now).",
     ]
   }
 
@@ -127,50 +132,5 @@ package struct ProgressWords {
   /// A deployment adds channels that the design does not have.
   private func name(of channel: ChannelID) -> String {
     channel.index < graph.channels.count ? graph[channel].name : "a channel"
-  }
-
-  // MARK: What a crash would do
-
-  package var crash: [String] {
-    guard let subject else {
-      return [
-        request.destinations.first.flatMap { request.stores.isEmpty ? "A crash of \(graph[$0].name) loses it." : nil }
-          ?? "A crash of a node loses nothing stored.", "",
-      ]
-    }
-    let (node, steps) = (graph[subject.node].name, graph.allSteps(of: subject.handler))
-    let saved = steps.last { request.marks[$0] == .saved }.map { "after \(graph[$0].label)" }
-    let unsaved = steps.filter { request.marks[$0] == .done }
-    let (long, short): (String, String)
-    if subject.held.isJournaled {
-      let resumes = subject.held.isCompensating ? "goes on undoing" : "resumes \(saved ?? "at its first step")"
-      if subject.held.positions.first?.wait == .restart {
-        return ["After its restart, \(node) \(resumes).", "It \(resumes)."]
-      }
-      let open = (unsaved + subject.held.positions.filter(\.hasActed).compactMap(\.step)).withoutRepeats
-      short = open.isEmpty ? "loses nothing" : "may repeat \(enumerated(open.map { graph[$0].label }, limit: 2))"
-      long = "\(short); it \(resumes)"
-    } else {
-      let loss =
-        saved.map { "its work \($0)" }
-        ?? (unsaved.isEmpty ? "its work" : "its progress (\(counted(unsaved.count, "step")))")
-      long = "loses \(loss); \(sequel(of: subject.backing))"
-      short = "loses \(saved == nil ? "its work" : loss)"
-    }
-    let middle = subject.held.isJournaled ? short : "\(short); \(sequel(of: subject.backing))"
-    return [
-      "A crash of \(node) now \(long).", "A crash of \(node) \(middle).", "Crash: \(node) \(middle).",
-      "A crash of \(node) \(short).", "Crash: \(node) \(short)",
-    ]
-  }
-
-  private func sequel(of backing: RequestProgress.Backing) -> String {
-    switch backing {
-    case .stored(let store): "\(name(of: store)) keeps the request"
-    case .caller(let node, .retries): "\(graph[node].name) can retry"
-    case .caller(let node, .givesUp): "\(graph[node].name) times out"
-    case .caller(let node, .waitsForever): "\(graph[node].name) waits forever"
-    case .nothing: "nobody notices"
-    }
   }
 }

@@ -223,6 +223,7 @@ package struct AttemptRecorder {
 
   private mutating func openAttempt(at work: WorkUnit, on machine: MachineID, below parent: Int?) -> Int {
     let attempt = open(.attempt(work.handler), at: work.node, on: machine, root: work.root, below: parent)
+    entries[attempt].work = work.workID
     states[attempt] = Attempt(life: lives[machine] ?? 0)
     attemptsOfWork[work.whole, default: []].append(attempt)
     attemptsOfRoot[work.root, default: []].append(attempt)

@@ -43,6 +43,8 @@ package struct RunAttempts: Sendable {
     package var node: NodeID
     package var machine: MachineID
     package let root: UInt64
+    /// Of an attempt: the `workID` of its work.
+    var work: UInt64 = 0
     /// The position of a step's attempt, or of the call or send that started an attempt.
     package var parent: Int?
     package var start: Moment

@@ -1,17 +1,6 @@
 package import Primitives
 package import ProgressGraph
-
-/// What has become of a step of one request.
-package enum StepMark: CaseIterable, Sendable {
-  /// Done, and in a journal or before a checkpoint, so that the work skips it after a crash.
-  case saved
-  case done, current, waiting, failed
-  /// Compensated, or rolled back with its transaction.
-  case undone
-  /// Done, but a crash has taken the node's memory of that. Its effect remains.
-  case forgotten
-  case notReached
-}
+package import Results
 
 /// What happened to the steps of each attempt. A durable run has one history, under its first attempt.
 struct StepHistory: Sendable {
@@ -73,10 +62,15 @@ package struct StepMarks: Equatable, Sendable {
       if let failed { self[failed] = .failed }
       for step in steps where self[step] == .done && isUncommitted(step, graph) { self[step] = .undone }
     case .crashed:
-      for step in steps where self[step] == .done {
-        self[step] = graph.isInTransaction(step) && isUncommitted(step, graph) ? .undone : .forgotten
+      for step in steps where self[step] == .done && graph.isInTransaction(step) && isUncommitted(step, graph) {
+        self[step] = .undone
       }
     }
+  }
+
+  /// For work that is still running.
+  mutating func markUncommitted(among steps: [StepID], _ graph: Graph) {
+    for step in steps where self[step] == .done && isUncommitted(step, graph) { self[step] = .uncommitted }
   }
 
   private mutating func end(_ step: StepID, among steps: [StepID], _ graph: Graph) {

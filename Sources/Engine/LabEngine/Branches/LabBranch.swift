@@ -86,6 +86,7 @@ package struct LabBranch: Sendable {
   package let logTraffic: LogTraffic
   package let activity: Activity
   package let anomalyMap: AnomalyMap
+  package let anomalyClock: AnomalyClock
   package let judgement: Judgement
   package let coverage: SearchCoverage
   /// Nil for a load that is not charted.
@@ -175,7 +176,8 @@ package struct LabBranch: Sendable {
     let end = Self.end(of: track.execution)
     judgement = end.judgement
     untested = end.untested(by: judgement)
-    anomalyMap = AnomalyMap(judgement, trace: trace, tip: tip, in: start.execution.deployment)
+    anomalyClock = AnomalyClock(trace, tip: tip)
+    anomalyMap = AnomalyMap(judgement, trace: trace, clock: anomalyClock, in: start.execution.deployment)
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil

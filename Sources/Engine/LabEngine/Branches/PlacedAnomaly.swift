@@ -30,21 +30,21 @@ package struct AnomalyMap: Sendable {
     let effect: String?
   }
 
-  init(_ judgement: Judgement, trace: [TraceEvent], tip: Int, in deployment: Deployment) {
+  init(_ judgement: Judgement, trace: [TraceEvent], clock: AnomalyClock, in deployment: Deployment) {
     let violating = judgement.violations.compactMap(\.cause.anomaly)
     var positions: [Identity: Int] = [:]
     for (rank, anomaly) in (violating + judgement.anomalies).enumerated() {
       let effect = if case .effect(let name) = anomaly.subject { deployment.graph[name] } else { String?.none }
       let identity = Identity(place: Self.place(of: anomaly, in: deployment), code: anomaly.code, effect: effect)
       if let known = positions[identity] {
-        anomalies[known].step = min(anomalies[known].step, anomaly.step)
+        anomalies[known].step = min(anomalies[known].step, clock.step(of: .anomaly(anomaly)))
         continue
       }
       positions[identity] = anomalies.count
       anomalies.append(
         PlacedAnomaly(
           place: identity.place, code: anomaly.code, effect: effect, isViolation: rank < violating.count,
-          step: min(anomaly.step, tip), applications: anomaly.count))
+          step: clock.step(of: .anomaly(anomaly)), applications: anomaly.count))
     }
     for event in trace {
       guard case .repeated(let count, _) = event.detail, case .name(let effect) = event.subject else { continue }

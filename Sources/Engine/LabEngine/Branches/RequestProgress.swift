@@ -3,12 +3,13 @@ package import GraphNodes
 import MachineContract
 package import Primitives
 import ProgressGraph
+import Results
 import Simulation
 
 /// One request at one step of a run: how far it is, what it waits for, and what keeps it through a crash.
 ///
 /// The past comes from the record of attempts, the present from the machines.
-package struct RequestProgress: Equatable, Sendable {
+package struct RequestProgress: Sendable {
   /// A place that keeps unfinished work when a node crashes.
   package enum Store: Hashable, Sendable {
     case journal(NodeID)
@@ -21,12 +22,9 @@ package struct RequestProgress: Equatable, Sendable {
   /// What is left of a piece of work if its node crashes.
   package enum Backing: Equatable, Sendable {
     case stored(Store)
-    case caller(NodeID, Reaction)
+    case caller(NodeID)
     case nothing
   }
-
-  /// What a caller does if no reply comes.
-  package enum Reaction: Sendable { case retries, givesUp, waitsForever }
 
   package struct Work: Equatable, Sendable {
     package let node: NodeID
@@ -36,6 +34,7 @@ package struct RequestProgress: Equatable, Sendable {
   }
 
   package let name: String
+  /// Of each handler, those of its latest work.
   package private(set) var marks: StepMarks
   /// In the order in which their handlers began, so a caller comes before its callee.
   package private(set) var works: [Work] = []
@@ -48,14 +47,25 @@ package struct RequestProgress: Equatable, Sendable {
   /// The names of the requests that hold locks at each node, this one or others. For lookup only.
   package private(set) var lockHolders: [NodeID: [String]] = [:]
 
+  private let record: RunAttempts
+  private let step: Int
+  /// By `workID`, the attempt that stands for that work. For lookup only.
+  private var attemptOfWork: [UInt64: Int] = [:]
+
   package init(of root: UInt64, in track: LabTrack, _ attempts: RunAttempts) {
-    let deployment = track.execution.deployment
+    self.init(of: root, in: track.execution, crashed: track.crashed, attempts)
+  }
+
+  init(of root: UInt64, in run: Execution, crashed: CrashedMachines, _ attempts: RunAttempts) {
+    record = attempts
+    step = run.simulator.steps
+    let deployment = run.deployment
     let graph = deployment.graph
     (name, marks) = (graph.label(ofRoot: root), StepMarks(graph))
-    readPast(of: root, in: attempts, through: track.step)
-    for node in graph.nodeIDs where !deployment.isTableJob(node) { read(node, for: root, in: track) }
-    for channel in graph.channelIDs { read(channel, for: root, in: track) }
-    for envelope in track.execution.simulator.cluster.inFlight {
+    let shown = readPast(of: root)
+    for node in graph.nodeIDs where !deployment.isTableJob(node) { read(node, for: root, in: run, crashed) }
+    for channel in graph.channelIDs { read(channel, for: root, in: run, crashed) }
+    for envelope in run.simulator.cluster.inFlight {
       guard case .node(.request(let request)) = envelope.message, request.root == root else { continue }
       destinations.append(graph[request.handler].node)
     }
@@ -65,33 +75,64 @@ package struct RequestProgress: Equatable, Sendable {
     for index in works.indices where works[index].backing == .nothing {
       works[index].backing = caller(of: works[index], in: graph)
     }
-    for handler in handlers {
-      for position in works.last(where: { $0.handler == handler })?.held.positions ?? [] { mark(position, in: graph) }
+    for (handler, attempt) in zip(handlers, shown) {
+      let own = marks(ofAttempt: attempt, in: handler)
+      for step in graph.allSteps(of: handler) { marks[step] = own[step] }
     }
   }
 
-  /// Of several attempts of a handler, the latest one that still runs counts, or else the latest.
-  private mutating func readPast(of root: UInt64, in record: RunAttempts, through step: Int) {
-    func isRunning(_ attempt: Int) -> Bool {
-      record.entries[attempt].outcome == .unfinished || record.entries[attempt].end.step > step
+  /// Nil for work that has not begun.
+  func marks(of work: WorkUnit) -> StepMarks? {
+    attemptOfWork[work.workID].map { marks(ofAttempt: $0, in: work.handler) }
+  }
+
+  private func marks(ofAttempt attempt: Int, in handler: HandlerID) -> StepMarks {
+    let graph = record.deployment.graph
+    let entry = record.entries[attempt]
+    var marks = StepMarks(graph)
+    record.steps.mark(&marks, of: entry.resumes ?? attempt, in: handler, through: step, graph)
+    if graph[entry.node].kind == .stream {
+      for write in writesBeforeCheckpoint(of: attempt) where marks[write] == .done { marks[write] = .uncommitted }
     }
+    guard let held = works.last(where: { $0.held.unit.workID == entry.work })?.held else { return marks }
+    if !held.isFinished, isRunning(attempt) { marks.markUncommitted(among: graph.allSteps(of: handler), graph) }
+    for position in held.positions { mark(position, in: &marks, graph) }
+    return marks
+  }
+
+  /// A stream job applies its writes only at its next checkpoint.
+  private func writesBeforeCheckpoint(of attempt: Int) -> [StepID] {
+    let end = record.entries[attempt].end.step
+    return record.entries[attempt...].prefix { $0.start.step <= end }.filter {
+      $0.parent == attempt && ($0.outcome == .discarded || $0.appliedAt ?? 0 > step)
+    }.compactMap(\.step)
+  }
+
+  private func isRunning(_ attempt: Int) -> Bool {
+    record.entries[attempt].outcome == .unfinished || record.entries[attempt].end.step > step
+  }
+
+  /// Of several attempts, the latest one that still runs counts, or else the latest.
+  ///
+  /// - Returns: that attempt for each of `handlers`.
+  private mutating func readPast(of root: UInt64) -> [Int] {
     var shown: [HandlerID: Int] = [:]
     for attempt in record.attempts(of: root) where record.entries[attempt].start.step <= step {
       guard let handler = record.entries[attempt].handler else { continue }
       if shown[handler] == nil { handlers.append(handler) }
+      let work = record.entries[attempt].work
       if isRunning(attempt) || shown[handler].map(isRunning) != true { shown[handler] = attempt }
+      if isRunning(attempt) || attemptOfWork[work].map(isRunning) != true { attemptOfWork[work] = attempt }
     }
-    for handler in handlers {
-      guard let attempt = shown[handler] else { continue }
-      let entry = record.entries[attempt]
-      record.steps.mark(&marks, of: entry.resumes ?? attempt, in: handler, through: step, record.deployment.graph)
-      let isDurable = record.deployment.graph[entry.node].work == .durable
-      if entry.outcome == .crashed, !isRunning(attempt), !isDurable { interrupted.append(handler) }
-    }
+    let attempts = handlers.compactMap { shown[$0] }
+    interrupted = attempts.filter { !isRunning($0) }.map { record.entries[$0] }.filter {
+      $0.outcome == .crashed && record.deployment.graph[$0.node].work != .durable
+    }.compactMap(\.handler)
+    return attempts
   }
 
-  private mutating func read(_ node: NodeID, for root: UInt64, in track: LabTrack) {
-    let (cluster, deployment) = (track.execution.simulator.cluster, track.execution.deployment)
+  private mutating func read(_ node: NodeID, for root: UInt64, in run: Execution, _ crashed: CrashedMachines) {
+    let (cluster, deployment) = (run.simulator.cluster, run.deployment)
     guard case .node(let store) = cluster[deployment.machine(of: node)].store else { return }
     var holders = store.leaseHolders
     var held: [HeldWork] = []
@@ -101,7 +142,7 @@ package struct RequestProgress: Equatable, Sendable {
         held += machine.work(of: root)
         holders += machine.lockHolders
       }
-      for var work in track.crashed.former(id, in: cluster)?.node?.work(of: root) ?? [] where work.isJournaled {
+      for var work in crashed.former(id, in: cluster)?.node?.work(of: root) ?? [] where work.isJournaled {
         work.suspend(until: isCrashed ? .restart : .journal)
         held.append(work)
       }
@@ -118,10 +159,10 @@ package struct RequestProgress: Equatable, Sendable {
     }
   }
 
-  private mutating func read(_ channel: ChannelID, for root: UInt64, in track: LabTrack) {
-    let (cluster, deployment) = (track.execution.simulator.cluster, track.execution.deployment)
+  private mutating func read(_ channel: ChannelID, for root: UInt64, in run: Execution, _ crashed: CrashedMachines) {
+    let (cluster, deployment) = (run.simulator.cluster, run.deployment)
     guard let id = deployment.brokers[channel.index],
-      let broker = (track.crashed.former(id, in: cluster) ?? cluster[id].machine).broker
+      let broker = (crashed.former(id, in: cluster) ?? cluster[id].machine).broker
     else { return }
     let store: Store = channel == deployment.engine ? .engine : .channel(channel)
     for record in broker.records(of: root) {
@@ -135,29 +176,22 @@ package struct RequestProgress: Equatable, Sendable {
   }
 
   private func caller(of work: Work, in graph: Graph) -> Backing {
-    for caller in works {
-      guard let position = caller.held.positions.first(where: { $0.request == work.held.unit.trigger }),
-        let step = position.step, case .call(let call) = graph[step].verb
-      else { continue }
-      if call.timeout.finite == nil, graph.serverTimeout(of: step) == nil { return .caller(caller.node, .waitsForever) }
-      let retries = graph.retry(of: step, after: .timeout).allowsAnother(after: position.retries)
-      return .caller(caller.node, retries ? .retries : .givesUp)
-    }
+    let waiting = works.first { $0.held.positions.contains { $0.request == work.held.unit.trigger } }
     let retrying = works.first { caller in
       caller.held.positions.contains { $0.wait == .backoff && $0.step.map { graph[$0].verb.callee } == work.handler }
     }
-    return retrying.map { .caller($0.node, .retries) } ?? .nothing
+    return (waiting ?? retrying).map { .caller($0.node) } ?? .nothing
   }
 
   /// True if a store has the work, or that of a caller above it.
   package func isStored(_ work: Work) -> Bool {
     let chain = sequence(first: work) { work in
-      if case .caller(let node, _) = work.backing { works.first { $0.node == node } } else { nil }
+      if case .caller(let node) = work.backing { works.first { $0.node == node } } else { nil }
     }
     return chain.prefix(works.count).contains { if case .stored = $0.backing { true } else { false } }
   }
 
-  private mutating func mark(_ position: HeldWork.Position, in graph: Graph) {
+  private func mark(_ position: HeldWork.Position, in marks: inout StepMarks, _ graph: Graph) {
     guard let step = position.step else { return }
     // A step that is done keeps its mark while it goes to the journal.
     let isBehind = position.wait == .journal || position.wait == nil && position.hasActed

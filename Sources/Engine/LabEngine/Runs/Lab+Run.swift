@@ -85,7 +85,9 @@ extension Lab {
     }
     report.checks.append(.scenarios)
     report.scenarios = [run.report(in: loaded)]
-    report.scenarios[0].progress = run.execution.progress.reports(in: deployment.graph)
+    report.scenarios[0].progress = run.execution.progress.reports(in: deployment.graph) { root in
+      run.attempts.map { RequestProgress(of: root, in: run.execution, crashed: CrashedMachines(), $0) }
+    }
     guard let judgement = run.judgement else { return report }
     report.diagnostics += warnings(onUnjudged: report.scenarios[0], in: loaded)
     let untested = run.execution.untested(by: judgement)
@@ -129,6 +131,7 @@ extension Lab {
     var run = FinishedRun(
       plan: plan, deployment: deployment, execution: execution,
       judgement: execution.isStopped ? nil : execution.judgement, trace: trace.events)
+    if showsRecovery { run.attempts = attempts?.attempts(atEndOf: execution) }
     if recording, showsRecovery, execution.isRecoveryConfirmed {
       execution.beginRecovery()
       record(&execution)
@@ -148,6 +151,8 @@ package struct FinishedRun {
   package let trace: [TraceEvent]
   /// As `ScenarioReport.recoveryTrace`.
   var recoveryTrace: [TraceEvent] = []
+  /// Nil unless the run is printed.
+  var attempts: RunAttempts?
   /// True where somebody outside stopped it: what is unfinished then says nothing about the design.
   package var isStopped: Bool { judgement == nil }
 

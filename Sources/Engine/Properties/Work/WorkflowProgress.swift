@@ -1,4 +1,4 @@
-import MachineContract
+public import MachineContract
 public import Primitives
 import ProgressGraph
 
@@ -21,7 +21,7 @@ public struct WorkflowProgress: Equatable, Sendable {
 
 /// One piece of work within a workflow.
 public struct WorkProgress: Equatable, Sendable {
-  public enum State: String, CaseIterable, Sendable {
+  public enum State: String, CaseIterable, Codable, Sendable {
     /// Its record is in a channel, and nobody has begun on it.
     case stored
     /// It was asked for, and nothing has been seen of it.
@@ -37,6 +37,8 @@ public struct WorkProgress: Equatable, Sendable {
     case parked
     case dropped
   }
+  /// Nil until its first attempt arrives.
+  public var unit: WorkUnit?
   public var handler: HandlerID
   public var state: State
   /// Attempts that arrived.
@@ -46,7 +48,7 @@ public struct WorkProgress: Equatable, Sendable {
 
 /// One step of a piece of work.
 public struct StepProgress: Equatable, Sendable {
-  public enum State: String, CaseIterable, Sendable {
+  public enum State: String, CaseIterable, Codable, Sendable {
     case pending, running, done
     /// The work is done without it: a branch not taken, an event that it is not for.
     case skipped
@@ -126,7 +128,8 @@ private struct ProgressReader {
     for id in catalogue.index.steps(of: work.unit.handler) where isTold(id, work) {
       steps.append(step(id, of: index, state, depth: depth))
     }
-    return WorkProgress(handler: work.unit.handler, state: state, attempts: work.arrivals, steps: steps)
+    return WorkProgress(
+      unit: work.unit, handler: work.unit.handler, state: state, attempts: work.arrivals, steps: steps)
   }
 
   private func state(of work: WorkRecord, record: StoredRecord.Consumer?) -> WorkProgress.State {

@@ -30,7 +30,8 @@ public struct LabMoment: Equatable, Sendable {
   /// Expectations first, in the order of the file, then the anomalies seen so far.
   public var properties: [PropertyStatus] = []
   /// How far each trigger has come.
-  public var progress: [WorkflowReport] = []
+  public var progress: [WorkflowReport] { workflows.value }
+  var workflows = OnDemand<[WorkflowReport]>(known: [])
   package var requests: MomentRequests?
   /// Each declared row, for the value that was written last. Empty in a run that is too long to be scanned.
   public var rows: [RowPicture] { rowPictures.value }

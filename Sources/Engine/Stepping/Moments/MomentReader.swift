@@ -68,8 +68,12 @@ final class MomentReader: Sendable {
       },
       channels: graph.channelIDs.map { status(.channel($0), deployment.brokers[$0.index], note(of: $0, in: track)) },
       logs: logs(now, before: before), inFlight: flights(track),
-      activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step),
-      progress: track.execution.judge.workflows(in: deployment.graph).describingRows(in: graph))
+      activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step))
+    moment.workflows = OnDemand { [self] in
+      now.track.execution.judge.progress()
+        .reports(in: deployment.graph) { RequestProgress(of: $0, in: now.track, branch.attempts) }
+        .describingRows(in: graph)
+    }
     moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
     moment.faults = FaultHistory(of: branch, through: track.step, in: deployment.graph, directory).marks
     moment.requests = MomentRequests(attempts: branch.attempts, survey: now)
@@ -198,17 +202,19 @@ final class MomentReader: Sendable {
     }
     let untested = isOver ? branch.untested : [:]
     var properties = branch.judgement.expectations.map { result in
-      let steps = result.violatedBy.map(\.step)
+      let steps = result.violatedBy.map(branch.anomalyClock.step)
       let name = result.expectation.name(in: deployment.graph)
-      guard let first = steps.min(), first <= step || isOver else {
+      guard let first = steps.min(), first <= step else {
         if let reason = untested[result.expectation] { return PropertyStatus(name, .notJudged, detail: reason) }
         return PropertyStatus(name, isOver ? .holds : .open)
       }
-      return PropertyStatus(name, .violated, detail: detail(of: result), step: min(first, branch.tip))
+      return PropertyStatus(name, .violated, detail: detail(of: result), step: first)
     }
     let violating = Dictionary(grouping: branch.judgement.violations.map(\.cause), by: \.step)
     var listed: [AnomalyCode: Int] = [:]
-    for anomaly in branch.judgement.anomalies where anomaly.step <= step || isOver {
+    for anomaly in branch.judgement.anomalies {
+      let first = branch.anomalyClock.step(of: .anomaly(anomaly))
+      guard first <= step else { continue }
       listed[anomaly.code, default: 0] += 1
       if listed[anomaly.code, default: 0] > Self.mostOfOneCode { continue }
       guard !violating[anomaly.step, default: []].contains(.anomaly(anomaly)) else { continue }
@@ -217,7 +223,7 @@ final class MomentReader: Sendable {
       properties.append(
         PropertyStatus(
           "\(report.code.rawValue) \(report.subject)", .observed, detail: "\(report.key), \(standing)",
-          step: min(anomaly.step, branch.tip)))
+          step: first))
     }
     return properties + (isOver ? unfinishedRequests : [])
   }

@@ -39,7 +39,8 @@ extension Graph {
         "\(self.name(ofBranch: $0, of: parent)): "
       }
     }
-    let name = (branch.first ?? "") + step.label
+    // The label of a second write, `job-2`, would read as the name of a row.
+    let name = (branch.first ?? "") + (step.row?.declared.map { self[rows[$0].name] } ?? step.label)
     guard let row = step.row else { return step.verb.isStop ? "\(name) (stop)" : name }
     let condition = row.isConditional ? ", if unchanged" : ""
     return "\(name) (\(step.keyword)\(transition(of: id).map { " \($0)" } ?? ""), row \(self[row.field])\(condition))"

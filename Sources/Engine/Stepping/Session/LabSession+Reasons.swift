@@ -44,7 +44,7 @@ extension LabSession {
 
   /// The step at which the current branch first shows this violation; nil if it does not.
   public func step(of riddle: Riddle) -> Int? {
-    firstViolation(of: riddle).map { min(max(0, $0.cause.step), branches[point.branch].tip) }
+    firstViolation(of: riddle).map { branches[point.branch].anomalyClock.step(of: $0.cause) }
   }
 
   private func firstViolation(of riddle: Riddle) -> ExpectationViolation? {
@@ -156,7 +156,7 @@ extension LabSession {
   public var firstViolation: Int? {
     let branch = branches[point.branch]
     return branch.violation?.step
-      ?? branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
+      ?? branch.judgement.violations.map { branch.anomalyClock.step(of: $0.cause) }.min()
   }
 }
 

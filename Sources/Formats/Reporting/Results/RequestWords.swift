@@ -1,13 +1,13 @@
 import Primitives
 import ProgressGraph
 import Properties
-import Results
+package import Results
 import Text
 
 /// The words for the result of a request, which all reports share.
 extension RequestReport {
   /// The result and what the caller knows: `undone, after web was told ok`.
-  var headline: String {
+  package var headline: String {
     guard let caller = caller.map({ clipped($0) }) else { return result.rawValue }
     return switch (told, result) {
     case (.ok, .done): "done, and \(caller) was told ok"

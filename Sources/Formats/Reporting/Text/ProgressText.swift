@@ -1,4 +1,5 @@
 import Documents
+import Properties
 package import Results
 import Text
 
@@ -13,7 +14,7 @@ package struct ProgressText {
       text.add(line.name, indent: 2 * line.depth, line.subject.ink)
       text.blanks(2)
       if let steps = line.steps { text.add("\(steps.done) of \(counted(steps.known, "step"))  ") }
-      text.line(line.words, line.tone.ink)
+      text.line(line.words, line.mark.ink)
     }
   }
 }
@@ -28,11 +29,11 @@ extension ProgressLine.Subject {
   }
 }
 
-extension ProgressLine.Tone {
+extension StepMark {
   fileprivate var ink: Ink {
     switch self {
-    case .failed, .active: .warning
-    case .done, .idle: .muted
+    case .failed, .undone, .current, .waiting, .uncommitted: .warning
+    case .done, .saved, .notReached: .muted
     }
   }
 }
@@ -50,11 +51,11 @@ extension JSONWriter {
   private mutating func works(_ key: String, _ works: [WorkReport]) {
     list(key, works) { writer, work in
       writer.field("work", work.place)
-      writer.field("state", work.state)
+      writer.field("state", work.state.rawValue)
       writer.field("attempts", work.attempts)
       writer.list("steps", work.steps) { writer, step in
         writer.field("step", step.step)
-        writer.field("state", step.state)
+        writer.field("state", step.state.rawValue)
         writer.field("waitsFor", step.waitsFor)
         writer.field("retries", step.retries)
         writer.works("below", step.below)

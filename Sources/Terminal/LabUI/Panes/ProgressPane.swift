@@ -1,3 +1,4 @@
+import LabGraph
 import Results
 import Screen
 import Stepping
@@ -48,7 +49,9 @@ struct ProgressPane {
         if above.subject == .step {
           lines.removeLast()
           calls.append(above.depth)
-          if !line.words.hasPrefix(above.words) { line.words += "; call \(above.words)" }
+          // The mark is that of the call, as on the map.
+          line.mark = above.mark
+          if !line.words.hasPrefix(above.words) { line.words = "call \(above.words); its work: \(line.words)" }
         }
       }
       line.depth -= calls.count
@@ -69,9 +72,9 @@ struct ProgressPane {
       return line
     case .remark: return StyledLine(indent + "  " + entry.name, Style(.muted))
     case .work, .step:
-      var line = StyledLine(indent + entry.tone.mark(glyphs), entry.tone.style)
+      var line = StyledLine(indent + entry.mark.glyph(glyphs) + " ", entry.mark.style)
       line.append(entry.name, Style(.plain, bold: entry.subject == .work))
-      line.append("  " + entry.words, entry.tone.style)
+      line.append("  " + entry.words, Style(.muted))
       return line
     }
   }
@@ -89,25 +92,5 @@ struct ProgressPane {
     let lines = lines()
     guard !lines.isEmpty else { return grid.write(note: "nothing has started yet", in: area, glyphs: glyphs) }
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: area, glyphs: glyphs)
-  }
-}
-
-extension ProgressLine.Tone {
-  /// Beside the word, so that a column tells at a glance what is done.
-  fileprivate func mark(_ glyphs: GlyphSet) -> String {
-    switch self {
-    case .done: glyphs.pick("✓ ", "+ ")
-    case .failed: glyphs.pick("✗ ", "x ")
-    case .active: glyphs.pick("▸ ", "> ")
-    case .idle: glyphs.pick("· ", ". ")
-    }
-  }
-
-  fileprivate var style: Style {
-    switch self {
-    case .failed: Style(.bad)
-    case .active: Style(.warning)
-    case .done, .idle: Style(.muted)
-    }
   }
 }

@@ -35,13 +35,7 @@ extension AppState {
   }
 
   /// Whether work at the selection is blocked.
-  var isWaiting: Bool {
-    func waits(_ work: WorkReport) -> Bool {
-      let isHere = graph.node(named: work.node).map(Edge.End.node) == selection
-      return work.steps.contains { step in (isHere && step.waitsFor != nil) || step.below.contains(where: waits) }
-    }
-    return moment.progress.contains { $0.works.contains(where: waits) }
-  }
+  var isWaiting: Bool { moment[selection][.waitsOn] != nil }
 
   /// True while the explanation has the keys.
   public var isExplaining: Bool {

@@ -32,6 +32,9 @@ struct RequestsView {
   var headline: StyledLine {
     var line = StyledLine(waterfall.name, Style(.title, bold: true))
     guard !hidesFuture else { return line }
+    if waterfall.rows.contains(where: { $0.bars.contains { $0.end.step > step } }) {
+      line.pieces.insert(.init("By the end of this run, ", Style(.muted)), at: 0)
+    }
     if let bar = waterfall.rows[0].bars.last {
       let length = (bar.end.time - waterfall.start).rough
       if bar.hasFailed {
@@ -118,11 +121,11 @@ struct RequestsView {
 extension Waterfall.Mark.Kind {
   fileprivate func glyph(_ glyphs: GlyphSet) -> Unicode.Scalar {
     switch self {
-    case .effect: glyphs.pick("●", "*")
+    case .effect: glyphs.pick("•", "*")
     case .timeout: "!"
     case .failure: glyphs.pick("✗", "x")
     case .fault: "f"
-    case .repeated: glyphs.pick("◆", "#")
+    case .repeated: glyphs.pick("◆", "&")
     }
   }
 

@@ -27,7 +27,7 @@ extension AppState {
       let custody = fitting(words.custody, in: area.height > 1 ? room : room * 2 / 5)
       let rest = area.height > 1 ? room : room - TextWidth.of(custody, glyphs: glyphs) - 1
       // A lesson may ask the learner to guess just that.
-      let crash = hidesFuture ? "" : fitting(words.crash, in: rest)
+      let crash = fitting([], in: rest)
       var stored = StyledLine(custody, words.custodyStyle)
       if area.height == 1, !crash.isEmpty { stored.append(" " + crash) }
       lines = area.height > 1 ? [position, stored, StyledLine(crash)] : [stored]
@@ -57,10 +57,6 @@ extension AppState {
     if let event = faults.first?.start {
       let more = faults.count > 1 ? ", and \(faults.count - 1) more" : ""
       line.append("Fault: \(machineNames(event.sentence)) at \(clockText(event.time))\(more).", Style(.warning))
-    } else if let event = digest.faults.first?.start {
-      // Work that is acknowledged early counts as lost from that step on, which is before the crash.
-      let next = "Later fault: \(machineNames(event.sentence)) at \(clockText(event.time))."
-      line.append(hidesFuture ? "" : next, Style(.warning))
     } else {
       line.append("No fault.", Style(.muted))
     }

@@ -7,34 +7,6 @@ public import Screen
 public import Stepping
 import Text
 
-/// The panes, by the digit that focuses them.
-public enum Pane: Int, CaseIterable, Sendable {
-  case graph = 1
-  case inspector = 2
-  case time = 3
-  case log = 4
-  case events = 5
-  case lanes = 6
-  case properties = 7
-  case progress = 8
-  case problems = 9
-  /// It has no digit; Tab reaches it.
-  case runs = 10
-
-  var title: String { "\(self)".capitalizedFirst }
-
-  /// A log alone has no work to show in the others.
-  static let ofLogAlone: [Pane] = [.graph, .time, .log, .events, .properties, .runs]
-
-  /// Shares the strip at the bottom with others.
-  var isInStrip: Bool {
-    switch self {
-    case .log, .events, .lanes, .properties, .progress: true
-    case .graph, .inspector, .time, .problems, .runs: false
-    }
-  }
-}
-
 /// Everything the screen shows, as one value.
 ///
 /// Owner: `update`. The session's part (`history`, `moment`) is replaced as a whole when the session moves.
@@ -61,7 +33,9 @@ public struct AppState: Sendable {
   var recent: [Action] = []
   /// Nil where nobody is taught.
   public internal(set) var lesson: LessonDesk?
-  /// Where the mouse took hold of the drawing.
+  /// The rows of the dock, once its border was dragged.
+  var dockRows: Int?
+  /// Where the left button went down.
   var dragStart: Point?
 
   @Boxed public var history: LabHistory
@@ -82,23 +56,10 @@ public struct AppState: Sendable {
   /// In the Replicas view; nil follows the machine that orders.
   var selectedReplica: MachineID?
   public internal(set) var view = LabView.run
-  /// Whether the Outages view shows the full matrix in place of the ranked list.
-  var showsFullMatrix = false
-  public var look = GraphLook()
+  @Boxed var map: MapState
+  @Boxed var panes = PaneStates()
   public var playback = Playback()
   public var views = ViewHistory()
-  /// First visible fact of the inspector.
-  public var inspectorOffset = 0
-  /// Selected line of the logs.
-  public var logCursor = 0
-  /// Selected line of the properties.
-  public var propertyCursor = 0
-  /// Selected line of the progress.
-  public var progressCursor = 0
-  /// Selected row of the lanes; nil follows the present step.
-  public var laneCursor: Int?
-  /// Positions of the logs that are out of sight at the right.
-  public var logPassed = 0
   public var find = ""
   /// Events and lanes leave out what does not match.
   public var showsMatchesOnly = false
@@ -112,9 +73,6 @@ public struct AppState: Sendable {
 
   /// Nil until an overlay asks for it.
   @Boxed var coupling: CouplingState? = nil
-  @Boxed private(set) var scene: GraphScene
-  /// Kept, because making them costs more than painting them.
-  var keptLanes: KeptLanes?
   @Boxed var keptViews: KeptViews? = nil
   /// Without the left column, the inspector takes the dock once the user has selected something.
   public var isInspecting = false
@@ -150,11 +108,9 @@ public struct AppState: Sendable {
     selection = graph.logAlone == nil ? .node(graph.workflow.start ?? NodeID(0)) : .channel(ChannelID(0))
     if graph.logAlone != nil { view = .replicas }
     (machineNames, edges) = (MachineNames(graph), graph.edges())
-    let diagram = Diagram(mapOf: graph)
-    look.extent.groups = Self.initialGroups(of: graph, diagram)
-    scene = GraphScene(diagram, look.extent, teams: Self.teams(of: graph))
+    map = MapState(of: graph)
     if !look.extent.groups.isEmpty {
-      notice = "\(diagram.boxes.count) nodes and channels are folded into \(scene.folding.shown.boxes.count) boxes"
+      notice = "\(scene.whole.boxes.count) nodes and channels are folded into \(scene.folding.shown.boxes.count) boxes"
     }
     refreshDrawing()
   }
@@ -162,19 +118,18 @@ public struct AppState: Sendable {
   /// Makes the drawing anew if the space for it or the look has changed.
   mutating func refreshDrawing() {
     let older = drawing
-    // The neighbourhood follows a selection that leaves it.
-    if let box = scene.position(of: selection), look.extent.around != nil, scene.folding.boxes[box] == nil {
-      look.extent.around?.centre = box
-    }
-    let space = !look.isList && size >= .narrow ? graphSpace(within: LabLayout(self).mapLimit) : nil
-    scene.refresh(look, in: space, glyphs: glyphs)
+    map.refresh(for: self)
     if drawing != older { keepSelectionVisible() }
   }
 
+  mutating func keepSelectionVisible() { map.show(selection, on: canvas) }
+
+  var look: GraphLook { map.look }
+  var scene: GraphScene { map.scene }
   var drawing: Drawing? { scene.drawing }
 
   /// Where the drawing goes; nil while its pane is not visible.
-  private func graphSpace(within pane: Rect?) -> Rect? { (sideArea ?? pane).map { $0.cut(bottom: 1).1 } }
+  func graphSpace(within pane: Rect?) -> Rect? { (sideArea ?? pane).map { $0.cut(bottom: 1).1 } }
 
   var canvas: GraphCanvas? { canvas(in: LabLayout(self)) }
 

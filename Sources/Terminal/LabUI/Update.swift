@@ -86,21 +86,20 @@ extension AppState {
     refreshCoupling()
     refreshSplit()
     refreshDrawing()
-    refreshLanes()
+    if bottom == .lanes || focus == .lanes, LabLayout(self)[.lanes] != nil { panes.lanes.refresh(for: self) }
     refreshViews()
     refreshOffers()
   }
 
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
-    if moment.step != self.moment.step { laneCursor = nil }
+    if moment.step != self.moment.step { panes.lanes.followStep() }
     if history.current != self.history.current { (why, openedProblem) = (nil, nil) }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
     // Counting the lines of a pane takes making them, and a cursor at the top cannot be beyond their end.
-    if propertyCursor != 0 { moveCursor(in: .properties, by: 0) }
-    if progressCursor != 0 { moveCursor(in: .progress, by: 0) }
+    for pane in [Pane.properties, .progress] where state(of: pane).cursor(in: self) > 0 { send(.scroll(0), to: pane) }
   }
 
   mutating func press(_ key: Key) -> [Command] {
@@ -193,21 +192,21 @@ extension AppState {
     case .undo: if let undoCommand { return [undoCommand] } else { takeBackEdit() }
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
-    case .up, .down, .left, .right: return Self.directions[action].map { move($0) } ?? []
-    case .pageUp: return scroll(by: -10)
-    case .pageDown: return scroll(by: 10)
-    case .open: return (focus == .graph ? witness : nil).map { open($0) } ?? openLine()
+    case .up, .down: return send(.scroll(action == .up ? -1 : 1), to: focus)
+    case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
+    case .pageUp, .pageDown: return turnPage(action == .pageUp ? -1 : 1)
+    case .open: return (focus == .graph ? witness : nil).map { open($0) } ?? send(.open, to: focus)
     case .nextPlace: selectNextPlace()
     case .nextEdge: selectNextEdge()
-    case .panLeft, .panRight, .panUp, .panDown: if let way = Self.directions[action] { pan(way) }
-    case .zoomIn: zoom(by: 1)
-    case .zoomOut: zoom(by: -1)
-    case .zoomFit: fit()
-    case .minimap: look.hasMap.toggle()
-    case .fold: foldOrUnfold()
+    case .panLeft, .panRight: map.pan(right: action == .panLeft ? -1 : 1, on: canvas)
+    case .panUp, .panDown: map.pan(down: action == .panUp ? -1 : 1, on: canvas)
+    case .zoomIn, .zoomOut: map.zoom(by: action == .zoomIn ? 1 : -1)
+    case .zoomFit: fitMap()
+    case .minimap: map.look.hasMap.toggle()
+    case .fold: notice = map.foldOrUnfold(in: self)
     case .lessAround, .moreAround: showAround(action == .lessAround ? -1 : 1)
-    case .listView: if view == .matrix { showsFullMatrix.toggle() } else { toggleTree() }
-    case .dimOthers: look.dimsOthers.toggle()
+    case .listView: if view == .matrix { coupling?.showsFullMatrix.toggle() } else { map.toggleTree(in: self) }
+    case .dimOthers: map.look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
     case .matrix: switchView(to: view == .matrix ? .coupling : .matrix)
     case .nextView: showNextView()
@@ -238,10 +237,15 @@ extension AppState {
     .help: { $0.help() }, .settings: { $0.settingsMenu() }, .copy: { $0.copyMenu() }, .export: { $0.exportMenu() },
   ]
 
-  private static let directions: [Action: Direction] = [
-    .up: .up, .down: .down, .left: .left, .right: .right, .panUp: .up, .panDown: .down, .panLeft: .left,
-    .panRight: .right,
-  ]
+  private mutating func fitMap() {
+    map.fit()
+    keepSelectionVisible()
+  }
+
+  private mutating func showAround(_ change: Int) {
+    notice = map.showAround(change, in: self)
+    keepSelectionVisible()
+  }
 
   private mutating func focusPane(of action: Action) -> [Command] {
     if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
@@ -251,7 +255,9 @@ extension AppState {
   private mutating func enlarge() {
     isEnlarged.toggle()
     // Whoever looks this closely at a log wants to break one of its machines.
-    if isEnlarged, focus == .log, logCursor == 0 { logCursor = LogPane(self).firstReplica(width: width - 3) }
+    if isEnlarged, focus == .log, panes.log.line == 0 {
+      send(.jump(to: LogPane(self).firstReplica(width: width - 3)), to: .log)
+    }
   }
 
   /// Goes to a step and stops there.
@@ -266,7 +272,9 @@ extension AppState {
     if pane.isInStrip { (bottom, isInspecting, why) = (pane, false, nil) }
     if pane == .inspector { isInspecting = true }
     // On a small screen it is enlarged already.
-    if pane == .log, size < .standard, logCursor == 0 { logCursor = LogPane(self).firstReplica(width: width - 1) }
+    if pane == .log, size < .standard, panes.log.line == 0 {
+      send(.jump(to: LogPane(self).firstReplica(width: width - 1)), to: .log)
+    }
   }
 
   /// What took its time waits below whatever a person is in the middle of.

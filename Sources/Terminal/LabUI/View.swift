@@ -94,22 +94,12 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
     let frame = Frame(title: title(of: pane, state, layout), isFocused: state.focus == pane)
     inner = frame.draw(into: &grid, in: area, glyphs: state.glyphs)
   }
-  switch pane {
-  case .graph:
+  state.state(of: pane).draw(state, into: &grid, in: layout.inside(pane) ?? inner)
+  if pane == .graph {
     if let row = layout.headline?.cut(left: 1).1, !row.isEmpty {
       grid.write(state.headline, at: Point(x: row.x, y: row.y), limit: row.width, glyphs: state.glyphs)
     }
-    state.drawView(into: &grid, in: layout.inside(.graph) ?? inner)
     if let rows = layout.progress { state.drawProgress(into: &grid, in: rows) }
-  case .problems: ProblemsPane(state).draw(into: &grid, in: inner)
-  case .runs: RunsPane(state).draw(into: &grid, in: inner)
-  case .inspector: InspectorPane(state).draw(into: &grid, in: inner)
-  case .time: TimelinePane(state).drawRows(into: &grid, in: inner)
-  case .log: LogPane(state).draw(into: &grid, in: inner)
-  case .events: EventsPane(state).draw(into: &grid, in: inner)
-  case .lanes: LanesPane(state).draw(into: &grid, in: inner)
-  case .properties: PropertiesPane(state).draw(into: &grid, in: inner)
-  case .progress: ProgressPane(state).draw(into: &grid, in: inner)
   }
   if !state.find.isEmpty { grid.reverse(state.query.text, in: inner) }
 }

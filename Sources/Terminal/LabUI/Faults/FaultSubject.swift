@@ -41,8 +41,8 @@ extension AppState {
   /// A line that is no replica's stands for the channel or node that owns the log.
   private var highlightedInLog: FaultSubject? {
     let (pane, width) = (LogPane(self), (LabLayout(self).inside(.log)?.width ?? self.width) - 1)
-    guard let log = pane.log(at: logCursor, width: width) else { return nil }
-    let row = pane.replica(at: logCursor, width: width)?.row
+    guard let log = pane.log(at: panes.log.line, width: width) else { return nil }
+    let row = pane.replica(at: panes.log.line, width: width)?.row
     if row == nil, graph.logAlone == nil, let place = log.place {
       return FaultSubject(kind: .place(place), name: name(of: place))
     }

@@ -46,8 +46,8 @@ extension AppState {
       return matches.isEmpty ? "nothing in \(focus.title) matches \"\(find)\"" : nil
     case .showMatches: return find.isEmpty ? "nothing was searched for" : nil
     case .minimap: return mapRefusal
-    case .fold: return foldingRefusal
-    case .lessAround, .moreAround: return neighbourhoodRefusal(isLess: action == .lessAround)
+    case .fold: return map.foldingRefusal(in: self)
+    case .lessAround, .moreAround: return map.neighbourhoodRefusal(isLess: action == .lessAround, in: self)
     case .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut, .zoomFit, .dimOthers:
       return showsDrawing ? nil : "the graph is shown as a list"
     case .listView:

@@ -41,7 +41,7 @@ extension AppState {
   /// What the key does now, where its usual name does not say that.
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
-    if action == .listView, !showsFullMatrix { return "matrix" }
+    if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
     return [.down: "next problem", .right: "select"][action]
   }
 

@@ -22,15 +22,7 @@ extension AppState {
   mutating func show(_ view: ViewHistory.View?) -> [Command] {
     guard let view else { return [] }
     selection = view.selection
-    inspectorOffset = 0
     return jump(to: view.point)
-  }
-
-  /// The branch in the next row of the timeline, at the present step.
-  mutating func switchRow(by rows: Int) -> [Command] {
-    let order = history.tree
-    guard let row = order.firstIndex(of: history.current), order.indices.contains(row + rows) else { return [] }
-    return [.switchBranch(order[row + rows])]
   }
 
   mutating func toggleBookmark() -> [Command] {

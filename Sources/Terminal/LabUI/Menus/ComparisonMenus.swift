@@ -90,7 +90,6 @@ extension AppState {
       focus(on: .log)
     case .property: focus(on: .properties)
     }
-    inspectorOffset = 0
     keepSelectionVisible()
   }
 }

@@ -13,7 +13,7 @@ extension AppState {
     if isInspecting { words.append("inspecting") }
     if look.overlay != .state { words.append("overlay=\(look.overlay)") }
     if !view.showsMap { words.append("view=\(view.rawValue)") }
-    if logCursor > 0 { words.append("replica=\(logCursor)") }
+    if panes.log.line > 0 { words.append("replica=\(panes.log.line)") }
     if let selectedEdge, let edge = edges(at: selection).firstIndex(of: selectedEdge) { words.append("edge=\(edge)") }
     if let selectedReplica { words.append("machine=\(selectedReplica.index)") }
     if isEnlarged { words.append("enlarged") }
@@ -29,16 +29,16 @@ extension AppState {
       case "select": selection = places.first { name(of: $0) == value } ?? selection
       case "focus": focus = Int(value).flatMap(Pane.init) ?? focus
       case "bottom": bottom = Int(value).flatMap(Pane.init).flatMap { $0.isInStrip ? $0 : nil } ?? bottom
-      case "zoom": look.zoom = Int(value).flatMap { (0...3).contains($0) ? $0 : nil }
+      case "zoom": map.look.zoom = Int(value).flatMap { (0...3).contains($0) ? $0 : nil }
       case "pan":
         let numbers = value.split(separator: ",").compactMap { Int($0) }
-        if numbers.count == 2 { (look.pan.x, look.pan.y) = (numbers[0], numbers[1]) }
-      case "list": look.isList = true
-      case "dim": look.dimsOthers = true
+        if numbers.count == 2 { (map.look.pan.x, map.look.pan.y) = (numbers[0], numbers[1]) }
+      case "list": map.look.isList = true
+      case "dim": map.look.dimsOthers = true
       case "inspecting": isInspecting = true
       case "overlay": switchView(to: ["coupling": .coupling, "progress": .safety][value] ?? view)
       case "view": switchView(to: LabView(rawValue: value) ?? view)
-      case "replica": logCursor = min(max(0, Int(value) ?? 0), 10_000)
+      case "replica": send(.jump(to: (Int(value) ?? 0).clamped(toCount: 10_000)), to: .log)
       case "edge": selectedEdge = edges(at: selection).dropFirst(max(0, Int(value) ?? 0)).first
       case "machine": selectedReplica = UInt16(value).map(MachineID.init(raw:))
       case "enlarged": isEnlarged = true
@@ -49,6 +49,6 @@ extension AppState {
     let pan = look.pan
     refreshDrawing()
     // Making the drawing anew shows the selection; where the person had it is closer to what was left.
-    look.pan = pan
+    map.look.pan = pan
   }
 }

@@ -32,20 +32,16 @@ extension AppState {
     selectedEdge = next == 0 ? nil : edges[next - 1]
   }
 
-  /// With an edge selected, left and right go to its ends, up and down to its neighbours. False without one.
-  mutating func moveAlongEdge(_ direction: Direction) -> Bool {
-    guard let edge = selectedEdge else { return false }
-    switch direction {
-    case .left: selection = edge.from
-    case .right: selection = edge.to
-    case .up: selectNextEdge(by: -1)
-    case .down: selectNextEdge()
-    }
-    return true
+  /// The only way by keys to a channel that the drawing shows as a link.
+  mutating func selectNextPlace() {
+    let places = places
+    reveal(places[((places.firstIndex(of: selection) ?? 0) + 1) % places.count])
   }
 
+  /// Selects a node or channel and scrolls it into view.
+  mutating func reveal(_ place: Edge.End) { _ = grant(.select(.place(place))) }
+
   mutating func select(_ wanted: Selection) {
-    inspectorOffset = 0
     switch wanted {
     case .place(let place): selection = place
     case .edge(let edge):

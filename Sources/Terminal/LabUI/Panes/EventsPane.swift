@@ -86,3 +86,26 @@ struct EventsPane {
     grid.markOverflow(of: area, above: first > 0, below: visible.upperBound < count, glyphs: glyphs)
   }
 }
+
+extension EventsPane {
+  struct State: PaneState {
+    func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      let (events, step) = (lab.history.events, lab.moment.step)
+      switch input {
+      case .scroll(let rows):
+        let others =
+          rows < 0
+          ? Array(events.prefix { $0.step < step }.suffix(-rows).reversed())
+          : Array(events.drop { $0.step <= step }.prefix(rows))
+        return [.seek(others.last?.step ?? (rows < 0 ? 0 : nil))]
+      case .jump(let target): return [.seek(target)]
+      case .open: return events.last { $0.step <= step }?.place.map { [.select(.place($0))] } ?? []
+      case .shift, .click: return []
+      }
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { EventsPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matchingSteps }
+    func cursor(in lab: AppState) -> Int { lab.moment.step }
+  }
+}

@@ -32,7 +32,7 @@ struct InspectorPane {
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    offset = state.inspectorOffset
+    offset = state.panes.inspector.cursor(in: state)
     names = state.machineNames
     glyphs = state.glyphs
     if let edge = state.selectedEdge {
@@ -149,5 +149,32 @@ extension Fact {
     guard before == nil else { return true }
     if count == 0 { return reading.contains { $0.isNumber && $0 != "0" } }
     return (key, reading) != (.state, "up") && (key, reading) != (.work, "none")
+  }
+}
+
+extension InspectorPane {
+  struct State: PaneState {
+    /// The first visible line, which counts only for the selection that it was scrolled for.
+    private var scrolled: (selection: Selection, offset: Int)?
+
+    mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      switch input {
+      case .scroll(let rows):
+        // The offset ends where the last line is in view.
+        let count = lines(in: lab).count + 1 - lab.area(of: .inspector).height
+        scrolled = (lab.selected, (cursor(in: lab).clamped(toCount: count) + rows).clamped(toCount: count))
+      case .jump(let line): scrolled = (lab.selected, line)
+      case .shift, .open, .click: break
+      }
+      return []
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { InspectorPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matches(among: lines(in: lab)) }
+    func cursor(in lab: AppState) -> Int { scrolled.flatMap { $0.selection == lab.selected ? $0.offset : nil } ?? 0 }
+
+    private func lines(in lab: AppState) -> [StyledLine] {
+      InspectorPane(lab).lines(width: lab.area(of: .inspector).width - 1)
+    }
   }
 }

@@ -16,12 +16,12 @@ struct LanesPane {
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    chart = state.laneChart
+    chart = state.panes.lanes.chart(of: state)
     (history, machineNames) = (state.history, state.machineNames)
     names = chart.lanes.map { state.name(of: $0) }
     selected = chart.lanes.firstIndex(of: state.selection)
     present = chart.row(at: state.moment.step)
-    cursor = state.focus == .lanes ? state.laneCursor ?? present : nil
+    cursor = state.focus == .lanes ? state.panes.lanes.row ?? present : nil
     glyphs = state.glyphs
   }
 

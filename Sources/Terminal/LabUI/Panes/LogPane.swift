@@ -22,8 +22,8 @@ struct LogPane {
     (self.state, isView) = (state, log != nil)
     let own = log.map { [$0] } ?? state.logsOfSelection
     logs = own.isEmpty ? Array(state.moment.logs.prefix(1)) : own
-    cursor = state.focus == .log && log == nil ? state.logCursor : nil
-    passed = state.logPassed
+    cursor = state.focus == .log && log == nil ? state.panes.log.line : nil
+    passed = state.panes.log.passed
     glyphs = state.glyphs
   }
 
@@ -149,5 +149,32 @@ extension AppState {
       if case .channel = other, !places.contains(other) { places.append(other) }
     }
     return places.flatMap { place in moment.logs.filter { $0.place == place } }
+  }
+}
+
+extension LogPane {
+  struct State: PaneState {
+    private(set) var line = 0
+    /// The positions of the logs that are out of sight at the right.
+    private(set) var passed = 0
+
+    mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      switch input {
+      case .scroll(let rows):
+        let count = lines(in: lab).count
+        line = (line.clamped(toCount: count) + rows).clamped(toCount: count)
+      case .jump(let target): line = target
+      // A log is read from its end.
+      case .shift(let sign): passed = (passed - sign).clamped(toCount: LogPane(lab).mostPassed + 1)
+      case .open, .click: break
+      }
+      return []
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { LogPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matches(among: lines(in: lab)) }
+    func cursor(in lab: AppState) -> Int { line }
+
+    private func lines(in lab: AppState) -> [StyledLine] { LogPane(lab).lines(width: lab.area(of: .log).width - 1) }
   }
 }

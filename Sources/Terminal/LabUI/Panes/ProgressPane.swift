@@ -18,7 +18,7 @@ struct ProgressPane {
       return workflow
     }
     outline = Self.merged(workflows.outline)
-    cursor = state.focus == .progress ? state.progressCursor : nil
+    cursor = state.focus == .progress ? state.panes.progress.line : nil
     glyphs = state.glyphs
   }
 
@@ -92,5 +92,24 @@ struct ProgressPane {
     let lines = lines()
     guard !lines.isEmpty else { return grid.write(note: "nothing has started yet", in: area, glyphs: glyphs) }
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: area, glyphs: glyphs)
+  }
+}
+
+extension ProgressPane {
+  struct State: PaneState {
+    private(set) var line = 0
+
+    mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      switch input {
+      case .scroll(let rows): line = (line + rows).clamped(toCount: ProgressPane(lab).outline.count)
+      case .jump(let target): line = target
+      case .shift, .open, .click: break
+      }
+      return []
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { ProgressPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matches(among: ProgressPane(lab).lines()) }
+    func cursor(in lab: AppState) -> Int { line }
   }
 }

@@ -19,7 +19,7 @@ struct PropertiesPane {
     // Of interest to whoever turns to this pane, and noise to everybody else.
     coverage = state.bottom == .properties && state.graph.logAlone == nil ? state.history.coverage : nil
     step = state.moment.step
-    cursor = state.focus == .properties ? state.propertyCursor : nil
+    cursor = state.focus == .properties ? state.panes.properties.line : nil
     glyphs = state.glyphs
   }
 
@@ -67,5 +67,31 @@ struct PropertiesPane {
 
   func draw(into grid: inout Grid, in area: Rect) {
     ScrolledList(lines(width: area.width), cursor: cursor).draw(into: &grid, in: area, glyphs: glyphs)
+  }
+}
+
+extension PropertiesPane {
+  struct State: PaneState {
+    private(set) var line = 0
+
+    mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      switch input {
+      case .scroll(let rows): line = (line + rows).clamped(toCount: lines(in: lab).count)
+      case .jump(let target): line = target
+      case .open: return [selected(in: lab)?.step.map(PaneRequest.seek) ?? .notice("not broken so far")]
+      case .shift, .click: break
+      }
+      return []
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { PropertiesPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matches(among: lines(in: lab)) }
+    func cursor(in lab: AppState) -> Int { line }
+
+    func selected(in lab: AppState) -> PropertyStatus? { lab.moment.properties.dropFirst(line).first }
+
+    private func lines(in lab: AppState) -> [StyledLine] {
+      PropertiesPane(lab).lines(width: lab.area(of: .properties).width)
+    }
   }
 }

@@ -38,3 +38,23 @@ struct RunsPane {
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: area, glyphs: glyphs)
   }
 }
+
+extension RunsPane {
+  struct State: PaneState {
+    func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      let tree = lab.history.tree
+      let branch: Int? =
+        switch input {
+        case .scroll(let rows): tree[(cursor(in: lab) + rows).clamped(toCount: tree.count)]
+        case .jump(let line): tree[line]
+        case .click(let point): RunsPane(lab).branch(at: point, in: lab.area(of: .runs))
+        case .shift, .open: nil
+        }
+      return branch.map { [.command(.switchBranch($0))] } ?? []
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { RunsPane(lab).draw(into: &grid, in: area) }
+    func matches(in lab: AppState) -> [Int] { lab.matches(among: RunsPane(lab).lines) }
+    func cursor(in lab: AppState) -> Int { RunsPane(lab).cursor }
+  }
+}

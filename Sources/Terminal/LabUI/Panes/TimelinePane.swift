@@ -253,3 +253,30 @@ struct TimelinePane {
     return LabPoint(branch: rows[row], step: min(step, history.branches[rows[row]].tip))
   }
 }
+
+extension TimelinePane {
+  struct State: PaneState {
+    func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+      switch input {
+      case .shift(let sign): return [.seek(lab.moment.step + sign)]
+      case .scroll(let rows):
+        let tree = lab.history.tree
+        let branch = tree[((tree.firstIndex(of: lab.history.current) ?? 0) + rows).clamped(toCount: tree.count)]
+        return branch == lab.history.current ? [] : [.command(.switchBranch(branch))]
+      case .jump(let step): return [.seek(step)]
+      case .click(let point):
+        let layout = LabLayout(lab)
+        let isLine = layout.isLine(.time)
+        let area = isLine ? lab.timeLine(in: layout) : layout.inside(.time)
+        return area.flatMap { TimelinePane(lab).point(at: point, in: $0, isLine: isLine) }.map { [.show($0)] } ?? []
+      case .open: return []
+      }
+    }
+
+    func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) {
+      TimelinePane(lab).drawRows(into: &grid, in: area)
+    }
+    func matches(in lab: AppState) -> [Int] { lab.matchingSteps }
+    func cursor(in lab: AppState) -> Int { lab.moment.step }
+  }
+}

@@ -23,10 +23,8 @@ extension AppState {
   /// What `e` asks about: in the properties the selected one, else the problem that was opened, else the first violated
   /// property, else why the selection waits.
   public var riddle: Riddle? {
-    if focus == .properties, moment.properties.indices.contains(propertyCursor),
-      moment.properties[propertyCursor].verdict == .violated
-    {
-      return .property(moment.properties[propertyCursor].name)
+    if focus == .properties, let property = panes.properties.selected(in: self), property.verdict == .violated {
+      return .property(property.name)
     }
     guard let broken = moment.properties.first(where: { $0.verdict == .violated }) else {
       return isWaiting ? .place(selection) : openedProblem

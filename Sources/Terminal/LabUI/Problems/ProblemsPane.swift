@@ -45,3 +45,21 @@ struct ProblemsPane {
     if let status { grid.write(status, at: Point(x: area.x, y: rows.maxY), limit: area.width, glyphs: glyphs) }
   }
 }
+
+extension ProblemList: PaneState {
+  func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+    let row: Int? =
+      switch input {
+      case .scroll(let rows): (cursor ?? -1) + rows
+      case .jump(let row): row
+      case .click(let point): ProblemsPane(lab).line(at: point, in: lab.area(of: .problems))
+      case .open: cursor ?? 0
+      case .shift: nil
+      }
+    return row.map { [.openProblem($0)] } ?? []
+  }
+
+  func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { ProblemsPane(lab).draw(into: &grid, in: area) }
+  func matches(in lab: AppState) -> [Int] { lab.matches(among: ProblemsPane(lab).lines) }
+  func cursor(in lab: AppState) -> Int { cursor ?? -1 }
+}

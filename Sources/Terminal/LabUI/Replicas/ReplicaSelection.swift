@@ -22,8 +22,8 @@ extension AppState {
   }
 
   /// Left and right select a machine; up and down show another log.
-  mutating func moveInReplicas(_ direction: Direction) {
-    guard let log = shownLog else { return }
+  func requestsInReplicas(_ direction: Direction) -> [PaneRequest] {
+    guard let log = shownLog else { return [] }
     let distance = direction == .left || direction == .up ? -1 : 1
     func next<Element>(after position: Int?, in all: [Element]) -> Element {
       all[((position ?? 0) + distance + all.count) % all.count]
@@ -31,10 +31,9 @@ extension AppState {
     let (owners, machines) = (moment.logs.compactMap(\.place), log.machines.byPart)
     if direction == .left || direction == .right {
       let present = selectedMachine(of: log)
-      select(replica: next(after: machines.firstIndex { $0.id == present?.id }, in: machines).id)
-    } else if !owners.isEmpty {
-      reveal(next(after: log.place.flatMap(owners.firstIndex), in: owners))
+      return [.selectReplica(next(after: machines.firstIndex { $0.id == present?.id }, in: machines).id)]
     }
+    return owners.isEmpty ? [] : [.select(.place(next(after: log.place.flatMap(owners.firstIndex), in: owners)))]
   }
 
   mutating func select(replica: MachineID?) { (selectedReplica, selectedMessage) = (replica, nil) }

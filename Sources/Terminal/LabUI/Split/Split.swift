@@ -112,8 +112,8 @@ extension AppState {
     var other = split.other
     (other.width, other.height, other.glyphs, other.playback) = (width, height, glyphs, playback)
     (playback.isHeld, other.playback.isHeld) = (now.own == next.own, now.other == next.other)
-    (other.look.zoom, other.look.isList) = (look.zoom, look.isList)
-    other.look.overlay = look.overlay
+    (other.map.look.zoom, other.map.look.isList) = (look.zoom, look.isList)
+    other.map.look.overlay = look.overlay
     other.coupling = coupling?.other.map { CouplingState(study: $0) }
     other.selection = other.graph.node(named: name(of: selection)).map { .node($0) } ?? other.selection
     other.sideArea = layout.other?.inset(by: layout.hasBorders ? 1 : 0)

@@ -1,4 +1,5 @@
 import CouplingRuns
+import GraphDrawing
 import LabGraph
 public import ProgressGraph
 
@@ -12,7 +13,11 @@ struct CouplingState: Sendable {
   /// Of that matrix.
   var ranking: OutageRanking?
   /// Nil until the user moves it.
-  var cursor: OutageMatrix.Cursor?
+  private(set) var cursor: OutageMatrix.Cursor?
+  /// Whether the Outages view shows the full matrix in place of the ranked list.
+  var showsFullMatrix = false
+
+  mutating func move(_ direction: Direction, in lab: AppState) { cursor = MatrixView(lab)?.cursor(moved: direction) }
 }
 
 extension AppState {
@@ -32,7 +37,9 @@ extension AppState {
     guard view.showsCoupling else { return }
     var state = coupling ?? CouplingState(study: CouplingStudy(estimating: graph))
     if state.other?.graph != split?.other.graph {
-      state = CouplingState(study: state.study, other: split.map { CouplingStudy(estimating: $0.other.graph) })
+      state = CouplingState(
+        study: state.study, other: split.map { CouplingStudy(estimating: $0.other.graph) },
+        showsFullMatrix: state.showsFullMatrix)
     }
     if view == .matrix, state.matrix == nil {
       state.matrix = OutageMatrix(state.study, against: state.other)

@@ -25,7 +25,7 @@ extension AppState {
   public mutating func switchView(to view: LabView) {
     guard graph.logAlone == nil else { return }
     self.view = view
-    look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
+    map.look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
     refreshCoupling()
     refreshViews()
   }
@@ -38,7 +38,7 @@ extension AppState {
   /// Cycles through the views of the map, and opens the inspector, which has the details.
   mutating func showNextOverlay() {
     switchView(to: view == .coupling ? .safety : view == .safety ? .run : .coupling)
-    (inspectorOffset, isInspecting) = (0, true)
+    isInspecting = true
   }
 
   var overlay: OverlayView? {

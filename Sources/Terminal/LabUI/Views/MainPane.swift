@@ -31,29 +31,17 @@ extension AppState {
     }
   }
 
-  /// Handles an arrow key in a view that replaces the map; nil in the others.
-  mutating func moveInView(_ direction: Direction) -> [Command]? {
-    switch view {
-    case .run, .coupling, .safety: return nil
-    case .requests: moveInRequests(direction)
-    case .replicas: moveInReplicas(direction)
-    case .matrix: moveInMatrix(direction)
-    case .load: return moveInLoad(direction)
-    }
-    return []
-  }
-
   /// Left and right move through time; up and down chart another node or channel.
-  private mutating func moveInLoad(_ direction: Direction) -> [Command] {
+  func requestsInLoad(_ direction: Direction) -> [PaneRequest] {
     let sign = direction == .left || direction == .up ? -1 : 1
     if direction == .left || direction == .right {
-      guard let length = history.chartedLength else { return seek(moment.step + sign) }
+      guard let length = history.chartedLength else { return [.seek(moment.step + sign)] }
       let target = step(at: moment.time + .microseconds(length.microseconds / 50 * Int64(sign)))
-      return seek(sign < 0 ? min(target, moment.step - 1) : max(target, moment.step + 1))
+      return [.seek(sign < 0 ? min(target, moment.step - 1) : max(target, moment.step + 1))]
     }
     let charted = (history.load?.charts ?? []).filter { $0.kind == .waiting }.map(\.place)
     guard !charted.isEmpty else { return [] }
-    reveal(charted[charted.firstIndex(of: selection).map { ($0 + sign + charted.count) % charted.count } ?? 0])
-    return []
+    let next = charted.firstIndex(of: selection).map { ($0 + sign + charted.count) % charted.count } ?? 0
+    return [.select(.place(charted[next]))]
   }
 }

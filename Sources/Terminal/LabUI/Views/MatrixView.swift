@@ -20,7 +20,7 @@ struct MatrixView {
     self.matrix = matrix
     let moved = state.coupling?.cursor
     let near = moved ?? matrix.cursor(near: state.name(of: state.selection))
-    if !state.showsFullMatrix, let ranking = state.coupling?.ranking, !ranking.entries.isEmpty {
+    if state.coupling?.showsFullMatrix == false, let ranking = state.coupling?.ranking, !ranking.entries.isEmpty {
       let isChosen = moved != nil || state.graph.canBeDown(state.selection)
       let selected = ranking.entries.firstIndex { isChosen && $0.cells[0].row == near.row } ?? 0
       let cells = ranking.entries[selected].cells
@@ -107,12 +107,5 @@ struct MatrixView {
     var style = piece.impact?.style ?? .plain
     style.isReversed = piece.isSelected
     return style
-  }
-}
-
-extension AppState {
-  mutating func moveInMatrix(_ direction: Direction) {
-    guard let view = MatrixView(self) else { return }
-    coupling?.cursor = view.cursor(moved: direction)
   }
 }

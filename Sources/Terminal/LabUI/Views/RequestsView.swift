@@ -147,23 +147,3 @@ extension Waterfall.Note.Weight {
     }
   }
 }
-
-extension AppState {
-  /// Left and right show another request; up and down select the node or channel of another row.
-  mutating func moveInRequests(_ direction: Direction) {
-    refreshViews()
-    guard let waterfall, !waterfall.rows.isEmpty else { return }
-    switch direction {
-    case .left, .right:
-      let count = digest.requests.count
-      let request = (shownRequest + (direction == .left ? count - 1 : 1)) % count
-      keptViews?.request = request
-      keptViews?.row = nil
-    case .up, .down:
-      let wanted = (keptViews?.row ?? waterfall.worstRow) + (direction == .up ? -1 : 1)
-      let row = min(max(0, wanted), waterfall.rows.count - 1)
-      keptViews?.row = row
-      reveal(waterfall.rows[row].place)
-    }
-  }
-}

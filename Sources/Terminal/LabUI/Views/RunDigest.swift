@@ -1,3 +1,4 @@
+import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -97,11 +98,27 @@ struct KeptViews: Sendable {
   fileprivate let events: Int
   fileprivate let digest: RunDigest
   /// The request that the user chose; nil shows the one that went worst.
-  var request: Int?
+  private(set) var request: Int?
   /// The selected row of the waterfall; nil is the row that went worst.
-  var row: Int?
+  private(set) var row: Int?
   fileprivate var waterfall: (request: Int, rows: Waterfall)?
   fileprivate var progress: (request: Int, step: Int, value: RequestProgress)?
+
+  /// Left and right show another request; up and down select the node or channel of another row.
+  mutating func move(_ direction: Direction, in lab: AppState) -> [PaneRequest] {
+    guard let shown = lab.waterfall, !shown.rows.isEmpty else { return [] }
+    switch direction {
+    case .left, .right:
+      let count = digest.requests.count
+      request = (lab.shownRequest + (direction == .left ? count - 1 : 1)) % count
+      row = nil
+      return []
+    case .up, .down:
+      let next = ((row ?? shown.worstRow) + (direction == .up ? -1 : 1)).clamped(toCount: shown.rows.count)
+      row = next
+      return [.select(.place(shown.rows[next].place))]
+    }
+  }
 }
 
 extension AppState {

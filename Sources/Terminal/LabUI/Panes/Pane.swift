@@ -1,0 +1,29 @@
+import Text
+
+/// The panes, by the digit that focuses them.
+public enum Pane: Int, CaseIterable, Sendable {
+  case graph = 1
+  case inspector = 2
+  case time = 3
+  case log = 4
+  case events = 5
+  case lanes = 6
+  case properties = 7
+  case progress = 8
+  case problems = 9
+  /// It has no digit; Tab reaches it.
+  case runs = 10
+
+  var title: String { "\(self)".capitalizedFirst }
+
+  /// A log alone has no work to show in the others.
+  static let ofLogAlone: [Pane] = [.graph, .time, .log, .events, .properties, .runs]
+
+  /// Shares the strip at the bottom with others.
+  var isInStrip: Bool {
+    switch self {
+    case .log, .events, .lanes, .properties, .progress: true
+    case .graph, .inspector, .time, .problems, .runs: false
+    }
+  }
+}

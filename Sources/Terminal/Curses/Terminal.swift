@@ -75,11 +75,13 @@ public final class Terminal {
 
   /// Waits for input; nil when the time is over, or when the program was continued and must draw again.
   /// - Parameter milliseconds: nil waits without end.
-  public func next(within milliseconds: Int?) -> TerminalInput? {
+  ///
+  /// - Parameter descriptor: also ends the wait, once it is readable.
+  public func next(within milliseconds: Int?, or descriptor: Int32? = nil) -> TerminalInput? {
     if let waiting = decode() { return waiting }
     let wait = paste.map { min(milliseconds ?? .max, $0.patience) } ?? milliseconds
-    var sources = [0, lab_wake_descriptor()].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
-    let isSilent = poll(&sources, 2, wait.map { Int32(clamping: $0) } ?? -1) == 0
+    var sources = [0, lab_wake_descriptor(), descriptor ?? -1].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    let isSilent = poll(&sources, 3, wait.map { Int32(clamping: $0) } ?? -1) == 0
     var drain = [UInt8](repeating: 0, count: 16)
     _ = read(sources[1].fd, &drain, drain.count)
     if lab_is_stop_asked() { suspend() }

@@ -178,7 +178,7 @@ struct BoxText {
     }
     fill(with: traits.filter(fits), Style(.muted))
     if !note.isEmpty, rows[last] == nil { rows[last] = .init(note, Style(.muted)) }
-    if rows.contains(nil), let log = log(of: box.id) { fill(with: [log], Style(.muted)) }
+    if rows.contains(nil), state.showsLogs, let log = log(of: box.id) { fill(with: [log], Style(.muted)) }
   }
 
   private mutating func fill(with texts: [String], _ style: Style) {

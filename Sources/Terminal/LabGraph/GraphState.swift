@@ -21,6 +21,8 @@ package final class GraphState {
   package var losses: [Passage] = []
   /// The places of an explanation's lines, in order. They are numbered from 1, and the links between them are lit.
   package var path: [Edge.End] = []
+  /// False hides the replicas of logs, unless one has failed.
+  package var showsLogs = true
   /// The nodes and channels with pending edits.
   package var edited: [Edge.End] = []
   /// The playback position: the current simulation step plus the fraction of that step that has been animated.

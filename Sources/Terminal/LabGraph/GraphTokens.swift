@@ -2,18 +2,18 @@ import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
-import Screen
+package import Screen
 package import Stepping
 
 /// The messages on their way, drawn on the lines they travel along.
 ///
 /// Where each one is follows from the step and the share of it that has been played, so stepping back shows the same
 /// again.
-struct GraphTokens {
-  enum Kind: String, CaseIterable {
+package struct GraphTokens {
+  package enum Kind: String, CaseIterable {
     case request, reply, duplicate, lost
 
-    func glyph(_ glyphs: GlyphSet) -> Unicode.Scalar {
+    package func glyph(_ glyphs: GlyphSet) -> Unicode.Scalar {
       switch self {
       case .request: glyphs == .unicode ? "●" : "*"
       case .reply: glyphs == .unicode ? "◦" : "o"
@@ -22,7 +22,7 @@ struct GraphTokens {
       }
     }
 
-    var style: Style {
+    package var style: Style {
       switch self {
       case .request, .duplicate: Style(.accent, bold: true)
       case .reply: Style(.good, bold: true)

@@ -28,7 +28,7 @@ package struct PlaceStory {
   package init(of places: [Edge.End], parkingIn deadLetters: [ChannelID] = [], in state: GraphState) {
     let (moment, glyphs) = (state.moment, state.glyphs)
     let logs = moment.logs.filter { $0.place.map(places.contains) ?? false }
-    self.logs = logs
+    self.logs = state.showsLogs ? logs : []
     let anomalies = moment.anomalies.filter { places.contains($0.place) }
     let inHand = places.reduce(0) { $0 + moment[$1].inHand }
     isWorking = inHand > 0 || logs.contains(where: \.isReplicating)

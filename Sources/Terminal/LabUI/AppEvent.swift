@@ -1,6 +1,7 @@
 public import CouplingRuns
 public import LabEngine
 public import Lessons
+public import Primitives
 public import ProgressGraph
 public import Remedies
 public import Reporting
@@ -60,6 +61,11 @@ public indirect enum AppEvent: Sendable {
   case searched([String])
   /// Somebody else has written the design's file; false once it says again what the lab has.
   case fileChanged(Bool)
+  /// The changed file cannot be loaded.
+  case fileBroken([Problem])
+  case previewed(CrashPreview)
+  /// The run with the crash of the preview is on the screen, with what goes wrong in it.
+  case crashed(Riddle?)
   /// The design was changed, and its branches ran anew; the command opens those of the old design.
   case redesigned([BranchSequel], command: String?)
   /// Another version saved the session, and these branches take another course in this one.
@@ -88,6 +94,9 @@ public indirect enum Command: Equatable, Sendable {
   case showFinding(Int)
   /// Runs a failing scenario, and shows its first violation.
   case showScenario(Int)
+  /// Runs what a report names, and goes to this anomaly or else to the end.
+  case showRun(RunSpecification, Riddle?)
+  case crash(NodeID)
   case showWitness(Witness)
   case change(EditCommand)
   /// Searches for the edit that ends the problem at this position of the list; nil for the first that is open.

@@ -3,6 +3,7 @@ public import LabGraph
 import Lessons
 public import Primitives
 public import ProgressGraph
+import Results
 public import Screen
 public import Stepping
 import Text
@@ -26,6 +27,8 @@ public struct AppState: Sendable {
   public var isEditable = false
   /// True while the design's file says something else than the lab runs.
   var isFileChanged = false
+  /// Why the changed file cannot be loaded.
+  var fileErrors: [Problem] = []
   /// Why the last change is not on the disk; said for as long as that is so.
   public internal(set) var storageTrouble: String?
   @Boxed public var whatIf = WhatIfState()
@@ -74,13 +77,12 @@ public struct AppState: Sendable {
   /// Nil until an overlay asks for it.
   @Boxed var coupling: CouplingState? = nil
   @Boxed var keptViews: KeptViews? = nil
-  /// Without the left column, the inspector takes the dock once the user has selected something.
+  /// The inspector appears in the dock once the user has selected something.
   public var isInspecting = false
   @Boxed public internal(set) var problems = ProblemList()
-  /// The explanation of the current branch. It stays in the dock while the keys move through the run.
-  @Boxed var why: DockedExplanation? = nil
-  /// The finding that the current branch was opened for.
-  var openedProblem: Riddle?
+  public var opening = Opening.over
+  /// The latest; it may be that of another step or node.
+  var crashPreview: CrashPreview?
   /// Nil while one design has the screen.
   @Boxed public internal(set) var split: Split?
   /// Of the design at the right of a split screen: where its graph goes.
@@ -144,6 +146,7 @@ public struct AppState: Sendable {
     (state.losses, state.playhead, state.spinner) = (history.losses, playhead, spinner)
     (state.path, state.edited) = (explainedPath, editedPlaces)
     state.request = requestProgress
+    state.showsLogs = showsLogs
     state.stepsPerSecond = playback.isPlaying ? playback.stepsPerSecond : 0
     return state
   }
@@ -158,6 +161,9 @@ public struct AppState: Sendable {
 
   public func name(of place: Edge.End) -> String { graph.name(of: place) }
 
+  /// Replicas matter only to someone who has named a protocol, is being taught, or has asked for them.
+  var showsLogs: Bool { history.namesProtocol || lesson != nil || bottom == .log || view == .replicas }
+
   /// The pane that the narrow sizes show alone.
   public var single: Pane { focus == .time ? .graph : focus }
 }
@@ -170,7 +176,7 @@ public enum ScreenSize: Comparable, Sendable {
   case small
   /// 60x16 and up: one pane and the timeline.
   case narrow
-  /// 80x24 and up: graph, timeline and dock; from 100 columns on, the left column too.
+  /// 80x24 and up: graph, timeline and dock; from 100 columns on, the problems too.
   case standard
   /// 140x40 and up: the same panes, with a larger dock.
   case full

@@ -17,6 +17,9 @@ public struct StepFrames: Sequence, IteratorProtocol {
   private var nextNotable: Int?
   private var isOver = false
 
+  /// Each step takes a run of its own.
+  private static let mostPreviewedSteps = 1_000
+
   public init(_ session: LabSession, on state: AppState) {
     (self.session, self.state) = (session, state)
     self.state.layers = []
@@ -29,6 +32,7 @@ public struct StepFrames: Sequence, IteratorProtocol {
 
   public mutating func next() -> Frame? {
     guard !isOver else { return nil }
+    if steps <= Self.mostPreviewedSteps { state.previewCrash(in: session) }
     let (screen, step) = (state.frame(), state.moment.step)
     let isNotable = step == nextNotable
     if isNotable { nextNotable = state.notableStep(after: true) }

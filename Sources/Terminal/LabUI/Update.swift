@@ -14,11 +14,14 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   let selected = state.selection
   defer {
     // In a lesson the inspector would replace the events, which its questions are about.
-    if case .input = event, state.lesson == nil, state.selection != selected || state.selectedEdge != nil {
+    if case .input = event, state.lesson == nil, !state.focus.isAboutProblems,
+      state.selection != selected || state.selectedEdge != nil
+    {
       state.isInspecting = true
     }
     state.refresh()
   }
+  if case .input(let input) = event, state.takesControl(input) { state.opening = .over }
   switch event {
   case .input(.key(let key)):
     state.notice = ""
@@ -52,9 +55,9 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .explained(let explanation):
     state.lesson?.open(.why)
     let why = DockedExplanation(explanation)
-    state.why = why
+    state.panes.story.show(why)
     state.openBelow(.menu(state.menu(why)))
-  case .docked(let explanation): state.why = DockedExplanation(explanation)
+  case .docked(let explanation): state.panes.story.show(DockedExplanation(explanation))
   case .advised(let explanation): state.add(advised: explanation)
   case .addedFault(let fault): state.ask(about: fault)
   case .remedied(let plan): state.add(plan)
@@ -62,7 +65,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .checking(let status, let found):
     state.problems.status = status
     if let found { state.problems.show(found) }
-  case .listed(let report): state.problems.show(report)
+  case .listed(let report): return state.list(report)
   case .checked(let report): state.show(report)
   case .measured(let study): state.show(study)
   case .studied(let study): if !state.refreshMenu(of: study) { state.openBelow(.menu(state.menu(study))) }
@@ -72,7 +75,12 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .found(let finding): state.selectCulprit(of: finding)
   case .shrunk(let shrinking): state.openBelow(.menu(state.menu(shrinking)))
   case .busy(let words): state.busy = words
-  case .fileChanged(let isChanged): state.isFileChanged = isChanged
+  case .fileChanged(let isChanged):
+    state.isFileChanged = isChanged
+    state.fileErrors = []
+  case .fileBroken(let errors): state.fileErrors = errors
+  case .previewed(let preview): state.crashPreview = preview
+  case .crashed(let failure): state.openStory(of: failure)
   case .redesigned(let sequels, let command): state.tell(sequels, command: command)
   case .upgraded(let sequels): state.tell(upgraded: sequels)
   case .storage(let trouble): (state.storageTrouble, state.notice) = (trouble, trouble ?? "saving works again")
@@ -94,12 +102,26 @@ extension AppState {
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { panes.lanes.followStep() }
-    if history.current != self.history.current { (why, openedProblem) = (nil, nil) }
+    if history.current != self.history.current { leaveBranch() }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
     // Counting the lines of a pane takes making them, and a cursor at the top cannot be beyond their end.
     for pane in [Pane.properties, .progress] where state(of: pane).cursor(in: self) > 0 { send(.scroll(0), to: pane) }
+  }
+
+  /// The list of outages keeps its line while it opens their runs.
+  private mutating func leaveBranch() {
+    if panes.story.why != nil || openedProblem != nil { panes.story = StoryState() }
+  }
+
+  /// Someone who only looks and quits leaves no session behind.
+  fileprivate func takesControl(_ input: TerminalInput) -> Bool {
+    switch input {
+    case .key(let key): key == .escape || ![.close, .quitNow, .quitKeepingScreen].contains(keys.action(for: key))
+    case .mouse, .pasted: true
+    case .resized, .closed: false
+    }
   }
 
   mutating func press(_ key: Key) -> [Command] {
@@ -109,6 +131,7 @@ extension AppState {
     case .prompt(let prompt): return press(key, in: prompt)
     case nil: break
     }
+    if answerQuestion(with: key) { return [] }
     if let commands = pressInWhatIf(key) { return commands }
     guard let action = keys.action(for: key) else {
       notice = "\(key.name) does nothing here; \(keys.keyName(of: .help)) lists the keys"
@@ -118,8 +141,10 @@ extension AppState {
     if key == .escape {
       if isSplitBehind { split = nil }
       if !busy.isEmpty { return [.letGo] }
+      if split?.counterpart.remedy != nil { return toggleSplit() }
       if !isEnlarged, find.isEmpty, selectedEdge == nil {
-        (isInspecting, focus, bottom, why) = (false, .graph, .events, nil)
+        (isInspecting, focus, bottom) = (false, .graph, .events)
+        panes.story.show(nil)
       }
       isEnlarged = false
       find = ""
@@ -137,11 +162,18 @@ extension AppState {
     .check: .check(faults: 1), .shrink: .shrink, .load: .study,
   ]
 
+  /// These lead to another run or another selection, which the story is not about.
+  private static let leavingStory: Set<Action> = [
+    .faultMenu, .faultList, .inputMenu, .chooseNext, .scenarioMenu, .branchMenu, .lastBranch, .undo, .redo, .nextPlace,
+    .nextEdge,
+  ]
+
   mutating func perform(_ action: Action) -> [Command] {
     if let refusal = refusal(of: action) {
       notice = refusal
       return []
     }
+    if focus == .story, Self.leavingStory.contains(action) { focus = .graph }
     guard action != .playPause, let target = split?.position(after: action) else {
       return carryOutOnLog(action) ?? carryOut(action)
     }
@@ -195,7 +227,9 @@ extension AppState {
     case .up, .down: return send(.scroll(action == .up ? -1 : 1), to: focus)
     case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
     case .pageUp, .pageDown: return turnPage(action == .pageUp ? -1 : 1)
-    case .open: return (focus == .graph ? witness : nil).map { open($0) } ?? send(.open, to: focus)
+    case .open: return openSelection()
+    case .crash: return crashTarget.map { [.crash($0)] } ?? []
+    case .loadView, .replicasView: switchView(to: action == .loadView ? .load : .replicas)
     case .nextPlace: selectNextPlace()
     case .nextEdge: selectNextEdge()
     case .panLeft, .panRight: map.pan(right: action == .panLeft ? -1 : 1, on: canvas)
@@ -214,7 +248,7 @@ extension AppState {
     case .nextPane: cycleFocus(by: 1)
     case .previousPane: cycleFocus(by: -1)
     case .focusGraph, .focusInspector, .focusTime, .focusLog, .focusEvents, .focusLanes, .focusProperties,
-      .focusProgress, .focusProblems, .focusRuns:
+      .focusProgress, .focusProblems, .focusRuns, .focusStory:
       return focusPane(of: action)
     case .mouse: return toggleMouse()
     case .redraw: return [.redraw]
@@ -237,6 +271,13 @@ extension AppState {
     .help: { $0.help() }, .settings: { $0.settingsMenu() }, .copy: { $0.copyMenu() }, .export: { $0.exportMenu() },
   ]
 
+  private mutating func openSelection() -> [Command] {
+    if focus == .graph, let witness { return open(witness) }
+    guard focus == .graph, let remedy = split?.counterpart.remedy else { return send(.open, to: focus) }
+    review(remedy)
+    return []
+  }
+
   private mutating func fitMap() {
     map.fit()
     keepSelectionVisible()
@@ -249,7 +290,7 @@ extension AppState {
 
   private mutating func focusPane(of action: Action) -> [Command] {
     if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
-    return focus == .problems && problems.cursor == nil ? moveInProblems(to: 0) : []
+    return focus == .problems && problems.cursor == nil ? openProblem(problems.worst ?? 0) : []
   }
 
   private mutating func enlarge() {
@@ -269,7 +310,12 @@ extension AppState {
   mutating func focus(on pane: Pane) {
     guard graph.logAlone == nil || Pane.ofLogAlone.contains(pane) else { return }
     focus = pane
-    if pane.isInStrip { (bottom, isInspecting, why) = (pane, false, nil) }
+    if pane.isInStrip {
+      bottom = pane
+      if !LabLayout.hasRoomForInspector(width) { isInspecting = false }
+      panes.story.show(nil)
+    }
+    if pane == .story { isInspecting = false }
     if pane == .inspector { isInspecting = true }
     // On a small screen it is enlarged already.
     if pane == .log, size < .standard, panes.log.line == 0 {

@@ -23,16 +23,11 @@ public func view(_ state: AppState, into grid: inout Grid) {
   let hints = state.lessonHints ?? state.layerHints ?? state.hints.map(\.hint)
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
-  if let why = state.dockedExplanation(in: layout) { draw(why, of: state, layout, isFocused: false, into: &grid) }
   WhatIfPanel(state)?.draw(into: &grid, in: layout.dock ?? layout.outcomes ?? layout[state.single] ?? grid.bounds)
-  if let card = state.card { draw(card, of: state, layout, isFocused: true, into: &grid) }
+  if let (popup, space) = state.card.map({ state.place($0, in: layout) }) {
+    popup.draw(into: &grid, in: space, glyphs: state.glyphs)
+  }
   if state.lesson?.hasKeys == true { LessonPanel(state)?.draw(into: &grid, in: state.lessonArea(in: layout)) }
-}
-
-func draw(_ menu: Menu, of state: AppState, _ layout: LabLayout, isFocused: Bool, into grid: inout Grid) {
-  var (popup, space) = state.place(menu, in: layout)
-  if !isFocused { (popup.isFocused, popup.cursor, popup.footer) = (false, nil, "") }
-  popup.draw(into: &grid, in: space, glyphs: state.glyphs)
 }
 
 extension AppState {
@@ -105,7 +100,7 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
 }
 
 private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> StyledLine {
-  var line = StyledLine(state.label(of: pane), Style(.title, bold: state.focus == pane))
+  var line = StyledLine(" " + state.heading(of: pane), Style(.title, bold: state.focus == pane))
   let tabs = layout.tabs(with: pane)
   if let current = tabs.firstIndex(of: pane) {
     line = TabStrip(titles: tabs.map(state.label), current: current).line(glyphs: state.glyphs)
@@ -119,15 +114,16 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
       line.append(dash + state.view.title, Style(.accent, bold: true))
     }
     guard state.view.showsMap else { return StyledLine(pieces: line.pieces + [.init(" ", .plain)]) }
-    if state.showsDrawing, let drawing = state.drawing {
-      line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords(in: layout)) ", Style(.muted))
+    if state.showsDrawing {
+      let zoom = state.look.zoom.map { "\(dash)zoom \($0)/3" } ?? ""
+      line.append("\(zoom)\(dash)\(state.extentWords(in: layout)) ", Style(.muted))
     } else {
       line.append("\(dash)\(state.places.count) items ", Style(.muted))
     }
   case .inspector: line.append("\(dash)\(InspectorPane(state).title) ", Style(.muted))
   case .log: line.append("\(dash)\(LogTable.legend) ", Style(.muted))
   case .time: line.pieces += TimelinePane(state).legend.pieces
-  case .events, .lanes, .properties, .progress, .problems, .runs: line.append(" ")
+  case .events, .lanes, .properties, .progress, .problems, .runs, .story: line.append(" ")
   }
   return line
 }
@@ -152,7 +148,14 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     line.append(trouble, Style(.bad, bold: true))
   } else if state.isFileChanged {
     let key = state.keys.keyName(of: .reload)
-    line.append("the design's file has changed: \(key) reloads it", Style(.warning, bold: true))
+    let words =
+      state.fileErrors.first.map { "keeping the last good design; line \($0.span?.line ?? 1): \($0.message)" }
+      ?? (state.whatIf.hasEdits
+        ? "the file's change conflicts with your edits: \(key) lets you choose"
+        : "the design's file has changed: \(key) reloads it")
+    line.append(words, Style(.warning, bold: true))
+  } else if state.focus.isAboutProblems, state.showsStory {
+    line.append(state.size < .standard ? state.heading(of: .story) : state.graph.summary, Style(.muted))
   } else if let broken = state.moment.properties.first(where: { $0.verdict == .violated }) {
     let place = broken.step.map { " at step \($0)" } ?? ""
     let key = state.keys.keyName(of: .explain)

@@ -11,8 +11,6 @@ public struct PopupMenu {
   public var passed = 0
   /// A docked box fills its space, and has its footer in the bottom border.
   public var isDocked = false
-  /// False for a box that is shown while the keys go elsewhere.
-  public var isFocused = true
   /// True if lines that are too many for one column go on in the next.
   public var hasColumns = false
 
@@ -81,7 +79,7 @@ public struct PopupMenu {
     let box = area(in: screen, glyphs: glyphs)
     grid.fill(box, with: .blank)
     if hasBorder(box, in: screen) {
-      let frame = Frame(title: StyledLine(" \(title) ", Style(.title, bold: true)), isFocused: isFocused)
+      let frame = Frame(title: StyledLine(" \(title) ", Style(.title, bold: true)), isFocused: true)
       let inner = frame.draw(into: &grid, in: box, glyphs: glyphs)
       if hasFooter(inner) {
         let start = Point(x: inner.x + 1, y: inner.maxY - 1)

@@ -4,6 +4,9 @@ public struct ScrolledList {
   /// The line that must be visible and is shown in reverse; nil for none.
   public var cursor: Int?
 
+  /// False scrolls to the cursor without marking it.
+  public var showsCursor = true
+
   public init(_ lines: [StyledLine], cursor: Int? = nil) {
     self.lines = lines
     self.cursor = cursor
@@ -21,7 +24,7 @@ public struct ScrolledList {
     for row in 0..<min(area.height, lines.count - first) {
       let position = first + row
       let point = Point(x: area.x, y: area.y + row)
-      if position == cursor {
+      if position == cursor, showsCursor {
         grid.fill(Rect(x: area.x, y: point.y, width: area.width, height: 1), with: Cell(" ", Style(reversed: true)))
         grid.write(lines[position].reversed(), at: point, limit: area.width, glyphs: glyphs)
       } else {

@@ -10,7 +10,8 @@ struct DesignFile {
     /// Nothing to do but to say this.
     case stay(String)
     /// The file is another one now, and can be run.
-    case changed
+    case changed(LoadedGraph)
+    case broken([Problem])
   }
   private struct Stamp: Equatable {
     let file: Inode
@@ -24,19 +25,34 @@ struct DesignFile {
   /// The file itself, and of infrastructure files all that were read with it or would be.
   private let paths: [String]
   private var stamps: [Stamp?] = []
+  /// When the latest write was noticed, in milliseconds; nil once it has been reported.
+  private var writtenAt: Int64?
+  let watch: FolderWatch?
+
+  /// An editor may write in several goes, and half a file can be a valid design.
+  private static let quietMilliseconds = 60
 
   init(path: String, loaded: LoadedGraph) {
     (self.path, self.loaded) = (path, loaded)
     let parts = Lab.files(inBundle: Array(loaded.text.utf8))
     paths = [path] + (parts + [Lab.overlayName]).dropFirst().map { GraphPaths.folder(of: path) + $0 }
-    // No stamps at first: it may have been written since it was read.
+    watch = FolderWatch(of: paths)
+    stamps = paths.map(Self.stamp)
+    // It may have been written since it was read.
+    writtenAt = 0
   }
 
-  /// Whether it says something else than the lab has; nil where nobody has written it since the last look.
-  mutating func news() -> Bool? {
-    let now = paths.map(Self.stamp)
-    guard now[0] != nil, now != stamps else { return nil }
-    stamps = now
+  /// How soon `news` has to be asked again; nil if the watch will say so.
+  var patience: Int? { writtenAt != nil ? Self.quietMilliseconds / 2 : watch == nil ? 200 : nil }
+
+  /// Whether it says something else than the lab has; nil unless a write has ended since the last look.
+  mutating func news(at now: Int64) -> Bool? {
+    watch?.drain()
+    let current = paths.map(Self.stamp)
+    if current != stamps { writtenAt = now }
+    stamps = current
+    guard let writtenAt, now - writtenAt >= Self.quietMilliseconds else { return nil }
+    self.writtenAt = nil
     guard case .text(let bytes, let file) = GraphInput.read(.file(path: path)) else { return nil }
     return bytes != Array(loaded.text.utf8) && Lab.load(bytes, file: file).text != loaded.text
   }
@@ -62,11 +78,8 @@ struct DesignFile {
       let changed = Lab.load(bytes, file: file)
       // What counts is the design that runs, not what the file was a moment ago.
       if changed.text == loaded.text { return .stay("the file has not changed") }
-      guard changed.graph == nil else { return .changed }
-      let mistake = changed.diagnostics.first { $0.severity == .error }
-      let place = mistake.map { "\($0.span.line):\($0.span.column): \($0.message)" } ?? "it cannot be executed"
-      let hint = mistake?.hint.map { "; \($0)" } ?? ""
-      return .stay("keeping the old design; the new one has an error: \(place)\(hint)")
+      guard changed.graph == nil else { return .changed(changed) }
+      return .broken(Array(Lab.report(on: changed).problems.filter { $0.severity == .error }.prefix(20)))
     }
   }
 }

@@ -7,7 +7,7 @@ import Primitives
 /// none. It is found by the design's path and text, so it is never applied to a file that has changed.
 struct DraftFile {
   private let folder: String
-  private let path: String
+  let path: String
 
   /// Nil where no state folder is known.
   init?(of design: DesignFile) {

@@ -8,6 +8,7 @@ import Primitives
 import ProgressGraph
 import Remedies
 import Results
+import Stepping
 import Text
 
 /// `headway lab`: reads the design, runs it, and opens the screen on the run.
@@ -27,6 +28,9 @@ struct LabCommand: ParsableCommand {
         headway lab --protocol raft   one replicated log, without a design
         headway lab docs/stories/raft-figure-8.steps
         headway lab --resume
+
+      The lab opens on the worst problem, or on the story of the run that you name; --step 0 starts at the beginning. \
+      It reloads the design whenever you save the file.
 
       The session is saved as you work: a design reopens as you left it, with every branch. If the design has changed \
       since, your branches are rerun on it, and the lab shows their new outcomes.
@@ -108,7 +112,7 @@ struct LabCommand: ParsableCommand {
     var selection: Edge.End?
   }
 
-  private func opening(_ path: String, announces: Bool, takesOver: Bool = true) throws(CommandFailure) -> Opening {
+  private func opening(_ path: String, announces: Bool) throws(CommandFailure) -> Opening {
     let kept = try SessionFile.recognised(path)
     if kept != nil, describesRun || view.step ?? 0 > 0 {
       throw CommandFailure(message: "cannot add a run to a session file: name its graph instead", status: 64)
@@ -116,7 +120,7 @@ struct LabCommand: ParsableCommand {
     let request = if let kept { try RunRequest(session: kept, colour: look.color) } else { try request(path) }
     guard let graph = request.loaded.graph else { throw CommandFailure.cannot("this graph cannot be executed") }
     let selection = try selection(in: graph)
-    let lab = try computed(request, path, isKept: kept != nil, announces: announces, takesOver: takesOver)
+    let lab = try computed(request, path, isKept: kept != nil, announces: announces, takesOver: true)
     return Opening(request: request, lab: lab, selection: selection)
   }
 
@@ -142,10 +146,14 @@ struct LabCommand: ParsableCommand {
     (again.start.load, again.start.sharing.same, again.view.step, again.view.focus) = (nil, [], nil, nil)
     again.start.sharing.start = []
     (again.start.scenario, again.start.fault, again.start.choose, again.view.view) = (nil, [], .none, nil)
-    var opening = try again.opening(path, announces: false, takesOver: false)
-    opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
-    let loop = loop(opening, path, screen)
-    loop.state.takeOverWrites(of: left.state)
+    // The file is not read again: the next save may be half written by now.
+    let request = try RunRequest(left.successor?.design ?? left.design.loaded, left.design.options, colour: look.color)
+    var opening = Opening(
+      request: request, lab: try again.computed(request, path, isKept: false, announces: false, takesOver: false))
+    opening.lab.takeOver(
+      left.session, screen: left.state.memory, keptIn: left.keeper?.path, isBrief: left.successor?.followsSave == true)
+    let loop = again.loop(opening, path, screen)
+    loop.takeOver(from: left)
     // An edit of the old design is no counterpart of the new one.
     if let other = left.state.split?.counterpart, other.remedy == nil {
       loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
@@ -168,6 +176,11 @@ struct LabCommand: ParsableCommand {
     }
     if let news = opening.lab.news { loop.handle(news) }
     if let selection = opening.selection { loop.select(selection, inspects: true) }
+    guard !namesView, !opening.request.isSavedRun, loaded.graph?.logAlone == nil, opening.lab.news == nil else {
+      return loop
+    }
+    if !describesRun, !opening.lab.isResumed { loop.state.opening = .awaitingCheck }
+    if start.scenario != nil || !start.fault.isEmpty, loop.session.history.load == nil { loop.openOnRun() }
     return loop
   }
 
@@ -177,6 +190,9 @@ struct LabCommand: ParsableCommand {
     start.scenario != nil || start.load != nil || !start.fault.isEmpty || !start.choose.isEmpty
       || !start.sharing.isEmpty
   }
+
+  /// True if the command line says what to show first.
+  private var namesView: Bool { view.step != nil || view.view != nil || view.focus != nil || view.beside != nil }
 
   private var isAltered: Bool { !start.changes.asked.isEmpty }
 

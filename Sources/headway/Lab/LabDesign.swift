@@ -26,11 +26,15 @@ struct LabDesign: Sendable {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
-    return Lab.check(
+    var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
     ) { status in
       work.pace("checking: \(status.words)")
     }
+    if !report.labProblems.contains(where: { $0.severity == .error }) {
+      report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
+    }
+    return report
   }
 
   func study(_ graph: Graph, _ work: SideWork) -> SideWork.Result {

@@ -19,7 +19,10 @@ extension LabLoop {
 
   /// In a lesson, the list would give the answers away.
   func startFirstCheck() {
-    guard room == nil, (1...Self.mostNodesCheckedOnOpening).contains(session.graph.nodes.count) else { return }
+    guard room == nil, (1...Self.mostNodesCheckedOnOpening).contains(session.graph.nodes.count) else {
+      if state.opening == .awaitingCheck { state.opening = .over }
+      return
+    }
     startCheck(faults: 1, isRequested: false)
   }
 
@@ -70,16 +73,32 @@ extension LabLoop {
     show(plan, finding: .anomaly(violation.code, subject: violation.subject))
   }
 
-  /// Runs a plan and goes to the step of the finding; without one, to the first violation.
+  /// Runs a plan and goes to the step of the finding; without one, to the first violation or the end.
   func show(_ plan: RunPlan, finding: Riddle?) {
     // While the user moves through the list, the next problem replaces this one.
-    begin("running \(plan.name)", givesWay: state.focus == .problems) { [session] _ in
+    begin("running \(plan.name)", givesWay: state.focus.isAboutProblems) { [session] _ in
       var copy = session
       copy.start(plan)
-      let step = finding.flatMap(copy.step)
-      if let step = step ?? copy.firstViolation { copy.go(to: step) }
-      return .session(copy, then: .found(step == nil ? nil : finding))
+      let shown = finding.flatMap(copy.step) == nil ? copy.firstFailure : finding
+      copy.go(to: shown.flatMap(copy.step) ?? .max)
+      return .session(copy, then: .found(shown))
     }
+  }
+
+  /// Shows the story of the run that the command line names.
+  func openOnRun() {
+    let failure = session.firstFailure
+    session.go(to: failure.flatMap(session.step) ?? .max)
+    handle(.session(session.history, session.moment))
+    state.openStory(of: failure)
+    state.opening = .onRun
+  }
+
+  /// Explains the problem that the screen is about, if the present run has it.
+  func resumeStory() {
+    guard room == nil, state.openedProblem != nil else { return }
+    if state.openedProblem.flatMap(session.step) == nil { handle(.found(session.firstFailure)) }
+    if let problem = state.openedProblem { explain(problem, takesKeys: false) }
   }
 
   func explain(_ riddle: Riddle, takesKeys: Bool) {

@@ -69,11 +69,10 @@ extension LabLoop {
     guard file.isAsLoaded else { return handle(.failed("'\(path)' has changed on disk, so nothing was written")) }
     do { try body(path) } catch { return handle(.failed(error.message ?? "nothing was written")) }
     state.noteWritten(command)
-    switch file.read() {
-    case .stay(let reason): handle(.failed(reason))
-    case .changed:
-      draftFile?.keep(nil)
-      ending = .changed
-    }
+    let finding = file.read()
+    guard case .changed(let design) = finding else { return goOn(with: finding) }
+    draftFile?.keep(nil)
+    successor = Successor(design: design)
+    ending = .changed
   }
 }

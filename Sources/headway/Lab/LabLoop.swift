@@ -48,13 +48,17 @@ final class LabLoop {
   var originalCheck: SideWork?
   /// The runs behind the views of coupling.
   var measuring: SideWork?
+  var previewing: RunningPreview?
   private var studied: LoadStudy?
   /// The load search whose first results have been shown, while it runs.
   private weak var shownSearch: SideWork?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
   /// Nil for a lab without one.
-  private(set) var file: DesignFile?
+  var file: DesignFile?
+  var hasUnreadSave = false
+  /// Set when the lab ends because its file has changed.
+  var successor: Successor?
   var state: AppState
   /// Nil for a lesson of which nothing can be kept.
   private(set) var keeper: SessionKeeper?
@@ -71,6 +75,7 @@ final class LabLoop {
     self.state = state
     self.state.isEditable = design.path != nil
     self.state.whatIf.design = design.loaded
+    self.state.whatIf.options = design.options
     self.keeper = keeper
   }
 
@@ -86,9 +91,11 @@ final class LabLoop {
     var lastTick = Self.milliseconds()
     // A design that the learner has changed may be what the lesson wants.
     lookAfterLesson()
-    if let text = draftFile?.text { state.restoreEdits(text) }
+    if state.whatIf.pendingText == nil, let text = draftFile?.text { state.restoreEdits(text) }
     if state.whatIf.pendingText == nil { startFirstCheck() } else { followEdits() }
+    resumeStory()
     while true {
+      lookAfterFile()
       keep()
       lookAfterWhatIf()
       lookAfterCoupling()
@@ -98,12 +105,12 @@ final class LabLoop {
         if let setAside, !setAside.isCarriedOver { session = setAside.session }
         return ending
       }
+      lookAfterCrashPreview()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let isIdle = work == nil && checking == nil && originalCheck == nil && measuring == nil
-      let wait = isIdle ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
-      var input = terminal.next(within: wait)
-      if input != nil { lookAfterFile() }
+      let isIdle = work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
+      let wait = [frameWait, isIdle ? nil : Self.sideWorkWait, file?.patience].compactMap(\.self).min()
+      var input = terminal.next(within: wait, or: file?.watch?.descriptor)
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
       for _ in 0..<64 {
         guard let arrived = input, ending == nil else { break }
@@ -127,17 +134,13 @@ final class LabLoop {
   }
 
   private func keep() {
+    // What the lab has opened by itself must not turn the next start into a resumed session.
+    guard state.opening == .over else { return }
     let isPlaying = state.playback.isPlaying && ending == nil
     keeper?.keep(setAside?.session ?? session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
     room?.keepPlace()
     let trouble = keeper?.trouble ?? room?.trouble
     if trouble != state.storageTrouble { handle(.storage(trouble: trouble)) }
-  }
-
-  /// Whether somebody else has written the design. That is looked at when there is something to do anyway: an idle lab
-  /// sleeps.
-  private func lookAfterFile() {
-    if let isChanged = file?.news() { handle(.fileChanged(isChanged)) }
   }
 
   /// One thing that happens, and what it means to the lesson.
@@ -150,14 +153,17 @@ final class LabLoop {
   func handle(_ event: AppEvent) {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
+    let opening = state.opening
     let commands = update(&state, event)
+    // The run of the worst problem must not arrive after the user's first key.
+    if opening == .onProblem, state.opening == .over, state.openedProblem == nil { work.take()?.letGo() }
     followEdits()
     for command in commands { perform(command) }
   }
 
   /// Stops all work on the design, and forgets its results.
   func dropResults() {
-    for running in [work, checking?.work, measuring] { running?.letGo() }
+    for running in [work, checking?.work, measuring, previewing.take()?.work] { running?.letGo() }
     (work, checking, measuring) = (nil, nil, nil)
     (checked, studied, remedies) = (nil, nil, nil)
   }
@@ -182,6 +188,8 @@ final class LabLoop {
         copy.start(plan)
         return .session(copy, then: nil)
       }
+    case .showRun(let run, let finding): return session.plan(of: run).map { show($0, finding: finding) } ?? ()
+    case .crash(let node): return crash(node)
     case .showWitness(let witness): return show(witness)
     case .showScenario(let position): return show(plan(at: position), finding: nil)
     case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
@@ -279,13 +287,6 @@ final class LabLoop {
     terminal.setMouse(state.isMouseOn)
   }
 
-  private func goOn(with finding: DesignFile.Finding) {
-    switch finding {
-    case .stay(let reason): handle(.failed(reason))
-    case .changed: ending = .changed
-    }
-  }
-
   // MARK: Beside the screen
 
   /// How long to wait for a key before looking after what goes on beside the screen.
@@ -326,7 +327,7 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario, .showWitness, .keepLastFault, .fixProblem, .compareWithFile:
+      .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile:
       preconditionFailure("this is done at once")
     }
   }
@@ -390,7 +391,8 @@ final class LabLoop {
       session.adopt(copy)
       handle(.session(session.history, session.moment))
       if let then { handle(then) }
-      if case .found? = then, room == nil, let riddle = state.riddle { explain(riddle, takesKeys: false) }
+      if case .found? = then { resumeStory() }
+      if case .crashed? = then { resumeStory() }
     case .event(let event):
       handle(event)
       if case .advised(let explanation) = event, explanation.advice != nil, state.isExplaining { offerRemedies() }
@@ -415,7 +417,7 @@ final class LabLoop {
     return Lab.plan(session.graph, scenario: name, faults: []) ?? .calm(of: session.graph)
   }
 
-  private static func milliseconds() -> Int64 {
+  static func milliseconds() -> Int64 {
     var now = timespec()
     clock_gettime(CLOCK_MONOTONIC, &now)
     return Int64(now.tv_sec) * 1_000 + Int64(now.tv_nsec) / 1_000_000

@@ -100,9 +100,13 @@ struct LabOpening {
   }
 
   /// Goes on where a session was left before its design was changed: with its branches, and looking the way it did.
-  mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?) {
+  ///
+  /// - Parameter isBrief: true to report only the branch that was on the screen, which needs no menu.
+  mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?, isBrief: Bool = false) {
     (self.screen, notice, keeper.keepsBeginning) = (screen, "", true)
-    news = .redesigned(session.takeOver(old), command: file.map { "headway lab \(quotedPath($0))" })
+    var sequels = session.takeOver(old)
+    if isBrief, let shown = old.history.listed.firstIndex(of: old.history.current) { sequels = [sequels[shown]] }
+    news = .redesigned(sequels, command: file.map { "headway lab \(quotedPath($0))" })
   }
 }
 

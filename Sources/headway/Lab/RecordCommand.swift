@@ -50,7 +50,7 @@ struct RecordCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Show this view.", valueName: "name"))
   var view: LabView?
 
-  @Flag(help: "Check the design first, and list its problems beside the map.")
+  @Flag(help: "Check the design first, and list its problems below the map.")
   var check = false
 
   @Option(
@@ -154,13 +154,17 @@ struct RecordCommand: ParsableCommand {
       }
       _ = update(&state, .listed(report))
     }
-    if let (explanation, step) = explanation(of: session, request.loaded) { state.dock(explanation, from: step) }
+    if let (explanation, step) = explanation(of: session, request.loaded) {
+      if check, still != nil { state.openStory(of: session.firstFailure) }
+      state.dock(explanation, from: step)
+    }
     if let other { _ = update(&state, .beside(other)) }
     while let graph = state.unmeasuredGraph {
       let study = CouplingStudy(measuring: graph, request.options) { _, _ in Interruption.signal == nil ? .goOn : .stop
       }
       _ = update(&state, .measured(study))
     }
+    state.previewCrash(in: session)
     guard let replicas else { return state }
     let owners = session.moment.logs.compactMap(\.place)
     guard let owner = owners.first(where: { state.name(of: $0) == replicas }) else {

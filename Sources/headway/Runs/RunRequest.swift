@@ -41,6 +41,11 @@ struct RunRequest {
     }
   }
 
+  /// The run without faults of a design that has been read already.
+  init(_ loaded: LoadedGraph, _ options: RunOptions, colour: ColourChoice) throws(CommandFailure) {
+    try self.init(loaded, Lab.plan(loaded, scenario: nil, faults: [], as: "faults"), options, colour)
+  }
+
   /// A saved run, from itself alone.
   init(saved path: String, colour: ColourChoice) throws(CommandFailure) {
     let run = try SavedRuns.read(path)
@@ -57,8 +62,7 @@ struct RunRequest {
 
   /// The design of a saved session, from itself alone.
   init(session: SavedSession, colour: ColourChoice) throws(CommandFailure) {
-    let loaded = session.design
-    try self.init(loaded, Lab.plan(loaded, scenario: nil, faults: [], as: "faults"), session.options, colour)
+    try self.init(session.design, session.options, colour: colour)
   }
 
   private init(

@@ -157,12 +157,16 @@ public struct DesignEditor: Sendable, ChangeSource {
     let sample = freeName(like: verb == "effect" ? "email" : "record")
     return .question(
       .init("name of the \(verb)", proposal: sample, sample: sample) { name in
-        // A written `once` replaces the default, so it would leave a new effect unchecked.
-        let isUnchecked = verb == "effect" && draft.text[["expect", "once"]] != nil && index.name(spelled: name) == nil
-        let once: [Operation] = isUnchecked ? [.append(.path(["expect"]), "once", .string(name))] : []
-        let title = "add the \(verb) \(name) to \(self.name(of: handler))\(isUnchecked ? ", expected once" : "")"
+        let once = verb == "effect" ? expectingOnce(name) : []
+        let title = "add the \(verb) \(name) to \(self.name(of: handler))\(once.isEmpty ? "" : ", expected once")"
         return edit(title, appending(verb, name, to: handler) + once)
       })
+  }
+
+  /// A written `once` replaces the default, so it would leave a new effect unchecked.
+  func expectingOnce(_ effect: String) -> [Operation] {
+    let isUnchecked = draft.text[["expect", "once"]] != nil && index.name(spelled: effect) == nil
+    return isUnchecked ? [.append(.path(["expect"]), "once", .string(effect))] : []
   }
 
   func declaring(_ name: String, _ kind: NodeKind, trigger: String? = nil) -> Operation {

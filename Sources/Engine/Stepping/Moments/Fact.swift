@@ -28,6 +28,8 @@ public struct Fact: Equatable, Sendable {
   /// This line's value at the previous step, if the current step changed it; empty if the line is new.
   public var before: String?
 
+  public var isAboutLog: Bool { key == .log || role != nil }
+
   init(_ event: TraceEvent) {
     self.init("at s\(event.step)", "")
     self.event = event

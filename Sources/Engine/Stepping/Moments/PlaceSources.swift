@@ -11,10 +11,14 @@ public struct PlaceSources: Sendable {
   /// What infrastructure files do not say of a place, each with the line that it is guessed from. For look-up.
   private(set) var guesses: [Edge.End: [String]] = [:]
 
+  /// True if a node states its `journal`.
+  let statesJournal: Bool
+
   /// Nil for a graph that could not be read.
   public init?(_ loaded: LoadedGraph) {
     guard let graph = loaded.graph else { return nil }
     sources = loaded.decoded.sources
+    statesJournal = graph.nodeIDs.contains { [sources] in sources.span(of: $0, key: "journal") != sources.span(of: $0) }
     guard let platform = loaded.decoded.platform else { return }
     for step in graph.stepIDs where sources.origin(of: step) == .guess {
       let guess = "\(graph[step].label), from \(self[step])"

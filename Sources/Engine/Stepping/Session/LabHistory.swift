@@ -38,6 +38,8 @@ public struct LabHistory: Equatable, Sendable {
   /// The spans of the recorded trace that the branch was fitted to; nil for any other branch.
   public var seen: SeenRun?
   public var logStory = LogStory()
+  /// False if every log of the design is a default, which its author has not asked about.
+  public var namesProtocol = true
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

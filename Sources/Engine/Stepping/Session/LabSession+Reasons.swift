@@ -21,12 +21,12 @@ extension LabSession {
     case .property, .anomaly:
       let violation = firstViolation(of: riddle)
       let name = violation?.expectation.name(in: deployment.graph) ?? riddle.name
-      guard let first = violation else {
+      guard let cause = cause(of: riddle) else {
         let asked = branch.judgement.expectations.first { $0.expectation.name(in: deployment.graph) == name }
         let reason = asked.flatMap { branch.untested[$0.expectation] }
         return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name))
       }
-      var anomaly = first.cause.report(in: deployment.graph)
+      var anomaly = cause.report(in: deployment.graph)
       let necessary = recipe(of: point.branch)
         .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
       anomaly.origin?.necessaryFaults = necessary
@@ -44,7 +44,31 @@ extension LabSession {
 
   /// The step at which the current branch first shows this violation; nil if it does not.
   public func step(of riddle: Riddle) -> Int? {
-    firstViolation(of: riddle).map { branches[point.branch].anomalyClock.step(of: $0.cause) }
+    cause(of: riddle).map(branches[point.branch].anomalyClock.step)
+  }
+
+  /// The anomaly that first breaks an expectation on the present branch.
+  public var firstFailure: Riddle? {
+    let branch = branches[point.branch]
+    let first = branch.judgement.violations.map(\.cause).min {
+      branch.anomalyClock.step(of: $0) < branch.anomalyClock.step(of: $1)
+    }
+    return first.map { FailureID($0, in: deployment.graph) }.map { .anomaly($0.code, subject: $0.subject) }
+  }
+
+  /// An anomaly can be asked about even if it breaks nothing.
+  private func cause(of riddle: Riddle) -> ViolationCause? {
+    if let violation = firstViolation(of: riddle) { return violation.cause }
+    guard case .anomaly(let code, let subject) = riddle else { return nil }
+    let all = branches[point.branch].judgement.anomalies
+    return all.first { FailureID($0, in: deployment.graph) == FailureID(code, subject) }.map(ViolationCause.anomaly)
+  }
+
+  /// The plan of a run that a report names; nil if its faults do not fit this design.
+  public func plan(of run: RunSpecification) -> RunPlan? {
+    guard let faults = run.faults.bound(in: deployment.graph) else { return nil }
+    let name = faults.first?.text.firstWords.joined(separator: "-") ?? "calm"
+    return RunPlan(name: name, load: run.load(in: graph), faults: faults, choices: run.choices, outcome: nil)
   }
 
   private func firstViolation(of riddle: Riddle) -> ExpectationViolation? {

@@ -296,7 +296,9 @@ public struct LabSession: Sendable {
       failingBranches: branches.indices.filter {
         !branches[$0].judgement.violations.isEmpty || branches[$0].violation != nil
       },
-      cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen, logStory: logStory)
+      cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen, logStory: logStory,
+      namesProtocol: graph.logAlone != nil || graph.channels.contains(where: \.statesLog)
+        || directory.sources?.statesJournal == true)
   }
 
   // MARK: Branches

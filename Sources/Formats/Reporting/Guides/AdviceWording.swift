@@ -7,10 +7,10 @@ import Text
 /// The text of advice: the purpose of each remedy, followed by its edit in parentheses.
 extension Advice {
   /// True if its edits end the whole problem.
-  var isComplete: Bool { !remedies.isEmpty && remaining.isEmpty && remainingFindings.isEmpty }
+  package var isComplete: Bool { !remedies.isEmpty && remaining.isEmpty && remainingFindings.isEmpty }
 
   /// It begins in lower case and has no full stop.
-  var help: String {
+  package var help: String {
     let reason = obstacle.map { ": \($0.words)" } ?? ""
     guard !remedies.isEmpty else { return "no edit was found\(reason)" }
     var sentences = [changes] + remedies.compactMap(\.needs).withoutRepeats.map { "In SQL, that needs \($0)" }

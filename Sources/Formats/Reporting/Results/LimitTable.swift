@@ -1,31 +1,31 @@
 import Primitives
 import ProgressGraph
 import Properties
-import Results
+package import Results
 import Text
 
 /// How long each part of a design may be down, and what happens then. `check` and `coupling` print it.
-struct LimitTable {
-  struct Row {
-    let places: String
+package struct LimitTable {
+  package struct Row: Sendable {
+    package let places: String
     let length: String
     /// The shorter limit of a channel that has a backlog, if it has one.
     let backlog: String?
-    let consequence: String
+    package let consequence: String
     /// Of its first place.
-    let run: RunSpecification
+    package let run: RunSpecification
     let ink: Ink
 
-    var lengths: [String] { [length, backlog].compactMap(\.self) }
+    package var lengths: [String] { [length, backlog].compactMap(\.self) }
   }
 
-  let rows: [Row]
+  package let rows: [Row]
   private let limits: OutageLimits
 
   /// With more rows, the short report merges those that are alike.
   private static let mostRows = 8
 
-  init(_ limits: OutageLimits, isFull: Bool) {
+  package init(_ limits: OutageLimits, isFull: Bool) {
     self.limits = limits
     let sorted = limits.all.sorted { $0.sortKey < $1.sortKey }
     let equal = sorted.grouped { [$0.lengthWords, $0.consequence] }
@@ -60,7 +60,7 @@ struct LimitTable {
     return groups
   }
 
-  var remarks: [String] { followUps + omissions }
+  package var remarks: [String] { followUps + omissions }
 
   /// Who has to act where the rows do not say.
   private var followUps: [String] {

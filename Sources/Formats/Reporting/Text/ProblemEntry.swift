@@ -5,7 +5,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Remedies
-import Results
+package import Results
 import Text
 
 /// One entry of a text report: problems with the same cause and fix, and the run that shows one of them.
@@ -66,7 +66,7 @@ final class ProblemEntry {
     }
   }
 
-  private func excerpt(hasSource: Bool, _ notes: [Excerpt.Note]) -> Excerpt {
+  fileprivate func excerpt(hasSource: Bool, _ notes: [Excerpt.Note]) -> Excerpt {
     var span = lead.span
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
@@ -173,7 +173,7 @@ final class ProblemEntry {
   }
 
   /// `fix` is the result of trying edits, and `help` is a suggestion that nobody has tried.
-  private var remedies: [Excerpt.Note] {
+  fileprivate var remedies: [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
     let place = problems.count > 1 ? "at \(lead.label): " : ""
     notes.add("fix", lead.advice.map { place + $0.help })
@@ -220,5 +220,17 @@ extension Problem {
     guard let span else { return "" }
     let length = span.line == span.endLine ? span.endColumn - span.column : Int.max
     return String(span.text.dropFirst(max(0, span.column - 1)).prefix(min(40, max(0, length))))
+  }
+}
+
+extension Problem {
+  /// Its message, source lines and help, as `check` prints them.
+  package func excerpt(width: Int, isASCII: Bool) -> [String] {
+    var text = StyledText(style: TextStyle(isColoured: false, glyphs: isASCII ? .ascii : .unicode, width: width))
+    let entry = ProblemEntry(problems: [self])
+    var notes = entry.remedies
+    notes.add("look", RuleBook.guide(to: code).map { "headway explain \($0.code)" }, isCommand: true)
+    entry.excerpt(hasSource: true, notes).write(to: &text)
+    return text.text.split(separator: "\n").map(String.init)
   }
 }

@@ -12,6 +12,13 @@ public struct Story: Equatable, Sendable {
     public var place: Edge.End?
     /// `.fault` for an injected fault, and `.anomaly` for the last line.
     public var kind: TraceEvent.Kind
+
+    package init(text: String, step: Int, place: Edge.End? = nil, kind: TraceEvent.Kind) {
+      self.text = text
+      self.step = step
+      self.place = place
+      self.kind = kind
+    }
   }
 
   /// A question in plain words: `Why was charge done twice?`.

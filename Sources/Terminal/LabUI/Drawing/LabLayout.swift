@@ -13,7 +13,7 @@ struct LabLayout {
   var hasBorders: Bool
   /// The panes that share the strip at the bottom, one of them visible.
   private(set) var tabs: [Pane] = []
-  /// The panes that share the main pane on a screen without the left column.
+  /// The panes that share the main pane on a screen that is too narrow for the problems.
   private(set) var mainTabs: [Pane] = []
   /// The strip at the bottom, which also shows docked menus; nil where one pane has the whole screen.
   private(set) var dock: Rect?
@@ -108,8 +108,9 @@ struct LabLayout {
     case .floating: return nil
     case .dock:
       guard let dock else { return nil }
-      guard let time = self[.time], menu.items.count + 2 > dock.height || !menu.page.isEmpty else { return dock }
-      return Rect(x: dock.x, y: time.y, width: dock.width, height: dock.maxY - time.y)
+      let top = self[.time]?.y ?? dock.y
+      guard menu.items.count + 2 > dock.height || !menu.page.isEmpty else { return dock }
+      return Rect(x: 0, y: top, width: dock.maxX, height: dock.maxY - top)
     }
   }
 
@@ -118,35 +119,51 @@ struct LabLayout {
 
   func pane(at point: Point) -> Pane? { panes.first { $0.area.contains(point) }?.pane }
 
-  /// The left column, then the main pane above the timeline and the dock. Only the screen's size and the drawing's
-  /// height decide the rectangles, so that selecting, stepping and branching never move a box.
+  /// From this width on, the inspector stands beside the pane of the dock.
+  static func hasRoomForInspector(_ width: Int) -> Bool { width >= 140 }
+
+  /// The main pane above the timeline, and below that the problems and the dock. The screen's size alone decides the
+  /// space of the drawing, so that selecting, stepping and branching never move a box.
   private mutating func placeOpen(in area: Rect, _ state: AppState) {
-    let hasColumn = area.width >= 100 && state.lesson == nil
-    let (column, right) = area.cut(left: hasColumn ? min(40, max(26, area.width / 5)) : 0)
-    let leastDock = state.size == .full ? 10 : area.height >= 27 ? 9 : 7
-    let limit = right.cut(bottom: leastDock + 1).1
-    mapLimit = limit.inset(by: 1).cut(top: 1).1
-    // The rows that the drawing leaves go to the charts first, then to the dock. Two stay for the legend and a margin.
-    let drawn = state.showsDrawing && state.view.showsMap ? state.drawing?.height : nil
-    let spare = drawn.map { max(0, (mapLimit?.height ?? 0) - $0 - 2) } ?? 0
-    let charts = spare < 4 ? 0 : min(12, max(4, spare * 2 / 3))
-    let (dock, upper) = right.cut(bottom: leastDock + min(6, spare - charts))
-    let (time, main) = upper.cut(bottom: 1 + charts)
-    self.dock = dock
-    let showsList = !hasColumn && (state.focus == .problems || state.focus == .runs)
-    panes = [(showsList ? state.focus : .graph, main), (.time, time)]
-    if !hasColumn, state.lesson == nil { mainTabs = [.graph, .problems, .runs] }
-    if hasColumn { place(column: column) }
-    tabs = (hasColumn ? [] : [.inspector]) + Pane.allCases.filter(\.isInStrip)
-    if state.moment.logs.isEmpty, state.bottom != .log { tabs.removeAll { $0 == .log } }
-    let showsInspector = !hasColumn && !state.focus.isInStrip && (state.isInspecting || state.focus == .inspector)
-    panes.append((showsInspector ? .inspector : state.bottom, dock))
+    let usual = area.height < 27 ? 7 : min(16, area.height / 6 + 5)
+    var (lower, main) = area.cut(bottom: min(max(5, state.dockRows ?? usual), area.height - 8) + 1)
+    mapLimit = main.inset(by: 1).cut(top: 1).1
+    var timeRows = state.focus == .time || !state.history.watches.isEmpty ? lower.height - 4 : 1
+    if state.history.load != nil, state.showsDrawing, state.view.showsMap, let drawn = state.drawing?.height,
+      case let spare = min(12, main.height - drawn - 5), spare >= 4
+    {
+      // The charts of a load get the rows that the drawing leaves.
+      (lower, main) = area.cut(bottom: lower.height + spare)
+      timeRows = 1 + spare
+    }
+    if area.height < 27, state.showsStory, state.focus != .time {
+      // A story needs its lines more than a list of nodes or the timeline does.
+      if !state.showsDrawing { (lower, main) = area.cut(bottom: area.height - 9) }
+      timeRows = 0
+    }
+    let (time, strip) = lower.cut(top: timeRows)
+    let hasList = area.width >= 100 && state.lesson == nil
+    let (list, dock) = strip.cut(left: hasList ? min(44, max(30, area.width * 3 / 11)) : 0)
+    let showsList = !hasList && (state.focus == .problems || state.focus == .runs)
+    panes = [(showsList ? state.focus : .graph, main)] + (time.isEmpty ? [] : [(.time, time)])
+    if hasList { panes.append((state.focus == .runs ? .runs : .problems, list)) }
+    if !hasList, state.lesson == nil { mainTabs = [.graph, .problems] }
+    place(dock: dock, state)
   }
 
-  private mutating func place(column: Rect) {
-    let (problems, rest) = column.cut(top: column.height * 2 / 5)
-    let (runs, inspector) = rest.cut(top: max(4, column.height / 6))
-    panes += [(.problems, problems), (.runs, runs), (.inspector, inspector)]
+  private mutating func place(dock: Rect, _ state: AppState) {
+    self.dock = dock
+    let isBeside = Self.hasRoomForInspector(state.width)
+    tabs = (isBeside ? [] : [.inspector]) + Pane.allCases.filter(\.isInStrip)
+    if state.moment.logs.isEmpty || !state.showsLogs, state.bottom != .log { tabs.removeAll { $0 == .log } }
+    let pane = state.showsStory ? .story : state.bottom
+    let isInspecting = state.focus == .inspector || state.isInspecting && state.fileErrors.isEmpty
+    guard isBeside, isInspecting else {
+      let hasFocus = state.focus.isInStrip || state.focus.isAboutProblems
+      return panes.append((isInspecting && !hasFocus ? .inspector : pane, dock))
+    }
+    let (inspector, rest) = dock.cut(right: dock.width * 2 / 5)
+    panes += [(pane, rest), (.inspector, inspector)]
   }
 
   private mutating func placeSplit(in rest: Rect, _ state: AppState) {

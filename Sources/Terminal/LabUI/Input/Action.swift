@@ -6,15 +6,15 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   case bookmark, bookmarks, viewBack, viewForward, compare, sideBySide
   // Faults and branches
   case faultMenu, scenarioMenu, branchMenu, lastBranch, undo, redo
-  case nextMessage, faultList, inputMenu, chooseNext, check, load, shrink, whatIf
+  case crash, nextMessage, faultList, inputMenu, chooseNext, check, load, shrink, whatIf
   // Looking
   case up, down, left, right, pageUp, pageDown, open, nextPlace, nextEdge
   case panLeft, panDown, panUp, panRight, zoomIn, zoomOut, zoomFit, minimap, fold, lessAround, moreAround
-  case listView, dimOthers, overlay, matrix, nextView, enlargePane, explain
+  case listView, dimOthers, overlay, matrix, nextView, loadView, replicasView, enlargePane, explain
   case find, findNext, findPrevious, showMatches
   case nextPane, previousPane
   case focusGraph, focusInspector, focusTime, focusLog, focusEvents, focusLanes, focusProperties, focusProgress
-  case focusProblems, focusRuns
+  case focusProblems, focusRuns, focusStory
   // The program
   case lesson, palette, help, settings, copy, export, editSource, reload, mouse, redraw, suspend
   case close, quitNow, quitKeepingScreen
@@ -34,6 +34,7 @@ extension Pane {
     case .progress: .focusProgress
     case .problems: .focusProblems
     case .runs: .focusRuns
+    case .story: .focusStory
     }
   }
 }

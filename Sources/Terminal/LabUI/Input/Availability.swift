@@ -56,9 +56,10 @@ extension AppState {
     case .open:
       switch focus {
       case .graph where view == .matrix: return witness == nil ? "this cell has no run of the open design" : nil
-      case .graph, .properties, .events, .lanes, .problems: return nil
+      case .graph, .properties, .events, .lanes, .problems, .story: return nil
       case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }
+    case .crash: return crashTarget == nil ? "select a running node of yours, before the end of the run" : nil
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
     case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
@@ -67,7 +68,8 @@ extension AppState {
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
-      .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .matrix, .focusProblems, .focusRuns:
+      .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .matrix, .focusProblems, .focusRuns,
+      .focusStory, .loadView, .replicasView:
       return nil
     }
   }
@@ -75,7 +77,8 @@ extension AppState {
   private static let needingDesign: Set<Action> = [
     .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .nextView, .editSource, .reload, .nextPlace,
     .nextEdge, .minimap, .fold, .lessAround, .moreAround, .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut,
-    .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems,
+    .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems, .focusStory,
+    .loadView, .replicasView, .crash,
   ]
 
   /// True at the last step of a run that was cut before it came to rest.

@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 import Screen
 import Stepping
@@ -5,52 +6,61 @@ import Stepping
 extension AppState {
   /// What the key bar shows, the most useful first. Every hint works when it is shown.
   var hints: [(action: Action, hint: KeyBar.Hint)] {
-    let isBroken = moment.properties.contains { $0.verdict == .violated }
-    let wanted: [Action] =
-      switch focus {
-      case .graph where view.showsCoupling:
-        (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix])
-      case .graph where view == .replicas:
-        [.nextNotable, .faultMenu, .right, .nextMessage] + (isBroken ? [.explain] : [])
-      case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
-      case .problems: [.down, .explain, .whatIf]
-      case .runs: [.branchMenu, .undo]
-      case .time: [.firstStep, .tip]
-      case .log: [.faultMenu, .enlargePane]
-      case .events: [.find, .findNext, .showMatches]
-      case .lanes: [.open, .nextPlace]
-      case .properties: [.open, .explain]
-      case .progress: [.nextNotable, .previousNotable]
-      }
+    let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).filter { refusal(of: $0) == nil }.prefix(5)
     // Whoever sees only a few hints must see how to get help and how to leave.
-    let basics: [Action] = [.help, .close]
-    let order: [Action] =
-      (lesson == nil ? [] : [.lesson])
-      + (width < 60 ? [.stepForward] + basics : []) + [.playPause, .stepForward, .stepBack] + wanted + basics + [
-        .nextView, .whatIf, .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
-      ]
-    var hints: [(Action, KeyBar.Hint)] = []
-    for action in order where !hints.contains(where: { $0.0 == action }) {
-      guard refusal(of: action) == nil, let binding = keys.binding(of: action), let key = binding.keys.first
-      else { continue }
-      hints.append((action, KeyBar.Hint(key: key.name, name: hintName(of: action) ?? binding.name)))
+    let first = width < 60 ? 1 : width < 80 ? 2 : working.count
+    return (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap { action in
+      guard let binding = keys.binding(of: action), let key = binding.keys.first else { return nil }
+      let pair: String? = key == .down ? glyphs.pick("↑↓", "Down") : key == .right ? glyphs.pick("←→", "Right") : nil
+      return (action, KeyBar.Hint(key: pair ?? key.name, name: hintName(of: action) ?? binding.name))
     }
-    return hints
+  }
+
+  private var wantedActions: [Action] {
+    let isBroken = moment.properties.contains { $0.verdict == .violated }
+    let step: Action = playback.isPlaying ? .playPause : refusal(of: .stepForward) == nil ? .stepForward : .stepBack
+    return switch focus {
+    case .graph where split?.counterpart.remedy != nil: [.open, .sideBySide, step, .tip]
+    case .graph where view.showsCoupling:
+      (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix]) + [.nextView]
+    case .graph where view == .replicas:
+      [step] + (isBroken ? [.explain] : []) + [.nextNotable, .faultMenu, .right, .nextMessage]
+    case .graph, .inspector:
+      [step, .playPause, isBroken ? .explain : problems.rows.isEmpty ? .check : .focusProblems, .faultMenu, .whatIf]
+        .withoutRepeats
+    case .problems, .story: (StoryPane(self).offer == nil ? [] : [.open]) + [.right, .down, .focusGraph, .whatIf]
+    case .runs: [.down, .branchMenu, .undo]
+    case .time: [step, .firstStep, .tip]
+    case .log: [step, .faultMenu, .enlargePane]
+    case .events: [step, .find, .findNext, .showMatches]
+    case .lanes: [step, .open, .nextPlace]
+    case .properties: [step, .open, .explain]
+    case .progress: [step, .nextNotable, .previousNotable]
+    }
   }
 
   /// What the key does now, where its usual name does not say that.
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
-    return [.down: "next problem", .right: "select"][action]
+    if focus.isAboutProblems {
+      return action == .open ? StoryPane(self).offer?.name : [.down: "problem", .right: "line"][action]
+    }
+    if focus == .graph, split?.counterpart.remedy != nil {
+      return [.open: "write the fix", .sideBySide: "back"][action]
+    }
+    return [.down: "branch", .right: "select"][action]
   }
 
-  /// A pane's title, after the key that focuses it.
+  /// A pane's tab: the key that focuses it, and its name.
   func label(of pane: Pane) -> String {
-    let key = keys.binding(of: pane.focusing)?.keys.first?.name
+    (keys.binding(of: pane.focusing)?.keys.first.map { $0.name + " " } ?? "") + heading(of: pane)
+  }
+
+  func heading(of pane: Pane) -> String {
+    if pane == .story { return StoryPane(self).title }
     let count = pane == .problems && problems.errorCount > 0 ? " (\(problems.errorCount))" : ""
-    let title = pane == .graph && graph.logAlone != nil ? view.title : pane.title
-    return (key.map { "\($0) \(title)" } ?? title) + count
+    return (pane == .graph && graph.logAlone != nil ? view.title : pane.title) + count
   }
 
   /// The key bar while a menu or a prompt is open.

@@ -57,7 +57,7 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix]
+  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crash]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -83,6 +83,7 @@ public struct KeyMap: Sendable {
 
   private static let runs: [Binding] = [
     Binding(.faultMenu, [.character("f")], "fault", "Inject a fault at the selection now, on a new branch"),
+    Binding(.crash, [.character("C")], "crash now", "Open the run of the crash that the map's last line names"),
     Binding(.nextMessage, [.character("p")], "message", "Select the next message in flight at the selection"),
     Binding(.faultList, [.character("F")], "faults", "List active and planned faults; heal one, or plan one"),
     Binding(.inputMenu, [.character("i")], "input", "Send one more trigger, timer or signal, on a new branch"),
@@ -108,7 +109,7 @@ public struct KeyMap: Sendable {
     Binding(.pageDown, [.pageDown], "page down", "Ten lines down"),
     Binding(.nextPlace, [.character("s")], "select next", "Select the next node or channel in the order of the file"),
     Binding(.nextEdge, [.character(";")], "next edge", "Select the next edge of the selected node or channel"),
-    Binding(.open, [.enter], "open", "Inspect the selection; go to the step of a line"),
+    Binding(.open, [.enter], "open", "Inspect the selection, go to a line, or try the fix"),
     Binding(.find, [.character("/")], "find", "Search this pane; in Events also kind:fault, at:pay"),
     Binding(.findNext, [.character("n")], "next match", "Go to the next match in this pane"),
     Binding(.findPrevious, [.character("N")], "prev match", "Go to the previous match in this pane"),
@@ -119,6 +120,8 @@ public struct KeyMap: Sendable {
     Binding(.overlay, [.character("O")], "overlay", "Cycle the views of the map: run, coupling, safe to retry"),
     Binding(.matrix, [.character("X")], "outages", "Show who suffers from each outage, as a list or a matrix"),
     Binding(.nextView, [.character("V")], "views", "Next view: coupling, requests, load, replicas, outages"),
+    Binding(.loadView, [], "load view", "Show the charts of the load"),
+    Binding(.replicasView, [], "replicas", "Show the replicas of the selection's log"),
     Binding(.zoomIn, [.character("+")], "zoom in", "Show more about each node"),
     Binding(.zoomOut, [.character("-")], "zoom out", "Show less about each node"),
     Binding(.zoomFit, [.character("0")], "fit", "The highest zoom at which every node is visible"),
@@ -143,6 +146,7 @@ public struct KeyMap: Sendable {
     Binding(.focusProgress, [.character("8")], "progress", "Focus the progress of every workflow"),
     Binding(.focusProblems, [.character("9")], "problems", "Focus the problems; moving there shows each failure"),
     Binding(.focusRuns, [], "runs", "Focus the list of branches"),
+    Binding(.focusStory, [], "story", "Focus the story of this run"),
   ]
 
   private static let program: [Binding] = [

@@ -104,7 +104,7 @@ extension Pane {
   /// As lessons call it.
   var view: View {
     switch self {
-    case .graph, .problems, .runs: .graph
+    case .graph, .problems, .runs, .story: .graph
     case .inspector: .inspector
     case .time: .time
     case .log: .log

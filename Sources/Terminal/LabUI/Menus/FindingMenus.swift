@@ -25,14 +25,14 @@ extension AppState {
   func menu(_ report: GraphReport) -> Menu {
     var list = ProblemList()
     list.show(report)
-    var items = list.problems
+    var items = list.rows.filter { $0.position != nil }.map(\.item)
     let search = report.search
     if items.isEmpty {
       let isAll = !report.isOpen && report.reservationWords.isEmpty && report.expectations.allSatisfy(\.holds)
       let runs = "\(search?.runs ?? 0) runs \(search?.races == nil ? "with one fault each" : "with races and faults")"
       items = [Menu.Item(label: isAll ? "all expectations hold" : "nothing fails", effect: nil, refusal: runs)]
     }
-    items += list.caveats
+    items += list.rows.dropFirst(list.errorCount == 0 ? 1 : 0).filter { $0.position == nil }.map(\.item)
     items.append(
       Menu.Item(
         key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",
@@ -44,9 +44,9 @@ extension AppState {
   /// Selects who did at this step what a finding is about: `DUP email` was done by somebody. Where nobody did anything,
   /// whoever would have.
   mutating func selectCulprit(of finding: Riddle?) {
-    openedProblem = finding
+    if finding != openedProblem { panes.story = StoryState(about: finding) }
     let subject = if case .anomaly(_, let subject)? = finding { subject } else { "" }
-    if case .anomaly(let code, _)? = finding { problems.select(code, of: subject) }
+    if case .anomaly(let code, _)? = finding { problems.select(FailureID(code, subject)) }
     let anomaly = history.events.first { $0.step == moment.step && $0.kind == .anomaly }
     let named = places.first { name(of: $0) == subject }
     let doer = graph.steps.first { $0.label == subject }.map { Edge.End.node(graph[$0.handler].node) }

@@ -1,5 +1,6 @@
 import ProgressGraph
 import Screen
+import Text
 
 /// The menus that are made from the state, all but the one of faults.
 extension AppState {
@@ -16,7 +17,7 @@ extension AppState {
     (
       "Break",
       [
-        .faultMenu, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage, .inputMenu,
+        .faultMenu, .crash, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage, .inputMenu,
         .chooseNext,
       ]
     ),
@@ -35,10 +36,20 @@ extension AppState {
     let rest = keys.bindings.map(\.action).filter { action in
       action != .help && !Self.purposes.contains { $0.actions.contains(action) }
     }
-    let items = (Self.purposes + [("View and program", rest)]).flatMap { title, actions -> [Menu.Item] in
-      let working = actions.filter { refusal(of: $0) == nil }.compactMap(keys.binding).map(item)
+    let now = hints.filter { $0.action != .help }
+    let first = now.compactMap { action, hint -> Menu.Item? in
+      var line = keys.binding(of: action).map(item)
+      if line?.detail != hint.name { line?.label = hint.name.capitalizedFirst }
+      line?.detail = hint.name
+      return line
+    }
+    let others = (Self.purposes + [("View and program", rest)]).flatMap { title, actions -> [Menu.Item] in
+      let working = actions.filter { refusal(of: $0) == nil && !now.map(\.action).contains($0) }.compactMap(
+        keys.binding
+      ).map(item)
       return working.isEmpty ? [] : [.heading(title)] + working
     }
+    let items = [.heading("Now")] + first + [.heading("Marks")] + markLegend + others
     var menu = Menu(title: "Keys that work now", items: items, cursor: 1)
     menu.hasColumns = true
     // The border and the footer take four cells each way.

@@ -11,7 +11,7 @@ extension AppState {
   private static let writeKey = Key.character("a")
 
   /// The edit that removes this failure, or else why there is none.
-  func fixItems(for explanation: Explanation, hasKeys: Bool = true) -> [Menu.Item] {
+  func fixItems(for explanation: Explanation) -> [Menu.Item] {
     guard let advice = explanation.advice else { return [] }
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
       return wrapped(advice.sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
@@ -19,13 +19,10 @@ extension AppState {
     let file = edit.patch.file.split(separator: "/").last ?? ""
     // A long name would push the keys out of a narrow dock.
     let place = width < 100 && file.count > 10 ? "line \(line)" : "\(file):\(line)"
-    let owners = edit.places.isEmpty ? "" : "in \(edit.places.joined(separator: ", ")): "
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
-    let offer =
-      hasKeys ? "Enter try it   a \(isEditable ? "write" : "show") it" : "\(keys.keyName(of: .explain)) to try it"
-    let hints = width < 80 ? "" : "   \(offer)"
+    let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
     var item = item(
-      running: edit, as: "with the fix", label: "\(name)  \(place)  \(owners)\(edit.summary.joined(separator: ", "))")
+      running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.brief)")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
     return [item]
   }

@@ -1,6 +1,8 @@
 import LabGraph
 import Primitives
+import ProgressGraph
 import Screen
+import Stepping
 
 /// How the run is looked at, as words that outlast the program. What a later version does not know is passed over.
 extension AppState {
@@ -16,6 +18,9 @@ extension AppState {
     if panes.log.line > 0 { words.append("replica=\(panes.log.line)") }
     if let selectedEdge, let edge = edges(at: selection).firstIndex(of: selectedEdge) { words.append("edge=\(edge)") }
     if let selectedReplica { words.append("machine=\(selectedReplica.index)") }
+    if case .anomaly(let code, let subject)? = openedProblem, showsStory {
+      words.append("story=\(code.rawValue) \(subject)")
+    }
     if isEnlarged { words.append("enlarged") }
     if !find.isEmpty { words.append("find=\(find)") }
     return words
@@ -27,7 +32,6 @@ extension AppState {
       let value = parts.count > 1 ? parts[1] : ""
       switch parts.first {
       case "select": selection = places.first { name(of: $0) == value } ?? selection
-      case "focus": focus = Int(value).flatMap(Pane.init) ?? focus
       case "bottom": bottom = Int(value).flatMap(Pane.init).flatMap { $0.isInStrip ? $0 : nil } ?? bottom
       case "zoom": map.look.zoom = Int(value).flatMap { (0...3).contains($0) ? $0 : nil }
       case "pan":
@@ -41,11 +45,17 @@ extension AppState {
       case "replica": send(.jump(to: (Int(value) ?? 0).clamped(toCount: 10_000)), to: .log)
       case "edge": selectedEdge = edges(at: selection).dropFirst(max(0, Int(value) ?? 0)).first
       case "machine": selectedReplica = UInt16(value).map(MachineID.init(raw:))
+      case "story":
+        let code = AnomalyCode(rawValue: String(value.prefix { $0 != " " }))
+        panes.story = StoryState(
+          about: code.map { .anomaly($0, subject: String(value.dropFirst($0.rawValue.count + 1))) })
       case "enlarged": isEnlarged = true
       case "find": find = value
       default: break
       }
     }
+    // Last, because a view takes the focus.
+    focus = Pane.allCases.first { words.contains("focus=\($0.rawValue)") } ?? focus
     let pan = look.pan
     refreshDrawing()
     // Making the drawing anew shows the selection; where the person had it is closer to what was left.

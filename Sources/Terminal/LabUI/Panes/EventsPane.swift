@@ -34,6 +34,7 @@ struct EventsPane {
       state.showsMatchesOnly
       ? events.indices.filter { query.matches(events[$0]) }
       : state.followedRoot.map { root in events.indices.filter { events[$0].root == root } }
+        ?? (state.showsLogs || !state.find.isEmpty ? nil : state.digest.eventsOfDesign)
   }
 
   private var count: Int { listed?.count ?? events.count }

@@ -11,19 +11,23 @@ public enum Pane: Int, CaseIterable, Sendable {
   case properties = 7
   case progress = 8
   case problems = 9
-  /// It has no digit; Tab reaches it.
+  /// These have no digit; Tab reaches them.
   case runs = 10
+  case story = 11
 
   var title: String { "\(self)".capitalizedFirst }
 
   /// A log alone has no work to show in the others.
   static let ofLogAlone: [Pane] = [.graph, .time, .log, .events, .properties, .runs]
 
+  /// These two work as one: the story is that of the selected problem.
+  public var isAboutProblems: Bool { self == .problems || self == .story }
+
   /// Shares the strip at the bottom with others.
   var isInStrip: Bool {
     switch self {
     case .log, .events, .lanes, .properties, .progress: true
-    case .graph, .inspector, .time, .problems, .runs: false
+    case .graph, .inspector, .time, .problems, .runs, .story: false
     }
   }
 }

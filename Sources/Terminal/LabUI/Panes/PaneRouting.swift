@@ -14,6 +14,7 @@ extension AppState {
     case .progress: panes.progress
     case .problems: problems
     case .runs: panes.runs
+    case .story: panes.story
     }
   }
 
@@ -34,6 +35,7 @@ extension AppState {
     case .progress: panes.progress.handle(input, in: lab)
     case .problems: problems.handle(input, in: lab)
     case .runs: panes.runs.handle(input, in: lab)
+    case .story: panes.story.handle(input, in: lab)
     }
   }
 
@@ -57,7 +59,8 @@ extension AppState {
     case .action(let action): return perform(action)
     case .seek(let step): return seek(step)
     case .show(let point): return jump(to: point)
-    case .openProblem(let row): return moveInProblems(to: row)
+    case .openProblem(let row): return openProblem(row)
+    case .pass(let input, let pane): return send(input, to: pane)
     case .select(let wanted):
       select(wanted)
       keepSelectionVisible()

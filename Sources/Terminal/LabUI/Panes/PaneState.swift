@@ -49,10 +49,11 @@ enum PaneRequest {
   case selectReplica(MachineID)
   /// Shows a row of the problems.
   case openProblem(Int)
+  case pass(PaneInput, to: Pane)
   case notice(String)
 }
 
-/// The states of all panes but the main one.
+/// The states of all panes but the main one and the problems.
 struct PaneStates: Sendable {
   var inspector = InspectorPane.State()
   var time = TimelinePane.State()
@@ -62,6 +63,7 @@ struct PaneStates: Sendable {
   var properties = PropertiesPane.State()
   var progress = ProgressPane.State()
   var runs = RunsPane.State()
+  var story = StoryState()
 }
 
 extension Int {

@@ -1,6 +1,8 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Reporting
+import Results
 import Screen
 import Stepping
 import Text
@@ -14,43 +16,47 @@ struct TitleLine {
   /// Nil while no expectation is decided. The long form is shown only where it displaces nothing.
   private let verdict: (short: StyledLine, long: StyledLine)?
   private let view: LabView
-  private let hasViews: Bool
+  /// Empty for a log alone.
+  private let views: [LabView]
   private let viewKey: String
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
     (view, viewKey, glyphs) = (state.view, state.keys.keyName(of: .nextView), state.glyphs)
-    hasViews = state.graph.logAlone == nil
+    views = state.graph.logAlone == nil ? state.offeredViews : []
     let history = state.history
     let branch = state.machineNames(history.branches[history.current].name)
     let listed = history.listed
     let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]
     let file = state.file.split(separator: "/").last.map(String.init) ?? state.file
-    // With the tabs of the views, 120 columns leave less room than 80, and a long name would displace the clock.
-    let name = (120..<130).contains(state.width) ? TextWidth.cut(file, to: 21, glyphs: state.glyphs) : file
     let time = clockText(max(state.moment.time, state.split?.other.moment.time ?? .start))
     var parts = [(4, StyledLine("step \(state.moment.step)/\(history.tip)", Style(.plain, bold: true)))]
     parts += weakened.map { (0, $0) }
-    parts += [
-      (1, StyledLine(name, Style(.title, bold: true))), (5, StyledLine("t=\(time)", Style(.muted))),
-      (3, StyledLine(listed.count > 1 ? "branch \(branch) \(number)/\(listed.count)" : "branch \(branch)")),
-      (2, StyledLine("seed \(state.seed)", Style(.muted))),
-    ]
+    parts.append((1, StyledLine(file, Style(.title, bold: true))))
+    parts.append((5, StyledLine("t=\(time)", Style(.muted))))
+    if listed.count > 1, !state.focus.isAboutProblems {
+      parts.append((3, StyledLine("branch \(branch) \(number)/\(listed.count)")))
+    } else if let check = state.problems.verdictLine {
+      parts.insert((2, check), at: parts.count - 1)
+    }
+    if state.seed != 1 { parts.append((2, StyledLine("seed \(state.seed)", Style(.muted)))) }
     if !state.moment.activeFaults.isEmpty {
       parts.append((6, StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true))))
     }
-    self.parts = parts + [(7, StyledLine(state.speedText, Style(.muted)))]
+    self.parts = parts + (state.playback.isPlaying ? [(7, StyledLine(state.speedText, Style(.muted)))] : [])
     let properties = state.moment.properties.filter { $0.verdict != .observed }
     let broken = properties.filter { $0.verdict == .violated }.count
     // What only the end of the run decides does not hold yet.
     let held = properties.filter { $0.verdict == .holds }.count
     let total = counted(properties.count, "expectation")
     let hold = held == 1 ? "holds" : "hold"
-    if !hasViews {
+    if views.isEmpty {
       verdict =
         broken > 0
         ? (StyledLine("BROKEN", Style(.bad, bold: true)), StyledLine("INVARIANT BROKEN", Style(.bad, bold: true))) : nil
+    } else if state.focus.isAboutProblems {
+      verdict = nil
     } else if broken > 0 {
       let style = Style(.bad, bold: true)
       verdict = (StyledLine("\(broken) broken", style), StyledLine("\(broken) of \(total) broken", style))
@@ -64,31 +70,31 @@ struct TitleLine {
     }
     let isAtTip = state.split?.isOver ?? (state.moment.step == history.tip)
     let bound = StyledLine(state.width < 80 ? "cut" : "cut at a limit", Style(.warning, bold: true))
-    let playback = state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT END" : "PAUSED"
+    let modes = [
+      state.whatIf.isOpen ? "EDITING" : nil, state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT END" : nil,
+    ]
     let edits = StyledLine("+\(counted(state.whatIf.editCount, "edit"))", Style(.warning, bold: true))
     status =
-      (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : []) + [
-        StyledLine(playback, Style(.accent, bold: true))
-      ]
+      (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : [])
+      + modes.compactMap(\.self).map { StyledLine($0, Style(.accent, bold: true)) }
   }
 
-  /// The names of the views at the right end, after the key that switches between them. A narrow header has room only
-  /// for the current one.
+  /// The names of the views at the right end, after the key that switches between them. They appear once the user has
+  /// left the first, and a narrow header has room only for the current one.
   private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
-    guard area.width >= 80, hasViews else { return nil }
+    guard area.width >= 80, !views.isEmpty else { return nil }
     let isCompact = (120..<160).contains(area.width)
-    // The matrix has a key of its own, and its tab would push out the name of the branch.
-    let views = area.width >= 120 ? LabView.allCases.filter { !isCompact || $0 != .matrix || $0 == view } : [view]
-    let titles = views.map { isCompact && $0 == .safety ? "Safe?" : $0.title }
-    var strip = TabStrip(titles: titles, current: views.firstIndex(of: view) ?? 0)
+    let shown = area.width >= 120 ? views : [view]
+    let titles = view == .run ? ["views"] : shown.map { isCompact && $0 == .safety ? "Safe?" : $0.title }
+    var strip = TabStrip(titles: titles, current: view == .run ? -1 : shown.firstIndex(of: view) ?? 0)
     strip.isCompact = isCompact
     return (strip, area.cut(right: TextWidth.of(strip.line(glyphs: glyphs).text, glyphs: glyphs) + 1).0)
   }
 
   func view(at point: Point, in area: Rect) -> LabView? {
     guard let (strip, tabs) = viewTabs(in: area), tabs.contains(point) else { return nil }
-    guard strip.titles.count > 1 else { return view }
-    return strip.tab(at: point.x - tabs.x, glyphs: glyphs).map { LabView.allCases[$0] }
+    guard strip.titles.count > 1 else { return views.drop { $0 != view }.dropFirst().first ?? .run }
+    return strip.tab(at: point.x - tabs.x, glyphs: glyphs).map { views[$0] }
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
@@ -119,5 +125,16 @@ struct TitleLine {
       grid.write(line, at: Point(x: x, y: area.y), limit: area.maxX - x, glyphs: glyphs)
       x += width(line)
     }
+  }
+}
+
+extension ProblemList {
+  fileprivate var verdictLine: StyledLine? {
+    guard status == .finished, let verdict = summary?.verdict else { return nil }
+    guard errorCount > 0 else {
+      return StyledLine("check: \(verdict.rawValue)", Style(verdict == .pass ? .good : .warning, bold: true))
+    }
+    let isKnown = !rows.contains { $0.mark == .violated && $0.problem?.isOpen == true }
+    return StyledLine(counted(errorCount, isKnown ? "known problem" : "problem"), Style(.bad, bold: true))
   }
 }

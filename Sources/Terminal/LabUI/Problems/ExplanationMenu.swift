@@ -8,16 +8,6 @@ import Screen
 import SessionText
 public import Stepping
 
-/// The explanation of the current branch, with its story, which is too costly to derive for each frame.
-struct DockedExplanation: Sendable {
-  let explanation: Explanation
-  let story: Story
-  /// A recording shows it only once the failure has happened.
-  var firstStep = 0
-
-  init(_ explanation: Explanation) { (self.explanation, story) = (explanation, Story(explanation)) }
-}
-
 /// The explanation in the dock: a few numbered causal lines, and the edit that removes the failure.
 extension AppState {
   /// What `e` asks about: in the properties the selected one, else the problem that was opened, else the first violated
@@ -42,39 +32,33 @@ extension AppState {
 
   /// Shows an explanation from a step on.
   public mutating func dock(_ explanation: Explanation, from step: Int) {
-    why = DockedExplanation(explanation)
-    why?.firstStep = step
+    var why = DockedExplanation(explanation)
+    why.firstStep = step
+    panes.story.show(why)
   }
 
   /// The places of the causal lines, for the map to number.
   var explainedPath: [Edge.End] {
-    guard let why, moment.step >= why.firstStep else { return [] }
+    guard let why = panes.story.why, moment.step >= why.firstStep else { return [] }
     return why.story.lines.map { $0.place ?? why.story.lines.compactMap(\.place).first ?? selection }
   }
 
   /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
   mutating func add(advised explanation: Explanation) {
+    let why = panes.story.why
     guard why?.explanation.question == explanation.question,
       why?.explanation.evidence?.topic == explanation.evidence?.topic
     else { return }
     let advised = DockedExplanation(explanation)
-    why = advised
+    panes.story.show(advised)
     for (position, layer) in layers.enumerated() {
       guard case .menu(let older) = layer, older.isExplanation else { continue }
       layers[position] = .menu(menu(advised))
     }
   }
 
-  /// The explanation as the dock shows it while the keys go elsewhere.
-  func dockedExplanation(in layout: LabLayout) -> Menu? {
-    guard let dock = layout.dock, split == nil, card?.placement != .dock else { return nil }
-    if let note = problemNote(width: dock.width) { return note }
-    guard let why, moment.step >= why.firstStep else { return nil }
-    return layout[.inspector] == layout.dock && focus == .inspector ? nil : menu(why, hasKeys: false)
-  }
-
   /// Each causal line jumps to its step. The numbers are those on the map.
-  func menu(_ why: DockedExplanation, hasKeys: Bool = true) -> Menu {
+  func menu(_ why: DockedExplanation) -> Menu {
     let (explanation, story) = (why.explanation, why.story)
     var items = story.lines.enumerated().map { position, line in
       Menu.Item(
@@ -82,17 +66,15 @@ extension AppState {
         effect: .command(.go(to: line.step)), style: line.kind.style)
     }
     if items.isEmpty { items = [Menu.Item(label: "nothing", effect: nil, refusal: "no step contributed to it")] }
-    let fixes = fixItems(for: explanation, hasKeys: hasKeys)
+    let fixes = fixItems(for: explanation)
     let cursor = fixes.first?.effect == nil ? items.count - 1 : items.count
     items += fixes
-    if hasKeys {
-      items += explanation.race.map(self.items) ?? []
-      if isWaiting, riddle != .place(selection) {
-        items.append(
-          Menu.Item(
-            key: .character("w"), label: "why does \(name(of: selection)) wait?",
-            effect: .command(.explain(.place(selection)))))
-      }
+    items += explanation.race.map(self.items) ?? []
+    if isWaiting, riddle != .place(selection) {
+      items.append(
+        Menu.Item(
+          key: .character("w"), label: "why does \(name(of: selection)) wait?",
+          effect: .command(.explain(.place(selection)))))
     }
     var menu = Menu(title: story.title, items: items, cursor: cursor)
     (menu.placement, menu.isExplanation, menu.awaitsRemedies) = (.dock, true, explanation.advice != nil)

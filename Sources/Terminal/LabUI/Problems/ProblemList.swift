@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Remedies
 import Reporting
 public import Results
 import Screen
@@ -19,77 +20,103 @@ public struct ProblemList: Sendable {
 
   public internal(set) var status = Status.notStarted
   public private(set) var violations: [ViolationReport] = []
-  private var listed: [Problem] = []
-  /// One for each of `listed`.
-  private(set) var problems: [Menu.Item] = []
-  /// What keeps an empty list from meaning that the design is sound.
-  private(set) var caveats: [Menu.Item] = []
-  /// Nil until the user has opened a problem.
-  var cursor: Int?
+  private(set) var rows: [ProblemRow] = []
+  /// Nil until the check has finished.
+  private(set) var summary: CheckSummary?
+  /// Nil while no row is open.
+  private(set) var cursor: Int?
+  private var tally: ProblemTally?
+  /// That of the design before its file was last saved.
+  private var former: ProblemTally?
 
-  var items: [Menu.Item] { problems + caveats }
-  /// The number that `check` reports. The list also has the warnings that a run proves.
-  var errorCount: Int { listed.count { $0.severity == .error } }
-  /// Nil while the cursor is on a caveat, or nowhere.
-  var selected: Problem? { cursor.flatMap { listed.dropFirst($0).first } }
+  /// The number that `check` reports.
+  var errorCount: Int { rows.count { $0.mark == .violated } }
+  var selected: ProblemRow? { cursor.flatMap { rows.dropFirst($0).first } }
 
   /// The one that an edit is for: the selected one, or else the first.
-  var next: Problem? { listed.chosen(at: cursor) }
+  var next: Problem? { rows.filter { $0.position != nil }.compactMap(\.problem).chosen(at: selected?.position) }
 
-  func isError(_ position: Int) -> Bool { listed[position].severity == .error }
+  /// The row to open on. An error that fails the check comes before a known one, and one with a run tells most.
+  var worst: Int? {
+    func rank(_ row: ProblemRow) -> Int { (row.problem?.isOpen == true ? 0 : 2) + (row.command == nil ? 1 : 0) }
+    return rows.indices.filter { rows[$0].mark == .violated }.min { rank(rows[$0]) < rank(rows[$1]) }
+      ?? rows.indices.first
+  }
 
   /// Takes the findings of a check that is still running.
   mutating func show(_ found: [ViolationReport]) {
     var report = GraphReport(file: "", name: "")
     report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: found)
-    list(report)
-    caveats = []
+    replace(rows: report.labProblems.enumerated().map { ProblemRow($1, position: $0) }, of: report)
   }
 
   mutating func show(_ report: GraphReport) {
-    // Showing the same result again must not move the cursor off a scenario.
-    let kept = status == .finished && violations == report.search?.violations ?? [] ? cursor : nil
-    list(report)
+    let now = ProblemTally(report, faults: report.search?.faults ?? 1)
+    let former = former.flatMap { $0.faults == now.faults ? $0 : nil }
+    let (proven, gaps) = (report.labProblems, Self.gaps(in: report))
+    var all = proven.enumerated().map { ProblemRow($1, position: $0) }
+    all += report.labWarnings.map { ProblemRow($0, position: nil) }
+    let added = former.map(now.additions) ?? []
+    for position in all.indices where added.contains(all[position].label) {
+      all[position].label = "new: " + all[position].label
+    }
+    all = (former.map { Self.endings(from: $0, to: now) } ?? []) + all
+    if !proven.contains(where: { $0.severity == .error }) {
+      let isClean = proven.isEmpty && gaps.isEmpty
+      all.insert(ProblemRow(.verdict, isClean ? .holds : .open, isClean ? "no run fails" : "no error was found"), at: 0)
+      all += OpenQuestion.all(in: report).map(ProblemRow.init)
+    }
+    replace(rows: all + gaps, of: report)
     status = .finished
-    cursor = kept ?? cursor
-    caveats = report.expectations.compactMap { expectation in
-      expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
-    }
-    caveats += report.regressions.filter { $0.state != .fixed && $0.state != .failing }.map {
-      Menu.Item(label: "saved run \($0.run): \($0.state.rawValue)", effect: nil, refusal: "headway replay shows it")
-    }
-    caveats += report.reservationWords.map { Menu.Item(label: $0, effect: nil, refusal: "headway check says more") }
-    if report.isOpen || report.search == nil {
-      caveats.append(Menu.Item(label: "search incomplete", effect: nil, refusal: "headway check says why"))
-    }
+    summary = CheckSummary(report)
+    tally = now
   }
 
+  /// Remembers what the design had before its file changed.
+  mutating func follow(_ older: ProblemList) { former = older.tally ?? older.former }
+
+  mutating func select(row: Int?) { cursor = rows.isEmpty ? nil : row?.clamped(toCount: rows.count) }
+
   /// Moves the cursor to a problem that this anomaly shows, unless it is on one.
-  mutating func select(_ code: AnomalyCode, of subject: String) {
-    let matches = listed.indices.filter {
-      listed[$0].witness?.violation.code == code && listed[$0].witness?.violation.subject == subject
-    }
+  mutating func select(_ failure: FailureID) {
+    let matches = rows.indices.filter { rows[$0].problem?.witness?.violation.failure == failure }
     cursor = matches.first { $0 == cursor } ?? matches.first ?? cursor
   }
 
-  private mutating func list(_ report: GraphReport) {
-    let selected = selected?.witness?.violation
+  private mutating func replace(rows new: [ProblemRow], of report: GraphReport) {
+    let old = selected
     violations = report.search?.violations ?? []
-    listed = report.labProblems
-    problems = listed.enumerated().map(Self.item)
-    cursor = nil
-    if let selected { select(selected.code, of: selected.subject) }
+    rows = new
+    if selected?.label != old?.label { cursor = rows.firstIndex { $0.label == old?.label } }
+    if let failure = old?.problem?.witness?.violation.failure { select(failure) }
   }
 
-  private static func item(_ position: Int, _ problem: Problem) -> Menu.Item {
-    let label = problem.headline + (problem.suppression == .declared ? " (known)" : "")
-    let style = Style(problem.isOpen && problem.severity == .error ? .bad : .warning)
-    guard let detail = problem.runWords else {
-      return Menu.Item(label: label, effect: nil, refusal: problem.message, style: style)
+  private static func endings(from former: ProblemTally, to now: ProblemTally) -> [ProblemRow] {
+    former.names(missingIn: now).map { name in
+      now.demandsLess(than: former)
+        ? ProblemRow(.note("It is no longer reported, but the check now demands less."), .notJudged, "gone: \(name)")
+        : ProblemRow(.note("The check found this before the last save, and no longer does."), .holds, "fixed: \(name)")
     }
-    let command = problem.witness.map { Command.showFinding($0.index) } ?? .showScenario(problem.index)
-    return Menu.Item(
-      key: AppState.digit(position), label: label, detail: detail, effect: .command(command), style: style)
+  }
+
+  /// What keeps a list without errors from meaning that the design is sound.
+  private static func gaps(in report: GraphReport) -> [ProblemRow] {
+    var gaps = report.expectations.compactMap { expectation in
+      expectation.notJudged.map { ("not tested: \(expectation.name)", $0) }
+    }
+    gaps += report.regressions.filter { $0.state != .fixed && $0.state != .failing }.map {
+      ("saved run \($0.run): \($0.state.rawValue)", "headway replay shows it")
+    }
+    gaps += report.reservationWords.map { ($0, "headway check says more") }
+    if report.isOpen || report.search == nil { gaps.append(("search incomplete", "headway check says why")) }
+    return gaps.map { ProblemRow(.note($1), .open, $0) }
+  }
+}
+
+extension GraphReport {
+  /// The warnings that `check` prints, and that `labProblems` lacks.
+  var labWarnings: [Problem] {
+    problems.filter { $0.isOpen && $0.severity == .warning && !$0.isFolded && $0.witness?.violation.isEvidence != true }
   }
 }
 
@@ -98,43 +125,5 @@ extension [Problem] {
   public func chosen(at cursor: Int?) -> Problem? {
     let errors = filter { $0.severity == .error }
     return cursor.flatMap { dropFirst($0).first } ?? errors.first(where: \.isOpen) ?? errors.first
-  }
-}
-
-extension AppState {
-  /// Moves the cursor of the list, and shows the failure that it lands on.
-  mutating func moveInProblems(to line: Int) -> [Command] {
-    let items = problems.items
-    guard !items.isEmpty else { return [] }
-    let line = min(max(0, line), items.count - 1)
-    problems.cursor = line
-    notice = items[line].refusal ?? ""
-    playback.isPlaying = false
-    if case .command(let command)? = items[line].effect { return [command] }
-    // The map and the dock must not go on showing the failure of another row.
-    (why, openedProblem) = (nil, nil)
-    if let place = places.first(where: { name(of: $0) == problems.selected?.subject }) { reveal(place) }
-    return moment.step > 0 ? [.go(to: 0)] : []
-  }
-
-  /// The explanation of the selected row, if that has no run to open.
-  func problemNote(width: Int) -> Menu? {
-    guard focus == .problems, let item = problems.cursor.flatMap({ problems.items.dropFirst($0).first }),
-      let message = item.refusal
-    else { return nil }
-    var paragraphs = [(message, Style.plain)]
-    if let problem = problems.selected {
-      let line = problem.span.map { " (line \($0.line))" } ?? ""
-      if let help = problem.help { paragraphs.append(("Help\(line): \(help)", Style(.good, bold: true))) }
-      if problem.diagnostic != nil {
-        paragraphs.append(("Found without a run. More: headway explain \(problem.code)", Style(.muted)))
-      }
-    }
-    let items = paragraphs.flatMap { text, style in
-      wrapped(text, to: max(20, width - 6)).map { Menu.Item.heading($0, style) }
-    }
-    var menu = Menu(title: item.label, items: items)
-    menu.placement = .dock
-    return menu
   }
 }

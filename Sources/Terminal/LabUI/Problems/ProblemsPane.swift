@@ -13,9 +13,7 @@ struct ProblemsPane {
   }
 
   var lines: [StyledLine] {
-    let cross = PropertyStatus.Verdict.violated.glyph(glyphs)
-    return list.problems.enumerated().map { StyledLine(" \(list.isError($0) ? cross : "!") \($1.label)", $1.style) }
-      + list.caveats.map { StyledLine(" ? \($0.label)", Style(.warning)) }
+    list.rows.map { StyledLine(" \($0.mark.glyph(glyphs)) \($0.label)", $0.style) }
   }
 
   private var status: StyledLine? {
@@ -23,15 +21,13 @@ struct ProblemsPane {
     case .notStarted: StyledLine(" \(checkKey) checks the design", Style(.muted))
     case .running(let progress): StyledLine(" \(progress)", Style(.accent))
     case .stopped: StyledLine(" stopped; \(checkKey) restarts", Style(.warning))
-    case .finished where list.items.isEmpty:
-      StyledLine(" \(PropertyStatus.Verdict.holds.glyph(glyphs)) no run fails", Style(.good))
     case .finished: nil
     }
   }
 
   /// The status stays visible below a list that scrolls.
   private func listArea(in area: Rect) -> Rect {
-    area.cut(top: min(list.items.count, area.height - (status == nil ? 0 : 1))).0
+    area.cut(top: min(list.rows.count, area.height - (status == nil ? 0 : 1))).0
   }
 
   func line(at point: Point, in area: Rect) -> Int? {
@@ -48,15 +44,13 @@ struct ProblemsPane {
 
 extension ProblemList: PaneState {
   func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
-    let row: Int? =
-      switch input {
-      case .scroll(let rows): (cursor ?? -1) + rows
-      case .jump(let row): row
-      case .click(let point): ProblemsPane(lab).line(at: point, in: lab.area(of: .problems))
-      case .open: cursor ?? 0
-      case .shift: nil
-      }
-    return row.map { [.openProblem($0)] } ?? []
+    switch input {
+    case .scroll(let rows): [.openProblem((cursor ?? -1) + rows)]
+    case .jump(let row): [.openProblem(row)]
+    case .click(let point):
+      ProblemsPane(lab).line(at: point, in: lab.area(of: .problems)).map { [.openProblem($0)] } ?? []
+    case .open, .shift: [.pass(input, to: .story)]
+    }
   }
 
   func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { ProblemsPane(lab).draw(into: &grid, in: area) }

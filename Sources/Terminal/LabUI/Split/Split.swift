@@ -67,6 +67,7 @@ extension AppState {
 
   mutating func toggleSplit() -> [Command] {
     defer { split = nil }
+    if split?.counterpart.remedy != nil, panes.story.why != nil { focus = .story }
     return split == nil ? [.listCounterparts] : []
   }
 

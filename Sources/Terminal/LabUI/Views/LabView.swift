@@ -1,5 +1,6 @@
 import LabGraph
 import ProgressGraph
+import Stepping
 
 /// What the main pane shows. The header lists the views by name.
 public enum LabView: String, CaseIterable, Sendable {
@@ -25,13 +26,22 @@ extension AppState {
   public mutating func switchView(to view: LabView) {
     guard graph.logAlone == nil else { return }
     self.view = view
+    // On a small screen these have the place of the view.
+    if focus.isAboutProblems || focus == .runs { focus = .graph }
     map.look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
     refreshCoupling()
     refreshViews()
   }
 
+  /// Those that have something to say, and the present one.
+  var offeredViews: [LabView] {
+    LabView.allCases.filter {
+      $0 == view || lesson != nil || ($0 == .load ? history.load != nil : $0 != .replicas || showsLogs)
+    }
+  }
+
   mutating func showNextView() {
-    let views = LabView.allCases
+    let views = offeredViews
     switchView(to: views[((views.firstIndex(of: view) ?? 0) + 1) % views.count])
   }
 

@@ -27,6 +27,8 @@ struct RunDigest: Sendable {
   private(set) var faults: [Fault] = []
   /// In the order in which they started.
   private(set) var requests: [Request] = []
+  /// The positions of the events that are not about the replicas of a log.
+  private(set) var eventsOfDesign: [Int] = []
   /// The first of the requests that went worst.
   private(set) var worstRequest = 0
   /// The effects that an expectation forbids to repeat. For lookup only.
@@ -39,6 +41,7 @@ struct RunDigest: Sendable {
     var positions: [UInt64: Int] = [:]
     for index in trace.indices {
       let kind = trace[index].kind
+      if kind != .log { eventsOfDesign.append(index) }
       if case .fault = kind { begin(trace[index]) }
       if case .recovery = kind { end(trace[index]) }
       // A lost message has no trigger of its own; the event that sent it has.

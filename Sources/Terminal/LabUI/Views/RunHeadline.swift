@@ -8,6 +8,9 @@ import Stepping
 extension AppState {
   /// How far the request is while it has work, followed by the first fault.
   var runHeadline: StyledLine {
+    if focus.isAboutProblems, !explainedPath.isEmpty {
+      return StyledLine("The numbers on the boxes are the lines of the story below.", Style(.muted))
+    }
     guard let words = progressWords, words.isActive, let room = LabLayout(self).headline?.width else {
       return troubleLine ?? StyledLine(graph.summary, Style(.muted))
     }
@@ -19,19 +22,16 @@ extension AppState {
 
   /// Says where the request is stored and what a crash would do: in one row, or in three with its position.
   func drawProgress(into grid: inout Grid, in area: Rect) {
-    guard !area.isEmpty, let words = progressWords else { return }
+    guard !area.isEmpty, let words = progressWords, !focus.isAboutProblems else { return }
     let room = area.width - 2
     let position = StyledLine(fitting(words.position, in: room), Style(words.isActive ? .title : .muted))
-    var lines = [position]
-    if words.isActive {
-      let custody = fitting(words.custody, in: area.height > 1 ? room : room * 2 / 5)
-      let rest = area.height > 1 ? room : room - TextWidth.of(custody, glyphs: glyphs) - 1
-      // A lesson may ask the learner to guess just that.
-      let crash = fitting([], in: rest)
-      var stored = StyledLine(custody, words.custodyStyle)
-      if area.height == 1, !crash.isEmpty { stored.append(" " + crash) }
-      lines = area.height > 1 ? [position, stored, StyledLine(crash)] : [stored]
-    }
+    let custody = words.isActive ? StyledLine(fitting(words.custody, in: room), words.custodyStyle) : position
+    func fits(_ line: StyledLine) -> Bool { TextWidth.of(line.text, glyphs: glyphs) <= room }
+    let crashes = crashLines
+    let crash = crashes.first(where: fits) ?? crashes.last
+    let both = crashes.dropLast().map { StyledLine(pieces: custody.pieces + [.init(" ", .plain)] + $0.pieces) }
+    let lines =
+      area.height > 1 ? [position, custody, crash ?? StyledLine()] : [both.first(where: fits) ?? crash ?? custody]
     for (y, line) in zip(area.y..., lines) {
       let padded = StyledLine(pieces: [.init(" ", .plain)] + line.pieces + [.init(" ", .plain)])
       grid.write(padded, at: Point(x: area.x, y: y), limit: area.width, glyphs: glyphs)

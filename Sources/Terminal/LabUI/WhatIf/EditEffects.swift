@@ -39,7 +39,15 @@ struct ProblemTally: Sendable {
   /// How many faults at a time the check tried.
   let faults: Int
 
+  private let warnings: [String]
+  /// The expectations that were put to the test, and how many anomalies and findings the file accepts.
+  private let tested: [String]
+  private let accepted: Int
+
   init(_ report: GraphReport, faults: Int) {
+    warnings = report.labWarnings.map(\.headline)
+    tested = report.expectations.filter { $0.notJudged == nil }.map(\.name)
+    accepted = report.problems.count(where: \.isWaived) + (report.search?.incidents ?? []).count { $0.because != nil }
     self.faults = faults
     var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(\.headline)
     // An edit that only keeps an expectation from being tested has fixed nothing.
@@ -50,6 +58,14 @@ struct ProblemTally: Sendable {
   }
 
   var count: String { isComplete ? String(names.count) : names.isEmpty ? "unknown" : "\(names.count)+" }
+
+  func demandsLess(than former: ProblemTally) -> Bool {
+    accepted > former.accepted || !former.tested.allSatisfy(tested.contains)
+  }
+
+  func additions(since former: ProblemTally) -> [String] {
+    names(missingIn: former) + warnings.filter { !former.warnings.contains($0) }
+  }
 
   /// The problems that the other check is known not to have. An incomplete check rules nothing out.
   func names(missingIn other: ProblemTally) -> [String] {

@@ -15,12 +15,15 @@ extension AppState {
     let isAdded = whatIf.draft?.newName.map { name in !places.contains { self.name(of: $0) == name } } == true
     let selected = isAdded ? whatIf.draft?.newName.map { ["select=\($0)"] } : nil
     next.recall(
-      memory.filter { word in !["edge=", "machine=", "pan="].contains(where: word.hasPrefix) } + (selected ?? []))
+      memory.filter { word in !["edge=", "machine=", "pan=", "story="].contains(where: word.hasPrefix) }
+        + (selected ?? []))
     (next.settings, next.settingsFile, next.showsUnicode) = (settings, settingsFile, showsUnicode)
     (next.isEditable, next.isFileChanged, next.storageTrouble) = (isEditable, isFileChanged, storageTrouble)
     (next.playback.speed, next.playback.isAnimated, next.isMouseOn) = (playback.speed, playback.isAnimated, isMouseOn)
     (next.whatIf, next.lesson, next.layers, next.notice) = (whatIf, lesson, layers, notice)
     (next.recent, next.sentPrompts) = (recent, sentPrompts)
+    next.fileErrors = fileErrors
+    next.dockRows = dockRows
     next.keepSelectionVisible()
     return next
   }

@@ -32,6 +32,9 @@ extension AppState {
   public mutating func toggleWhatIf() {
     guard beginEditing() else { return }
     whatIf.isOpen.toggle()
+    // The panel covers the story, and its arrows select nodes.
+    if focus == .story { focus = .graph }
+    opening = .over
     playback.isPlaying = false
     if !whatIf.isOpen, whatIf.hasEdits {
       notice = "the edits are not written; \(keys.keyName(of: .whatIf)) returns to them"
@@ -63,7 +66,7 @@ extension AppState {
         notice = problems.status == .finished ? "there is no problem" : "the check has not finished"
         return []
       }
-      guard key == .character("i") else { return [.fixProblem(problems.cursor)] }
+      guard key == .character("i") else { return [.fixProblem(problems.selected?.position)] }
       show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
     } else if key == .escape, busy.isEmpty {
       toggleWhatIf()
@@ -137,6 +140,8 @@ extension AppState {
     }
     // What waits below was made for the design without this edit.
     (layers, whatIf.isOpen) = ([], true)
+    if focus == .story { focus = .problems }
+    opening = .over
     openParts()
   }
 

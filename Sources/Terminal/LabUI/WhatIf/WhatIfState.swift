@@ -23,7 +23,9 @@ public struct WhatIfState: Sendable {
   public var design: LoadedGraph?
   /// Why a lab without a file cannot edit, reload or write one.
   public var missingFile = "the design is embedded in this run; there is no file to edit"
-  var isOpen = false
+  /// Those of the lab's runs.
+  public var options = RunOptions()
+  public internal(set) var isOpen = false
   /// The unedited design, then one stage for each edit. Empty until the panel is first opened.
   var stages: [Stage] = []
   var writes = WriteHistory()
@@ -34,7 +36,7 @@ public struct WhatIfState: Sendable {
 
   public var editCount: Int { max(0, stages.count - 1) }
   var hasEdits: Bool { editCount > 0 }
-  var draft: WhatIfDraft? { stages.last?.draft }
+  public var draft: WhatIfDraft? { stages.last?.draft }
 
   /// The design that the lab has to run.
   public var editedDesign: LoadedGraph? { draft?.design ?? design }

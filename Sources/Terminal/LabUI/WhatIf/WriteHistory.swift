@@ -34,17 +34,21 @@ extension AppState {
   /// Takes over the writes of the lab that was closed because the design changed, and says how to reverse the latest.
   public mutating func takeOverWrites(of old: AppState) {
     whatIf.writes = old.whatIf.writes
+    problems.follow(old.problems)
+    dockRows = old.dockRows
     defer { whatIf.writes.latest = nil }
     whatIf.writes.mark = whatIf.writes.latest == nil ? nil : sessionMark
     let news: String
     switch whatIf.writes.latest {
     case .write(let edit):
-      news = "wrote \(edit.patch.file) (\(keys.keyName(of: .undo)) restores it)"
+      news =
+        "wrote \(edit.patch.file) (\(keys.keyName(of: .undo)) restores it)"
+        + (old.whatIf.isOpen ? "; editing has ended, \(keys.keyName(of: .whatIf)) resumes it" : "")
       offer(.revert(edit), as: "restore \(edit.patch.file)", on: .undo)
     case .revert(let edit):
       offer(.write(edit), as: "write the edit again", on: .redo)
       news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
-    case .run, nil: news = old.whatIf.hasEdits ? "the file has changed, so the pending edits were dropped" : ""
+    case .run, nil: news = ""
     }
     notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
   }

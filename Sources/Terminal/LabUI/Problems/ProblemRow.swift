@@ -1,0 +1,71 @@
+import LabGraph
+import Primitives
+import ProgressGraph
+import Remedies
+import Reporting
+import Results
+import Screen
+import Stepping
+import Text
+
+/// One line of the Problems pane.
+struct ProblemRow: Sendable {
+  indirect enum Subject: Sendable {
+    /// The check has found no error.
+    case verdict
+    /// With its position among the lab's problems; nil for a warning that no run proves.
+    case problem(Problem, position: Int?)
+    case question(OpenQuestion)
+    /// A gap in the check, or a problem that is gone, with what there is to say of it.
+    case note(String)
+  }
+
+  let subject: Subject
+  let mark: PropertyStatus.Verdict
+  var label: String
+
+  init(_ subject: Subject, _ mark: PropertyStatus.Verdict, _ label: String) {
+    self.subject = subject
+    self.mark = mark
+    self.label = label
+  }
+
+  init(_ problem: Problem, position: Int?) {
+    self.init(
+      .problem(problem, position: position), problem.severity == .error ? .violated : .observed, problem.headline)
+  }
+
+  init(_ question: OpenQuestion) {
+    let (code, subject) = (question.failure.code, clipped(question.failure.subject))
+    let label =
+      question.isRepeatedCall
+      ? "\(subject) is called twice"
+      : code == .orphan ? "\(subject) fails, but its work is done" : code.headline(of: subject)
+    self.init(.question(question), .open, label)
+  }
+
+  var problem: Problem? { if case .problem(let problem, _) = subject { problem } else { nil } }
+  var position: Int? { if case .problem(_, let position) = subject { position } else { nil } }
+  var question: OpenQuestion? { if case .question(let question) = subject { question } else { nil } }
+
+  /// What opens its run; nil if it has none.
+  var command: Command? {
+    if let question {
+      return .showRun(question.run, .anomaly(question.failure.code, subject: question.failure.subject))
+    }
+    guard let problem, position != nil, problem.runWords != nil else { return nil }
+    return problem.witness.map { .showFinding($0.index) } ?? .showScenario(problem.index)
+  }
+
+  var style: Style { Style(mark == .violated ? .bad : mark == .holds ? .good : .warning) }
+
+  /// The same line in the menu of the check.
+  var item: Menu.Item {
+    let note = if case .note(let text) = subject { text } else { problem?.message }
+    return Menu.Item(
+      key: command == nil ? nil : position.flatMap(AppState.digit),
+      label: label + (problem?.suppression == .declared ? " (known)" : ""),
+      detail: problem?.runWords ?? (question == nil ? "" : "no expectation forbids this"),
+      effect: command.map { .command($0) }, refusal: command == nil ? note : nil, style: style)
+  }
+}

@@ -1,0 +1,55 @@
+import Primitives
+import Remedies
+import Reporting
+import Results
+import Screen
+import SessionText
+import Stepping
+
+/// The explanation of the current branch, with its story, which is too costly to derive for each frame.
+struct DockedExplanation: Sendable {
+  let explanation: Explanation
+  let story: Story
+  /// A recording shows it only once the failure has happened.
+  var firstStep = 0
+
+  init(_ explanation: Explanation) {
+    self.explanation = explanation
+    story = Story(explanation)
+  }
+}
+
+/// What the Story pane explains, and its selected line.
+struct StoryState: PaneState {
+  @Boxed private(set) var why: DockedExplanation? = nil
+  /// The anomaly that the current branch was opened for.
+  private(set) var problem: Riddle?
+  /// Nil until the user moves it; the present step then decides.
+  private(set) var line: Int?
+
+  init(about problem: Riddle? = nil) { self.problem = problem }
+
+  mutating func show(_ new: DockedExplanation?) {
+    if new?.story != why?.story { line = nil }
+    why = new
+  }
+
+  mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
+    let pane = StoryPane(lab)
+    let target: Int?
+    switch input {
+    case .scroll: return [.pass(input, to: .problems)]
+    case .open: return pane.offer.map { [$0.request] } ?? []
+    case .shift(let sign): target = (pane.cursor ?? -1) + sign
+    case .jump(let match): target = match
+    case .click(let point): target = pane.line(at: point, in: lab.area(of: .story))
+    }
+    guard let target = target?.clamped(toCount: pane.lines.count), !pane.lines.isEmpty else { return [] }
+    line = target
+    return [.seek(pane.lines[target].step)] + (pane.lines[target].place.map { [.select(.place($0))] } ?? [])
+  }
+
+  func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { StoryPane(lab).draw(into: &grid, in: area) }
+  func matches(in lab: AppState) -> [Int] { lab.matches(among: StoryPane(lab).lines.map(\.text)) }
+  func cursor(in lab: AppState) -> Int { StoryPane(lab).cursor ?? -1 }
+}

@@ -1,0 +1,64 @@
+import LabEngine
+import LabUI
+import Remedies
+import Results
+
+/// Following the design's file through the saves of any editor.
+extension LabLoop {
+  /// What the next lab opens on.
+  struct Successor {
+    let design: LoadedGraph
+    /// The text of that design with the pending edits.
+    var edits: [UInt8]?
+    /// True if the user has not asked for it in the lab, so that nothing may take the keys.
+    var followsSave = false
+  }
+
+  func lookAfterFile() {
+    if let isChanged = file?.news(at: Self.milliseconds()) {
+      handle(.fileChanged(isChanged))
+      // A lesson reloads its copy when the learner asks for that.
+      hasUnreadSave = isChanged && room == nil
+    }
+    // A reload would close a menu or a prompt under the user's fingers.
+    guard hasUnreadSave, ending == nil, !state.isInDialog, let finding = file?.read() else { return }
+    hasUnreadSave = false
+    goOn(with: finding)
+    successor?.followsSave = true
+  }
+
+  func goOn(with finding: DesignFile.Finding) {
+    switch finding {
+    case .stay(let reason): handle(.failed(reason))
+    case .broken(let errors):
+      handle(.fileChanged(true))
+      handle(.fileBroken(errors))
+    case .changed(let design):
+      let draft = state.whatIf.pendingText == nil ? nil : state.whatIf.draft
+      let edits = draft?.rebased(onto: design)
+      guard draft == nil || edits != nil else { return }
+      successor = Successor(design: design, edits: edits)
+      ending = .changed
+    }
+  }
+
+  /// Goes on where the lab on the former design has ended.
+  func takeOver(from left: LabLoop) {
+    state.takeOverWrites(of: left.state)
+    guard let successor = left.successor, successor.followsSave else { return }
+    state.opening = left.state.opening == .onProblem ? .awaitingCheck : left.state.opening
+    if let edits = successor.edits {
+      state.restoreEdits(edits)
+      state.notice = "the file was saved; your pending edits are on top of it"
+      draftFile?.keep(state.whatIf.pendingText)
+      left.draftFile?.keep(nil)
+    }
+    if state.whatIf.isOpen != left.state.whatIf.isOpen { state.toggleWhatIf() }
+  }
+
+  /// The next lab restores pending edits only onto the text that they were made for.
+  var strandedEdits: String? {
+    guard state.whatIf.pendingText != nil, file?.isAsLoaded == false, let path = draftFile?.path else { return nil }
+    return "the design's file has changed; the text with your edits is in '\(path)'"
+  }
+}

@@ -5,6 +5,9 @@ import Screen
 public struct BoxLine: Hashable, Sendable {
   public enum Role: Sendable { case step, note, warning }
 
+  /// The cells in front of every line, for the mark of its step.
+  public static let gutter = 2
+
   public var text: String
   public var role: Role
   /// A position in the steps of the box.
@@ -13,7 +16,7 @@ public struct BoxLine: Hashable, Sendable {
   public var effect: String?
   /// On the note that names the product of a channel: that channel.
   public var channel: ChannelID?
-  /// The timeout and retries at the end of `text`; empty if there are none.
+  /// On a note: the timeout and retries that it states.
   var policy = ""
 
   /// The line for a box that is narrower than its text. The figures of a timeout and of retries are never what is cut.
@@ -21,14 +24,9 @@ public struct BoxLine: Hashable, Sendable {
     func fits(_ text: String) -> Bool { TextWidth.of(text, glyphs: glyphs) <= width }
     guard !policy.isEmpty, !fits(text) else { return self }
     var line = self
-    if role == .step {
-      let name = String(text.dropLast(policy.count + 1))
-      line.text = TextWidth.cut(name, to: width - policy.count - 1, glyphs: glyphs) + " " + policy
-    } else {
-      let words = policy.split(separator: " ").map { String($0.filter { $0 != "," }) }
-      let signs = words.map { $0 == "retry" ? glyphs.pick("↻", "r") : $0 == "forever" ? glyphs.pick("∞", "*") : $0 }
-      line.text = [policy, words.joined(separator: " ")].first(where: fits) ?? signs.joined(separator: " ")
-    }
+    let words = policy.split(separator: " ").map { String($0.filter { $0 != "," }) }
+    let signs = words.map { $0 == "retry" ? glyphs.pick("↻", "r") : $0 == "forever" ? glyphs.pick("∞", "*") : $0 }
+    line.text = [policy, words.joined(separator: " ")].first(where: fits) ?? signs.joined(separator: " ")
     return line
   }
 }
@@ -69,7 +67,7 @@ extension Detail {
     let isOnLink = zoom == 3 && labelLimit > 0 && step.hasLink
     if !isOnLink, !step.policy.isEmpty, zoom == 3 || !step.isUsual || step.kind == .message {
       if step.kind == .call, width(lines[0].text + step.policy) < (zoom == 3 ? 20 : 12) {
-        (lines[0].text, lines[0].policy) = (lines[0].text + " " + step.policy, step.policy)
+        lines[0].text += " " + step.policy
       } else if !isBrief || !step.retries.isEmpty {
         note(step.policy, channel: step.channel)
         if step.kind == .call { lines[1].policy = step.policy }

@@ -14,7 +14,7 @@ extension Diagram {
     public var object: String
     /// Nil for a line that stands for no single step.
     public var id: StepID?
-    /// `undo` for a compensation, else empty.
+    /// When it runs, if not always: `undo`, `either`, `or`, `else`.
     var condition = ""
     /// In how many steps it is nested.
     var depth = 0
@@ -103,7 +103,8 @@ private struct StepReader {
     let parents = sequence(first: id) { graph[$0].parent }.dropFirst().map { graph[$0] }
     step.id = id
     step.depth = parents.count
-    if parents.first?.undo == id { step.condition = "undo" }
+    step.condition = condition(of: id)
+    if case .call(let call) = graph[id].verb { step.lacksKey = lacksKey(call) }
     step.key = graph[id].verb.identity.map { graph[$0] }
     guard let effect = graph[id].effect else { return step }
     step.effect = graph[effect]
@@ -112,6 +113,30 @@ private struct StepReader {
       guarded.contains(effect) && step.key == nil && !node.acceptsKeys && !isDeduplicated
       && (node.work == .none || step.kind == .effect)
     return step
+  }
+
+  /// The first step of a branch says which alternative it begins.
+  private func condition(of id: StepID) -> String {
+    guard let parent = graph[id].parent else { return "" }
+    if graph[parent].undo == id { return "undo" }
+    if case .choose(let choose) = graph[parent].verb {
+      let branch = choose.branches.filter { !$0.steps.isEmpty }.firstIndex { $0.steps[0] == id }
+      return branch.map { $0 == 0 ? "either" : "or" } ?? " then"
+    }
+    if case .call(let call) = graph[parent].verb, case .steps(let steps) = call.onError, steps.first == id {
+      return "on error:"
+    }
+    if case .wait = graph[parent].verb { return "else:" }
+    return graph[parent].row?.branches.firstIndex { $0.first == id }.map { graph.name(ofBranch: $0, of: parent) + ":" }
+      ?? ""
+  }
+
+  /// A provider drops a repeat only by the key of the call.
+  private func lacksKey(_ call: Call) -> Bool {
+    call.key == nil && graph[call.target].kind == .external && graph[call.target].acceptsKeys
+      && stepsOfHandler[call.handler, default: []].contains {
+        graph[$0].verb.identity == nil && graph[$0].effect.map(guarded.contains) == true
+      }
   }
 
   private func wording(of id: StepID) -> Diagram.Step {
@@ -130,7 +155,7 @@ private struct StepReader {
     case .transaction(_, let dedup): other("tx", dedup ? "dedup" : "")
     case .checkpoint: other("checkpoint")
     case .wait(let wait): other("wait", subject(of: wait))
-    case .choose: other("choose")
+    case .choose(let choose): other("choose", choose.branches.contains(where: \.steps.isEmpty) ? "or skip" : "one")
     case .parallel: other("parallel")
     case .each(let count, _, _): other("each", "of \(count)")
     case .signal(let name, _): other("signal", graph[name])

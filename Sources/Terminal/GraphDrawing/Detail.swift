@@ -9,8 +9,8 @@ struct Detail: Sendable {
   struct Savings: OptionSet, Sendable {
     let rawValue: Int
 
-    /// No blank rows between boxes.
-    static let low = Savings(rawValue: 1)
+    /// Names are cut.
+    static let cut = Savings(rawValue: 1)
     /// No labels on links. Timeouts and products are then written below their steps.
     static let unlabelled = Savings(rawValue: 2)
     /// Below a step, only its retries or a missing key.
@@ -47,7 +47,7 @@ struct Detail: Sendable {
   var isTopDown: Bool { savings.contains(.topDown) }
   /// The rows at the top and at the bottom of a box at which no link ends.
   var borderRows: Int { zoom == 0 || savings.contains(.flat) ? 0 : 1 }
-  var rowsBetweenBoxes: Int { isTopDown || zoom > 0 && !savings.contains(.low) ? 1 : 0 }
+  var rowsBetweenBoxes: Int { isTopDown || zoom > 0 ? 1 : 0 }
   var columnsBetweenParts: Int { 3 }
   /// The cells from the edge of a box to its text.
   var margin: Int { zoom == 3 ? 2 : 1 }
@@ -64,17 +64,20 @@ struct Detail: Sendable {
     return 2 + max(1, lines + (zoom == 3 || isTopDown ? 1 : 0))
   }
 
+  /// In cells. Anything longer is cut at every zoom.
+  static let longestText = 48
+
   func widths(of box: Diagram.Box, lines: [BoxLine]) -> Widths {
     guard zoom > 0 else { return Widths(wished: 1, needed: 1, least: 1) }
-    let heading = min(28, width(box.heading))
-    let title = zoom == 1 ? min(20, width(box.title)) : heading
+    let heading = min(Self.longestText, width(box.heading))
+    let title = zoom == 1 ? min(Self.longestText, width(box.title)) : heading
     // A step with an effect keeps room for ` ×2`.
-    let steps = lines.map { line in max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }
-    let text = zoom == 1 ? 0 : max(min(zoom == 2 ? 18 : 28, steps.max() ?? 0), width(box.caption ?? ""))
-    let needed = max(title, text, zoom == 1 ? 5 : 9)
-    // No name is cut to make room for labels.
-    let least = zoom == 3 || zoom == 1 && labelLimit > 0 ? needed : min(needed, zoom == 1 ? 7 : max(10, min(12, title)))
-    let wished = max(needed, heading, zoom == 1 ? 12 : 18)
+    let steps = lines.map { line in BoxLine.gutter + max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }
+    let longest = min(Self.longestText, steps.max() ?? 0)
+    let needed = zoom == 1 ? max(title, 5) : max(title, longest, width(box.caption ?? ""), 9)
+    let least = savings.contains(.cut) ? min(needed, 7) : needed
+    // Four more cells let the top border hold the numbers of a story.
+    let wished = max(needed, heading + 4, longest, zoom == 1 ? 12 : 18)
     return Widths(wished: wished + 2 * margin, needed: needed + 2 * margin, least: least + 2 * margin)
   }
 

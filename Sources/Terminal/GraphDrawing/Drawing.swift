@@ -63,7 +63,9 @@ public struct Drawing: Equatable, Sendable {
     glyphs = detail.glyphs
     self.boxes = boxes
     lines = zip(arrangement.diagram.boxes, boxes).map { box, rect in
-      detail.lines(of: box).map { $0.fitted(to: rect.width - 2 * detail.margin, glyphs: detail.glyphs) }
+      detail.lines(of: box).map {
+        $0.fitted(to: rect.width - 2 * detail.margin - BoxLine.gutter, glyphs: detail.glyphs)
+      }
     }
     (isTopDown, hasLabels) = (detail.isTopDown, detail.labelLimit > 0)
     self.routes = routes.compactMap { $0 }
@@ -90,7 +92,7 @@ public struct Drawing: Equatable, Sendable {
 
   /// The name of a box as its top border shows it. The number of instances goes before the name is cut.
   public func title(of box: Int) -> String {
-    let (heading, width) = (diagram.boxes[box].heading, min(28, room(of: box).width))
+    let (heading, width) = (diagram.boxes[box].heading, min(Detail.longestText, room(of: box).width))
     let fits = TextWidth.of(heading, glyphs: glyphs) <= width
     return fits ? heading : TextWidth.cut(diagram.boxes[box].title, to: width, glyphs: glyphs)
   }

@@ -29,16 +29,14 @@ extension Arrangement {
   /// What is tried at each zoom, in order.
   private static func savings(at zoom: Int) -> [Detail.Savings] {
     let turned: Detail.Savings = [.topDown, .unlabelled]
-    let (bare, flat): (Detail.Savings, Detail.Savings) = ([.low, .unlabelled], [.low, .flat])
+    let tight: [Detail.Savings] = [
+      .unlabelled, [.unlabelled, .balanced], [.unlabelled, .flat], [.unlabelled, .flat, .balanced],
+    ]
     return switch zoom {
     case ...0: [[]]
-    case 1:
-      [
-        [], .low, .unlabelled, bare, bare.union(.balanced), flat, flat.union(bare),
-        flat.union([.unlabelled, .balanced]), turned,
-      ]
-    case 2: [[], .low, [.low, .balanced], [.low, .brief], [.low, .brief, .balanced], turned]
-    default: [[], .low, .unlabelled, bare, turned]
+    case 1: [[]] + tight + [turned] + tight.map { $0.union(.cut) }
+    case 2: [[], .balanced, .brief, [.brief, .balanced], turned]
+    default: [[], .unlabelled, turned]
     }
   }
 
@@ -62,7 +60,7 @@ extension Arrangement {
     var detail = Detail(zoom: zoom, glyphs: glyphs)
     detail.space = space
     let isLarge = Part.isLarge(boxes: diagram.boxes.count)
-    let tight: [Detail.Savings] = detail.zoom == 1 ? [[.low, .unlabelled], [.low, .unlabelled, .flat]] : [.low]
+    let tight: [Detail.Savings] = detail.zoom == 1 ? [.unlabelled, [.unlabelled, .flat]] : [[]]
     let choices = isLarge || detail.zoom == 0 ? [tight[tight.count - 1]] : tight + [[.topDown, .unlabelled]]
     let drawings = choices.map { savings in
       detail.savings = savings

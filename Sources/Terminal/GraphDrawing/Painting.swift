@@ -73,7 +73,10 @@ extension Drawing {
     var canvas = LineCanvas(area: shown)
     for (link, route) in routes.enumerated() {
       let kind = diagram.links[link].kind
-      canvas.draw(route, kind, link < styles.count ? styles[link] : Style(Style.Role(kind)))
+      var style = link < styles.count ? styles[link] : Style(Style.Role(kind))
+      // A whole line in reverse is a slab, so only its head shows that.
+      style.isReversed = false
+      canvas.draw(route, kind, style)
     }
     canvas.paint(on: &page, glyphs: glyphs)
     for (index, route) in routes.enumerated() {

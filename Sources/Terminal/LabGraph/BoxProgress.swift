@@ -15,6 +15,9 @@ package struct BoxProgress {
   private let marks: [StepMark]
   private let glyphs: GlyphSet
 
+  /// One for the whole node.
+  let mark: StepMark
+
   /// Nil for a channel, for a folded box, and while the map follows no request.
   package init?(of box: Diagram.Box, in state: GraphState) {
     guard let request = state.request, box.kind != .group, case .node(let node) = box.id else { return nil }
@@ -23,13 +26,17 @@ package struct BoxProgress {
     marks = graph[node].handlers.filter(request.handlers.contains).flatMap(graph.allSteps).compactMap { step in
       request.marks[step] == .notReached && graph.isCompensation(step) ? nil : request.marks[step]
     }
+    let isWorking = request.works.contains { $0.node == node }
+    let isCutOff = graph[node].handlers.contains(where: request.interrupted.contains)
+    let hasBegun = graph[node].handlers.contains(where: request.handlers.contains)
+    mark = (marks + [isWorking ? .current : isCutOff ? .failed : hasBegun ? .done : .notReached]).mostTelling
     lock = request.lockHolders[node].map { ("lock \($0[0])" + ($0.count > 1 ? " +\($0.count - 1)" : ""), "lock") }
     let stores: [(RequestProgress.Store, String)] = [
       (.journal(node), "journal"), (.outbox(node), "outbox"), (.schedule(node), "schedule"),
     ]
     if let (_, name) = stores.first(where: { request.stores.contains($0.0) }) {
       custody = ("\(glyphs.stored) in \(name)", "\(glyphs.stored) \(name)", Style(.good, bold: true))
-    } else if ![.client, .external].contains(graph[node].kind), request.works.contains(where: { $0.node == node }) {
+    } else if ![.client, .external].contains(graph[node].kind), isWorking {
       custody = ("\(glyphs.inMemory) in memory", "\(glyphs.inMemory) memory", Style(.accent))
     } else {
       custody = nil
@@ -42,15 +49,20 @@ package struct BoxProgress {
     // Without brackets, ASCII marks would vanish in a border.
     let width = glyphs == .ascii ? max(1, width - 2) : width
     let end = max(width, (marks.lastIndex { $0 != .notReached } ?? 0) + 2)
-    let telling = [.current, .waiting, .failed, .uncommitted, .undone, .saved, .done].first(where: marks.contains)
     let text = marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined()
-    return .init(glyphs == .ascii ? "[\(text)]" : text, (telling ?? .notReached).style)
+    return .init(glyphs == .ascii ? "[\(text)]" : text, marks.mostTelling.style)
   }
 
   /// For a row of the tree.
   package var pieces: [StyledLine.Piece] {
     [strip(width: 12), custody.map { .init($0.short, $0.style) }, lock.map { .init($0.long, Style(.warning)) }]
       .compactMap { $0 }
+  }
+}
+
+extension [StepMark] {
+  var mostTelling: StepMark {
+    [.current, .waiting, .failed, .uncommitted, .undone, .saved, .done].first(where: contains) ?? .notReached
   }
 }
 

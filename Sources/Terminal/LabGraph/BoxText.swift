@@ -17,8 +17,6 @@ struct BoxText {
   private(set) var unplaced: [StyledLine.Piece] = []
   /// The channels whose fill is written in a row.
   private(set) var gauged: [ChannelID] = []
-  /// The marks of steps that have no room inside the box, and go in the cell left of their row.
-  private(set) var outerMarks: [(row: Int, mark: StepMark)] = []
   /// By row: true if nothing may cover it.
   private var isKept: [Bool]
   private let state: GraphState
@@ -33,7 +31,9 @@ struct BoxText {
       unplaced = story.alarms
       return
     }
-    let lines = drawing.lines[box].prefix(max(0, drawing.boxes[box].height - 2))
+    let shown = drawing.diagram.boxes[box]
+    let lines = (drawing.zoom > 1 ? drawing.lines[box] : summary(drawing.lines[box], of: shown)).prefix(
+      max(0, drawing.boxes[box].height - 2))
     for (row, line) in lines.enumerated() { rows[row] = piece(for: line) }
     var alarms: [StyledLine.Piece] = []
     for (alarm, effect) in zip(story.alarms, story.effects) {
@@ -45,13 +45,12 @@ struct BoxText {
       (rows[row], isKept[row]) = (alarm, true)
       if row + 1 < lines.count, lines[row + 1].role == .warning { isKept[row + 1] = true }
     }
-    let shown = drawing.diagram.boxes[box]
     let progress = BoxProgress(of: shown, in: state)
     if progress != nil { markSteps(of: shown, in: lines) }
     let pressure = shown.kind == .group ? nil : state.moment[shown.id].pressure
     place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
     if shown.kind == .group {
-      fill(with: ["folded"], Style(.muted))
+      addTeam(state.scene.places(in: box))
     } else {
       if let progress, pressure?.lines.isEmpty != false {
         add(progress, hasSteps: drawing.zoom > 1, isAlone: state.moment[shown.id].inHand <= 1)
@@ -75,22 +74,37 @@ struct BoxText {
     }
   }
 
-  /// Marks take only the cells that the steps leave, so that they cut no name and move no box.
+  /// The smallest box has room for an effect or two: only whole names, and none of a branch that was not taken.
+  private func summary(_ lines: [BoxLine], of box: Diagram.Box) -> [BoxLine] {
+    lines.filter { line in
+      guard fits(Self.gutter + line.text), let id = box.steps[line.step].id else { return false }
+      return state.graph[id].parent == nil || state.request?.marks[id] != .notReached
+    }
+  }
+
+  private static let gutter = String(repeating: " ", count: BoxLine.gutter)
+
   private mutating func markSteps(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
     guard let marks = state.request?.marks else { return }
-    let widths = lines.filter { $0.role == .step }.map { TextWidth.of($0.text, glyphs: state.glyphs) }
-    let gutter = String(repeating: " ", count: min(2, max(0, width - (widths.max() ?? width))))
     for (row, line) in lines.enumerated() {
       guard let piece = rows[row], let step = box.steps[line.step].id else { continue }
-      let isInside = !gutter.isEmpty && fits(gutter + piece.text)
-      guard line.role == .step else {
-        if isInside { rows[row] = .init(gutter + piece.text, piece.style) }
-        continue
-      }
-      let prefix = isInside ? marks[step].glyph(state.glyphs) + gutter.dropFirst() : ""
-      rows[row] = .init(prefix + piece.text, isKept[row] ? piece.style : marks[step].style)
-      if !isInside { outerMarks.append((row, marks[step])) }
+      // A warning or a gauge that has taken the row may need all of it.
+      guard piece.text == line.text || fits(Self.gutter + piece.text) else { continue }
+      let isStep = line.role == .step
+      let prefix = isStep ? marks[step].glyph(state.glyphs) + " " : Self.gutter
+      rows[row] = .init(prefix + piece.text, isStep && !isKept[row] ? marks[step].style : piece.style)
     }
+  }
+
+  /// How many of the folded nodes are through with the request, and the most telling mark among them.
+  private mutating func addTeam(_ places: [Edge.End]) {
+    let nodes = places.compactMap(state.scene.position).compactMap {
+      BoxProgress(of: state.scene.whole.boxes[$0], in: state)
+    }
+    guard !nodes.isEmpty else { return fill(with: ["folded"], Style(.muted)) }
+    let mark = nodes.map(\.mark).mostTelling
+    let count = "\(mark.glyph(state.glyphs)) \(nodes.count { $0.mark.isDone })/\(nodes.count)"
+    fill(with: [fits(count + " done") ? count + " done" : count], mark.style)
   }
 
   /// Fills free rows from the bottom, the most important first.
@@ -133,7 +147,6 @@ struct BoxText {
     pieces += load.prefix(open.count - pieces.count)
     for (row, piece) in zip(pieces.count <= free.count ? free : Array(open.suffix(pieces.count)), pieces) {
       rows[row] = piece
-      outerMarks.removeAll { $0.row == row }
     }
   }
 

@@ -2,7 +2,6 @@ import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
-import Results
 import Screen
 import Stepping
 
@@ -26,13 +25,6 @@ struct GraphMarks {
       canvas.put(spinner, at: corner, Style(.accent), into: &grid)
     }
     for alarm in alarms.prefix(Self.mostAlarms) { place(alarm, of: title, beside: area, into: &grid) }
-  }
-
-  func mark(row: Int, of box: Int, _ mark: StepMark, into grid: inout Grid) {
-    let room = drawing.room(of: box)
-    // Without a margin the mark replaces the border, which a box that nothing has reached should keep.
-    guard mark != .notReached || room.x - 1 > drawing.boxes[box].x else { return }
-    put(.init(mark.glyph(state.glyphs), mark.style), at: Point(x: room.x - 1, y: room.y + row), into: &grid)
   }
 
   /// Writes the status of a channel that is drawn as a line instead of a box.
@@ -70,7 +62,7 @@ struct GraphMarks {
   func number(box: Int, _ numbers: String, into grid: inout Grid) {
     let (area, piece) = (drawing.boxes[box], StyledLine.Piece(numbers, StoryPath.numberStyle))
     let x = area.maxX - 1 - numbers.count
-    let isFree = drawing.zoom > 0 && x >= drawing.titlePlace(in: area).x + width(drawing.title(of: box))
+    let isFree = drawing.zoom > 0 && x > drawing.titlePlace(in: area).x + width(drawing.title(of: box))
     guard isFree || !write(piece, beside: area, into: &grid) else { return }
     put(piece, at: Point(x: isFree ? x : x + 1, y: area.y), into: &grid)
   }

@@ -44,7 +44,6 @@ package struct GraphPane {
     let faces = stories.indices.map { face(of: $0, stories[$0], texts[$0]) }
     drawing.paint(into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces, linkStyles: linkStyles)
     markDots(into: &grid, on: canvas)
-    let hasChanges = markChanges(into: &grid, on: canvas)
     markEdits(into: &grid, on: canvas)
     var marks = GraphMarks(state: state, drawing: drawing, canvas: canvas, space: space)
     let tokens = GraphTokens(state, drawing: drawing)
@@ -59,7 +58,7 @@ package struct GraphPane {
     let rest = OutOfSight.notes(of: drawing, on: canvas) { stories[$0]?.alarms.isEmpty == false }
     let (right, left) = below.cut(right: min(below.width, TextWidth.of(rest.text, glyphs: glyphs)))
     guard !below.isEmpty else { return }
-    drawLegend(of: tokens, behind: marks.unplaced, hasChanges: hasChanges, into: &grid, in: left)
+    drawLegend(of: tokens, behind: marks.unplaced, into: &grid, in: left)
     grid.write(rest, at: Point(x: right.x, y: right.y), limit: right.width, glyphs: glyphs)
   }
 
@@ -67,7 +66,6 @@ package struct GraphPane {
   {
     for case (let box, let story?) in stories.enumerated() {
       marks.mark(box: box, story, alarms: texts[box]?.unplaced ?? story.alarms, into: &grid)
-      for (row, mark) in texts[box]?.outerMarks ?? [] { marks.mark(row: row, of: box, mark, into: &grid) }
     }
     let gauged = Set(texts.flatMap { $0?.gauged ?? [] })
     for (link, channel) in channelLinks {
@@ -127,19 +125,6 @@ package struct GraphPane {
     }
   }
 
-  /// Marks the top border of each box that the last step changed. Returns whether there is one.
-  private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) -> Bool {
-    guard drawing.zoom > 0, let mark = LogTable.changeMark.unicodeScalars.first else { return false }
-    var hasChanges = false
-    for (box, area) in drawing.boxes.enumerated() where canvas.shows(area) {
-      guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
-      let behindName = drawing.titlePlace(in: area).x + TextWidth.of(drawing.title(of: box), glyphs: glyphs)
-      canvas.put(mark, at: Point(x: behindName, y: area.y), Style(.accent, bold: true), into: &grid)
-      hasChanges = true
-    }
-    return hasChanges
-  }
-
   private func markEdits(into grid: inout Grid, on canvas: GraphCanvas) {
     for box in state.edited.compactMap(state.scene.box) where drawing.boxes.indices.contains(box) {
       canvas.put("+", at: Point(x: drawing.boxes[box].x, y: drawing.boxes[box].y), Self.editStyle, into: &grid)
@@ -156,7 +141,7 @@ package struct GraphPane {
       let isSelected =
         state.selectedEdge == nil
         ? link.channel.map { .channel($0) == state.selection } ?? false : position == edge
-      if isSelected { return Style(Style.Role(link.kind), bold: true, reversed: true) }
+      if isSelected { return Style(.selection, bold: true, reversed: true) }
       if faults.contains(where: { $0.isCut && $0.link == position }) { return Style(.bad, bold: true) }
       if overlay == nil, !state.path.isEmpty {
         return path.isLit[position] ? Style(.accent, bold: true) : Style(.muted, dim: true)
@@ -178,6 +163,7 @@ package struct GraphPane {
 
   /// True for everything unless the others are to be dimmed.
   private func isNear(_ box: Int) -> Bool {
+    if !state.path.isEmpty, box != selectedBox { return path.boxes.contains(box) }
     guard state.look.dimsOthers, box != selectedBox else { return true }
     return drawing.diagram.links.contains { link in
       (link.from, link.to) == (box, selectedBox) || (link.to, link.from) == (box, selectedBox)
@@ -188,15 +174,14 @@ package struct GraphPane {
 
   /// Explains what is there, and nothing else.
   private func drawLegend(
-    of tokens: GraphTokens, behind alarms: [StyledLine.Piece], hasChanges: Bool, into grid: inout Grid, in area: Rect
+    of tokens: GraphTokens, behind alarms: [StyledLine.Piece], into grid: inout Grid, in area: Rect
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
     line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
     if !state.edited.isEmpty { line.append("+ edited  ", Self.editStyle) }
     for mark in usedMarks {
-      line.append(mark.glyph(glyphs), mark.style)
-      line.append(" \(mark.rawValue)  ", Style(.muted))
+      line.append("\(mark.glyph(glyphs)) \(mark.rawValue)  ", Style(mark.style.role))
     }
     let kinds: [(Edge.Kind, String)] =
       glyphs == .unicode
@@ -204,19 +189,19 @@ package struct GraphPane {
       : [(.rpc, "--"), (.queue, "=="), (.topic, "~~"), (.schedule, "..")]
     let links = drawing.diagram.links
     for (kind, glyph) in kinds where links.contains(where: { $0.kind == kind }) {
-      line.append("\(glyph) \(kind.rawValue)  ", Style(Style.Role(kind)))
+      line.append("\(glyph) \(kind == .rpc ? "call" : kind.rawValue)  ", Style(Style.Role(kind)))
     }
     if links.contains(where: \.isOneWay) {
       line.append(glyphs == .unicode ? "▷ one-way  " : ") one-way  ", Style(.muted))
     }
     for token in tokens.kinds {
-      line.append(String(token.glyph(glyphs)), token.style)
-      line.append(" \(token.rawValue)  ", Style(.muted))
+      line.append("\(token.glyph(glyphs)) \(token.rawValue)  ", Style(token.style.role))
     }
-    if hasChanges { line.append("\(LogTable.changeMark) changed  ", Style(.muted)) }
     for hint in stepHints where TextWidth.of(line.text + hint, glyphs: glyphs) < area.width {
       line.append(hint + "  ", Style(.muted))
     }
+    // Whole entries go, from the end: `?` has them all.
+    while line.pieces.count > 1, TextWidth.of(line.text, glyphs: glyphs) >= area.width { line.pieces.removeLast() }
     grid.write(line, at: Point(x: area.x + 1, y: area.y), limit: area.width - 1, glyphs: glyphs)
   }
 

@@ -8,6 +8,8 @@ package struct StoryPath {
 
   /// By link shown.
   package private(set) var isLit: [Bool]
+  /// The boxes with a line of the story, and those between them. For lookup only.
+  private(set) var boxes: Set<Int> = []
   private let places: [Edge.End]
 
   package init(_ state: GraphState) {
@@ -22,6 +24,7 @@ package struct StoryPath {
     for (index, link) in diagram.links.enumerated() {
       if let channel = link.channel, places.contains(.channel(channel)), boxes.contains(link.to) { isLit[index] = true }
     }
+    self.boxes = Set(boxes + zip(diagram.links, isLit).filter(\.1).flatMap { [$0.0.from, $0.0.to] })
   }
 
   /// `1,4`: the lines that happen at one of these places; empty for none.

@@ -93,6 +93,9 @@ extension AppState {
     case .prompt(let prompt):
       open(.prompt(prompt))
       return []
+    case .menu(let menu):
+      open(.menu(menu))
+      return []
     case .show(let point): return jump(to: point)
     case .renameBranch(let position):
       layers.append(.prompt(Prompt(.branchName(position), text: history.branches[position].name)))

@@ -54,6 +54,30 @@ package enum KeyIndex {
     }
   }
 
+  // MARK: The lab's editor
+
+  package struct Description: Sendable {
+    package let name: String
+    package let summary: String
+    package let notation: String
+  }
+
+  package static var keysOfNode: [Description] { descriptions(in: Tables.node, except: ["do", "handlers"]) }
+
+  package static func keys(ofChannel kind: String) -> [Description] {
+    descriptions(in: Tables.channels.tables.first { $0.name == kind }?.table, except: ["kind"])
+  }
+
+  package static func keys(ofStep verb: String) -> [Description] {
+    descriptions(in: StepTables.steps.tables.first { $0.name == verb }?.table, except: [verb])
+  }
+
+  private static func descriptions(in table: Table?, except omitted: [String]) -> [Description] {
+    (table?.keys ?? []).filter { !omitted.contains($0.name) }.map {
+      Description(name: $0.name, summary: withoutLinks($0.summary), notation: $0.shape.notation.filter { $0 != "`" })
+    }
+  }
+
   // MARK: Explain
 
   package static var names: [String] { sections.flatMap { $0.entries.map(\.key.name) }.withoutRepeats }

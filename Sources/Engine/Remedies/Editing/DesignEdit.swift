@@ -40,7 +40,7 @@ public struct DesignEdit: Equatable, Sendable {
 }
 
 extension Change {
-  fileprivate var places: [String] {
+  var places: [String] {
     operations.compactMap { operation in
       switch operation {
       case .set(let part, _, _), .remove(let part, _): part.place

@@ -38,8 +38,8 @@ extension DesignEditor {
     let from = name(of: handler)
     let new = [NodeKind.service, .external, .function].map { kind in
       Choice("a new \(kind.rawValue)", detail: kind.summary) {
-        askName("name of the \(kind.rawValue)", like: kind.rawValue) { name in
-          edit("\(from) calls \(name)", [declaring(name, kind)] + appending("call", name, to: handler), naming: name)
+        askNode(kind) { name, declaration in
+          edit("\(from) calls \(name)", declaration + appending("call", name, to: handler), naming: name)
         }
       }
     }

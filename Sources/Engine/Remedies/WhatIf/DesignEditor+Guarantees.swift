@@ -63,7 +63,13 @@ extension DesignEditor {
       }
     let outputs = steps.compactMap { graph[$0].verb.output }
     let proposer = Proposer(draft, index, about: names)
-    let proposals = Self.remedyKinds.flatMap(proposer.proposals).withoutRepeats
+    // The proposer also suspects the other readers of a channel, which are not the selection's business.
+    let inputs = node.map { graph[$0].handlers.flatMap { graph[$0].channels } } ?? []
+    let siblings = inputs.flatMap(index.consumingNodes).filter { $0 != node }.map { graph[$0].name }
+    let proposals = Self.remedyKinds.flatMap(proposer.proposals).filter {
+      !$0.flatMap(\.places).contains(where: siblings.contains)
+    }
+    .grouped(by: \.title).map { $0[0] }
     let choices = proposals.map { changes in
       let isOutbox = !outputs.isEmpty && [.transaction, .transactional].contains(changes[0].kind)
       let detail = "\(changes[0].kind.purpose): \(changes.flatMap(\.summary).withoutRepeats.joined(separator: ", "))"

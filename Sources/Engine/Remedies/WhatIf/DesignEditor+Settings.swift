@@ -90,17 +90,23 @@ extension DesignEditor {
       choices = [
         Choice("the engine of \(name) ...", detail: "such as Temporal or Lambda") { engines(of: id) },
         Choice("the kind of \(name) ...") { kinds(of: id) },
-        Choice("another key of \(name) ...", detail: "such as instances: 3") { setting(of: .node(name), name) },
+        Choice("another key of \(name) ...", detail: "such as instances: 3") {
+          keyMenu(KeyIndex.keysOfNode, of: .node(name), name)
+        },
       ]
     }
     for id in channel.map({ [$0] }) ?? eachOnce(steps.compactMap { graph[$0].verb.output }) {
       let name = graph[id].name
       choices += [
         Choice("the product of \(name) ...", detail: "such as SQS or Kafka") { products(of: id) },
-        Choice("another key of \(name) ...", detail: "such as lease: 1m") { setting(of: .channel(name), name) },
+        Choice("another key of \(name) ...", detail: "such as lease: 1m") {
+          keyMenu(KeyIndex.keys(ofChannel: graph[id].kind.rawValue), of: .channel(name), name)
+        },
       ]
     }
-    let settings = steps.map { id in Choice(name(of: id)) { setting(of: graph.part(id), name(of: id)) } }
+    let settings = steps.map { id in
+      Choice(name(of: id)) { keyMenu(KeyIndex.keys(ofStep: graph[id].keyword), of: graph.part(id), name(of: id)) }
+    }
     choices.append(Choice("a key of a step ...", detail: "such as on_error: ignore") { .menu("Which step?", settings) })
     choices.append(Choice("move a step up ...") { .menu("Move which step up?", steps.compactMap(move)) })
     return .menu("Options", choices)
@@ -162,25 +168,27 @@ extension DesignEditor {
     return .refused("\(name) cannot have \(key): \(value)")
   }
 
-  private func setting(of part: Change.Part, _ name: String) -> EditDialog {
-    let question = EditDialog.Question("KEY: VALUE for \(name)", sample: nil) { typed in
-      guard let colon = typed.firstIndex(where: { $0 == ":" || $0 == "=" }) else {
-        return .refused("write a key and its value, such as instances: 3; a key without a value is removed")
+  private func keyMenu(_ keys: [KeyIndex.Description], of part: Change.Part, _ name: String) -> EditDialog {
+    let settings = keys.map { key in
+      Choice("\(key.name): \(key.summary)", detail: "value: \(key.notation)") {
+        .question(
+          .init("\(key.name) (\(clipped(key.notation, to: 50)))", sample: nil) { set(key.name, to: $0, of: part, name) }
+        )
       }
-      let (key, text) = (
-        Spelling.trimmed(String(typed[..<colon])), Spelling.trimmed(String(typed[colon...].dropFirst()))
-      )
-      guard !text.isEmpty else { return edit("no \(key) on \(name)", [.remove(part, key)], as: .setting) }
-      var value = YamlValue.word(text)
-      if text.first == "[" || text.first == "{" {
-        guard let parsed = try? YamlText(Array(text.utf8)) else {
-          return .refused("the value is not a YAML list or map")
-        }
-        value = YamlValue(parsed.root)
-      }
-      return edit("\(key): \(text) on \(name)", [.set(part, key, value)], as: .setting)
     }
-    return .question(question)
+    let removals = keys.map(\.name).filter { draft.writes($0, of: part) }.map { key in
+      Choice("remove \(key)") { edit("no \(key) on \(name)", [.remove(part, key)], as: .setting) }
+    }
+    return .menu("Which key of \(name)?", settings + removals)
+  }
+
+  private func set(_ key: String, to text: String, of part: Change.Part, _ name: String) -> EditDialog {
+    var value = YamlValue.word(text)
+    if text.first == "[" || text.first == "{" {
+      guard let parsed = try? YamlText(Array(text.utf8)) else { return .refused("the value is not a YAML list or map") }
+      value = YamlValue(parsed.root)
+    }
+    return edit("\(key): \(text) on \(name)", [.set(part, key, value)], as: .setting)
   }
 
   private func move(_ id: StepID) -> Choice? {

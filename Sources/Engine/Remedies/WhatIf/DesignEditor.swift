@@ -103,6 +103,27 @@ public struct DesignEditor: Sendable, ChangeSource {
       })
   }
 
+  /// Asks for a new node's name, and for what an external does: without an effect, nothing forbids calling it twice.
+  func askNode(_ kind: NodeKind, next: @escaping @Sendable (String, [Operation]) -> EditDialog) -> EditDialog {
+    askName("name of the \(kind.rawValue)", like: kind.rawValue) { name in
+      guard kind == .external else { return next(name, [declaring(name, kind)]) }
+      @Sendable func doing(_ step: YamlValue) -> [Operation] {
+        [.set(["nodes", name], to: ["kind": "external", "do": [step]])]
+      }
+      let sample = freeName(like: "charge")
+      let acts = Choice("an effect that must not repeat", detail: "such as a charge or an email") {
+        .question(
+          .init("name of the effect", proposal: sample, sample: sample) {
+            next(name, doing(["effect": .string($0)]) + expectingOnce($0))
+          })
+      }
+      let answers = Choice("it only answers", detail: "such as a price or a tax rate; a repeat does no harm") {
+        next(name, doing(["compute": "answer"]))
+      }
+      return .menu("What does \(name) do?", [acts, answers])
+    }
+  }
+
   func freeName(like stem: String) -> String {
     (1...).lazy.map { $0 == 1 ? stem : "\(stem)-\($0)" }.first { !isTaken($0) && index.name(spelled: $0) == nil }
       ?? stem
@@ -123,7 +144,11 @@ public struct DesignEditor: Sendable, ChangeSource {
   }
 
   func appending(_ verb: String, _ object: String, to handler: HandlerID) -> [Operation] {
-    let (node, step) = (graph[graph[handler].node], YamlValue.map([.init(key: verb, value: .string(object))]))
+    appending([verb: .string(object)], to: handler)
+  }
+
+  func appending(_ step: YamlValue, to handler: HandlerID) -> [Operation] {
+    let node = graph[graph[handler].node]
     guard let name = graph[handler].name else { return [.append(.node(node.name), "do", step)] }
     return (node.isImplied ? [.set(.node(node.name), "kind", "external")] : [])
       + [.append(.path(["nodes", node.name, "handlers"]), name, step)]
@@ -145,12 +170,10 @@ public struct DesignEditor: Sendable, ChangeSource {
     }
     let nodes = [NodeKind.service, .external, .function, .client, .agent].map { kind in
       Choice("a new \(kind.rawValue)", detail: kind.summary) {
-        askName("name of the \(kind.rawValue)", like: kind.rawValue) { name in
-          edit("add \(name)", [declaring(name, kind)], naming: name)
-        }
+        askNode(kind) { name, declaration in edit("add \(name)", declaration, naming: name) }
       }
     }
-    return .menu("Add", (steps ?? []) + nodes)
+    return .menu("Add", (steps ?? []) + nodes + patterns)
   }
 
   private func addition(of verb: String, to handler: HandlerID) -> EditDialog {

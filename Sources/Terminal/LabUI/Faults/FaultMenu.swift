@@ -4,6 +4,7 @@ import ProgressGraph
 import Results
 import Screen
 import Stepping
+import Text
 
 /// The faults that the selected thing can suffer at the present moment. Whatever it is, the same key breaks it in the
 /// same way; what does not apply is hidden, and its key gives the reason.
@@ -19,20 +20,41 @@ extension AppState {
     case .replica(let log, let machine): builder.addFaults(of: machine, in: log)
     case .logMessage(let log, let message): builder.addFaults(of: message, in: log)
     }
-    var menu = Menu(
-      title: "Break \(subject.name) at step \(moment.step)", items: builder.items.filter { $0.refusal == nil })
-    menu.hiddenItems = builder.items.filter { $0.refusal != nil }
+    var menu = Menu(title: "Break \(subject.name) at step \(moment.step)", items: [])
+    for (kind, targets) in builder.kinds {
+      // A lesson names one key for its fault, and that key takes the first target.
+      menu.items += targets.count == 1 || lesson != nil ? targets : [Self.item(asking: kind, targets)]
+    }
+    menu.hiddenItems = builder.items.filter { line in !menu.items.contains { $0.key == line.key } }
     if menu.items.isEmpty { menu.items = Array(menu.hiddenItems.prefix(1)) }
     return menu
+  }
+
+  /// The same key again takes the first target.
+  private static func item(asking kind: String, _ targets: [Menu.Item]) -> Menu.Item {
+    var menu = Menu(title: "\(kind.capitalizedFirst): which?", items: targets)
+    menu.hiddenItems = [targets[0]]
+    for position in targets.indices {
+      menu.items[position].key = digit(position)
+      menu.items[position].keyName = digit(position)?.name ?? ""
+    }
+    return Menu.Item(
+      key: targets[0].key, label: "\(kind) ...", detail: "choose one of \(targets.count)", effect: .menu(menu))
   }
 }
 
 /// Writes the lines of a fault menu and gives out their keys.
 struct FaultMenuBuilder {
   let state: AppState
-  /// The first line of each way knows which it is.
-  private var lines: [(way: FaultWay?, item: Menu.Item)] = []
+  /// The first line of each way knows which it is. Lines of one kind differ only in their target.
+  private var lines: [(way: FaultWay?, kind: String, item: Menu.Item)] = []
   var items: [Menu.Item] { lines.map(\.item) }
+
+  /// What can be injected now.
+  var kinds: [(kind: String, targets: [Menu.Item])] {
+    lines.filter { $0.item.refusal == nil }.grouped(by: \.kind).map { ($0[0].kind, $0.map(\.item)) }
+  }
+
   var graph: Graph { state.graph }
   var texts: FaultText { FaultText(graph: graph) }
 
@@ -73,7 +95,7 @@ struct FaultMenuBuilder {
     let key = way.flatMap { isFirst ? state.keys.faultKeys[$0] : nil } ?? spareKey
     let item = Menu.Item(
       key: key, label: label, detail: detail, effect: intervention.map { .intervene($0) }, refusal: refusal)
-    lines.append((isFirst ? way : nil, item))
+    lines.append((isFirst ? way : nil, way?.words ?? label, item))
   }
 
   /// Adds a line that is no way of its own, under a key that is easy to remember if that is free.
@@ -85,6 +107,13 @@ struct FaultMenuBuilder {
     add(nil, label, detail: detail, intervention, refusal: refusal)
     guard let key else { return }
     (lines[lines.count - 1].item.key, lines[lines.count - 1].item.keyName) = (key, key.name)
+  }
+
+  /// Makes the lines that `body` adds the targets of one kind.
+  mutating func add(kind: String, _ body: (inout FaultMenuBuilder) -> Void) {
+    let first = lines.count
+    body(&self)
+    for position in first..<lines.count { lines[position].kind = kind }
   }
 
   private var takenKeys: Set<Key> { Set(lines.compactMap(\.item.key)).union(state.keys.faultKeys.values) }

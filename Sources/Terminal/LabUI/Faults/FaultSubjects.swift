@@ -13,7 +13,7 @@ extension FaultMenuBuilder {
     let still = gone ?? (health == .up || health == .slow ? nil : "\(name) is \(health.rawValue) already")
     addCrash(.crash, "crash, back after 1s", of: .node(node), refusal: gone)
     addRestart(of: name, isDown: health == .crashed)
-    addInstances(of: node)
+    add(kind: "crash or pause one instance") { $0.addInstances(of: node) }
     addPartitions(of: .node(node))
     addHealing(of: .node(node), .node(name))
     addMessageFaults(from: .node(node))
@@ -202,8 +202,11 @@ extension FaultMenuBuilder {
   }
 
   private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {
-    for replica in 1...layout.machineCount {
-      addCrash(nil, "crash \(layout.names[replica - 1]) of \(name)", of: target(replica))
+    guard state.showsLogs else { return }
+    add(kind: "crash a replica of its log") { builder in
+      for replica in 1...layout.machineCount {
+        builder.addCrash(nil, "crash \(layout.names[replica - 1]) of \(name)", of: target(replica))
+      }
     }
   }
 }

@@ -72,7 +72,7 @@ extension AppState {
     case .menu(let menu):
       [KeyBar.Hint(key: "Enter", name: "choose"), KeyBar.Hint(key: "Esc", name: "close")]
         + (menu.selected?.verbs ?? []).map { KeyBar.Hint(key: $0.key.name, name: $0.name) }
-        + (menu.filter == nil ? [] : [KeyBar.Hint(key: "type", name: "to filter")])
+        + (menu.filter == nil && !menu.isEditDialog ? [] : [KeyBar.Hint(key: "type", name: "to filter")])
     case .prompt(let prompt) where prompt.purpose == .answer:
       [KeyBar.Hint(key: "Enter", name: "answer"), KeyBar.Hint(key: "Esc", name: "cancel")]
     case .prompt:

@@ -12,6 +12,7 @@ public struct Menu: Sendable {
     /// Goes on with a fault that is being picked.
     case pick(FaultDraft)
     case intervene(Intervention)
+    case menu(Menu)
     case prompt(Prompt)
     case show(LabPoint)
     case renameBranch(Int)
@@ -90,7 +91,9 @@ public struct Menu: Sendable {
   var placement = Placement.floating
   var isExplanation = false
   var isLoadStudy = false
-  /// Lines that cannot be used now. They are not shown, but their keys give the reason.
+  /// In these a digit chooses a line, and a letter begins to filter.
+  var isEditDialog = false
+  /// Lines that are not shown. Their keys still choose them, or say why they cannot be used now.
   public internal(set) var hiddenItems: [Item] = []
   /// True if the lines are laid out in as many columns as they need and the screen has.
   var hasColumns = false
@@ -126,6 +129,7 @@ extension Menu.Item {
     let wanted = typed.lowercased()
     let (name, help) = (detail.lowercased(), label.lowercased())
     if name == wanted || help == wanted { return 1 }
+    if help.hasPrefix(wanted + ":") { return 1 }
     if name.hasPrefix(wanted) { return 2 }
     if name.contains(wanted) || help.contains(wanted) { return 3 }
     var rest = "\(help) \(name) \(keyName.lowercased())"[...]

@@ -21,6 +21,12 @@ extension Menu {
   }
 
   mutating func press(_ key: Key) -> Answer {
+    if isEditDialog, filter?.isEmpty != false, case .character(let scalar) = key {
+      if let item = items.first(where: { $0.key == key }) { return .choose(item) }
+      let isMenuKey =
+        "jkq".unicodeScalars.contains(scalar) && !items.contains { $0.label.unicodeScalars.first == scalar }
+      if scalar.properties.isAlphabetic, !isMenuKey { filter = "" }
+    }
     switch key {
     case .escape: return .close
     case .enter: return .choose(selected)
@@ -71,7 +77,9 @@ extension Menu {
 
   /// The box as it lies on the screen: what the mouse needs as well.
   func popup(glyphs: GlyphSet) -> PopupMenu {
-    let visible = visible
+    var visible = visible
+    // While a filter is being typed, a digit is part of it.
+    for position in visible.indices where isEditDialog && filter?.isEmpty == false { visible[position].keyName = "" }
     let widest = visible.map { TextWidth.of($0.keyName, glyphs: glyphs) }.max() ?? 0
     let lines = visible.map { item in
       if item.isHeading { return StyledLine(item.label, item.style) }

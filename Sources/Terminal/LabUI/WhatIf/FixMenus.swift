@@ -14,7 +14,7 @@ extension AppState {
     guard beginEditing(), let draft = whatIf.draft else { return }
     var menu = Menu(title: "Fix: \(problem.headline)", items: [])
     if let fix, let edited = draft.adopting(fix.edit, fix.title) {
-      menu.page.add([StyledLine("Ends: \(Self.names(of: fix.ends))", Style(.good, bold: true))])
+      menu.page.add([StyledLine("Fixes: \(Self.names(of: fix.ends))", Style(.good, bold: true))])
       if !fix.adds.isEmpty { menu.page.add([StyledLine("Adds: \(Self.names(of: fix.adds))", Style(.bad, bold: true))]) }
       for claim in fix.assumptions { menu.page.add([StyledLine("Assumes that \(claim)", Style(.warning))]) }
       if fix.isLastResort {
@@ -47,7 +47,7 @@ extension AppState {
       if refusal != "accepted", risk.isPossible {
         item.verbs = [Menu.Verb(key: Self.riskKey, name: "accept the risk", effect: .edit(.show(risk)))]
       }
-      return [item] + (part.ends.isEmpty ? [] : [.heading("    ends: \(Self.names(of: part.ends))", Style(.muted))])
+      return [item] + (part.ends.isEmpty ? [] : [.heading("    fixes: \(Self.names(of: part.ends))", Style(.muted))])
     }
     guard let cursor = items.firstIndex(where: { $0.effect != nil && $0.refusal == nil }) else { return }
     open(.menu(Menu(title: "Accept the remedy in parts", items: items, cursor: cursor)))

@@ -101,7 +101,7 @@ extension AppState {
   mutating func answer(_ question: EditDialog.Question, with typed: String) {
     let dialog = question.answer(typed)
     guard case .refused(let reason) = dialog else { return show(dialog) }
-    reject(reason, at: 0..<typed.count)
+    reject(reason, at: nil)
   }
 
   private mutating func show(_ dialog: EditDialog, orElse fallback: String = "no such edit fits here") {
@@ -116,17 +116,17 @@ extension AppState {
     case .menu(let title, let all):
       let choices = editor?.offered(all) ?? []
       guard !choices.isEmpty else {
-        notice = fallback
+        notice = if case .refused(let reason)? = all.first?.next() { "\(fallback): \(reason)" } else { fallback }
         return
       }
-      // Digits reach only nine lines, so a longer menu is searched.
-      let isLong = choices.count > 9
       let items = choices.enumerated().map { position, choice in
         Menu.Item(
-          key: isLong ? nil : Self.digit(position), label: choice.label, detail: choice.detail,
+          key: Self.digit(position), label: choice.label, detail: choice.detail,
           effect: .edit(.choose(choice)))
       }
-      open(.menu(Menu(title: title, items: items, filter: isLong ? "" : nil)))
+      var menu = Menu(title: title, items: items, filter: items.count > 15 ? "" : nil)
+      menu.isEditDialog = true
+      open(.menu(menu))
     }
   }
 

@@ -13,9 +13,10 @@ struct WhatIfPanel {
 
   private static let mostLines = 7
 
-  /// Nil while it is closed, or a menu has its place.
+  /// Nil while it is closed, or a menu or an error has its place.
   init?(_ state: AppState) {
-    guard state.whatIf.isOpen, state.card == nil, let original = state.whatIf.stages.first,
+    guard state.whatIf.isOpen, state.card?.placement != .dock, state.fileErrors.isEmpty,
+      let original = state.whatIf.stages.first,
       let stage = state.whatIf.stages.last
     else { return nil }
     (self.state, self.original, self.stage) = (state, original, stage)
@@ -103,11 +104,10 @@ struct WhatIfPanel {
     return line
   }
 
-  /// The latest edit comes first, so that it stays in sight.
   private var edits: StyledLine {
     guard hasEdits else { return StyledLine() }
-    var line = StyledLine(counted(stage.draft.titles.count, "edit") + ": ", Style(.muted))
-    line.append(stage.draft.titles.reversed().joined(separator: "; ").filter { $0 != "`" })
+    var line = StyledLine("last edit: ", Style(.muted))
+    line.append((stage.draft.titles.last ?? "").filter { $0 != "`" })
     return line
   }
 

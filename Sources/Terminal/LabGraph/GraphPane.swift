@@ -1,6 +1,5 @@
 package import GraphDrawing
 import LabEngine
-import LogPictures
 import Primitives
 import ProgressGraph
 import Results

@@ -257,8 +257,6 @@ package struct LabBranch: Sendable {
     return own == intervention
   }
 
-  package func hasFork(at step: Int) -> Bool { forks.contains(step) }
-
   package var origin: LabPoint? {
     switch beginning {
     case .run: nil

@@ -73,11 +73,6 @@ package struct WorkTally: Sendable {
     }
   }
 
-  package func places(differingFrom other: WorkTally) -> [Edge.End] {
-    nodes.indices.filter { nodes[$0] != other.nodes[$0] }.map { .node(NodeID($0)) }
-      + channels.indices.filter { channels[$0] != other.channels[$0] }.map { .channel(ChannelID($0)) }
-  }
-
   private mutating func record(_ observation: WorkObservation) {
     switch observation {
     case .arrived(let unit, _):

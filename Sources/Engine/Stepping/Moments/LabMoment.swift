@@ -74,22 +74,17 @@ public struct PlaceStatus: Equatable, Sendable {
   /// What the inspector lists, in order.
   public var facts: [Fact] {
     get { lines.value }
-    set { (lines.value, mayHaveChanged) = (newValue, true) }
+    set { lines.value = newValue }
   }
   private var lines: OnDemand<[Fact]>
-  /// False where the last step is known to have left the place alone.
-  private var mayHaveChanged: Bool
 
   public init(health: Health = .up, note: String = "", facts: [Fact] = []) {
-    self.init(health: health, note: note, lines: OnDemand(known: facts), mayHaveChanged: true)
+    self.init(health: health, note: note, lines: OnDemand(known: facts))
   }
 
-  init(health: Health, note: String, lines: OnDemand<[Fact]>, mayHaveChanged: Bool) {
-    (self.health, self.note, self.lines, self.mayHaveChanged) = (health, note, lines, mayHaveChanged)
+  init(health: Health, note: String, lines: OnDemand<[Fact]>) {
+    (self.health, self.note, self.lines) = (health, note, lines)
   }
-
-  /// Whether the last step changed one of its facts.
-  public var hasChanged: Bool { mayHaveChanged && facts.contains { $0.before != nil } }
 
   public static func == (left: PlaceStatus, right: PlaceStatus) -> Bool {
     left.health == right.health && left.note == right.note && left.pressure == right.pressure

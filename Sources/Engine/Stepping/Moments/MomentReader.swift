@@ -43,15 +43,11 @@ final class MomentReader: Sendable {
   private func moment(_ track: LabTrack, before: TrackSurvey?) -> LabMoment {
     let now = TrackSurvey(track)
     let cluster = track.execution.simulator.cluster
-    let touched = before.map(now.placesTouched) ?? []
-    // What was done by hand is no action, and has no events to go by.
-    let isFork = before != nil && branch.hasFork(at: track.step)
     func status(_ place: Edge.End, _ machine: MachineID?, _ note: String) -> PlaceStatus {
       var status = PlaceStatus(
         health: machine.map { health(of: $0, in: track) } ?? .up, note: note,
         lines: OnDemand { [self] in marked(facts(of: place, in: now), before: before.map { facts(of: place, in: $0) })
-        },
-        mayHaveChanged: isFork || touched.contains(place))
+        })
       describe(&status, of: place, in: track)
       if case .node = place, let machine { status.inbox = now.inboxes[machine] ?? 0 }
       status.hasRestarted = machine.map { cluster[$0].incarnation > 0 && cluster[$0].isRunning } ?? false

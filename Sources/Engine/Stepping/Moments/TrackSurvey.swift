@@ -34,18 +34,4 @@ final class TrackSurvey: Sendable {
     }
     busyLogs = Set(busy.map { $0.owner })
   }
-
-  /// The nodes and channels whose displayed state may have changed in the last action. May include unchanged ones.
-  func placesTouched(since before: TrackSurvey) -> Set<Edge.End> {
-    let (now, then) = (track.execution.simulator, before.track.execution.simulator)
-    let deployment = track.execution.deployment
-    let machines =
-      now.events.compactMap(track.machine)
-      + now.cluster.machineIDs.filter { now.slowness(of: $0) != then.slowness(of: $0) }
-    var places = Set(machines).sorted().compactMap(deployment.owner)
-    places += track.tally.places(differingFrom: before.track.tally)
-    places += track.latestEvents.compactMap(\.place)
-    places += waits.places(differingFrom: before.waits)
-    return Set(places)
-  }
 }

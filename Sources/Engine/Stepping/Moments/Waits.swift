@@ -41,13 +41,6 @@ struct Waits {
     }
   }
 
-  /// The places that may wait for others, or block others, than at another moment.
-  func places(differingFrom other: Waits) -> [Edge.End] {
-    let locking = turns == other.turns ? [] : (turns + other.turns).map { Edge.End.node($0.node) }
-    guard waits != other.waits else { return locking }
-    return locking + (waits + other.waits).flatMap { [.node($0.waiter), $0.target.place].compactMap(\.self) }
-  }
-
   /// The triggers whose work a node with `serial` is running, or has yet to run.
   func roots(at node: NodeID, isRunning: Bool) -> [UInt64] {
     turns.filter { $0.node == node && $0.isRunning == isRunning }.map(\.root)

@@ -1,7 +1,6 @@
 import GraphDrawing
 import LabEngine
 import LabGraph
-import LogPictures
 import Primitives
 import ProgressGraph
 import Screen
@@ -97,7 +96,6 @@ struct PlaceListPane {
     let name = entry.box.map { diagram.boxes[$0].heading } ?? state.name(of: entry.place)
     line.append(TextWidth.cut(name, to: 24, glyphs: glyphs), entry.isRepeat ? Style(.muted) : Style(.title, bold: true))
     guard !entry.isRepeat else { return line }
-    if state.moment[entry.place].hasChanged { line.append(LogTable.changeMark, Style(.accent, bold: true)) }
     let numbers = path.numbers(at: places(of: entry))
     if !numbers.isEmpty { line.pieces += [.init(" ", .plain), .init(numbers, StoryPath.numberStyle)] }
     return line

@@ -136,7 +136,7 @@ extension WhatIfDraft {
 }
 
 extension Graph {
-  fileprivate var effectsAtMostOnce: [String] { (expectations.once + expectations.atMostOnce).map { self[$0] } }
+  var effectsAtMostOnce: [String] { (expectations.once + expectations.atMostOnce).map { self[$0] } }
 }
 
 extension ToleranceOffer {

@@ -45,18 +45,19 @@ extension WhatIfDraft {
     return making([Change(.setting, title, entries.map { .append(.path(["expect"]), "tolerate", $0) })], title)
   }
 
-  /// Adds the narrowest expectation that the question's run breaks.
+  /// Adds the narrowest expectation against it.
   public func forbidding(_ question: OpenQuestion, _ options: RunOptions) -> EditDialog {
     let (code, subject) = (question.failure.code, question.failure.subject)
     let editor = DesignEditor(self, at: .node(subject))
     let narrow = question.isRepeatedCall ? editor.namingEffect() : editor.forbiddingRepeats(of: subject)
-    let ways = [
-      (code == .dup ? narrow : [], "forbid a repeat of \(subject)"),
-      ([.append(.path(["expect"]), "never", .word(code.rawValue))], "forbid \(code.rawValue) in the whole design"),
-    ]
-    let dialogs = ways.lazy.map { editor.edit($1, $0, as: .setting) }
-    return dialogs.first { $0.result?.fails(in: question.run, options) == true }
-      ?? .refused("no expectation was found that forbids this")
+    let specific = editor.edit("forbid a repeat of \(subject)", narrow, as: .setting)
+    if code == .dup, specific.result?.draft.graph.effectsAtMostOnce.count ?? 0 > draft.graph.effectsAtMostOnce.count {
+      return specific
+    }
+    let never = Change.Operation.append(.path(["expect"]), "never", .word(code.rawValue))
+    let general = editor.edit("forbid \(code.rawValue) in the whole design", [never], as: .setting)
+    return general.result?.fails(in: question.run, options) == true
+      ? general : .refused("no expectation was found that forbids this")
   }
 
   private func fails(in run: RunSpecification, _ options: RunOptions) -> Bool {

@@ -143,7 +143,7 @@ struct LabLayout {
     }
     let (time, strip) = lower.cut(top: timeRows)
     let hasList = area.width >= 100 && state.lesson == nil
-    let (list, dock) = strip.cut(left: hasList ? min(44, max(30, area.width * 3 / 11)) : 0)
+    let (list, dock) = strip.cut(left: hasList ? min(48, area.width * 3 / 10) : 0)
     let showsList = !hasList && (state.focus == .problems || state.focus == .runs)
     panes = [(showsList ? state.focus : .graph, main)] + (time.isEmpty ? [] : [(.time, time)])
     if hasList { panes.append((state.focus == .runs ? .runs : .problems, list)) }

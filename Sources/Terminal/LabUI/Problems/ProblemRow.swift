@@ -40,7 +40,7 @@ struct ProblemRow: Sendable {
     let label =
       question.isRepeatedCall
       ? "\(subject) is called twice"
-      : code == .orphan ? "\(subject) fails, but its work is done" : code.headline(of: subject)
+      : code == .orphan ? "\(subject) fails, yet work is done" : code.headline(of: subject)
     self.init(.question(question), .open, label)
   }
 

@@ -119,13 +119,7 @@ struct StoryPane {
   private mutating func add(_ summary: CheckSummary) {
     title = summary.verdict == .pass ? "What does it survive?" : "What has the check shown?"
     add(summary.sentence, Style(summary.verdict == .pass ? .good : .warning, bold: true))
-    for limit in summary.limits {
-      var text = StyledLine("Rides out ")
-      text.append(limit.lengths.joined(separator: ", "), Style(.plain, bold: true))
-      text.append(" of \(limit.places). ")
-      text.append("Then: \(limit.consequence.filter { $0 != "`" }).", Style(.muted))
-      lines.append(Line(text: text, run: limit.run))
-    }
+    lines += summary.limits.map { Line(text: StyledLine($0.sentence.filter { $0 != "`" }), run: $0.run) }
     for remark in summary.remarks { add(remark.capitalizedFirst.filter { $0 != "`" } + ".", Style(.muted)) }
     offer = cursor.flatMap { lines.dropFirst($0).first?.run }.map { ("run this outage", .command(.showRun($0, nil))) }
   }

@@ -9,7 +9,7 @@ extension AppState {
   /// How far the request is while it has work, followed by the first fault.
   var runHeadline: StyledLine {
     if focus.isAboutProblems, !explainedPath.isEmpty {
-      return StyledLine("The numbers on the boxes are the lines of the story below.", Style(.muted))
+      return StyledLine("Numbers show where each line of the story happens.", Style(.muted))
     }
     guard let words = progressWords, words.isActive, let room = LabLayout(self).headline?.width else {
       return troubleLine ?? StyledLine(graph.summary, Style(.muted))

@@ -30,7 +30,7 @@ extension AppState {
 
   /// Makes this text a pending edit again, after a lab that ended without writing it.
   public mutating func restoreEdits(_ text: [UInt8]) {
-    guard beginEditing(), let draft = whatIf.draft?.adopting(text: text, "the edits of last time") else { return }
+    guard beginEditing(), let draft = whatIf.draft?.adopting(text: text, "the edits that were pending") else { return }
     stage(draft)
     notice = "the edits of last time were not written; u drops them"
   }

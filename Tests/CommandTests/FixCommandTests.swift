@@ -146,7 +146,7 @@ import Testing
 
   private func labWithRemedies() throws -> PseudoTerminal {
     let lab = try PseudoTerminal(
-      ["lab", "shop.yaml", "--fault", "{drop: pay -> shop}"], in: folder.url, columns: 120, rows: 40)
+      ["lab", "shop.yaml", "--step", "0", "--fault", "{drop: pay -> shop}"], in: folder.url, columns: 120, rows: 40)
     try lab.wait(for: "step ")
     lab.type("Ge")
     try lab.wait(for: "2 edits: a 'key'")

@@ -138,8 +138,8 @@ struct LoadCommandTests {
   @Test(arguments: Sweep.sample([(160, 48), (80, 24)]))
   func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
     let terminal = try PseudoTerminal(
-      ["lab", Self.storm, "--fresh"], columns: columns, rows: rows)
-    try terminal.wait(for: "PAUSED")
+      ["lab", Self.storm, "--step", "0"], columns: columns, rows: rows)
+    try terminal.wait(for: "step 0/")
     terminal.type(":load\r")
     try terminal.wait(for: "smallest disturbance at")
     terminal.type("\r")

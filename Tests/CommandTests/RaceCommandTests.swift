@@ -87,7 +87,8 @@ import Testing
   @Test func `the lab keeps a race and a deploy in its session`() throws {
     func open(_ arguments: [String]) throws -> PseudoTerminal {
       try PseudoTerminal(
-        ["lab"] + arguments, in: folder.url, environment: ["XDG_STATE_HOME": folder.url.path + "/state"])
+        PseudoTerminal.labAtStart(arguments), in: folder.url,
+        environment: ["XDG_STATE_HOME": folder.url.path + "/state"])
     }
     let first = try open(Self.race + ["--fault", "{deploy: shop, at: 5s}"])
     try first.wait(for: "step 0/")

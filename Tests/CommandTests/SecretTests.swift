@@ -162,7 +162,7 @@ struct SecretTests {
     let sessions = folder.url.path + "/headway/sessions"
     for step in 0...1 {
       let lab = try PseudoTerminal(
-        ["lab", folder.url.path + "/tf/main.tf"], environment: ["XDG_STATE_HOME": folder.url.path])
+        ["lab", folder.url.path + "/tf/main.tf", "--step", "0"], environment: ["XDG_STATE_HOME": folder.url.path])
       try lab.wait(for: "step \(step)/")
       lab.type(".")
       try lab.wait(for: "step \(step + 1)/")

@@ -78,6 +78,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .fileChanged(let isChanged):
     state.isFileChanged = isChanged
     state.fileErrors = []
+    if isChanged { state.notice = "" }
   case .fileBroken(let errors): state.fileErrors = errors
   case .previewed(let preview): state.crashPreview = preview
   case .crashed(let failure): state.openStory(of: failure)

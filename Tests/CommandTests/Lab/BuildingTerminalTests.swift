@@ -64,7 +64,7 @@ import Testing
           try press("i", until: "why is this acceptable?")
           try name("a second one is harmless")
         } else {
-          try press("x", until: "Ends: ")
+          try press("x", until: "Fixes: ")
           try press("\r")
         }
       }
@@ -91,8 +91,9 @@ import Testing
       ("stock", "service", "a write", "reserved"), ("pay", "external", "an effect", "charge"),
     ] {
       try user.choose("c", "by a call", "a new \(kind)")
-      try user.name(node)
-      try user.choose("a", verb)
+      // An external is asked at once what it does.
+      if kind == "external" { user.lab.type(node + "\r") } else { try user.name(node) }
+      try user.choose(kind == "external" ? "" : "a", verb)
       try user.name(step)
       try user.select("shop")
     }
@@ -115,10 +116,23 @@ import Testing
     #expect(try folder.text("checkout.yaml") == "nodes:\n  client: {kind: client, do: []}\n")
   }
 
+  @Test func `a job table with a watchdog goes from nothing to a PASS`() throws {
+    let user = try User(["lab", "--new", "jobs.yaml"], in: folder)
+    try user.lab.wait(for: "a add")
+    try user.press("asweep", until: "Add: sweep")
+    try user.press("\r", until: "name of the row")
+    try user.name("export")
+    try user.fixAll()
+    #expect(try verdict(of: "jobs.yaml") == "PASS" && user.lab.screen.text.contains("editing has ended"))
+    let fault = "{crash: export-worker, before: export-result}"
+    let run = try Program.run(["run", "jobs.yaml", "--fault", fault], in: folder.url)
+    #expect(run.status == 0 && run.output.contains(/export-watchdog +sets export .* to queued/), "\(run.output)")
+  }
+
   @Test func `twelve nodes with thirteen problems pass after at most 60 keys`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
     try folder.write("parcels.yaml", design)
-    let user = try User(["lab", "parcels.yaml"], in: folder)
+    let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: 13")
     try user.fixAll(tolerating: "buy_label")
@@ -131,7 +145,7 @@ import Testing
   /// Method: each `s` moves the selection, so an unchanged title means that `settle` returned too early.
   @Test func `the screen has followed each key when the lab comes to rest`() throws {
     try folder.write("naive.yaml", Designs.naive)
-    let user = try User(["lab", "naive.yaml"], in: folder)
+    let user = try User(["lab", "naive.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: ")
     try user.lab.settleWholly()
@@ -144,15 +158,15 @@ import Testing
 
   @Test func `a remedy is accepted in parts`() throws {
     try folder.write("naive.yaml", String(Designs.naive.split(separator: "scenarios:")[0]))
-    let user = try User(["lab", "naive.yaml"], in: folder)
+    let user = try User(["lab", "naive.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "charge twice")
-    try user.press("9", until: "Fix  naive.yaml")
+    try user.press("9", until: "Fix, line")
     try user.lab.settleWholly()
     // The list grows while the search runs, so another problem may already stand above it.
     if !user.lab.screen.text.contains("Why was charge") { try user.press("\u{1B}OB", until: "Why was charge") }
     try user.press("e", until: "every single fault with")
     user.lab.type("\u{1B}OB")
-    try user.press("p", until: "ends: charge twice")
+    try user.press("p", until: "fixes: charge twice")
     try user.press("\r", until: "(accepted)")
     #expect(user.lab.screen.text.contains("+1 edit"))
   }
@@ -161,7 +175,9 @@ import Testing
   func `random edits leave a file that loads, and undoing them restores its bytes`(seed: UInt64) throws {
     let design = "\u{FEFF}" + Designs.naive.split(separator: "\n").map { "\($0)  # note\r\n" }.joined()
     let path = try folder.write("naive.yaml", design)
-    let (user, original) = (try User(["lab", "naive.yaml"], in: folder), FileManager.default.contents(atPath: path))
+    let (user, original) = (
+      try User(["lab", "naive.yaml", "--step", "0"], in: folder), FileManager.default.contents(atPath: path)
+    )
     var generator = SeededGenerator(seed: seed)
     func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
     for _ in 0..<3 {
@@ -197,7 +213,7 @@ import Testing
     try user.name("shop")
     user.lab.send(SIGINT)
     _ = try user.lab.waitForExit()
-    let again = try User(["lab", "new.yaml"], in: folder)
+    let again = try User(["lab", "new.yaml", "--step", "0"], in: folder)
     try again.lab.wait(for: "2 nodes")
     try again.select("shop")
     try again.press("E", until: "1 edit not written")
@@ -217,7 +233,7 @@ import Testing
     try user.press("....", until: "step 9/")
     user.lab.send(SIGINT)
     _ = try user.lab.waitForExit()
-    let again = try User(["lab", "naive.yaml"], in: folder).lab
+    let again = try User(["lab", "naive.yaml", "--step", "0"], in: folder).lab
     try again.wait(for: "+1 edit")
     try again.wait(for: "+ crash-pay")
     #expect(again.screen.lines[0].contains("step 5/") && again.screen.text.contains("crashed at"))

@@ -18,7 +18,8 @@ struct LabFolder {
   ) throws -> PseudoTerminal {
     // In a folder of its own, for the lab writes what is exported where it was started.
     try PseudoTerminal(
-      ["lab", graph] + options, in: folder.url, columns: columns, rows: rows, environment: environment
+      PseudoTerminal.labAtStart([graph] + options), in: folder.url, columns: columns, rows: rows,
+      environment: environment
     )
   }
 }

@@ -8,7 +8,7 @@ import Testing
   @Test func aFindingBecomesARegression() throws {
     let folder = try Folder()
     let graph = try folder.write("naive.yaml", Designs.naive)
-    let terminal = try PseudoTerminal(["lab", graph, "--logs", "ideal"], columns: 100)
+    let terminal = try PseudoTerminal(["lab", graph, "--step", "0", "--logs", "ideal"], columns: 100)
     try terminal.wait(for: "step 0/")
     terminal.type(".")
     try terminal.wait(for: "step 1/")

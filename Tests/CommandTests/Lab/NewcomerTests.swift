@@ -21,7 +21,7 @@ import Testing
   }
 
   private func lab(_ options: [String] = [], _ columns: Int = 160, _ rows: Int = 48) throws -> PseudoTerminal {
-    try open(["lab", Self.checkout, "--fresh"] + options, columns, rows)
+    try open(PseudoTerminal.labAtStart([Self.checkout, "--fresh"] + options), columns, rows)
   }
 
   // MARK: The five jobs
@@ -30,7 +30,7 @@ import Testing
     let lab = try lab([], 80, 24)
     try lab.press("v", until: "What the check found")
     try lab.press("1", until: "charge ×2")
-    try lab.wait(for: "+ key: order_id")
+    try lab.wait(for: "key: order_id")
     lab.expect("1. pay performs charge", "2. shop crashes", "(timeout: 1s)", "(retry: 2)", "performs charge again")
     try lab.explain(after: "", until: "a write it")
   }
@@ -95,10 +95,10 @@ import Testing
     lab.expect("charge ×2")
   }
 
-  @Test func everyPaneHasItsRoomFromTheStart() throws {
+  @Test func panesAppearWhenTheyAreAskedFor() throws {
     let lab = try lab(Self.dies, 200, 60)
-    lab.expect("v check", "retries", "│ payment-dies-after-charging  0", "2 Inspector", "9 Problems", not: "s hold")
-    try lab.press(Self.right, until: "2 Inspector ─ shop")
+    lab.expect("9 problems", "Problems (", not: "s hold", "Inspector", "Replicas", "in flight")
+    try lab.press(Self.right, until: "Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
     try lab.press("G", until: "e explain")
     try lab.press("wpay.attempts\r", until: "│ pay.attempts   ")
@@ -106,7 +106,7 @@ import Testing
 
   @Test func anAnswerOnTheWireCanBeDropped() throws {
     let lab = try lab()
-    try lab.press(">>" + Self.right + Self.right + ".f", until: "d  drop the answer from pay to shop")
+    try lab.press(">>" + Self.right + Self.right + ".fd", until: "1  drop the answer from pay to shop")
     try lab.press("d", until: "─✗─")
     try lab.explain(after: "G", until: "+ key: ")
   }
@@ -170,7 +170,7 @@ import Testing
 
   @Test func nothingReplicatesOnceARunIsOver() throws {
     let design = Repository.path("Graphs/checkout/queue-entry.yaml")
-    let lab = try open(["lab", design, "--fresh", "--fault", "{crash: pay, after: work}"])
+    let lab = try open(["lab", design, "--step", "0", "--fault", "{crash: pay, after: work}"])
     try lab.press("G", until: "AT END")
     lab.expect(not: "3 copies")
   }

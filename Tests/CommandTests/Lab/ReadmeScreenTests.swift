@@ -8,17 +8,13 @@ import Testing
   /// writes the picture.
   @Test func theReadmeShowsARealScreen() throws {
     let design = Repository.path("Graphs/ticket-sales/retries-without-keys.yaml")
-    let opening = [design, "--scenario", "payment-reply-is-lost", "--step", "83"]
-    let run = opening + ["--check", "--size", "160x48"]
+    let opening = [design, "--scenario", "payment-reply-is-lost"]
+    let run = opening + ["--step", "83", "--check", "--size", "160x48"]
     let terminal = try PseudoTerminal(["lab"] + opening, columns: 160, rows: 48)
-    try terminal.wait(for: "9 Problems (")
+    try terminal.wait(for: "5 known problems")
+    try terminal.wait(for: "Enter try the fix")
     try terminal.settleWholly()
-    // The explanation takes the keys, and Esc leaves it in the dock.
-    terminal.type("e")
-    try terminal.wait(for: "+ key: order_id")
-    terminal.type("\u{1B}")
-    try terminal.wait(for: "e to try it")
-    try terminal.settleWholly()
+    #expect(!terminal.screen.text.contains("…"), "\(terminal.screen.text)")
     #expect(try Program.run(["record"] + run + ["--still", "text"]).output == terminal.screen.text + "\n")
 
     let (picture, path) = (

@@ -26,7 +26,7 @@ import Testing
     }
 
     func open(_ arguments: [String], state: String? = nil) throws -> PseudoTerminal {
-      try PseudoTerminal(["lab"] + arguments, environment: ["XDG_STATE_HOME": state ?? self.state])
+      try PseudoTerminal(PseudoTerminal.labAtStart(arguments), environment: ["XDG_STATE_HOME": state ?? self.state])
     }
 
     func files() -> [String] {

@@ -11,7 +11,7 @@ import Testing
     try folder.write("a.yaml", Self.design)
     try folder.write("home/.config/headway/config.toml", "# mine\nspeed = 10\n")
     let home = ["HOME": folder.url.appendingPathComponent("home").path]
-    let terminal = try PseudoTerminal(["lab", "a.yaml"], in: folder.url, environment: home)
+    let terminal = try PseudoTerminal(["lab", "a.yaml", "--step", "0"], in: folder.url, environment: home)
     try terminal.wait(for: "10 steps/s")
     terminal.type("Pst")
     try terminal.wait(for: "speed      20")

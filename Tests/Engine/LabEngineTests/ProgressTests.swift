@@ -1,6 +1,7 @@
 import GraphNodes
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Simulation
 import Testing
@@ -33,7 +34,7 @@ import Testing
   private struct Unread: Error {}
 
   private static func lines(_ run: Execution) throws -> [String] {
-    let workflows = run.judge.workflows(in: run.deployment.graph)
+    let workflows = run.judge.progress().reports(in: run.deployment.graph) { _ in nil }
     let workflow = try #require(workflows.first)
     #expect(workflows.count == 1 && workflow.trigger == "web-1" && !workflow.isCut)
     return (workflow.isComplete ? ["complete"] : []) + workflow.works.flatMap { lines($0, "") }
@@ -99,7 +100,7 @@ import Testing
     var run = Execution(Deployment(graph, logs: .ideal), load: .single, faults: [], seed: 1)
     run.patience.steps = 3_000
     run.finish()
-    let workflow = try #require(run.judge.workflows(in: graph).first)
+    let workflow = try #require(run.judge.progress().reports(in: graph) { _ in nil }.first)
     #expect(workflow.isCut && !workflow.isComplete)
   }
 }

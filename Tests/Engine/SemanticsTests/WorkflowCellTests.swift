@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Properties
 import Results
 import Testing
 
@@ -52,7 +53,7 @@ import Testing
   func `the engine knows it step by step`(_ logs: LogChoice) throws {
     let run = try report(WorkflowCell(design: .durablePlan, mishap: .coordinatorDies, position: 2), logs)
     let plan = try #require(run.progress.first?.works.first?.steps.first?.below.first)
-    #expect(plan.place == "plan" && plan.state == "running" && run.progress.first?.isComplete == false)
+    #expect(plan.place == "plan" && plan.state.rawValue == "running" && run.progress.first?.isComplete == false)
     #expect(plan.steps.map { "\($0.step) \($0.state)" } == [
       "accepted done", "p1.book done", "p2.book done", "p3.book running",
     ])

@@ -54,12 +54,13 @@ import Testing
   }
 
   @Test func `seventeen nodes show their steps, timeouts and retries at 160 columns`() throws {
-    let drawing = try #require(try map(Self.rides).whole(in: (126, 30), glyphs: .unicode))
+    let drawing = try #require(try map(Self.rides).whole(in: (158, 28), glyphs: .unicode))
     let text = drawing.text().joined(separator: "\n")
     for part in ["gateway[3]", "→ trips 2s", "3s, retry 2", "1s, retry 1", "authorize", "no key", "kafka"] {
       #expect(text.contains(part), "\(part) in\n\(text)")
     }
     #expect(!text.contains("service") && DrawingChecker.complaints(about: drawing).isEmpty)
+    try #require(drawing.zoom == 2)
     for (link, route) in zip(drawing.diagram.links, drawing.routes) {
       let line = drawing.lines[link.from][route.points[0].y - drawing.boxes[link.from].y - 1]
       #expect(line.text.contains(link.channel == nil ? drawing.diagram.boxes[link.to].title : link.label))
@@ -67,8 +68,21 @@ import Testing
   }
 
   @Test(arguments: GlyphSet.allCases) func `they are all visible at 120 columns`(glyphs: GlyphSet) throws {
-    let drawing = try #require(try map(Self.rides).whole(in: (92, 18), glyphs: glyphs))
+    let drawing = try #require(try map(Self.rides).whole(in: (118, 17), glyphs: glyphs))
     #expect(DrawingChecker.complaints(about: drawing).isEmpty)
+  }
+
+  @Test(arguments: [(158, 28), (118, 17), (200, 50)])
+  func `no name is cut, and no two boxes touch`(width: Int, height: Int) throws {
+    let drawing = try #require(try map(Self.rides).whole(in: (width, height), glyphs: .unicode))
+    #expect(drawing.boxes.indices.allSatisfy { drawing.title(of: $0).hasPrefix(drawing.diagram.boxes[$0].title) })
+    #expect(!drawing.boxes.contains { upper in drawing.boxes.contains { $0.x == upper.x && $0.y == upper.maxY } })
+  }
+
+  @Test func `the branches of a choice read as alternatives`() throws {
+    let text = "nodes: {a: {do: [{choose: {x: [{effect: one}, {effect: two}], y: [{effect: three}]}}]}}"
+    let lines = try map(text).drawing(zoom: 2, glyphs: .unicode, within: (80, 20)).lines[0].filter { $0.role == .step }
+    #expect(lines.map(\.text) == ["choose one", " either one", "  then two", " or three"])
   }
 
   @Test func `a narrow, tall pane turns the drawing`() throws {
@@ -103,7 +117,7 @@ import Testing
         second: {do: [{call: third}]}
       \(consumers)
       """
-    let drawing = try map(text).drawing(zoom: 2, glyphs: .unicode, within: (70, 16))
-    #expect(drawing.fits((70, 16)) && DrawingChecker.complaints(about: drawing).isEmpty)
+    let drawing = try map(text).drawing(zoom: 2, glyphs: .unicode, within: (70, 20))
+    #expect(drawing.fits((70, 20)) && DrawingChecker.complaints(about: drawing).isEmpty)
   }
 }

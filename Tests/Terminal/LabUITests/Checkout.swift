@@ -3,6 +3,7 @@ import LogPictures
 import MachineContract
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Screen
 
@@ -150,6 +151,7 @@ enum Checkout {
       let work = graph[node].work.rawValue
       var status = PlaceStatus(facts: [Fact(.state, "up"), Fact(.work, work), Fact(.inbox, 0)])
       switch graph[node].name {
+      case "web" where step > 0: status.facts.append(Fact(.waitsOn, "shop"))
       case "shop":
         status.note = "1 running"
         status.facts[2] = Fact(.inbox, 1)
@@ -182,7 +184,7 @@ enum Checkout {
       ]
     }
     moment.logs = graph.channelIDs.map { log(of: $0, named: graph[$0].name) }
-    moment.progress = progress(at: step)
+    moment.workflows = OnDemand(known: progress(at: step))
     if (13..<22).contains(step) {
       moment.activeFaults = [
         ActiveFault(machine: trace[5].lane, condition: .crashed, scope: .machine("pay"), endsIn: nil)
@@ -221,17 +223,18 @@ enum Checkout {
   private static func progress(at step: Int) -> [WorkflowReport] {
     guard step > 0 else { return [] }
     let pay = WorkReport(
-      node: "pay", state: "failed", attempts: 2, steps: [StepReport(step: "psp", state: "pending")])
+      node: "pay", state: .failed, attempts: 2, steps: [StepReport(step: "psp", state: .pending, mark: .notReached)])
     let shop = WorkReport(
-      node: "shop", state: "running", attempts: 1,
+      node: "shop", state: .running, attempts: 1,
       steps: [
-        StepReport(step: "stock", state: "done", below: [WorkReport(node: "stock", state: "done", attempts: 1)]),
-        StepReport(step: "pay", state: "running", waitsFor: "pay", retries: 1, below: [pay]),
-        StepReport(step: "order", state: "pending"),
+        StepReport(
+          step: "stock", state: .done, mark: .done, below: [WorkReport(node: "stock", state: .done, attempts: 1)]),
+        StepReport(step: "pay", state: .running, mark: .waiting, waitsFor: "pay", retries: 1, below: [pay]),
+        StepReport(step: "order", state: .pending, mark: .notReached),
       ])
     let web = WorkReport(
-      node: "web", state: "running", attempts: 1,
-      steps: [StepReport(step: "shop", state: "running", waitsFor: "shop", below: [shop])])
+      node: "web", state: .running, attempts: 1,
+      steps: [StepReport(step: "shop", state: .running, mark: .waiting, waitsFor: "shop", below: [shop])])
     return [
       WorkflowReport(trigger: "order-1", isComplete: false, isCut: true, works: [web]),
       WorkflowReport(trigger: "order-2", isComplete: false, works: []),

@@ -1,11 +1,12 @@
 import LabEngine
 import LabGraph
-import LabUI
 import Primitives
 import Results
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 /// Colour only repeats what a glyph or a word says, and the default colours can be read on black and on
 /// white. That NO_COLOR takes away colour and nothing else is seen at the terminal itself (`LabTerminalTests`).
@@ -17,7 +18,7 @@ import Testing
     var seen: Set<String> = []
     for health in PlaceStatus.Health.allCases {
       var state = try Checkout.state(glyphs: glyphs)
-      state.look.isList = isList
+      state.map.look.isList = isList
       state.moment.nodes[0].health = health
       let isNew = seen.insert(state.text).inserted
       #expect(isNew, "\(health)")

@@ -1,8 +1,9 @@
 import LabGraph
-import LabUI
 import ProgressGraph
 import Screen
 import Testing
+
+@testable import LabUI
 
 @Suite struct EdgeSelectionTests {
   private func edge(_ state: AppState) -> String? {
@@ -13,7 +14,7 @@ import Testing
   /// Method: the edges of `shop` one after the other, those that leave first, and behind the last one `shop` again.
   @Test(arguments: [false, true]) func keysGoRoundTheEdges(isList: Bool) throws {
     var state = try Checkout.state()
-    state.look.isList = isList
+    state.map.look.isList = isList
     let shop = try #require(state.graph.node(named: "shop"))
     state.selection = .node(shop)
     var seen: [String] = []

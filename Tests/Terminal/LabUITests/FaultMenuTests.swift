@@ -1,11 +1,12 @@
 import LabEngine
-import LabUI
 import Primitives
 import ProgressGraph
 import Results
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 /// Faults are where one looks: `f` on a node, an edge, a message or a replica offers the same ways of breaking under
 /// the same keys, hides each that does not apply, whose key says why, and two keys break the thing.
@@ -46,7 +47,8 @@ import Testing
       guard let key = way.unicodeScalars.first, way != "Y" || kind == "node" || kind == "replica" else { continue }
       let item = try #require((menu.items + menu.hiddenItems).first { $0.key == .character(key) }, "\(kind): \(way)")
       var pressed = state
-      let commands = Checkout.press(String(way), on: &pressed)
+      var commands = Checkout.press(String(way), on: &pressed)
+      if pressed.card?.title.hasSuffix("which?") == true { commands = Checkout.press(String(way), on: &pressed) }
       guard item.refusal == nil else {
         #expect(commands.isEmpty && pressed.notice == item.refusal && item.refusal?.isEmpty == false)
         continue

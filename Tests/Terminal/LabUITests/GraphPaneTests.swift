@@ -167,9 +167,9 @@ import Testing
   /// Method: the legend names what is on the screen: nothing in flight, then an answer, then a lost message.
   @Test func theLegendNamesWhatIsThere() throws {
     var state = try Checkout.state(step: 0)
-    #expect(!state.text.contains("○ reply") && !state.text.contains("✗ lost"))
+    #expect(!state.text.contains("◦ reply") && !state.text.contains("✗ lost"))
     state.moment.inFlight = [Flight(from: state.places[1], to: state.places[0], isReply: true)]
-    #expect(state.text.contains("○ reply") && !state.text.contains("● request"))
+    #expect(state.text.contains("◦ reply") && !state.text.contains("● request"))
     state.moment.lost = [Flight(from: state.places[1], to: state.places[2])]
     let start = RunStep(0, at: .start)
     state.history.losses = [
@@ -218,6 +218,6 @@ import Testing
       Checkout.show(step, in: &state)
     }
     _ = Checkout.press(" 1", on: &state)
-    #expect(state.text.contains("1 Graph"))
+    #expect(state.text.contains(" Graph"))
   }
 }

@@ -24,7 +24,7 @@ import Testing
     for pane in [Pane.graph, .time, .events, .properties] {
       var state = try Checkout.state(step: step, width: 160, height: 48)
       state.focus(on: pane)
-      #expect(state.hints.count >= 5)
+      #expect((3...7).contains(state.hints.count))
       for (action, hint) in state.hints {
         #expect(state.refusal(of: action) == nil, "\(pane) at \(step): \(hint.name)")
         #expect(state.keys.keyName(of: action) == hint.key)

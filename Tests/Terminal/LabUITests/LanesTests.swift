@@ -1,10 +1,11 @@
 import LabEngine
-import LabUI
 import Primitives
 import ProgressGraph
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 /// Method: the made-up run's messages, whose steps are known, as the enlarged pane draws them.
 @Suite struct LanesTests {
@@ -50,7 +51,7 @@ import Testing
   @Test func enterGoesToTheStepOfTheRow() throws {
     var state = try lanes(step: 5)
     #expect(Checkout.press([.down, .enter], on: &state) == [.go(to: 6)])
-    #expect(state.moment.step == 6 && state.laneCursor == nil)
+    #expect(state.moment.step == 6 && state.panes.lanes.row == nil)
   }
 
   /// Method: on a screen for two lanes, going right to the last lane keeps the selected name in view all the way.

@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("{crash: pay, at: 500ms}", "✗ crashed at 500ms"), ("{down: pay, at: 0s, for: 10m}", "was down 10m"),
+    ("{crash: pay, at: 500ms}", "restarted"), ("{down: pay, at: 0s, for: 10m}", "was down 10m"),
     ("{pause: pay, at: 0s, for: 2s}", "was paused 2s"), ("{drop: pay -> shop}", "✗ reply lost"),
     ("{duplicate: shop -> pay}", "◆ duplicated"), ("{partition: [shop, pay], at: 0s, for: 5s}", "was cut 5s"),
     ("{poison: mailer/email}", "1 in dlq"),
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test func `a graph that is too wide folds teams, and they unfold`() throws {
-    var lab = state(of: try session(of: chain(hasTeams: true)), width: 120, height: 35)
+    var lab = state(of: try session(of: chain(hasTeams: true)), width: 94, height: 35)
     #expect(try map(of: lab).contains("[+]") && !map(of: lab).contains("more") && !map(of: lab).contains("node1"))
     _ = Checkout.press("c", on: &lab)
     #expect(try map(of: lab).contains("node1"))

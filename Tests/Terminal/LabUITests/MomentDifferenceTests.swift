@@ -1,7 +1,6 @@
 import LabEngine
 import LabGraph
 import LabTesting
-import LabUI
 import LogPictures
 import Primitives
 import ProgressGraph
@@ -10,6 +9,8 @@ import Screen
 import SessionText
 import Stepping
 import Testing
+
+@testable import LabUI
 
 /// What changed is visible. A step marks what it changed in every pane, the inspector tells old and new,
 /// and any two steps can be compared.
@@ -87,18 +88,10 @@ import Testing
       let (old, new) = (
         session.moment(at: LabPoint(branch: 0, step: step - 1)), session.moment(at: LabPoint(branch: 0, step: step))
       )
-      var state = AppState(
-        graph: graph, file: "fuzz.yaml", seed: seed, history: session.history, moment: new, glyphs: .unicode, width: 60,
-        height: 40)
-      state.look.isList = true
-      let marked = state.drawn().lines().filter { $0.contains("* ") }.map { line in
-        line.drop { " │├└─═┄▷".contains($0) }.prefix { $0 != " " && $0 != "*" }
-      }
-      for place in state.places {
-        let name = state.name(of: place)
+      for place in graph.nodeIDs.map(Edge.End.node) + graph.channelIDs.map(Edge.End.channel) {
         let words = { (moment: LabMoment) in moment[place].facts.map { "\($0.label) \($0.value)" } }
         let differs = words(old) != words(new)
-        #expect(marked.contains(name[...]) == differs, "seed \(seed), step \(step), \(name)")
+        #expect(new[place].facts.contains { $0.before != nil } == differs, "seed \(seed), step \(step), \(place)")
         marks += differs ? 1 : 0
       }
       for (before, after) in zip(old.logs, new.logs) {

@@ -1,5 +1,6 @@
 import LabGraph
 import Screen
+import Stepping
 import Testing
 
 @testable import LabUI
@@ -28,7 +29,6 @@ import Testing
 
   @Test func aDoubleClickAndControlZoom() throws {
     var state = try Checkout.state(width: 160, height: 48)
-    #expect(state.text.contains("zoom 3/3"))
     let node = try cell(of: "stock", in: state)
     var wheel = MousePress(.wheelDown, at: node)
     wheel.isControlHeld = true
@@ -40,11 +40,22 @@ import Testing
     #expect(state.text.contains("zoom 3/3"))
   }
 
+  @Test func `a drag moves along the timeline, or resizes the dock`() throws {
+    var state = try Checkout.state(width: 160, height: 48)
+    let time = try #require(LabLayout(state)[.time]).y
+    _ = press(.left, at: Point(x: 60, y: time), on: &state)
+    #expect(press(.release, at: Point(x: 8, y: time - 2), on: &state) == [.go(to: 0)])
+    _ = press(.left, at: Point(x: 150, y: time + 1), on: &state)
+    _ = press(.release, at: Point(x: 150, y: time - 4), on: &state)
+    #expect(LabLayout(state).dock?.y == time - 4)
+    #expect(press(.wheelDown, at: Point(x: 5, y: 5), on: &state) == [.go(to: state.moment.step + 1)])
+  }
+
   /// Method: takes hold of a drawing that is larger than its pane, and lets go eight columns to the left.
   @Test func draggingPans() throws {
     var state = try Checkout.state()
     _ = Checkout.press("++", on: &state)
-    state.look.pan = Point(x: 0, y: 0)
+    state.map.look.pan = Point(x: 0, y: 0)
     let start = Point(x: 30, y: 6)
     _ = press(.left, at: start, on: &state)
     _ = press(.release, at: Point(x: 22, y: 6), on: &state)

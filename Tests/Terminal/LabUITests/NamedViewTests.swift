@@ -1,12 +1,13 @@
 import CouplingRuns
 import LabEngine
-import LabUI
 import Primitives
 import ProgressGraph
 import Results
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 /// Method: real runs of small designs, driven by keys, and what each view of the main pane shows of them.
 @Suite struct NamedViewTests {
@@ -125,7 +126,8 @@ import Testing
     lab.press("VVVV")
     #expect(lab.state.text.contains("The pause ended at 8s. No request has been answered in time since."))
     lab = try Bench(Self.shop)
-    lab.press("VVVV")
+    #expect(!lab.state.offeredViews.contains(.load))
+    _ = lab.state.perform(.loadView)
     #expect(lab.state.text.contains("--load") && lab.state.text.contains("in flight"))
   }
 
@@ -152,7 +154,7 @@ import Testing
 
   @Test func theLeaderStandsOutAndFollowersShowTheirTimer() throws {
     var lab = try Bench(Self.shop)
-    lab.press("G,VVVVV")
+    lab.press("G,VVVV")
     let text = lab.state.text
     let leader = try #require(text.firstMatch(of: /orders \(raft\): (S\d) is the leader \(term \d\)/)).1
     #expect(text.matches(of: /★/).count == 1 && text.contains("★\(leader)"))
@@ -161,7 +163,7 @@ import Testing
 
   @Test func entriesHaveTheColourOfTheirTerm() throws {
     var lab = try Bench(Self.shop, "election")
-    lab.press("GVVVVV")
+    lab.press("GVVVV")
     let grid = lab.state.drawn()
     let y = try #require(grid.lines().firstIndex { $0.contains("■■") })
     let roles = (0..<grid.width).filter { grid[$0, y].glyph == "■" }.map { grid[$0, y].style.role }
@@ -170,7 +172,9 @@ import Testing
 
   @Test func kafkasAbbreviationsAreExplained() throws {
     var lab = try Bench(Self.shop.replacing("log: {protocol: raft}", with: "product: kafka"))
-    lab.press("GVVVVV")
+    #expect(!lab.state.offeredViews.contains(.replicas))
+    _ = lab.state.perform(.replicasView)
+    lab.press("G")
     for entry in ["ISR in-sync replicas", "eligible none", "log end", "high watermark"] {
       #expect(lab.state.text.contains(entry))
     }
@@ -179,7 +183,7 @@ import Testing
   @Test func theTimeLegendShowsTheMarksThatOccurOnALine() throws {
     var lab = try Bench(Self.shop, "lost-reply")
     lab.press("3z")
-    let title = try #require(lab.lines(with: "3 Time").first)
+    let title = try #require(lab.lines(with: "┌ Time").first)
     #expect(title.contains("─f─ fault") && !title.contains("heal") && !title.contains("bookmark"))
   }
 

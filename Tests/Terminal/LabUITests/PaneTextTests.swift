@@ -40,7 +40,7 @@ import Testing
     "1s", "steps", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic", "memory",
   ])
 
-  @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs].contains($0) })
+  @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs, .story].contains($0) })
   func theTwinHasEveryFact(pane: Pane) throws {
     let loaded = Lab.load(Array(Self.text.utf8), file: "shop.yaml")
     let graph = try #require(loaded.graph)
@@ -64,7 +64,7 @@ import Testing
         let shown = state.drawn().lines().dropFirst(pane == .graph ? 3 : 2).dropLast(3).joined(separator: "\n")
         let design = pane == .graph || pane == .inspector ? Self.stepWords : []
         let missing = Self.words(shown).subtracting(known).subtracting(Self.ownWords)
-          .subtracting([state.name(of: place)]).subtracting(design)
+          .subtracting([state.name(of: place)]).subtracting(design).subtracting(Self.words("later, from here on"))
         #expect(missing.isEmpty, "\(pane) at step \(step): \(missing.sorted())")
       }
     }

@@ -61,8 +61,8 @@ import Testing
     _ = update(&state, .listed(Lab.lint(loaded, RuleOptions())))
     #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no run fails"))
     state.focus = .problems
-    _ = state.moveInProblems(to: 0)
-    #expect(state.text.contains("Help (line 1): ") && state.text.contains("headway explain HW201"))
+    _ = state.openProblem(0)
+    #expect(state.text.contains("design.yaml:1:") && state.text.contains("headway explain HW201"))
     #expect(state.name(of: state.selection) == "shop")
   }
 
@@ -77,7 +77,7 @@ import Testing
     let report = Lab.check(Lab.load(Array(design.utf8), file: "shop.yaml"), CheckOptions(rules: RuleOptions()))
     var list = ProblemList()
     list.show(report)
-    #expect(list.problems.map(\.label) == ["order twice", "charge twice"])
+    #expect(list.rows.filter { $0.position != nil }.map(\.label) == ["order twice", "charge twice"])
     #expect(ProblemTally(report, faults: 1).count == "2")
   }
 
@@ -89,7 +89,7 @@ import Testing
     #expect(Checkout.press("9jjk", on: &state) == [0, 1, 2, 1].map(Command.showFinding))
   }
 
-  @Test func `a loss that is dated before its crash names the crash`() throws {
+  @Test func `a loss is not shown before its crash`() throws {
     let loaded = try load("online-pharmacy/ack-early")
     var (session, state) = try open(loaded)
     let violations = Lab.check(loaded, CheckOptions()).search?.violations ?? []
@@ -97,7 +97,9 @@ import Testing
     session.start(try #require(Lab.plan(of: loss, in: loaded)))
     session.go(to: try #require(session.step(of: .anomaly(.lost, subject: "labels"))))
     _ = update(&state, .session(session.history, session.moment))
-    #expect(state.text.contains("Later fault: dispense crashes") && !state.text.contains("No fault"), "\(state.text)")
+    #expect(state.text.contains("Fault: dispense crashes") && state.text.contains("broken"), "\(state.text)")
+    session.go(to: try #require(session.history.events.first { $0.verb == .crashed }).step - 1)
+    #expect(session.moment.anomalies.isEmpty && !session.moment.properties.contains { $0.verdict == .violated })
   }
 
   /// Moving on in the list stops the explanation of the problem before.

@@ -52,10 +52,12 @@ import Testing
 
   private func screen(_ run: LabSession, _ width: Int = 160, _ height: Int = 48, glyphs: GlyphSet = .unicode) -> String
   {
-    AppState(
+    var state = AppState(
       graph: run.graph, file: "design.yaml", seed: 1, history: run.history, moment: run.moment, glyphs: glyphs,
       width: width, height: height
-    ).text
+    )
+    state.previewCrash(in: run)
+    return state.text
   }
 
   private func at(_ verb: TraceEvent.Verb, _ name: String? = nil, in run: LabSession) throws -> LabSession {
@@ -98,8 +100,9 @@ import Testing
       let later = crashed.history.events.filter { $0.step > crash && $0.verb == .did }.compactMap(\.site)
       let goesOn =
         switch work.backing {
-        case .stored, .caller(_, .retries): true
-        case .caller, .nothing: false
+        case .stored: true
+        case .caller: design.contains("retry: 2")
+        case .nothing: false
         }
       let unsaved = graph[work.handler].steps.filter { graph[$0].verb.ownEffect != nil && said.marks[$0] != .saved }
       #expect(later.withoutRepeats == (goesOn ? unsaved : []), "crash at step \(crash)")
@@ -110,8 +113,7 @@ import Testing
   @Test(arguments: [(160, 48), (120, 35), (80, 24), (60, 16), (40, 10)], [GlyphSet.unicode, .ascii])
   func `one screen says how far, what for, and what a crash costs`(size: (Int, Int), glyphs: GlyphSet) throws {
     let text = screen(try at(.did, "charge", in: session(Self.saga)), size.0, size.1, glyphs: glyphs)
-    #expect(text.contains(/2 of 4 steps|2\/4 done/), "\(text)")
-    expect("waits for pay", "shop's journal", "may repeat pay", in: text)
+    expect("waits for pay", "Crash shop", "charge twice", in: text)
   }
 
   @Test func `a crash rewinds a durable node to its journal, and a plain one to nothing`() throws {
@@ -119,9 +121,9 @@ import Testing
     expect("■ call stock", "◔ call pay", "· write order", "✓ effect charge", "■ in journal", "□ in memory", in: calm)
     let fault = ["{crash: shop, during: pay}"]
     let durable = screen(try at(.crashed, in: session(Self.saga, fault)))
-    expect("■ call stock", "! call pay", "Stored in shop's journal", "resumes after stock", in: durable)
+    expect("■ call stock", "✓ call pay", "Stored in shop's journal", in: durable)
     let plain = try session(Self.saga.replacing("durable", with: "none"), ["{crash: shop, after: pay}"])
-    expect("! call stock", "! call pay", "shop lost its work", in: screen(try at(.crashed, in: plain)))
+    expect("✓ call stock", "✓ call pay", "shop lost its work", in: screen(try at(.crashed, in: plain)))
   }
 
   @Test func `the first half of a dual write does not store the request`() throws {

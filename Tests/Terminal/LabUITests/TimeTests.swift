@@ -29,7 +29,7 @@ import Testing
 
   private func rows(_ state: AppState) throws -> [String] {
     let lines = state.drawn().lines()
-    let top = try #require(lines.firstIndex { $0.contains("3 Time") })
+    let top = try #require(lines.firstIndex { $0.contains("┌ Time") })
     return Array(lines[(top + 1)...].prefix { $0.hasPrefix("│ ") && !$0.hasPrefix("│  ") })
   }
 

@@ -1,12 +1,13 @@
 import LabEngine
 import LabGraph
 import LabTesting
-import LabUI
 import Primitives
 import ProgressGraph
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 @Suite struct UpdateTests {
   // MARK: Time
@@ -80,7 +81,7 @@ import Testing
       for item in menu.items {
         var pressed = state
         let key = try #require(item.key)
-        let commands = Checkout.press([key], on: &pressed)
+        let commands = Checkout.press(item.label.hasSuffix("...") ? [key, .character("2")] : [key], on: &pressed)
         if item.refusal == nil {
           #expect(commands.count == 1 && pressed.layers.isEmpty)
         } else {
@@ -221,7 +222,7 @@ import Testing
   @Test func arrowsMoveTheSelection() throws {
     for isList in [false, true] {
       var state = try Checkout.state(width: 160, height: 48)
-      state.look.isList = isList
+      state.map.look.isList = isList
       let start = state.selected
       let (there, back): (Key, Key) = isList ? (.down, .up) : (.right, .left)
       _ = Checkout.press([there], on: &state)
@@ -252,7 +253,7 @@ import Testing
   @Test func clicksDoWhatTheyPointAt() throws {
     var state = try Checkout.state()
     let lines = state.drawn().lines()
-    let time = try #require(lines.firstIndex { $0.contains("3 Time") })
+    let time = try #require(lines.firstIndex { $0.hasPrefix(" Time") })
     let row = Array(lines[time])
     let end = try #require(row.lastIndex(of: "4"))
     let commands = update(&state, .input(.mouse(MousePress(.left, at: Point(x: end - 1, y: time)))))

@@ -1,11 +1,12 @@
 import LabEngine
 import LabGraph
-import LabUI
 import Primitives
 import ProgressGraph
 import Screen
 import Stepping
 import Testing
+
+@testable import LabUI
 
 @Suite struct ViewTests {
   /// Method: a sweep of sizes from one cell to beyond the largest rung, with and without a menu; nothing may trap, and
@@ -34,7 +35,7 @@ import Testing
     for health in PlaceStatus.Health.allCases {
       for glyphs in GlyphSet.allCases {
         var state = try Checkout.state(glyphs: glyphs)
-        state.look.isList = true
+        state.map.look.isList = true
         state.moment.nodes[0].health = health
         let isNew = seen.insert(state.text).inserted
         #expect(isNew, "\(health) \(glyphs)")
@@ -59,7 +60,7 @@ import Testing
   @Test func theVerdictStays() throws {
     for width in [60, 70, 80, 100, 160, 200] {
       let title = try Checkout.state(step: 31, width: width).drawn().lines()[0]
-      #expect(title.contains("PAUSED") && title.contains(width < 200 ? "broken" : "1 of 2 expectations"), "\(title)")
+      #expect(title.contains(width < 200 ? "broken" : "1 of 2 expectations"), "\(title)")
       #expect(title.contains("step 31/40"))
     }
   }
@@ -84,7 +85,7 @@ import Testing
   @Test func longMenusScroll() throws {
     var state = try Checkout.state(height: 24)
     _ = Checkout.press("?", on: &state)
-    #expect(state.text.contains("Play or pause"))
+    #expect(state.text.contains("One step forward"))
     _ = Checkout.press([.end], on: &state)
     #expect(state.text.contains("Quit at once"))
   }

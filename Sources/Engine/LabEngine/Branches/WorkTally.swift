@@ -2,7 +2,7 @@ import ClusterModel
 import GraphNodes
 import MachineContract
 package import Primitives
-package import ProgressGraph
+import ProgressGraph
 
 /// Counts of what nodes and channels have done so far: what their boxes and the inspector show.
 ///

@@ -61,14 +61,20 @@ extension DesignEditor {
       ["write": row, "from": ["running"], "to": "queued", "else": [["stop": "moved on"]]], ["send": .string(queue)],
     ]
     let sweep: YamlValue = ["scan": row, "in": ["running"], "older": "5m", "do": [["tx": requeue]]]
+    let insert: YamlValue = ["write": row, "from": ["missing"], "to": "queued", "else": [["stop": "exists"]]]
+    // A client has no database, so the row is there when its request starts.
+    let start =
+      graph[graph[handler].node].kind == .client
+      ? [.set(["rows", name, "initial"], to: "queued")] + appending("send", queue, to: handler)
+      : appending(["tx": [insert, ["send": .string(queue)]]], to: handler)
     return [
-      .set(["rows", name], to: ["by": key, "states": ["queued", "running", "done"], "initial": "queued"]),
+      .set(["rows", name], to: ["by": key, "states": ["queued", "running", "done"]]),
       declaring(channel: queue, .queue),
       .set(["nodes", freeName(like: "\(name)-worker")], to: ["trigger": .string(queue), "do": work]),
       .set(["nodes", freeName(like: "\(name)-watchdog")], to: ["trigger": "every 5m", "do": [sweep]]),
       .set(["expect", "ends", name], to: ["done"]),
       .append(.path(["expect"]), "implies", ["if": [name: "done"], "then": .string(effect)]),
-    ] + appending("send", queue, to: handler) + expectingOnce(effect)
+    ] + start + expectingOnce(effect)
   }
 
   private func outbox(_ name: String, in handler: HandlerID) -> [Operation] {
@@ -103,7 +109,7 @@ extension DesignEditor {
   private func webhook(_ name: String, from handler: HandlerID) -> [Operation] {
     let queue = freeName(like: "\(name)-hooks")
     let receiver = freeName(like: "\(name)-receiver")
-    let result = YamlValue.string(freeName(like: "\(name)-result"))
+    let result = freeName(like: "\(name)-result")
     let sender: YamlValue = [
       "kind": "external", "trigger": .string(queue), "do": [["call": .string(receiver), "key": key]],
     ]
@@ -111,9 +117,8 @@ extension DesignEditor {
       declaring(channel: queue, .queue),
       .set(["nodes", name], to: ["kind": "external", "do": [["send": .string(queue), "key": key]]]),
       .set(["nodes", freeName(like: "\(name)-sender")], to: sender),
-      .set(["nodes", receiver], to: ["do": [["write": result, "key": key]]]),
-      .append(.path(["expect"]), "eventually", result),
-    ] + appending(["call": .string(name), "key": key], to: handler)
+      .set(["nodes", receiver], to: ["do": [["effect": .string(result), "key": key]]]),
+    ] + expectingOnce(result) + appending(["call": .string(name), "key": key], to: handler)
   }
 
   private func schedule(_ name: String) -> EditDialog {

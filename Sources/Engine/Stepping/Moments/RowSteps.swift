@@ -31,7 +31,7 @@ extension [WorkflowReport] {
 
 extension Graph {
   /// A step's label, such as `paid-2 (write, row order_id, if unchanged)` or `else: too late (stop)`.
-  fileprivate func rowWords(of id: StepID) -> String {
+  func rowWords(of id: StepID) -> String {
     let step = self[id]
     let branch = sequence(first: id) { self[$0].parent }.compactMap { inner -> String? in
       guard let parent = self[inner].parent else { return nil }

@@ -119,6 +119,14 @@ struct LabLayout {
 
   func pane(at point: Point) -> Pane? { panes.first { $0.area.contains(point) }?.pane }
 
+  /// The main pane's borders, headline and legend.
+  private static let rowsAroundDrawing = 4
+  private static let rowsFromDock = 2
+
+  /// The rows that a drawing may have without taking any from the story: what the header, the footer and a dock of
+  /// eight rows leave.
+  static func rowsBesideStory(_ height: Int) -> Int { height - 3 - 8 - rowsAroundDrawing }
+
   /// From this width on, the inspector stands beside the pane of the dock.
   static func hasRoomForInspector(_ width: Int) -> Bool { width >= 140 }
 
@@ -128,9 +136,16 @@ struct LabLayout {
     let usual = area.height < 27 ? 7 : min(16, area.height / 6 + 5)
     var (lower, main) = area.cut(bottom: min(max(5, state.dockRows ?? usual), area.height - 8) + 1)
     mapLimit = main.inset(by: 1).cut(top: 1).1
-    var timeRows = state.focus == .time || !state.history.watches.isEmpty ? lower.height - 4 : 1
+    if area.height < 27, state.dockRows == nil {
+      // On a low screen, a drawing that needs them gets rows of the dock.
+      let usualRows = main.height - Self.rowsAroundDrawing
+      mapLimit?.height += Self.rowsFromDock
+      let drawn = state.showsDrawing && state.view.showsMap ? state.drawing?.height ?? 0 : 0
+      (lower, main) = area.cut(bottom: lower.height - (drawn - usualRows).clamped(toCount: Self.rowsFromDock + 1))
+    }
+    var timeRows = state.focus == .time || !state.history.watches.isEmpty ? max(3, lower.height - 4) : 1
     if state.history.load != nil, state.showsDrawing, state.view.showsMap, let drawn = state.drawing?.height,
-      case let spare = min(12, main.height - drawn - 5), spare >= 4
+      case let spare = min(12, main.height - drawn - Self.rowsAroundDrawing - 1), spare >= 4
     {
       // The charts of a load get the rows that the drawing leaves.
       (lower, main) = area.cut(bottom: lower.height + spare)

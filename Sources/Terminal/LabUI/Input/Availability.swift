@@ -85,7 +85,12 @@ extension AppState {
   var isAtBound: Bool { history.isCut && moment.step >= history.tip }
 
   /// False where the list stands in for the drawing: by choice, or because the screen is small.
-  var showsDrawing: Bool { !look.isList && size >= .narrow && !scene.isCramped && !lacksRoomForNumbers }
+  var showsDrawing: Bool { !look.isList && size >= .narrow && !scene.isCramped && !lacksRoomForNumbers && !crowdsStory }
+
+  private var crowdsStory: Bool {
+    size >= .standard && height < 30 && look.zoom == nil && split == nil && !isEnlarged && showsStory
+      && drawing?.height ?? 0 > LabLayout.rowsBesideStory(height)
+  }
 
   /// On a small screen, numbers of an explanation that fit in no top border would float between the boxes.
   private var lacksRoomForNumbers: Bool {

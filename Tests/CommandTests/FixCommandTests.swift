@@ -170,11 +170,12 @@ import Testing
 
   @Test func whatWasChangedMeanwhileIsNotWrittenOver() throws {
     let lab = try labWithRemedies()
-    try folder.write("shop.yaml", Self.shop + "\n# Theirs.\n")
     lab.type("a")
-    try lab.wait(for: "the file has changed on disk")
+    try lab.wait(for: "Write this to")
+    try folder.write("shop.yaml", Self.shop + "\n# Theirs.\n")
     lab.type("\r")
-    try lab.settle()
+    try lab.wait(until: "refused to write") { lab.text.contains("changed") }
+    try lab.settleWholly()
     #expect(try folder.text("shop.yaml") == Self.shop + "\n# Theirs.\n")
   }
 }

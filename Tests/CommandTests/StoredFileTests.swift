@@ -296,8 +296,7 @@ import Testing
 
   @Test(arguments: [
     ("0.2.0", "run-from-lab.json", "branch heal-mailer"),
-    // At this width its header has no room for the branch, which the list of branches shows.
-    ("0.4.0", "runs/by-hand.json", "+ crash-worker"),
+    ("0.4.0", "runs/by-hand.json", "branch crash-worker"),
   ])
   func aRunFromTheLabOpensWhereItsSenderWas(release: String, path: String, branch: String) throws {
     let stored = try StoredFiles(release)

@@ -14,7 +14,8 @@ extension CrashPreview {
     let all = ending.clauses
     let added = all.filter { !usual.clauses.contains($0) }
     let shown = added.isEmpty ? all : added
-    let remark = added.isEmpty ? ", as without the crash" : ending.failures.isEmpty ? "; no expectation is broken" : ""
+    let remark =
+      added.isEmpty ? ", as this run does anyway" : ending.failures.isEmpty ? "; no expectation is broken" : ""
     let first = shown[0] + (shown.count > 1 ? " (+\(shown.count - 1))" : "")
     return [shown.joined(separator: "; ") + remark, first + remark, (added.isEmpty ? "still " : "") + first]
   }

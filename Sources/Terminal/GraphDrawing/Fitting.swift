@@ -30,11 +30,11 @@ extension Arrangement {
   private static func savings(at zoom: Int) -> [Detail.Savings] {
     let turned: Detail.Savings = [.topDown, .unlabelled]
     let tight: [Detail.Savings] = [
-      .unlabelled, [.unlabelled, .balanced], [.unlabelled, .flat], [.unlabelled, .flat, .balanced],
+      .unlabelled, [.unlabelled, .balanced], .flat, [.unlabelled, .flat], [.unlabelled, .flat, .balanced],
     ]
     return switch zoom {
     case ...0: [[]]
-    case 1: [[]] + tight + [turned] + tight.map { $0.union(.cut) }
+    case 1: [[]] + tight + [turned] + tight.filter { $0.contains(.unlabelled) }.map { $0.union(.cut) }
     case 2: [[], .balanced, .brief, [.brief, .balanced], turned]
     default: [[], .unlabelled, turned]
     }

@@ -26,7 +26,7 @@ public struct AppState: Sendable {
   /// False for a run that holds its design itself.
   public var isEditable = false
   /// True while the design's file says something else than the lab runs.
-  var isFileChanged = false
+  public internal(set) var isFileChanged = false
   /// Why the changed file cannot be loaded.
   var fileErrors: [Problem] = []
   /// Why the last change is not on the disk; said for as long as that is so.
@@ -109,6 +109,8 @@ public struct AppState: Sendable {
     self.height = height
     selection = graph.logAlone == nil ? .node(graph.workflow.start ?? NodeID(0)) : .channel(ChannelID(0))
     if graph.logAlone != nil { view = .replicas }
+    // The inspector has the spans of a run that was fitted to a trace.
+    isInspecting = history.seen != nil && LabLayout.hasRoomForInspector(width)
     (machineNames, edges) = (MachineNames(graph), graph.edges())
     map = MapState(of: graph)
     if !look.extent.groups.isEmpty {

@@ -57,7 +57,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     let why = DockedExplanation(explanation)
     state.panes.story.show(why)
     state.openBelow(.menu(state.menu(why)))
-  case .docked(let explanation): state.panes.story.show(DockedExplanation(explanation))
+  case .docked(let explanation): if !state.focus.isInStrip { state.panes.story.show(DockedExplanation(explanation)) }
   case .advised(let explanation): state.add(advised: explanation)
   case .addedFault(let fault): state.ask(about: fault)
   case .remedied(let plan): state.add(plan)
@@ -111,9 +111,10 @@ extension AppState {
     for pane in [Pane.properties, .progress] where state(of: pane).cursor(in: self) > 0 { send(.scroll(0), to: pane) }
   }
 
-  /// The list of outages keeps its line while it opens their runs.
   private mutating func leaveBranch() {
+    // The list of outages keeps its line while it opens their runs.
     if panes.story.why != nil || openedProblem != nil { panes.story = StoryState() }
+    if !focus.isAboutProblems { problems.select(row: nil) }
   }
 
   /// Someone who only looks and quits leaves no session behind.
@@ -174,7 +175,7 @@ extension AppState {
       notice = refusal
       return []
     }
-    if focus == .story, Self.leavingStory.contains(action) { focus = .graph }
+    if focus.isAboutProblems, Self.leavingStory.contains(action) { focus = .graph }
     guard action != .playPause, let target = split?.position(after: action) else {
       return carryOutOnLog(action) ?? carryOut(action)
     }
@@ -229,7 +230,7 @@ extension AppState {
     case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
     case .pageUp, .pageDown: return turnPage(action == .pageUp ? -1 : 1)
     case .open: return openSelection()
-    case .crash: return crashTarget.map { [.crash($0)] } ?? []
+    case .crashNow: return crashTarget.map { [.crash($0)] } ?? []
     case .loadView, .replicasView: switchView(to: action == .loadView ? .load : .replicas)
     case .nextPlace: selectNextPlace()
     case .nextEdge: selectNextEdge()
@@ -291,7 +292,8 @@ extension AppState {
 
   private mutating func focusPane(of action: Action) -> [Command] {
     if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
-    return focus == .problems && problems.cursor == nil ? openProblem(problems.worst ?? 0) : []
+    guard focus == .problems, problems.cursor == nil || panes.story.why == nil else { return [] }
+    return openProblem(problems.cursor ?? problems.worst ?? 0)
   }
 
   private mutating func enlarge() {

@@ -60,7 +60,7 @@ extension AppState {
   }
 
   /// True while the user is choosing or typing something. Reading an explanation is neither.
-  public var isInDialog: Bool { !layers.isEmpty && card?.isExplanation != true }
+  public var isInDialog: Bool { !layers.isEmpty && card?.isExplanation != true && card?.passesKeysOn != true }
 
   /// The one menu that is seen: that which takes the keys. Others wait.
   var card: Menu? { if case .menu(let menu) = layers.last { menu } else { nil } }

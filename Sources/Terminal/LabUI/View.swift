@@ -149,9 +149,9 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
   } else if state.isFileChanged {
     let key = state.keys.keyName(of: .reload)
     let words =
-      state.fileErrors.first.map { "keeping the last good design; line \($0.span?.line ?? 1): \($0.message)" }
+      state.fileErrors.first.map { "keeping the last good design: \($0.message)" }
       ?? (state.whatIf.hasEdits
-        ? "the file's change conflicts with your edits: \(key) lets you choose"
+        ? "the file's change conflicts with your edits: while editing, w shows them and u drops them"
         : "the design's file has changed: \(key) reloads it")
     line.append(words, Style(.warning, bold: true))
   } else if state.focus.isAboutProblems, state.showsStory {

@@ -53,7 +53,7 @@ struct DesignFile {
     stamps = current
     guard let writtenAt, now - writtenAt >= Self.quietMilliseconds else { return nil }
     self.writtenAt = nil
-    guard case .text(let bytes, let file) = GraphInput.read(.file(path: path)) else { return nil }
+    guard case .text(let bytes, let file) = GraphInput.read(.file(path: path)) else { return true }
     return bytes != Array(loaded.text.utf8) && Lab.load(bytes, file: file).text != loaded.text
   }
 
@@ -73,7 +73,7 @@ struct DesignFile {
   func read() -> Finding {
     switch GraphInput.read(.file(path: path)) {
     case .unreadable(let report):
-      return .stay("cannot reload the file; keeping the loaded design: \(report.diagnostics.first?.message ?? path)")
+      return .broken(report.problems)
     case .text(let bytes, let file):
       let changed = Lab.load(bytes, file: file)
       // What counts is the design that runs, not what the file was a moment ago.

@@ -7,13 +7,17 @@ import Primitives
 /// none. It is found by the design's path and text, so it is never applied to a file that has changed.
 struct DraftFile {
   private let folder: String
-  let path: String
+  private let path: String
+  /// Holds the path of the design's latest draft, whatever text that was for.
+  private let pointer: String
 
   /// Nil where no state folder is known.
   init?(of design: DesignFile) {
     guard let state = BaseDirectories.current.state, let real = GraphPaths.real(design.path) else { return nil }
     var fingerprinter = Fingerprinter()
-    for part in [real, design.loaded.text] { fingerprinter.feed(name: part) }
+    fingerprinter.feed(name: real)
+    pointer = "\(state)/drafts/\(GraphPaths.stem(of: design.path))-\(hexadecimal(fingerprinter.value)).latest"
+    fingerprinter.feed(name: design.loaded.text)
     folder = "\(state)/drafts"
     path = "\(folder)/\(GraphPaths.stem(of: design.path))-\(hexadecimal(fingerprinter.value)).yaml"
   }
@@ -26,9 +30,22 @@ struct DraftFile {
   func keep(_ text: [UInt8]?) {
     guard let text else {
       _ = unlink(path)
+      if latest == path { _ = unlink(pointer) }
       return
     }
     try? OutputFile.makeFolder(folder)
     try? OutputFile(path, isPrivate: true).write(text, isSynced: false)
+    try? OutputFile(pointer, isPrivate: true).write(Array(path.utf8), isSynced: false)
+  }
+
+  /// The path of a draft that was made for another text of this design. It is reported once, and the draft stays.
+  func takeStranded() -> String? {
+    guard let latest, latest != path else { return nil }
+    _ = unlink(pointer)
+    return GraphPaths.exists(latest) ? latest : nil
+  }
+
+  private var latest: String? {
+    (try? InputFile.read(pointer, limit: Int(PATH_MAX))).map { String(decoding: $0, as: UTF8.self) }
   }
 }

@@ -150,9 +150,13 @@ struct LabCommand: ParsableCommand {
     let request = try RunRequest(left.successor?.design ?? left.design.loaded, left.design.options, colour: look.color)
     var opening = Opening(
       request: request, lab: try again.computed(request, path, isKept: false, announces: false, takesOver: false))
+    let unplaced = left.unplacedSession.flatMap {
+      opening.lab.session.takeOver($0).contains(where: \.isImpossible) ? $0 : nil
+    }
     opening.lab.takeOver(
       left.session, screen: left.state.memory, keptIn: left.keeper?.path, isBrief: left.successor?.followsSave == true)
     let loop = again.loop(opening, path, screen)
+    loop.unplacedSession = opening.lab.dropped.isEmpty ? unplaced : unplaced ?? left.session
     loop.takeOver(from: left)
     // An edit of the old design is no counterpart of the new one.
     if let other = left.state.split?.counterpart, other.remedy == nil {

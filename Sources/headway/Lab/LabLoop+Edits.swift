@@ -28,6 +28,8 @@ extension LabLoop {
     draftFile?.keep(state.whatIf.pendingText)
     let (unedited, beside) = (setAside ?? UneditedDesign(session: session, checked: checked), state.split?.counterpart)
     dropResults()
+    // A conflict with the file may have ended.
+    hasUnreadSave = state.isFileChanged
     design = LabDesign(loaded: edited, options: design.options, path: design.path)
     if state.whatIf.pendingText == nil {
       (session, checked, setAside) = (unedited.session, unedited.checked, nil)

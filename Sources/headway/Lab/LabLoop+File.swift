@@ -17,12 +17,13 @@ extension LabLoop {
   func lookAfterFile() {
     if let isChanged = file?.news(at: Self.milliseconds()) {
       handle(.fileChanged(isChanged))
-      // A lesson reloads its copy when the learner asks for that.
-      hasUnreadSave = isChanged && room == nil
+      hasUnreadSave = isChanged
     }
     // A reload would close a menu or a prompt under the user's fingers.
     guard hasUnreadSave, ending == nil, !state.isInDialog, let finding = file?.read() else { return }
     hasUnreadSave = false
+    // A lesson reloads its copy when the learner asks for that.
+    if room != nil, case .changed = finding { return }
     goOn(with: finding)
     successor?.followsSave = true
   }
@@ -49,16 +50,11 @@ extension LabLoop {
     state.opening = left.state.opening == .onProblem ? .awaitingCheck : left.state.opening
     if let edits = successor.edits {
       state.restoreEdits(edits)
-      state.notice = "the file was saved; your pending edits are on top of it"
-      draftFile?.keep(state.whatIf.pendingText)
+      followEdits()
+      state.compareProblems(with: left.state)
+      state.notice = "the file was saved; your edits are on top of it, as one"
       left.draftFile?.keep(nil)
     }
     if state.whatIf.isOpen != left.state.whatIf.isOpen { state.toggleWhatIf() }
-  }
-
-  /// The next lab restores pending edits only onto the text that they were made for.
-  var strandedEdits: String? {
-    guard state.whatIf.pendingText != nil, file?.isAsLoaded == false, let path = draftFile?.path else { return nil }
-    return "the design's file has changed; the text with your edits is in '\(path)'"
   }
 }

@@ -96,7 +96,9 @@ extension LabLoop {
 
   /// Explains the problem that the screen is about, if the present run has it.
   func resumeStory() {
-    guard room == nil, state.openedProblem != nil else { return }
+    guard room == nil, state.opening != .awaitingCheck,
+      state.openedProblem != nil || state.focus.isAboutProblems && session.firstFailure != nil
+    else { return }
     if state.openedProblem.flatMap(session.step) == nil { handle(.found(session.firstFailure)) }
     if let problem = state.openedProblem { explain(problem, takesKeys: false) }
   }

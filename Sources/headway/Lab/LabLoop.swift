@@ -57,6 +57,8 @@ final class LabLoop {
   /// Nil for a lab without one.
   var file: DesignFile?
   var hasUnreadSave = false
+  /// An earlier session with branches that this design cannot run. The next save may complete it again.
+  var unplacedSession: LabSession?
   /// Set when the lab ends because its file has changed.
   var successor: Successor?
   var state: AppState
@@ -92,6 +94,9 @@ final class LabLoop {
     // A design that the learner has changed may be what the lesson wants.
     lookAfterLesson()
     if state.whatIf.pendingText == nil, let text = draftFile?.text { state.restoreEdits(text) }
+    if let path = draftFile?.takeStranded() {
+      state.notice = "your edits to an earlier version of the file are in \(path)"
+    }
     if state.whatIf.pendingText == nil { startFirstCheck() } else { followEdits() }
     resumeStory()
     while true {
@@ -154,9 +159,14 @@ final class LabLoop {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
     let opening = state.opening
+    let screen = opening == .over ? nil : state.memory
     let commands = update(&state, event)
-    // The run of the worst problem must not arrive after the user's first key.
-    if opening == .onProblem, state.opening == .over, state.openedProblem == nil { work.take()?.letGo() }
+    if let screen, state.opening == .over {
+      // The session begins here: only what differs from this is worth saving.
+      keeper?.keep(session, screen: screen, now: Self.milliseconds(), isPlaying: false)
+      // The run of the worst problem must not arrive after the user's first key.
+      if opening == .onProblem, state.openedProblem == nil { work.take()?.letGo() }
+    }
     followEdits()
     for command in commands { perform(command) }
   }

@@ -3,6 +3,7 @@ import LabUI
 import ProgressGraph
 import Reporting
 import Stepping
+import Text
 
 /// How the lab begins: with a session of its own, or where the last one of the same design was left.
 struct LabOpening {
@@ -16,6 +17,8 @@ struct LabOpening {
   private(set) var notes: [String] = []
   /// What became of the branches, where the design or the program has changed under them.
   private(set) var news: AppEvent?
+  /// The branches of the former design that this one cannot run.
+  private(set) var dropped: [String] = []
   /// True where an earlier session is gone on with.
   private(set) var isResumed = false
 
@@ -105,6 +108,8 @@ struct LabOpening {
   mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?, isBrief: Bool = false) {
     (self.screen, notice, keeper.keepsBeginning) = (screen, "", true)
     var sequels = session.takeOver(old)
+    dropped = sequels.filter(\.isImpossible).map(\.name)
+    if isBrief, !dropped.isEmpty { notice = "this design cannot run \(enumerated(dropped, limit: 3))" }
     if isBrief, let shown = old.history.listed.firstIndex(of: old.history.current) { sequels = [sequels[shown]] }
     news = .redesigned(sequels, command: file.map { "headway lab \(quotedPath($0))" })
   }

@@ -31,7 +31,6 @@ final class LabScreen {
     // The next lab takes its branches over, and has the last word.
     if case .changed? = lab.ending { return }
 
-    if let edits = lab.strandedEdits { losses.append(edits) }
     if let loss = lab.state.storageTrouble, !losses.contains(loss) { losses.append(loss) }
   }
 

@@ -217,7 +217,7 @@ import Testing
     try again.lab.wait(for: "2 nodes")
     try again.select("shop")
     try again.press("E", until: "1 edit not written")
-    try again.press("d", until: "1 nodes")
+    try again.press("d", until: "1 node ")
     #expect(try !folder.text("new.yaml").contains("shop") && !again.lab.hasEnded)
   }
 
@@ -235,7 +235,7 @@ import Testing
     _ = try user.lab.waitForExit()
     let again = try User(["lab", "naive.yaml", "--step", "0"], in: folder).lab
     try again.wait(for: "+1 edit")
-    try again.wait(for: "+ crash-pay")
+    try again.wait(for: "branch crash-pay")
     #expect(again.screen.lines[0].contains("step 5/") && again.screen.text.contains("crashed at"))
   }
 

@@ -120,6 +120,7 @@ private final class StormBench {
     }
     let title = title
     try interruptAndReopen()
+    try terminal.settleWholly()
     #expect(self.title == title)
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)

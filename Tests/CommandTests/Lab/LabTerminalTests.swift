@@ -83,9 +83,9 @@ import Testing
     let terminal = try PseudoTerminal(["lab"] + (byOption ? ["--run", run] : [run]), columns: 100)
     try terminal.wait(for: "step 0/")
     #expect(terminal.screen.text.contains("seed 7"))
-    #expect(terminal.screen.text.contains("branch faults"))
+    #expect(terminal.screen.text.contains("  faults"))
     terminal.type("G")
-    try terminal.wait(for: "1 broken")
+    try terminal.wait(for: "broken at step")
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
     // A line said what went on before there was a screen.

@@ -72,7 +72,7 @@ import Testing
     terminal.type("fz")
     try terminal.wait(for: "branch pause-web")
     terminal.type("E")
-    try terminal.wait(for: "keeping the old design")
+    try terminal.wait(for: "keeping the last good design")
     terminal.type("E")
     try terminal.wait(for: "the file has not changed")
     #expect(terminal.screen.text.contains("branch pause-web"))

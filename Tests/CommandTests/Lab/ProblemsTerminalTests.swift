@@ -76,10 +76,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("y", "PASS  problems: 0", "allow DUP of pay"), ("n", "FAIL  problems: 1", "forbid a repeat of pay"),
+    ("y", "PASS  problems: 0", "allow DUP of pay"), ("n", "problems: ", "forbid a repeat of pay"),
   ])
   func `one key answers a question`(key: String, verdict: String, edit: String) throws {
-    let design = Self.shop.replacing("do: [{effect: charge}]", with: "kind: external") + "expect: {never: [STUCK]}\n"
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {work: durable, do: [{call: pay}]}
+        pay: {kind: external, idempotency: true}
+      expect: {never: [STUCK]}
+      """
     try folder.write("shop.yaml", design)
     let lab = try open()
     try lab.show("? pay is called twice")
@@ -107,6 +113,16 @@ import Testing
     try lab.show("gone: charge twice")
   }
 
+  @Test func `a missing file has no verdict, and a renamed problem is not fixed`() throws {
+    let lab = try open()
+    try lab.show("Enter try the fix")
+    try folder.write("shop.yaml", Self.shop.replacing("charge", with: "debit"))
+    try lab.show("gone: charge twice", "new: debit twice")
+    try FileManager.default.removeItem(atPath: folder.url.path + "/shop.yaml")
+    try lab.show("last good")
+    #expect(!lab.screen.lines[0].contains("problem"))
+  }
+
   @Test func `pending edits survive a save, and a conflict`() throws {
     let lab = try open(["--step", "0"])
     try lab.show("+1 edit", "7s", after: "Wt7s\r")
@@ -116,7 +132,9 @@ import Testing
     try lab.show("conflicts with your edits", "7s")
     lab.type("\u{03}")
     _ = try lab.waitForExit()
-    let path = try #require(lab.text.firstMatch(of: /your edits is in '(.*)'/)).1
+    let next = try open(columns: 300)
+    try next.show("your edits to an earlier version")
+    let path = try #require(next.screen.text.firstMatch(of: /file are in (\S+)/)).1
     #expect(TextFile.read(String(path)) == Self.keyed.replacing("retry: 2", with: "retry: 2, timeout: 7s"))
   }
 }

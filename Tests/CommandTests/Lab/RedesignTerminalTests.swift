@@ -21,38 +21,21 @@ import Testing
     return terminal
   }
 
-  /// Method: the file is changed elsewhere, and the editor leaves it as it finds it: the lab goes over to it, for it is
-  /// not the design that runs.
-  @Test func whatIsInTheFileCounts() throws {
-    let terminal = try open()
-    try bench.folder.write("naive.yaml", changed)
-    terminal.type("E")
-    try terminal.wait(for: "on the changed design: payment-dies")
-    terminal.type("E")
-    try terminal.wait(for: "the file has not changed")
-    terminal.type("q")
-    #expect(try terminal.waitForExit() == 0)
-  }
-
-  /// Method: the file is changed elsewhere; the next key tells, without a look at the clock in between, and another one
-  /// opens it. Both branches are there again with what has become of them, and so is the way back to the old design.
-  @Test func aChangeElsewhereIsNoticedAndTheBranchesStay() throws {
-    let terminal = try open()
+  /// The way back to the old design is in the list too.
+  @Test func `after the editor, a list says what has become of each branch`() throws {
+    try bench.folder.write("changed.txt", changed)
+    try bench.folder.write("edit.sh", "cp changed.txt naive.yaml")
+    let terminal = try open(editor: "/bin/sh edit.sh")
     terminal.type("fz")
     try terminal.wait(for: "2/2")
-    try bench.folder.write("naive.yaml", changed)
-    terminal.type(".")
-    try terminal.wait(for: "file has changed: r reloads it")
-    terminal.type("r")
+    terminal.type("E")
     try terminal.wait(for: "Your branches on the changed design")
     let text = terminal.screen.text
     #expect(text.contains("was DUP reserved + DUP charge, now DUP reserved"), "\(text)")
     #expect(text.contains("copy the command that opens the old design's branches"))
-    terminal.type("1")
-    try terminal.wait(for: "branch payment-dies")
-    #expect(!terminal.screen.text.contains("file has changed"))
-    terminal.type("q")
-    #expect(try terminal.waitForExit() == 0)
+    terminal.type("1E")
+    try terminal.wait(for: "the file has not changed")
+    #expect(terminal.screen.text.contains("branch payment-dies"))
   }
 
   /// Method: the change is taken back, and with the old design its branches come back: nobody holds its session.
@@ -60,16 +43,23 @@ import Testing
     let terminal = try open()
     terminal.type("fz")
     try terminal.wait(for: "2/2")
-    let versions = [(changed, "Your branches on the changed design"), (Self.design, "branch crash-pay+pause-web 2/3")]
-    for (text, told) in versions {
+    for (text, told) in [(changed, "now DUP reserved"), (Self.design, "branch crash-pay+pause-web 2/3")] {
       try bench.folder.write("naive.yaml", text)
-      terminal.type(".")
-      try terminal.wait(for: "file has changed: r reloads it")
-      terminal.type("r")
       try terminal.wait(for: told)
-      terminal.type("\u{1B}")
     }
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
+  }
+
+  @Test func `a branch that half a design cannot run returns with the next save`() throws {
+    let terminal = try open()
+    terminal.type("fz")
+    try terminal.wait(for: "2/2")
+    try bench.folder.write("naive.yaml", "nodes: {web: {kind: client, do: []}}")
+    try terminal.wait(for: "cannot run payment-dies and crash-pay+pause-web")
+    try bench.folder.write("naive.yaml", changed)
+    try terminal.wait(for: "5 nodes")
+    terminal.type("B")
+    try terminal.wait(for: "crash-pay+pause-web")
   }
 }

@@ -12,7 +12,7 @@ import Testing
     try folder.write("home/.config/headway/config.toml", "# mine\nspeed = 10\n")
     let home = ["HOME": folder.url.appendingPathComponent("home").path]
     let terminal = try PseudoTerminal(["lab", "a.yaml", "--step", "0"], in: folder.url, environment: home)
-    try terminal.wait(for: "10 steps/s")
+    try terminal.wait(for: "step 0/")
     terminal.type("Pst")
     try terminal.wait(for: "speed      20")
     terminal.type("w")
@@ -40,7 +40,7 @@ import Testing
       ["lab", "a.yaml", "--focus", "shop"], in: folder.url, environment: ["EDITOR": "/bin/sh edit.sh"])
     try terminal.wait(for: "step 0/")
     terminal.type("E")
-    try terminal.wait(for: "keeping the old design")
+    try terminal.wait(for: "keeping the last good design")
     terminal.type("E")
     try terminal.wait(for: "store")
     #expect(try folder.text("arguments") == "+3 a.yaml\n+3 a.yaml\n")

@@ -50,7 +50,7 @@ import Testing
 
   @Test func anEditIsCheckedAndAFileThatChangedIsLeftAlone() throws {
     let lab = try open()
-    try press("Wr0\r", in: lab, until: "1 edit: retry: 0")
+    try press("Wr0\r", in: lab, until: "last edit: retry: 0")
     try lab.wait(until: "has both checks") { lab.screen.text.contains(/problems: \d+ \(was \d+/) }
     try press("w", in: lab, until: "Write this to")
     try bench.folder.write("naive.yaml", Self.design + "# mine\n")

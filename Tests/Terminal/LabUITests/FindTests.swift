@@ -7,7 +7,7 @@ import Testing
 /// Method: the same keys in every pane, with a text that the pane is known to hold.
 @Suite struct FindTests {
   @Test(arguments: [
-    ("1", "ship"), ("2", "inbox"), ("4", "follower"), ("5", "reserved"), ("6", "stored"), ("7", "orphan"),
+    ("1", "ship"), ("2", "inbox"), ("4", "lease"), ("5", "reserved"), ("6", "stored"), ("7", "orphan"),
     ("8", "stock"),
   ])
   func everyPaneIsSearched(pane: String, text: String) throws {

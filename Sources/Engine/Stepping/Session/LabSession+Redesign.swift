@@ -22,6 +22,8 @@ public struct BranchSequel: Equatable, Sendable {
     (self.name, self.before, self.outcome, self.detail) = (name, before, outcome, detail)
   }
 
+  public var isImpossible: Bool { if case .impossible = outcome { true } else { false } }
+
   /// `was DUP charge, now clean`
   public var words: String {
     switch outcome {

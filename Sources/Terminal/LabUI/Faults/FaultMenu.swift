@@ -47,12 +47,14 @@ extension AppState {
 struct FaultMenuBuilder {
   let state: AppState
   /// The first line of each way knows which it is. Lines of one kind differ only in their target.
-  private var lines: [(way: FaultWay?, kind: String, item: Menu.Item)] = []
+  private var lines: [(way: FaultWay?, kind: String?, item: Menu.Item)] = []
   var items: [Menu.Item] { lines.map(\.item) }
 
   /// What can be injected now.
   var kinds: [(kind: String, targets: [Menu.Item])] {
-    lines.filter { $0.item.refusal == nil }.grouped(by: \.kind).map { ($0[0].kind, $0.map(\.item)) }
+    lines.filter { $0.item.refusal == nil }.grouped(by: \.kind).compactMap { alike in
+      alike[0].kind.map { ($0, alike.map(\.item)) }
+    }
   }
 
   var graph: Graph { state.graph }
@@ -109,8 +111,8 @@ struct FaultMenuBuilder {
     (lines[lines.count - 1].item.key, lines[lines.count - 1].item.keyName) = (key, key.name)
   }
 
-  /// Makes the lines that `body` adds the targets of one kind.
-  mutating func add(kind: String, _ body: (inout FaultMenuBuilder) -> Void) {
+  /// Makes the lines that `body` adds the targets of one kind. Without a kind, only their keys reach them.
+  mutating func add(kind: String?, _ body: (inout FaultMenuBuilder) -> Void) {
     let first = lines.count
     body(&self)
     for position in first..<lines.count { lines[position].kind = kind }

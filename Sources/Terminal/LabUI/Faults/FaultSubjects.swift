@@ -202,8 +202,7 @@ extension FaultMenuBuilder {
   }
 
   private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {
-    guard state.showsLogs else { return }
-    add(kind: "crash a replica of its log") { builder in
+    add(kind: state.showsLogs ? "crash a replica of its log" : nil) { builder in
       for replica in 1...layout.machineCount {
         builder.addCrash(nil, "crash \(layout.names[replica - 1]) of \(name)", of: target(replica))
       }

@@ -59,7 +59,7 @@ extension AppState {
       case .graph, .properties, .events, .lanes, .problems, .story: return nil
       case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }
-    case .crash: return crashTarget == nil ? "select a running node of yours, before the end of the run" : nil
+    case .crashNow: return crashTarget == nil ? "select a running node of yours, before the end of the run" : nil
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
     case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
@@ -78,7 +78,7 @@ extension AppState {
     .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .nextView, .editSource, .reload, .nextPlace,
     .nextEdge, .minimap, .fold, .lessAround, .moreAround, .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut,
     .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems, .focusStory,
-    .loadView, .replicasView, .crash,
+    .loadView, .replicasView, .crashNow,
   ]
 
   /// True at the last step of a run that was cut before it came to rest.

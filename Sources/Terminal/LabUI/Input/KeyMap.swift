@@ -57,7 +57,7 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crash]
+  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -83,7 +83,7 @@ public struct KeyMap: Sendable {
 
   private static let runs: [Binding] = [
     Binding(.faultMenu, [.character("f")], "fault", "Inject a fault at the selection now, on a new branch"),
-    Binding(.crash, [.character("C")], "crash now", "Open the run of the crash that the map's last line names"),
+    Binding(.crashNow, [.character("C")], "crash now", "Open the run of the crash that the map's last line names"),
     Binding(.nextMessage, [.character("p")], "message", "Select the next message in flight at the selection"),
     Binding(.faultList, [.character("F")], "faults", "List active and planned faults; heal one, or plan one"),
     Binding(.inputMenu, [.character("i")], "input", "Send one more trigger, timer or signal, on a new branch"),

@@ -44,6 +44,7 @@ extension AppState {
   /// Selects who did at this step what a finding is about: `DUP email` was done by somebody. Where nobody did anything,
   /// whoever would have.
   mutating func selectCulprit(of finding: Riddle?) {
+    if focus.isInStrip, finding != nil { focus = .graph }
     if finding != openedProblem { panes.story = StoryState(about: finding) }
     let subject = if case .anomaly(_, let subject)? = finding { subject } else { "" }
     if case .anomaly(let code, _)? = finding { problems.select(FailureID(code, subject)) }

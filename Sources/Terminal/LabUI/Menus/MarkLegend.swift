@@ -5,7 +5,7 @@ import Screen
 extension AppState {
   /// The marks of the map and of the lists. Each view explains its own in its last row.
   var markLegend: [Menu.Item] {
-    let meanings: [StepMark: String] = [.saved: "stored", .uncommitted: "in memory only"]
+    let meanings: [StepMark: String] = [.saved: "stored", .uncommitted: "in memory only", .failed: "failed or lost"]
     let steps = StepMark.allCases.map { ($0.glyph(glyphs), meanings[$0] ?? $0.rawValue, $0.style) }
     let messages = [GraphTokens.Kind.request, .reply, .duplicate].map {
       (String($0.glyph(glyphs)), $0.rawValue, $0.style)

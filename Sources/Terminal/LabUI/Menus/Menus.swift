@@ -17,7 +17,8 @@ extension AppState {
     (
       "Break",
       [
-        .faultMenu, .crash, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage, .inputMenu,
+        .faultMenu, .crashNow, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage,
+        .inputMenu,
         .chooseNext,
       ]
     ),

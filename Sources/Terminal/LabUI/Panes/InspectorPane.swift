@@ -64,7 +64,10 @@ struct InspectorPane {
     // What the overlay has to say comes first, because somebody has asked for it.
     subject.facts = (state.overlay?.remarks ?? []).map { Fact($0.label, $0.text) }
     subject.facts +=
-      spanFacts(of: place, state) + status.facts.filter { $0.isTelling && (state.showsLogs || !$0.isAboutLog) }
+      spanFacts(of: place, state)
+      + status.facts.filter {
+        $0.isTelling && (state.lesson != nil || !$0.isCounter) && (state.showsLogs || !$0.isAboutLog)
+      }
     let steps = state.scene.position(of: place).map { state.scene.whole.boxes[$0].steps } ?? []
     subject.facts += steps.enumerated().map { Fact($0 == 0 ? "steps" : "", text(of: $1)) }
     return subject
@@ -145,9 +148,11 @@ struct InspectorPane {
 }
 
 extension Fact {
+  /// Lessons ask for these; otherwise the map says as much.
+  fileprivate var isCounter: Bool { [.timers, .attempts, .finished].contains(key) }
+
   /// False for a count of nothing, and for what the line of the state has said, unless this step has changed it.
   fileprivate var isTelling: Bool {
-    guard ![.timers, .attempts, .finished].contains(key) else { return false }
     guard before == nil else { return true }
     if count == 0 { return reading.contains { $0.isNumber && $0 != "0" } }
     return (key, reading) != (.state, "up") && (key, reading) != (.work, "none")

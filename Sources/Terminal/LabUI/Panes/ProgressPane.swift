@@ -51,7 +51,7 @@ struct ProgressPane {
           calls.append(above.depth)
           // The mark is that of the call, as on the map.
           line.mark = above.mark
-          if !line.words.hasPrefix(above.words) { line.words = "call \(above.words); its work: \(line.words)" }
+          if !line.words.hasPrefix(above.words) { line.words = "call \(above.words); \(line.name) \(line.words)" }
         }
       }
       line.depth -= calls.count

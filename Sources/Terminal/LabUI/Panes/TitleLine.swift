@@ -37,7 +37,7 @@ struct TitleLine {
     parts.append((5, StyledLine("t=\(time)", Style(.muted))))
     if listed.count > 1, !state.focus.isAboutProblems {
       parts.append((3, StyledLine("branch \(branch) \(number)/\(listed.count)")))
-    } else if let check = state.problems.verdictLine {
+    } else if !state.isFileChanged, let check = state.problems.verdictLine {
       parts.insert((2, check), at: parts.count - 1)
     }
     if state.seed != 1 { parts.append((2, StyledLine("seed \(state.seed)", Style(.muted)))) }

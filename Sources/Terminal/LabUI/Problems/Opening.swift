@@ -22,7 +22,9 @@ extension AppState {
   public var openedProblem: Riddle? { panes.story.problem }
 
   /// The selected row, if it is a question that the keys can answer.
-  var openQuestion: OpenQuestion? { focus.isAboutProblems && fileErrors.isEmpty ? problems.selected?.question : nil }
+  var openQuestion: OpenQuestion? {
+    focus.isAboutProblems && fileErrors.isEmpty && find.isEmpty ? problems.selected?.question : nil
+  }
 
   /// True if the Story pane has the dock.
   var showsStory: Bool {
@@ -56,12 +58,12 @@ extension AppState {
     // The map must not go on showing the failure of another row.
     panes.story = StoryState()
     if let place = places.first(where: { name(of: $0) == row.problem?.subject }) { reveal(place) }
-    return moment.step > 0 ? [.go(to: 0)] : []
+    return (busy.isEmpty ? [] : [.letGo]) + (moment.step > 0 ? [.go(to: 0)] : [])
   }
 
   /// Returns false for a key that does not answer the selected question.
   mutating func answerQuestion(with key: Key) -> Bool {
-    guard let question = openQuestion, key == .character("y") || key == .character("n"), find.isEmpty else {
+    guard let question = openQuestion, key == .character("y") || key == .character("n") else {
       return false
     }
     guard beginEditing(), let draft = whatIf.draft else { return true }

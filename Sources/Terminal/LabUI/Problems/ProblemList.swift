@@ -29,6 +29,9 @@ public struct ProblemList: Sendable {
   /// That of the design before its file was last saved.
   private var former: ProblemTally?
 
+  /// True if a node, channel or effect has been removed or renamed since then.
+  private var hasLostNames = false
+
   /// The number that `check` reports.
   var errorCount: Int { rows.count { $0.mark == .violated } }
   var selected: ProblemRow? { cursor.flatMap { rows.dropFirst($0).first } }
@@ -56,15 +59,16 @@ public struct ProblemList: Sendable {
     let (proven, gaps) = (report.labProblems, Self.gaps(in: report))
     var all = proven.enumerated().map { ProblemRow($1, position: $0) }
     all += report.labWarnings.map { ProblemRow($0, position: nil) }
+    let hasError = proven.contains { $0.severity == .error }
+    if !hasError { all += OpenQuestion.all(in: report).map(ProblemRow.init) }
     let added = former.map(now.additions) ?? []
     for position in all.indices where added.contains(all[position].label) {
       all[position].label = "new: " + all[position].label
     }
-    all = (former.map { Self.endings(from: $0, to: now) } ?? []) + all
-    if !proven.contains(where: { $0.severity == .error }) {
+    all = (former.map { endings(from: $0, to: now) } ?? []) + all
+    if !hasError {
       let isClean = proven.isEmpty && gaps.isEmpty
       all.insert(ProblemRow(.verdict, isClean ? .holds : .open, isClean ? "no run fails" : "no error was found"), at: 0)
-      all += OpenQuestion.all(in: report).map(ProblemRow.init)
     }
     replace(rows: all + gaps, of: report)
     status = .finished
@@ -73,7 +77,10 @@ public struct ProblemList: Sendable {
   }
 
   /// Remembers what the design had before its file changed.
-  mutating func follow(_ older: ProblemList) { former = older.tally ?? older.former }
+  mutating func follow(_ older: ProblemList, hasLostNames: Bool) {
+    former = older.tally ?? older.former
+    self.hasLostNames = hasLostNames || older.tally == nil && older.hasLostNames
+  }
 
   mutating func select(row: Int?) { cursor = rows.isEmpty ? nil : row?.clamped(toCount: rows.count) }
 
@@ -91,10 +98,12 @@ public struct ProblemList: Sendable {
     if let failure = old?.problem?.witness?.violation.failure { select(failure) }
   }
 
-  private static func endings(from former: ProblemTally, to now: ProblemTally) -> [ProblemRow] {
+  private func endings(from former: ProblemTally, to now: ProblemTally) -> [ProblemRow] {
     former.names(missingIn: now).map { name in
-      now.demandsLess(than: former)
-        ? ProblemRow(.note("It is no longer reported, but the check now demands less."), .notJudged, "gone: \(name)")
+      hasLostNames || now.demandsLess(than: former)
+        ? ProblemRow(
+          .note("It is no longer reported, but the design has lost a part, or its check demands less."), .open,
+          "gone: \(name)")
         : ProblemRow(.note("The check found this before the last save, and no longer does."), .holds, "fixed: \(name)")
     }
   }

@@ -70,17 +70,23 @@ struct StoryPane {
   private mutating func tellRun() {
     let history = lab.history
     let branch = history.branches[history.current]
-    let events = branch.marks.prefix(Self.mostEvents).compactMap { mark in
-      history.events.first { $0.step == mark.step && $0.kind == mark.kind }
-    }
+    let marks =
+      branch.marks.prefix(Self.mostEvents)
+      + branch.marks.dropFirst(Self.mostEvents).filter { $0.kind == .anomaly }.prefix(1)
+    let events = marks.compactMap { mark in history.events.first { $0.step == mark.step && $0.kind == mark.kind } }
     let fails = history.failingBranches.contains(history.current)
     let verdict = fails ? "an expectation is broken" : history.isCut ? "the run is cut off" : "no expectation is broken"
     let last = Story.Line(
-      text: verdict + (branch.codes.isEmpty ? "" : " (\(branch.outcome))"), step: history.tip, place: nil,
+      text: "in the end, " + verdict + (branch.codes.isEmpty ? "" : " (\(branch.outcome))"), step: history.tip,
+      place: nil,
       kind: fails ? .anomaly : .note)
     let steps = events.map { Story.Line(text: $0.sentence, step: $0.step, place: $0.place, kind: $0.kind) }
     tell(Story(title: "What happens in \(branch.name)?", lines: steps.grouped(by: \.text).map { $0[0] } + [last]))
     endings = lab.graph.scenarios.filter { $0.name == branch.name }.map { StyledLine($0.summary, Style(.muted)) }
+    // A scenario also fails if it shows less than it declares.
+    if let problem = lab.problems.selected?.problem, problem.scenario?.name == branch.name {
+      endings = [StyledLine(problem.message.capitalizedFirst + ".", Style(.bad, bold: true))]
+    }
   }
 
   private mutating func addFix(of explanation: Explanation) {
@@ -93,8 +99,11 @@ struct StoryPane {
       return
     }
     offer = ("try the fix", .command(.change(.run(edit, title: "with the fix"))))
+    let caveat = advice.remedies.compactMap(\.assumption).first.map { ", if \($0.filter { $0 != "`" })" } ?? ""
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
-    endings = [help + ".", edit.brief].map { StyledLine("\(name), line \(line): \($0)", Style(.good, bold: true)) }
+    endings = ["\(name), line \(line): \(help).", "\(name), line \(line)\(caveat): \(edit.brief)"].map {
+      StyledLine($0, Style(.good, bold: true))
+    }
   }
 
   private mutating func askQuestion() {
@@ -143,7 +152,7 @@ struct StoryPane {
     let all = lines.enumerated().flatMap { position, line in rows(of: line.text).map { (position, $0) } }
     let forms = endings.map(rows)
     let ending =
-      forms.first { all.count + $0.count <= area.height } ?? Array((forms.last ?? []).prefix(area.height / 3))
+      forms.first { all.count + $0.count <= area.height } ?? Array((forms.last ?? []).prefix(max(2, area.height / 3)))
     let owners = all.map(\.0)
     var list = ScrolledList(all.map(\.1), cursor: cursor.flatMap(owners.firstIndex))
     list.showsCursor = lab.focus.isAboutProblems

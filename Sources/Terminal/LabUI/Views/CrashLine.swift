@@ -40,7 +40,7 @@ extension AppState {
     let ending = preview.ending
     let style = Style(ending?.isClean == true ? .good : ending?.failures.isEmpty == false ? .bad : .warning)
     let name = graph[preview.node].name
-    let offer = StyledLine.Piece("  \(keys.keyName(of: .crash)) shows it", Style(.accent))
+    let offer = StyledLine.Piece("  \(keys.keyName(of: .crashNow)) shows it", Style(.accent))
     return preview.outcomes.map {
       StyledLine(pieces: [.init("Crash \(name) now, for 1s: ", .plain), .init($0 + ".", style), offer])
     } + preview.outcomes.suffix(1).map { StyledLine(pieces: [.init("Crash \(name): ", .plain), .init($0, style)]) }

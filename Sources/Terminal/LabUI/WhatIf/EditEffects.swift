@@ -1,6 +1,7 @@
 import CouplingAnalysis
 import Primitives
 import ProgressGraph
+import Remedies
 import Reporting
 import Results
 
@@ -39,13 +40,14 @@ struct ProblemTally: Sendable {
   /// How many faults at a time the check tried.
   let faults: Int
 
+  /// With the open questions.
   private let warnings: [String]
   /// The expectations that were put to the test, and how many anomalies and findings the file accepts.
   private let tested: [String]
   private let accepted: Int
 
   init(_ report: GraphReport, faults: Int) {
-    warnings = report.labWarnings.map(\.headline)
+    warnings = report.labWarnings.map(\.headline) + OpenQuestion.all(in: report).map { ProblemRow($0).label }
     tested = report.expectations.filter { $0.notJudged == nil }.map(\.name)
     accepted = report.problems.count(where: \.isWaived) + (report.search?.incidents ?? []).count { $0.because != nil }
     self.faults = faults

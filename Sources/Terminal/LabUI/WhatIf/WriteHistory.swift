@@ -1,4 +1,5 @@
 import LabEngine
+import ProgressGraph
 import Remedies
 import Results
 import Screen
@@ -31,10 +32,15 @@ extension AppState {
     whatIf.writes.latest = command
   }
 
+  /// The next finished check then says what is fixed and what is new.
+  public mutating func compareProblems(with old: AppState) {
+    problems.follow(old.problems, hasLostNames: !old.graph.partNames.isSubset(of: graph.partNames))
+  }
+
   /// Takes over the writes of the lab that was closed because the design changed, and says how to reverse the latest.
   public mutating func takeOverWrites(of old: AppState) {
     whatIf.writes = old.whatIf.writes
-    problems.follow(old.problems)
+    compareProblems(with: old)
     dockRows = old.dockRows
     defer { whatIf.writes.latest = nil }
     whatIf.writes.mark = whatIf.writes.latest == nil ? nil : sessionMark
@@ -80,5 +86,12 @@ extension AppState {
       return .change(.write(edit))
     }
     return history.canRedo ? .redo : nil
+  }
+}
+
+extension Graph {
+  /// For lookup only.
+  fileprivate var partNames: Set<String> {
+    Set(nodes.map(\.name) + channels.map(\.name) + steps.compactMap(\.effect).map { self[$0] })
   }
 }

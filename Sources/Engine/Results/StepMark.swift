@@ -4,7 +4,7 @@ public enum StepMark: String, CaseIterable, Codable, Sendable {
   case saved
   case done
   /// A write or a message whose transaction or checkpoint is still to come.
-  case uncommitted = "not committed"
+  case uncommitted = "in memory only"
   case current = "running"
   case waiting, failed
   /// Compensated, or rolled back with its transaction.

@@ -46,11 +46,11 @@ package struct BoxProgress {
   /// The marks in a row, for a box that has no room for its steps. If they are too many, those up to the latest.
   func strip(width: Int) -> StyledLine.Piece? {
     guard !marks.isEmpty else { return nil }
-    // Without brackets, ASCII marks would vanish in a border.
+    // Without parentheses, ASCII marks would vanish in a border.
     let width = glyphs == .ascii ? max(1, width - 2) : width
     let end = max(width, (marks.lastIndex { $0 != .notReached } ?? 0) + 2)
     let text = marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined()
-    return .init(glyphs == .ascii ? "[\(text)]" : text, marks.mostTelling.style)
+    return .init(glyphs == .ascii ? "(\(text))" : text, marks.mostTelling.style)
   }
 
   /// For a row of the tree.

@@ -112,6 +112,8 @@ struct BoxText {
   /// - Parameter isAlone: false if the node also has other work, whose count then keeps its row.
   private mutating func add(_ progress: BoxProgress, hasSteps: Bool, isAlone: Bool) {
     var pieces = [hasSteps ? nil : progress.strip(width: width)]
+    // The last row is the border, which the marks take only from a box that has no other.
+    if let row = rows.dropLast().lastIndex(of: nil) { rows[row] = pieces.removeFirst() }
     if let lock = progress.lock {
       pieces.append(.init(fits(lock.long) ? lock.long : lock.short, Style(.warning, bold: true)))
     }
@@ -150,12 +152,12 @@ struct BoxText {
     }
   }
 
-  /// Breaks between words, but keeps a sign with its word and `at` with its time.
+  /// Breaks between words, but keeps a sign or `not` with its word, and `at` with its time.
   private func wrapped(_ text: String) -> [String] {
     guard !fits(text) else { return [text] }
     var groups: [String] = []
     for word in text.split(separator: " ") {
-      if let last = groups.last, last.count == 1 || last == "at" {
+      if let last = groups.last, last.count == 1 || last == "at" || last == "not" {
         groups[groups.count - 1] += " " + word
       } else {
         groups.append(String(word))

@@ -58,8 +58,10 @@ package struct GraphScene: Sendable {
     return Folding(diagram, groups: extent.groups) { distances[$0].map { $0 <= around.links } ?? false }
   }
 
-  /// - Parameter space: nil while no drawing is visible.
-  package mutating func refresh(_ look: GraphLook, in space: Rect?, glyphs: GlyphSet) {
+  /// - Parameters:
+  ///   - space: nil while no drawing is visible.
+  ///   - spareRows: of that space, those to use only if nothing fits without them.
+  package mutating func refresh(_ look: GraphLook, in space: Rect?, spareRows: Int = 0, glyphs: GlyphSet) {
     if look.extent != foldedFor {
       (foldedFor, drawnFor) = (look.extent, nil)
       (folding, foldedTeams) = (Self.fold(whole, look.extent), [])
@@ -73,7 +75,9 @@ package struct GraphScene: Sendable {
     (folding, foldedTeams, isCramped) = (chosen.folding, [], false)
     let size = (width: space.width, height: space.height)
     if look.zoom == nil {
-      drawing = chosen.arrangement.whole(in: size, glyphs: glyphs)
+      let lower =
+        spareRows > 0 ? chosen.arrangement.whole(in: (size.width, size.height - spareRows), glyphs: glyphs) : nil
+      drawing = lower ?? chosen.arrangement.whole(in: size, glyphs: glyphs)
       guard drawing == nil else { return }
       isCramped = space.height < Self.leastRowsToScroll
       if !isCramped, foldTeams(toFit: size, glyphs: glyphs) { return }

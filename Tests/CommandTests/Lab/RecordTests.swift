@@ -13,7 +13,7 @@ import Testing
     let bytes: Int
     let lines: [String]
 
-    var graph: [String] { Array(lines.dropFirst().prefix { !$0.contains("3 Time") }) }
+    var graph: [String] { Array(lines.dropFirst().prefix { !$0.hasPrefix(" Time") }) }
   }
 
   private func frames(_ arguments: [String]) throws -> [Frame] {

@@ -18,7 +18,9 @@ import Testing
 @Suite struct ScreenAgreementTests {
   private static let designs: [String] = {
     let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
-    let sample = ["job-table/claim-only", "fraud-detection/stream-with-side-call", "research-agent/durable-steps"]
+    let sample = [
+      "job-table/claim-and-watchdog", "fraud-detection/stream-with-side-call", "research-agent/durable-steps",
+    ]
     return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : sample.map { $0 + ".yaml" }
   }()
 
@@ -32,9 +34,9 @@ import Testing
       var session = LabSession(graph, plan, RunOptions(logs: .ideal))
       var state = AppState(
         graph: graph, file: name, seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
-        width: 260, height: 90)
-      // An endless retry repeats itself long before this.
-      for step in 0...min(session.history.tip, 600) {
+        width: graph.nodes.count < 12 ? 180 : 260, height: graph.nodes.count < 12 ? 60 : 90)
+      // A longer run is an endless retry, which soon repeats itself.
+      for step in 0...(session.history.tip > 1_000 ? 150 : session.history.tip) {
         session.go(to: step)
         _ = update(&state, .session(session.history, session.moment))
         try compareCrash(state, session, "\(scenario.name), step \(step)")

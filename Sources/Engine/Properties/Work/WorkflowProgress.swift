@@ -8,7 +8,7 @@ import ProgressGraph
 /// Made from the judge's ledger at any moment, by what machines let observers see alone.
 public struct WorkflowProgress: Equatable, Sendable {
   public var root: UInt64
-  /// The work of the start; empty before it arrived.
+  /// The work of the start, then any that a scan or a dead letter has started; empty before the first arrived.
   public var works: [WorkProgress]
   /// True when everything in the tree is done.
   public var isComplete: Bool
@@ -96,6 +96,11 @@ private struct ProgressReader {
   /// By work: the records that its steps put into channels.
   private var records: [Int: [Int]] = [:]
 
+  /// By root, its work. Empty unless some can be started by a scan or a dead letter, and so by no step of its own.
+  private var worksOfRoot: [UInt64: [Int]] = [:]
+  /// For lookup only.
+  private var reported: Set<Int> = []
+
   /// A tree deeper than this is no design's intention.
   private static let depthLimit = 40
 
@@ -103,6 +108,10 @@ private struct ProgressReader {
     self.ledger = ledger
     self.catalogue = catalogue
     self.left = left
+    let graph = catalogue.graph
+    if graph.handlers.contains(where: { $0.isVisit || $0.channels.contains { graph[$0].parksFor != nil } }) {
+      worksOfRoot = Dictionary(grouping: ledger.works.indices) { ledger.works[$0].unit.root }
+    }
     for (position, record) in ledger.stored.enumerated() {
       if let origin = record.origin { records[origin.work, default: []].append(position) }
     }
@@ -112,7 +121,10 @@ private struct ProgressReader {
     ledger.roots.filter { $0.node != nil }.compactMap { root in
       guard left > 0 else { return nil }
       (isCut, isComplete) = (false, root.work != nil)
-      let works = root.work.map { [work($0, depth: 0)] } ?? []
+      var works = root.work.map { [work($0, depth: 0)] } ?? []
+      for other in worksOfRoot[root.root] ?? [] where !reported.contains(other) && !isCut && isRoom(0) {
+        works.append(work(other, depth: 0))
+      }
       return WorkflowProgress(root: root.root, works: works, isComplete: isComplete && !isCut, isCut: isCut)
     }
   }
@@ -122,6 +134,7 @@ private struct ProgressReader {
   private mutating func work(_ index: Int, record: StoredRecord.Consumer? = nil, depth: Int) -> WorkProgress {
     let work = ledger.works[index]
     left -= 1
+    reported.insert(index)
     let state = state(of: work, record: record)
     if state != .done { isComplete = false }
     var steps: [StepProgress] = []

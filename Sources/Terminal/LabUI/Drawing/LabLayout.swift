@@ -19,6 +19,8 @@ struct LabLayout {
   private(set) var dock: Rect?
   /// The most space that the main pane can give the drawing. The drawing is fitted to this.
   private(set) var mapLimit: Rect?
+  /// The rows of that space which the dock has to give up.
+  private(set) var spareRows = 0
   /// The lesson's text; empty without a lesson.
   private(set) var panel = Rect(x: 0, y: 0, width: 0, height: 0)
   private let hasHeadline: Bool
@@ -121,7 +123,6 @@ struct LabLayout {
 
   /// The main pane's borders, headline and legend.
   private static let rowsAroundDrawing = 4
-  private static let rowsFromDock = 2
 
   /// The rows that a drawing may have without taking any from the story: what the header, the footer and a dock of
   /// eight rows leave.
@@ -139,9 +140,10 @@ struct LabLayout {
     if area.height < 27, state.dockRows == nil {
       // On a low screen, a drawing that needs them gets rows of the dock.
       let usualRows = main.height - Self.rowsAroundDrawing
-      mapLimit?.height += Self.rowsFromDock
+      spareRows = 2
+      mapLimit?.height += spareRows
       let drawn = state.showsDrawing && state.view.showsMap ? state.drawing?.height ?? 0 : 0
-      (lower, main) = area.cut(bottom: lower.height - (drawn - usualRows).clamped(toCount: Self.rowsFromDock + 1))
+      (lower, main) = area.cut(bottom: lower.height - (drawn - usualRows).clamped(toCount: spareRows + 1))
     }
     var timeRows = state.focus == .time || !state.history.watches.isEmpty ? max(3, lower.height - 4) : 1
     if state.history.load != nil, state.showsDrawing, state.view.showsMap, let drawn = state.drawing?.height,
@@ -152,8 +154,10 @@ struct LabLayout {
       timeRows = 1 + spare
     }
     if area.height < 27, state.showsStory, state.focus != .time {
-      // A story needs its lines more than a list of nodes or the timeline does.
-      if !state.showsDrawing { (lower, main) = area.cut(bottom: area.height - 9) }
+      // A story needs its lines more than the timeline, a list of nodes or a margin does.
+      let drawn = state.showsDrawing ? state.drawing?.height ?? 0 : 0
+      let rows = state.view.showsMap ? max(9, area.height - 12, drawn + Self.rowsAroundDrawing) : main.height
+      (main, lower) = area.cut(top: min(main.height, rows))
       timeRows = 0
     }
     let (time, strip) = lower.cut(top: timeRows)

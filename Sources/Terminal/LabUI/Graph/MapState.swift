@@ -21,8 +21,9 @@ struct MapState: PaneState {
     if let box = scene.position(of: lab.selection), look.extent.around != nil, scene.folding.boxes[box] == nil {
       look.extent.around?.centre = box
     }
-    let space = !look.isList && lab.size >= .narrow ? lab.graphSpace(within: LabLayout(lab).mapLimit) : nil
-    scene.refresh(look, in: space, glyphs: lab.glyphs)
+    let layout = LabLayout(lab)
+    let space = !look.isList && lab.size >= .narrow ? lab.graphSpace(within: layout.mapLimit) : nil
+    scene.refresh(look, in: space, spareRows: layout.spareRows, glyphs: lab.glyphs)
   }
 
   func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { lab.drawView(into: &grid, in: area) }

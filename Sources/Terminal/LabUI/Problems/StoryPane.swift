@@ -91,7 +91,7 @@ struct StoryPane {
 
   private mutating func addFix(of explanation: Explanation) {
     guard case .violation = explanation.question else { return }
-    offer = ("look for fixes", .action(.explain))
+    offer = (explanation.advice == nil ? "look for fixes" : "search further", .action(.explain))
     guard let advice = explanation.advice else { return }
     let help = advice.help.filter { $0 != "`" }
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
@@ -151,8 +151,11 @@ struct StoryPane {
     func rows(of line: StyledLine) -> [StyledLine] { line.wrapped(to: area.width - 2, indent: 3, glyphs: lab.glyphs) }
     let all = lines.enumerated().flatMap { position, line in rows(of: line.text).map { (position, $0) } }
     let forms = endings.map(rows)
-    let ending =
-      forms.first { all.count + $0.count <= area.height } ?? Array((forms.last ?? []).prefix(max(2, area.height / 3)))
+    var ending = forms.first { all.count + $0.count <= area.height } ?? forms.last ?? []
+    // What is still too long runs out of its last row, where the cut shows.
+    while ending.count > max(1, area.height / 2, area.height - all.count), let rest = ending.popLast() {
+      ending[ending.count - 1].pieces += rest.pieces
+    }
     let owners = all.map(\.0)
     var list = ScrolledList(all.map(\.1), cursor: cursor.flatMap(owners.firstIndex))
     list.showsCursor = lab.focus.isAboutProblems

@@ -1,6 +1,5 @@
 import Primitives
 import ProgressGraph
-import Properties
 import Reporting
 import Results
 public import Stepping

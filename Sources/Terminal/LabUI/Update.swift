@@ -21,23 +21,8 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     }
     state.refresh()
   }
-  if case .input(let input) = event, state.takesControl(input) { state.opening = .over }
   switch event {
-  case .input(.key(let key)):
-    state.notice = ""
-    return state.press(key)
-  case .input(.pasted(let text)):
-    state.notice = ""
-    state.paste(text)
-    return []
-  case .input(.mouse(let press)):
-    return state.click(press)
-  case .input(.resized(let width, let height)):
-    state.width = width
-    state.height = height
-    return []
-  case .input(.closed):
-    return [.quit(keepsScreen: false)]
+  case .input(let input): return state.take(input)
   case .tick: return state.tick()
   case .session(let history, let moment): state.move(to: moment, of: history)
   case .offers(let subject, let offers): state.open(.menu(state.menu(subject, offers)))
@@ -117,8 +102,26 @@ extension AppState {
     if !focus.isAboutProblems { problems.select(row: nil) }
   }
 
+  fileprivate mutating func take(_ input: TerminalInput) -> [Command] {
+    if takesControl(input) { opening = .over }
+    switch input {
+    case .key(let key):
+      notice = ""
+      return press(key)
+    case .pasted(let text):
+      notice = ""
+      paste(text)
+    case .mouse(let press): return click(press)
+    case .resized(let columns, let rows):
+      width = columns
+      height = rows
+    case .closed: return [.quit(keepsScreen: false)]
+    }
+    return []
+  }
+
   /// Someone who only looks and quits leaves no session behind.
-  fileprivate func takesControl(_ input: TerminalInput) -> Bool {
+  private func takesControl(_ input: TerminalInput) -> Bool {
     switch input {
     case .key(let key): key == .escape || ![.close, .quitNow, .quitKeepingScreen].contains(keys.action(for: key))
     case .mouse, .pasted: true
@@ -195,10 +198,8 @@ extension AppState {
     case .playPause: playOrPause()
     case .stepForward: return seek(moment.step + 1)
     case .stepBack: return seek(moment.step - 1)
-    case .nextNotable: return seek(notableStep(after: true))
-    case .previousNotable: return seek(notableStep(after: false))
-    case .nextChange: return seek(changeStep(after: true))
-    case .previousChange: return seek(changeStep(after: false))
+    case .nextNotable, .previousNotable: return seek(notableStep(after: action == .nextNotable))
+    case .nextChange, .previousChange: return seek(changeStep(after: action == .nextChange))
     case .firstStep: return seek(0)
     case .tip: return seek(history.tip)
     case .goToStep: open(.prompt(Prompt(.goToStep)))
@@ -220,8 +221,7 @@ extension AppState {
     case .editSource: return openEditor()
     case .reload: return unlessEditsAreLost(.reload, "reload")
     case .find: open(.prompt(Prompt(.find)))
-    case .findNext: return goToMatch(after: true)
-    case .findPrevious: return goToMatch(after: false)
+    case .findNext, .findPrevious: return goToMatch(after: action == .findNext)
     case .showMatches: showsMatchesOnly.toggle()
     case .undo: if let undoCommand { return [undoCommand] } else { takeBackEdit() }
     case .redo: return redoCommand.map { [$0] } ?? []

@@ -45,6 +45,12 @@ final class PseudoTerminal {
       entering + [program.path] + arguments, variables, on: path, closing: [master, slave])
   }
 
+  /// The arguments of a lab that starts at the first step, and not on the worst problem once its check has found one.
+  static func labAtStart(_ arguments: [String]) -> [String] {
+    let hasPosition = arguments.contains { $0 == "--step" || $0 == "--run" || $0.hasSuffix(".json") }
+    return ["lab"] + arguments + (hasPosition ? [] : ["--step", "0"])
+  }
+
   deinit {
     kill(process, SIGKILL)
     var status: Int32 = 0

@@ -23,7 +23,7 @@ struct LabLayout {
   private(set) var spareRows = 0
   /// The lesson's text; empty without a lesson.
   private(set) var panel = Rect(x: 0, y: 0, width: 0, height: 0)
-  private let hasHeadline: Bool
+  private var hasHeadline: Bool
   /// The rows that a map without a border gives up for the progress of its request.
   private var progressRows = 0
   /// Of a split screen: the graph of the other design, and how the two end.
@@ -154,11 +154,12 @@ struct LabLayout {
       timeRows = 1 + spare
     }
     if area.height < 27, state.showsStory, state.focus != .time {
-      // A story needs its lines more than the timeline, a list of nodes or a margin does.
+      // A story needs its lines more than the headline, the timeline, a list of nodes or a margin does.
       let drawn = state.showsDrawing ? state.drawing?.height ?? 0 : 0
-      let rows = state.view.showsMap ? max(9, area.height - 12, drawn + Self.rowsAroundDrawing) : main.height
+      let rows = state.view == .run ? max(9, area.height - 12, drawn + Self.rowsAroundDrawing - 1) : main.height
       (main, lower) = area.cut(top: min(main.height, rows))
       timeRows = 0
+      hasHeadline = state.view != .run
     }
     let (time, strip) = lower.cut(top: timeRows)
     let hasList = area.width >= 100 && state.lesson == nil

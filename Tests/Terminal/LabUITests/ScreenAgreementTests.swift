@@ -20,6 +20,7 @@ import Testing
     let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
     let sample = [
       "job-table/claim-and-watchdog", "fraud-detection/stream-with-side-call", "research-agent/durable-steps",
+      "video-transcode/durable-join",
     ]
     return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : sample.map { $0 + ".yaml" }
   }()

@@ -196,6 +196,10 @@ package struct RequestProgress: Sendable {
     // A step that is done keeps its mark while it goes to the journal.
     let isBehind = position.wait == .journal || position.wait == nil && position.hasActed
     if !isBehind || marks[step] == .notReached { marks[step] = position.wait == nil ? .current : .waiting }
+    // The branches of a fan-out share one mark, which is not saved before the last of them is.
+    if marks[step] == .saved, graph.nesting(of: step).dropFirst().contains(where: { graph[$0].verb.forks }) {
+      marks[step] = .done
+    }
     for outer in graph.nesting(of: step) where marks[outer] == .notReached { marks[outer] = .current }
   }
 }

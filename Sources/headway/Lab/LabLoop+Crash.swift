@@ -31,7 +31,9 @@ extension LabLoop {
     }
     if let quick { return handle(.previewed(quick)) }
     let work = SideWork("running the crash") { [session] work in
-      .event(session.previewCrash(of: node) { work.pace() }.map(AppEvent.previewed) ?? .tick)
+      .event(
+        session.previewCrash(of: node) { work.pace() }.map(AppEvent.previewed)
+          ?? .failed("the crash was not run to its end"))
     }
     previewing = RunningPreview(node: node, point: session.point, work: work)
   }

@@ -88,7 +88,7 @@ extension AppState {
   var showsDrawing: Bool { !look.isList && size >= .narrow && !scene.isCramped && !lacksRoomForNumbers && !crowdsStory }
 
   private var crowdsStory: Bool {
-    size >= .standard && height < 30 && look.zoom == nil && split == nil && !isEnlarged && showsStory
+    size >= .standard && height < 30 && lesson == nil && look.zoom == nil && split == nil && !isEnlarged && showsStory
       && drawing?.height ?? 0 > LabLayout.rowsBesideStory(height)
   }
 

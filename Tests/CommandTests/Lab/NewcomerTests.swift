@@ -200,6 +200,10 @@ import Testing
     #expect(lab.screen.lines.contains { $0.dropFirst(40).contains(subject) }, "\(lab.screen.text)")
   }
 
+  @Test func `the first lesson has the boxes that it speaks of on a small screen`() throws {
+    try open(["learn", "1"], 80, 24).expect("Every box", "┌stock", "┌mailer")
+  }
+
   @Test func aGuessIsMadeBeforeTheRunIsDrawn() throws {
     let lab = try open(["learn", "20"], 120, 35)
     lab.expect("Guess first", not: "██", "▇", "▄")

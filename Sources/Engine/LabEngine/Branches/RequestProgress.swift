@@ -97,6 +97,12 @@ package struct RequestProgress: Sendable {
     guard let held = works.last(where: { $0.held.unit.workID == entry.work })?.held else { return marks }
     if !held.isFinished, isRunning(attempt) { marks.markUncommitted(among: graph.allSteps(of: handler), graph) }
     for position in held.positions { mark(position, in: &marks, graph) }
+    // The branches of a fan-out share one mark, which is not saved before the last of them is.
+    for step in graph.allSteps(of: handler) where marks[step] == .saved {
+      for outer in graph.nesting(of: step).dropFirst() where !marks[outer].isDone {
+        if case .each = graph[outer].verb { marks[step] = .done }
+      }
+    }
     return marks
   }
 
@@ -196,10 +202,6 @@ package struct RequestProgress: Sendable {
     // A step that is done keeps its mark while it goes to the journal.
     let isBehind = position.wait == .journal || position.wait == nil && position.hasActed
     if !isBehind || marks[step] == .notReached { marks[step] = position.wait == nil ? .current : .waiting }
-    // The branches of a fan-out share one mark, which is not saved before the last of them is.
-    if marks[step] == .saved, graph.nesting(of: step).dropFirst().contains(where: { graph[$0].verb.forks }) {
-      marks[step] = .done
-    }
     for outer in graph.nesting(of: step) where marks[outer] == .notReached { marks[outer] = .current }
   }
 }

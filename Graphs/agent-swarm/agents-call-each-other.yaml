@@ -1,6 +1,6 @@
 # Design (a): agents call each other. The writer calls the critic, which calls the writer back. Each has a concurrency
-# of 1, so they deadlock. When both have timed out, the critic's request is still in the writer's backlog, so the next
-# round starts by itself, although the user has left.
+# of 1, so they deadlock. When the critic times out, both fail. Its request is still in the writer's backlog, so the
+# next round starts by itself, although the user has left.
 name: agents-call-each-other
 summary: Two agents that call each other. Each waits for the other one, and the model is paid for every round.
 horizon: 2m                             # the run never ends, so it is checked after a few rounds
@@ -28,6 +28,8 @@ expect:
 scenarios:
   calm:
     summary: No fault is needed. The user gets an error after 28 seconds, and the agents keep running.
+    result: partial
+    effects: {draft_paid: 5, review_paid: 4, article: 0}
     outcome: [DUP, ORPHAN]
 
 allow:

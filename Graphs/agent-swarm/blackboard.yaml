@@ -29,7 +29,8 @@ workflow: {start: user, core: [writer, critic, model], must_complete: true}
 
 scenarios:
   calm:
-    summary: No fault is needed. Drafts and critiques alternate until an operator stops them.
+    summary: No fault is needed. Drafts and critiques alternate, and are still going when the run is cut off.
+    result: waiting
     outcome: [STUCK]
 
 allow:

@@ -13,24 +13,33 @@ workflow: {start: app, core: [ledger], must_complete: true}
 expect:
   once: [debited, credited]
   all_or_none: [[debited, credited]]
+  rides_out: 10m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-ledger-dies-between-the-two:
     summary: The database rolls the debit back, and the app retries. No partial state was ever visible.
     faults: [{crash: ledger, after: debited}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: []
   the-answer-gets-lost:
     summary: The retry has the same id, so the ledger finds its inbox row. No second transfer.
     faults: [{drop: ledger -> app}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: []
   the-ledger-is-down:
-    summary: No transfers for ten minutes, and every caller gets an error. A clean failure is not an anomaly.
+    summary: All four attempts are refused, and the app gets an error. A clean failure is not an anomaly.
     faults: [{down: ledger, at: 0s, for: 10m}]
+    result: refused
+    effects: {debited: 0, credited: 0}
     outcome: []
   the-ledger-dies-after-the-commit:
-    summary: The outage outlasts the app's retries. The money is transferred, but the customer saw an error.
+    summary: The outage outlasts the app's retries. The money is transferred, but the app gets no answer.
     faults: [{crash: ledger, after: work, restart: 10m}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: [ORPHAN]
 
 allow:

@@ -17,22 +17,30 @@ expect:
   all_or_none: [[debited, credited]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   transfer-dies-between-the-two:
     summary: Debited, never credited. Each bank's books are right; only the sum of both is wrong.
     faults: [{crash: transfer, after: giver.debit}]
+    result: partial
+    effects: {debited: 1, credited: 0}
     outcome: [ORPHAN, SAGA]
   the-taker-is-down:
     summary: No crash is needed. The debit is done, and this design cannot undo it.
     faults: [{down: taker, at: 0s, for: 10m}]
+    result: partial
+    effects: {debited: 1, credited: 0}
     outcome: [ORPHAN, SAGA]
   the-takers-answer-gets-lost:
-    summary: The money arrived, but the caller saw an error. A manual refund would now pay twice.
+    summary: The money arrived, but the caller saw an error.
     faults: [{drop: taker -> transfer}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: [ORPHAN]
   the-giver-is-down:
-    summary: Nothing happened and the app got an error. This is the only failure that the design handles well.
+    summary: The first call is refused, so nothing happened, and the app got an error. A clean failure.
     faults: [{down: giver, at: 0s, for: 10m}]
+    result: refused
+    effects: {debited: 0, credited: 0}
     outcome: []
 
 allow:

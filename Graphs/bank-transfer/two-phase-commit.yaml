@@ -1,6 +1,6 @@
 # Design (b): two-phase commit. Each bank locks the account and votes; then the coordinator decides for both.
 name: two-phase-commit
-summary: Bank transfer by two-phase commit. Never half done, but locked while the coordinator is down.
+summary: Bank transfer by two-phase commit. Both banks end alike, but stay locked while the coordinator is down.
 horizon: 1h                             # locks that are still held by then count as stuck
 nodes:
   app: {kind: client, do: [{call: coordinator, timeout: 5s, retry: 2}]}
@@ -30,24 +30,33 @@ workflow: {start: app, core: [coordinator, giver, taker], must_complete: true}
 expect:
   once: [giver_locked, taker_locked, debited, credited]
   all_or_none: [[giver_locked, taker_locked, debited, credited]]
+  rides_out: 10m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-coordinator-restarts-between-the-two:
     summary: The decision is in the coordinator's log. The second bank gets it a second later.
     faults: [{crash: coordinator, after: giver.commit}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: []
   the-coordinator-never-comes-back:
-    summary: Both banks have voted and must wait. They cannot ask each other, or decide by a timeout.
+    summary: Both banks have voted and must wait. Only the recovery, which restarts the coordinator, ends that.
     faults: [{crash: coordinator, after: taker.prepare, restart: never}]
+    result: waiting
+    effects: {giver_locked: 1, taker_locked: 1, debited: 0, credited: 0}
     outcome: [ORPHAN, SAGA, STUCK]
   the-coordinator-is-away-for-half-an-hour:
-    summary: The transfer completes, but both accounts were locked for half an hour. No anomaly code shows that.
+    summary: The transfer completes, but both accounts were locked for half an hour. The app got no answer.
     faults: [{crash: coordinator, after: taker.prepare, restart: 30m}]
+    result: done
+    effects: {debited: 1, credited: 1}
     outcome: [ORPHAN]
   the-taker-does-not-vote:
-    summary: Before the decision, a timeout means abort. The sender's lock is released; nothing happened.
+    summary: Before the decision, a timeout means abort. The sender's lock is released, and no money moved.
     faults: [{down: taker, at: 0s, for: 30m}]
+    result: undone
+    effects: {giver_freed: 1, debited: 0, credited: 0}
     outcome: []
   the-takers-vote-gets-lost:
     summary: The bank may hold a lock, so the rollback is retried until it is acknowledged, even across a crash.
@@ -55,4 +64,6 @@ scenarios:
       - {partition: [coordinator, taker], before: taker_locked, for: 10m}
       - {crash: taker, after: taker_freed}
       - {crash: giver, after: giver_freed}
+    result: undone
+    effects: {taker_locked: 1, taker_freed: 1, giver_freed: 1, debited: 0}
     outcome: []

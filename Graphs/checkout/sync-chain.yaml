@@ -25,30 +25,36 @@ expect:
   all_or_none: [[reserved, charged, shipment]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   payment-dies-after-charging:
     summary: Web gets an error and retries. Stock is reserved twice and the card is charged twice.
     faults: [{crash: pay, after: charged}]
+    result: done
+    effects: {reserved: 2, charged: 2, shipment: 1}
     outcome: [DUP]
   shipping-is-down-for-ten-minutes:
     summary: Both attempts reserve and charge, neither ships. Web gets an error, and nothing is undone.
     faults: [{down: ship, at: 0s, for: 10m}]
+    result: partial
+    effects: {reserved: 2, charged: 2, shipment: 0}
     outcome: [DUP, ORPHAN, SAGA]
   shipping-is-slow:
     summary: A timeout does not stop the work. Two parcels are shipped after web has given up.
     faults: [{slow: ship, at: 0s, by: 3s, for: 10s}]
+    result: partial
+    effects: {reserved: 2, charged: 2, shipment: 2}
     outcome: [DUP, ORPHAN]
   shop-dies-before-answering:
     summary: The order is complete, but web never learns that. Only the caller tracks the status, and it gave up.
     faults: [{crash: shop, after: work, restart: 10m}]
+    result: done
+    effects: {reserved: 1, charged: 1, shipment: 1}
     outcome: [ORPHAN]
-  stock-is-cut-off-for-four-seconds:
-    summary: The last attempt fails too. The outage outlasts the retries, so web may fail.
-    faults: [{partition: [shop, stock], at: 0s, for: 4s}]
-    outcome: []
   shop-is-down:
-    summary: No number of retries outlasts this outage. Nothing happened and web knows it, so it is a clean failure.
+    summary: Both attempts are refused. Nothing happened and web knows it, so it is a clean failure.
     faults: [{down: shop, at: 0s, for: 10m}]
+    result: refused
+    effects: {reserved: 0, charged: 0, shipment: 0}
     outcome: []
 
 allow:

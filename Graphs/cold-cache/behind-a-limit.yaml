@@ -13,11 +13,13 @@ nodes:
     do: [{read: product}]
 expect:
   answers: [{of: app, at_least: 95%, recovers: 20s}]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-cache-restarts:
-    summary: Fewer and fewer are refused, until the cache is full.
+    summary: The database refuses some requests while the cache fills. Within seconds, the app is answered again.
     load: 6/s for 50s
     faults: [{crash: catalog, at: 10s, restart: 1s}]
+    result: {done: 281, refused: 19}
     outcome: []

@@ -17,18 +17,24 @@ expect:
   all_or_none: [[order, purchasing_row, finance_row, marketing_row]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   finance-reruns-after-a-crash:
     summary: The row was written, its offset was not. Only finance now counts this order twice.
     faults: [{crash: to_finance, after: finance_row}]
+    result: done
+    effects: {purchasing_row: 1, finance_row: 2, marketing_row: 1}
     outcome: [DUP]
   marketing-reruns-after-a-crash:
     summary: Only one of the three connectors has a key. Each copy has to get this right separately.
     faults: [{crash: to_marketing, after: marketing_row}]
+    result: done
+    effects: {purchasing_row: 1, finance_row: 1, marketing_row: 1}
     outcome: []
   a-row-that-finance-cannot-take:
-    summary: A column has a new value. Finance's connector stops, the others continue, and the copies diverge.
+    summary: Finance's connector fails at this row on every delivery. The other two store it, so the copies diverge.
     faults: [{poison: to_finance/finance_row}]
+    result: waiting
+    effects: {purchasing_row: 1, finance_row: 0, marketing_row: 1}
     outcome: [SAGA, STUCK]
 
 allow:

@@ -1,7 +1,7 @@
 # Design (a): every night a job copies the service's tables. By noon the copy is twelve hours old, and its schema has
 # no contract: it is the service's private one.
 name: nightly-copy
-summary: Data for others as a nightly copy. A day old at its worst, and broken by a column that was renamed upstream.
+summary: Data for others as a nightly copy. Up to a day old, and no contract protects its readers.
 horizon: 3d
 channels:
   rows: {kind: topic, key: order_id}                    # the service's own rows, as its database has them
@@ -21,10 +21,14 @@ expect: {once: [order], never: [STALE]}
 scenarios:
   an-ordinary-day:
     summary: A decision six hours after an order does not see that order.
+    result: done
+    effects: {order: 1, purchase: 1}
     outcome: [STALE]
   a-column-is-dropped:
-    summary: The orders team cleans up its own database. Purchasing finds out in the morning, or in a week.
+    summary: Poison stands for a dropped column. Purchasing's job fails at every read, and the shop notices nothing.
     faults: [{poison: replenish/orders_copy}]
+    result: {done: 1, waiting: 1}
+    effects: {order: 1, purchase: 0}
     outcome: [STUCK]
 
 allow:

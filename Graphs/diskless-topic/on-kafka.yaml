@@ -10,15 +10,24 @@ nodes:
   shop: {do: [{publish: orders}]}
   packer: {trigger: orders, do: [{write: parcel, key: order_id}]}
 workflow: {start: web, core: [shop, packer]}
-expect: {once: [parcel]}
+expect: {once: [parcel], rides_out: 5m}
 
 scenarios:
-  calm: {summary: The customer has an answer after 28 ms., load: 1, outcome: []}
+  calm:
+    summary: The customer has an answer after 28 ms.
+    load: 1
+    result: done
+    effects: {parcel: 1}
+    outcome: []
   a-broker-dies:
-    summary: The partition's leader is lost. The customer gets an error, and still gets a parcel.
+    summary: The partition's leader is lost. The customer's request times out, and the parcel is still packed.
     faults: [{crash: orders/log/1, at: 0s, restart: 5m}]
+    result: done
+    effects: {parcel: 1}
     outcome: [ORPHAN]
   the-control-plane-is-away:
     summary: The controller takes no part in an append, so clients notice nothing.
     faults: [{crash: orders/log/4, at: 0s, restart: 1m}]
+    result: done
+    effects: {parcel: 1}
     outcome: []

@@ -23,8 +23,12 @@ scenarios:
   slow-second-click:
     summary: The second request finds the order and stops. This is the case that everybody tests.
     load: {count: 2, every: 1s, same: [cart_id]}
+    result: done
+    effects: {order: 1, parcel: 1}
     outcome: []
   double-click:
     summary: Both requests read before either writes. Nothing has to fail.
     load: {count: 2, every: 5ms, same: [cart_id]}
+    result: done
+    effects: {order: 2, parcel: 2}
     outcome: [DUP, STALE]

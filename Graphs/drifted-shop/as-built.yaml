@@ -1,4 +1,4 @@
-# What runs: a fraud check was added, the loyalty service is gone, two calls changed places, and the HTTP client retries.
+# What runs: a fraud check was added, the loyalty call is gone, two calls changed places, and the HTTP client retries.
 name: as-built
 summary: The shop as it really runs. Its HTTP client retries a payment that nobody deduplicates.
 nodes:
@@ -21,4 +21,6 @@ scenarios:
     summary: Three orders. One reply of the payment service comes too late, and the shop asks again.
     load: {count: 3, every: 500ms}
     faults: [{delay: pay -> shop, by: 2s}]
+    result: done
+    effects: {charge: 4}
     outcome: [DUP]

@@ -19,8 +19,12 @@ spans:
 scenarios:
   calm:
     summary: One order, one charge.
+    result: done
+    effects: {charge: 1}
     outcome: []
   duplicated-request:
-    summary: The one risk that the team knows of.
+    summary: The one risk that the team knows of. The network duplicates the request, and the card is charged twice.
     faults: [{duplicate: shop -> pay}]
+    result: done
+    effects: {charge: 2}
     outcome: [DUP]

@@ -14,26 +14,30 @@ workflow: {start: web, core: [shop, mailer], must_complete: true}
 expect: {once: [order, email]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-mailer-is-down-for-five-minutes:
-    summary: The order is fine. The mails of these minutes are lost, and there is no record of them.
+    summary: The order is fine. Its mail is lost, and nothing sends it when the mailer is back.
     faults: [{down: mailer, at: 0s, for: 5m}]
-    outcome: [LOST]
-  the-message-gets-lost:
-    summary: Neither side stores the request, so it cannot be retried.
-    faults: [{drop: shop -> mailer}]
+    result: partial
+    effects: {order: 1, email: 0}
     outcome: [LOST]
   the-mailer-dies-with-the-mail-in-hand:
-    summary: A deploy is enough.
+    summary: The mailer is back after a second, but the mail was only in its memory.
     faults: [{crash: mailer, before: email}]
+    result: partial
+    effects: {order: 1, email: 0}
     outcome: [LOST]
   the-answer-to-web-gets-lost:
     summary: Not even at most once. Web retries, and both order and mail are duplicated.
     faults: [{drop: shop -> web}]
+    result: done
+    effects: {order: 2, email: 2}
     outcome: [DUP]
   shop-dies-before-answering:
-    summary: The outage outlasts web's retries. The work is done, but web saw an error.
+    summary: The outage outlasts web's retries. The work is done, but web got no answer.
     faults: [{crash: shop, after: work, restart: 5m}]
+    result: done
+    effects: {order: 1, email: 1}
     outcome: [ORPHAN]
 
 allow:

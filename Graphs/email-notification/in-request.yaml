@@ -1,6 +1,6 @@
 # Design (a): the mail is sent inside the request. The order does not need it, and waits for it.
 name: in-request
-summary: Email within the request. When the mail provider is down, every order fails.
+summary: Email within the request. When the mail provider is down, the customer gets an error for a stored order.
 nodes:
   web: {kind: client, do: [{call: shop, timeout: 6s, retry: 1}]}
   shop:
@@ -15,22 +15,30 @@ workflow: {start: web, core: [shop]}
 expect: {once: [order, email]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-provider-is-down-for-five-minutes:
-    summary: The order is stored and web is told "failed". The customer orders elsewhere, and gets two parcels.
+    summary: The order is stored, but web is told "failed", and no mail is ever sent.
     faults: [{down: provider, at: 0s, for: 5m}]
+    result: partial
+    effects: {order: 1, email: 0}
     outcome: [ORPHAN]
   the-provider-is-slow:
     summary: A server that answers after three seconds is worse. Two mails, and still an error.
     faults: [{slow: provider, at: 0s, by: 3s, for: 1m}]
+    result: done
+    effects: {order: 1, email: 2}
     outcome: [DUP, ORPHAN]
   the-answer-gets-lost:
     summary: Web retries and the mail is sent again. The order has a key, the mail has none.
     faults: [{drop: shop -> web}]
+    result: done
+    effects: {order: 1, email: 2}
     outcome: [DUP]
   shop-is-down:
     summary: Nothing is stored, and web gets an error. That is not an anomaly.
     faults: [{down: shop, at: 0s, for: 5m}]
+    result: refused
+    effects: {order: 0, email: 0}
     outcome: []
 
 allow:

@@ -18,26 +18,37 @@ workflow: {start: web, core: [shop, mailer, provider], must_complete: true}
 expect:
   once: [order, email]
   all_or_none: [[order, email]]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-provider-is-down-for-five-minutes:
     summary: Ten deliveries fail, the eleventh sends the mail.
     faults: [{down: provider, at: 0s, for: 5m}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-acknowledgement-gets-lost:
     summary: The second delivery calls the provider with the same key, and no second mail leaves.
     faults: [{crash: mailer, after: work}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-mailer-sleeps-beyond-its-lease:
     summary: Both deliveries run to the end, and both carry the key.
     faults: [{pause: mailer, before: provider, for: 45s}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-providers-answer-gets-lost:
     summary: It is unknown whether the mail was sent. With a key, it is safe to retry.
     faults: [{drop: provider -> mailer}]
+    result: done
+    effects: {email: 1}
     outcome: []
   a-mail-that-can-never-be-sent:
-    summary: No key helps here. The mail is dead-lettered, and redriven when its address is corrected.
+    summary: No key helps here. After twenty deliveries the mail is dead-lettered, and waits for a redrive.
     faults: [{poison: provider/email}]
+    result: parked
+    effects: {email: 0}
     outcome: [PARKED, SAGA]

@@ -34,21 +34,28 @@ workflow: {start: app, core: [order, kitchen, stove, courier], must_complete: tr
 expect:
   once: [meal, courier_sent, points]
   all_or_none: [[order_taken, meal, courier_sent]]
+  rides_out: 1h
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   courier-matching-is-down-for-20-minutes:
     summary: Orders are taken and meals are cooked. The backlog waits in one topic, and no caller times out.
     load: {count: 3, every: 1s}
     faults: [{down: courier, at: 0s, for: 20m}]
+    result: done
+    effects: {meal: 3, courier_sent: 3, points: 3}
     outcome: []
   loyalty-is-down-for-20-minutes:
-    summary: Customers notice nothing.
+    summary: The app has its answer and the courier is sent as usual. Only the points are late.
     faults: [{down: loyalty, at: 0s, for: 20m}]
+    result: done
+    effects: {meal: 1, courier_sent: 1, points: 1}
     outcome: []
   one-order-breaks-loyalty:
     summary: The event is dead-lettered for team loyalty after five attempts. The meal was delivered long before.
     faults: [{poison: loyalty/points}]
+    result: parked
+    effects: {meal: 1, courier_sent: 1, points: 0}
     outcome: [PARKED]
 
 allow:

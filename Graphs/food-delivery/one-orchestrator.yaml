@@ -21,23 +21,31 @@ expect:
   all_or_none: [[order_taken, meal, courier_sent]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   courier-matching-is-down-for-20-minutes:
-    summary: The app gives up on every order. They are all delivered 20 minutes later, to people who went elsewhere.
+    summary: The app gives up on every order. The couriers are still sent, 20 minutes later.
     load: {count: 3, every: 1s}
     faults: [{down: courier, at: 0s, for: 20m}]
+    result: done
+    effects: {meal: 3, courier_sent: 3, points: 3}
     outcome: [ORPHAN]
   loyalty-is-down-for-20-minutes:
-    summary: The meal is on its way, but the app shows an error because the loyalty points are late.
+    summary: The meal is on its way, but the app times out because the loyalty points are late.
     faults: [{down: loyalty, at: 0s, for: 20m}]
+    result: done
+    effects: {meal: 1, courier_sent: 1, points: 1}
     outcome: [ORPHAN]
   the-plan-dies-while-the-meal-is-cooked:
     summary: The workflow resumes from its journal, and the kitchen cooks one meal.
     faults: [{crash: order, during: kitchen}]
+    result: done
+    effects: {meal: 1, courier_sent: 1, points: 1}
     outcome: []
   one-order-breaks-loyalty:
     summary: The workflow retries forever. The order is stuck because of a bookkeeping detail.
     faults: [{poison: loyalty/points}]
+    result: waiting
+    effects: {meal: 1, courier_sent: 1, points: 0}
     outcome: [ORPHAN, STUCK]
 
 allow:

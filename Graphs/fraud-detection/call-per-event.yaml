@@ -20,18 +20,24 @@ workflow: {start: shop, core: [detector, scoring, cards]}
 expect: {once: [card_blocked]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   restarts-with-a-payment-in-hand:
-    summary: The window is lost, the payment is not read again, and the stolen card keeps working.
+    summary: The payment was already acknowledged, so it is not read again, and the card is never blocked.
     faults: [{crash: detector, after: window}]
+    result: lost
+    effects: {card_blocked: 0}
     outcome: [LOST]
   scoring-is-down-for-a-minute:
-    summary: Each payment of this minute fails at its first call, and each of them counts as handled.
+    summary: The call to scoring fails, but the payment is already acknowledged. The card is never blocked.
     faults: [{down: scoring, at: 0s, for: 1m}]
+    result: lost
+    effects: {card_blocked: 0}
     outcome: [LOST]
   blocked-and-not-told:
     summary: The answer was lost. The second request carries the same key and blocks nothing twice.
     faults: [{crash: cards, after: work}]
+    result: done
+    effects: {card_blocked: 1}
     outcome: []
 
 allow:

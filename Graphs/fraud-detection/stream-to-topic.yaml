@@ -22,18 +22,25 @@ workflow: {start: shop, core: [detector, blocker], must_complete: true}
 expect:
   once: [window, blocks, card_blocked]
   all_or_none: [[window, card_blocked]]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   task-dies-between-checkpoints:
     summary: Window and decision are rewound together. The decision is published once, with the next checkpoint.
     faults: [{crash: detector, at: 5s}]
+    result: done
+    effects: {window: 1, blocks: 1, card_blocked: 1}
     outcome: []
   blocker-dies-after-blocking:
     summary: The decision is delivered again, and the card is known to be blocked.
     faults: [{crash: blocker, after: work}]
+    result: done
+    effects: {window: 1, blocks: 1, card_blocked: 1}
     outcome: []
   cards-are-down-for-ten-minutes:
-    summary: Decisions wait in their topic, and the job keeps deciding. Only the effect is late.
+    summary: The blocker is paused. The job publishes its decision as usual, and only the effect is late.
     faults: [{pause: blocker, at: 0s, for: 10m}]
+    result: done
+    effects: {window: 1, blocks: 1, card_blocked: 1}
     outcome: []

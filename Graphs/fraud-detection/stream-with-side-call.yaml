@@ -21,20 +21,26 @@ expect:
   once: [window, card_blocked]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   task-dies-between-checkpoints:
     summary: Back to the last checkpoint. The window is right again, and every card since then is blocked once more.
     faults: [{crash: detector, at: 5s}]
+    result: done
+    effects: {window: 1, card_blocked: 2}
     outcome: [DUP]
   cards-dies-after-blocking:
     summary: The call failed as far as the job can tell, so the job starts again from its checkpoint.
     faults: [{crash: cards, after: work}]
+    result: done
+    effects: {window: 1, card_blocked: 2}
     outcome: [DUP]
   late-by-a-minute:
     summary: Payments are delayed, not dropped. The topic keeps them until the job is back.
     faults: [{down: detector, at: 0s, for: 1m}]
+    result: done
+    effects: {window: 1, card_blocked: 1}
     outcome: []
 
 allow:
-  - {rule: HW202, on: cards, because: "the same: with a key, a card would be blocked once however often it is asked"}
+  - {rule: HW202, on: cards, because: "with a key, a card would be blocked once however often it is asked"}
   - {rule: HW503, on: detector, because: "the point of this file; stream-to-topic puts the decision in the checkpoint"}

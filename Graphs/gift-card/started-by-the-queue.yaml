@@ -18,16 +18,22 @@ workflow: {start: shop, core: [issue, cards, mailer], must_complete: true}
 expect: {once: [card, email]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-mailer-is-down-for-ten-seconds:
     summary: The step is tried again within its execution, and the journal has the card.
     faults: [{down: mailer, at: 0s, for: 10s}]
+    result: done
+    effects: {card: 1, email: 1}
     outcome: []
   the-mailer-is-down-for-ten-minutes:
     summary: Six attempts, and the execution fails. The next one knows nothing of it, and issues a second card.
     faults: [{down: mailer, at: 0s, for: 10m}]
+    result: done
+    effects: {card: 2, email: 1}
     outcome: [DUP]
   the-order-is-delivered-twice:
     summary: Two executions, two cards, two mails.
     faults: [{duplicate: orders}]
+    result: done
+    effects: {card: 2, email: 2}
     outcome: [DUP]

@@ -1,5 +1,5 @@
-# Every user is told within milliseconds that the export is on its way, so a dashboard of errors and latency stays green.
-# But 120 exports come in an hour, and the worker does 90. Only the age of the oldest record shows it.
+# Every user is told within milliseconds that the export is on its way, so errors and latency look fine.
+# But 120 exports come in an hour, and the worker does 90. The backlog and its oldest record show it.
 name: one-worker
 summary: Every request is accepted at once, and the work falls further behind every minute.
 channels:
@@ -16,8 +16,10 @@ expect:
   drains: {exports: 10m}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   a-busy-hour:
     summary: All are answered in time, and the last export waits for 20 minutes.
     load: 2/m for 1h
+    result: done
+    effects: {export: 120}
     outcome: [OVERLOAD]

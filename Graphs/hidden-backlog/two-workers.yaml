@@ -14,10 +14,13 @@ nodes:
 expect:
   answers: [{of: user, within: 1s}]
   drains: {exports: 10m}
+  rides_out: 1h
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   a-busy-hour:
     summary: No export waits.
     load: 2/m for 1h
+    result: done
+    effects: {export: 120}
     outcome: []

@@ -2,7 +2,7 @@
 # row. The last write wins, and the network decides which is last. Without faults the second write only repeats the
 # first, so the bug goes unnoticed: that is how this design gets into production.
 name: response-and-webhook
-summary: Response and webhook write the same row. A late "declined" overwrites "paid".
+summary: Response and webhook write the same row. The late status of an old payment overwrites a newer one.
 nodes:
   customer: {kind: client, do: [{call: shop.pay, key: payment_id, timeout: 10s}]}
   shop:
@@ -29,26 +29,27 @@ expect:
   ordered: [{shop: order_id}]
 
 scenarios:
-  calm: {outcome: [DUP]}
+  calm: {result: done, effects: {status: 2}, outcome: [DUP]}
   declined-and-then-paid:
-    summary: A second card pays. Then the webhook of the first one arrives, and the order is "declined" for good.
+    summary: An order has two payments. The webhook of the first is late, and its status is written last.
     load: {count: 2, every: 1s, same: [order_id]}
     faults: [{delay: psp -> shop, nth: 2, by: 5s}]
+    result: done
+    effects: {decision: 2, status: 4}
     outcome: [DUP, OOO]
   the-answer-is-late:
     summary: With the key, the shop's retry charges once. Three messages report the charge, and each is an update.
     faults: [{delay: psp -> shop, by: 5s}]
+    result: done
+    effects: {decision: 1, status: 3}
     outcome: [DUP]
-  the-webhook-comes-twice-the-second-time-last:
-    summary: The status arrives twice, once too late. With an update for every message, the last one wins.
-    load: {count: 2, every: 1s, same: [order_id]}
-    faults: [{duplicate: psp -> shop, nth: 2}, {delay: psp -> shop, nth: 3, by: 5s}]
-    outcome: [DUP, OOO]
   shop-dies-before-it-writes:
     summary: The provider calls once, and the shop crashes. The payment is decided, but no row records it.
     faults: [{crash: shop, before: pay/status}]
+    result: partial
+    effects: {decision: 1, status: 0}
     outcome: [LOST, ORPHAN]
 
 allow:
   - {rule: HW501, on: shop, because: "the point of this file: two handlers, one row, and no order between them"}
-  - {rule: HW202, on: shop, because: "left out to show it; own-intent writes by key and version"}
+  - {rule: HW202, on: shop, because: "left out to show it; own-intent writes once, by key"}

@@ -17,14 +17,18 @@ workflow: {start: payroll, core: [worker, bank], must_complete: true}
 expect: {once: [payout]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   a-bad-minute:
     summary: The link is back before the second attempt. The bank recognises the key.
     faults: [{partition: bank -> worker, at: 0s, for: 1m}]
+    result: done
+    effects: {payout: 1}
     outcome: []
   a-bad-friday:
     summary: Three attempts get no reply. After the weekend the bank has forgotten the key.
     faults: [{partition: bank -> worker, at: 0s, for: 12h}]
+    result: done
+    effects: {payout: 2}
     outcome: [DUP, PARKED]
 
 allow:

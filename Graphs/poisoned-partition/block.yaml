@@ -1,4 +1,4 @@
-# Design (a): no policy. A record that fails is retried forever, and all later records wait.
+# Design (a): no policy. A record that fails is retried without limit, and the later records of its partition wait.
 name: block
 summary: One bad order in a keyed topic, and its whole partition stops. That is the default.
 horizon: 1h
@@ -23,29 +23,37 @@ expect:
     - {anomaly: OOO, of: orders, because: "the network decides which click comes first; from here on it stays so"}
 
 scenarios:
-  calm: {load: 9, outcome: []}
+  calm: {load: 9, result: done, outcome: []}
   one-bad-order:
     summary: >-
-      Nine orders are in three partitions. The third one can never be shipped; the later ones in its partition are
-      fine, but wait. The other partitions flow, so the dashboard shows two thirds of the traffic and no error.
+      Nine orders are in three partitions. One always fails, and a good order waits behind it. The seven in the other
+      partitions are shipped.
     load: 9
     faults: [{poison: shipping/parse, nth: 3}]
+    result: {done: 7, waiting: 2}
+    effects: {parcel: 7}
     outcome: [STUCK]
   shipping-dies-at-the-worst-moment:
     summary: Written but not yet committed. The record is redelivered, and the key prevents a second parcel.
     load: 9
     faults: [{crash: shipping, after: work, nth: 4}]
+    result: done
+    effects: {parcel: 9}
     outcome: []
   its-customer-orders-again:
-    summary: All later orders of the customer wait too. Their order is kept, and the lag alarm fires.
+    summary: The customer's two later orders wait behind the bad one, so none overtakes it.
     load: {count: 3, every: 10s, same: [customer_id]}
     faults: [{poison: shipping/parse}]
+    result: waiting
+    effects: {parcel: 0}
     outcome: [STUCK]
   the-carrier-is-down-for-ten-minutes:
-    summary: An outage is not a bad record. Waiting is right here, and the lag goes down by itself.
+    summary: An outage is not a bad record. Waiting is right here, and all nine orders are shipped afterwards.
     load: 9
     faults: [{down: carrier, at: 0s, for: 10m}]
+    result: done
+    effects: {parcel: 9}
     outcome: []
 
 allow:
-  - {rule: HW103, because: "blocking forever is the point of this file; the file hold has the cure"}
+  - {rule: HW103, because: "blocking forever is the point of this file; skip, park and hold are the alternatives"}

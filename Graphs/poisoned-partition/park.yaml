@@ -1,6 +1,6 @@
 # Design (c): move failing records to a dead-letter topic. No record is lost, but their order is.
 name: park
-summary: One bad order in a keyed topic, parked. Its customer's next event overtakes it, and then it comes back.
+summary: One bad order in a keyed topic, parked. Its customer's later orders overtake it before it is redriven.
 horizon: 1h
 channels:
   orders: {product: kafka, start: earliest, key: customer_id, max_deliveries: 3, dlq: true, redrive: shipping,
@@ -19,20 +19,27 @@ workflow: {start: web, core: [shipping, carrier], must_complete: true}
 expect: {once: [parcel, shipped], ordered: [{orders: customer_id}]}
 
 scenarios:
-  calm: {load: 9, outcome: []}
+  calm: {load: 9, result: done, outcome: []}
   one-bad-order:
+    summary: The bad order is parked after three attempts. The other eight are shipped.
     load: 9
     faults: [{poison: shipping/parse, nth: 3}]
+    result: {done: 8, parked: 1}
+    effects: {parcel: 8}
     outcome: [PARKED]
   its-customer-orders-again:
     summary: >-
-      The later orders pass the parked one. When it is redriven, an old order overwrites a newer one: parking
-      keeps the record but loses its position.
+      The two later orders pass the parked one. When it is redriven, the oldest order is shipped last: parking keeps
+      the record but loses its position.
     load: {count: 3, every: 10s, same: [customer_id]}
     faults: [{poison: shipping/parse}]
+    result: {done: 2, parked: 1}
+    effects: {parcel: 2}
     outcome: [OOO, PARKED]
   the-carrier-is-down-for-ten-minutes:
-    summary: Every record is dead-lettered, although none is bad. An outage looks the same as a poison record.
+    summary: Seven of nine orders are parked, although none is bad. An outage looks the same as a poison record.
     load: 9
     faults: [{down: carrier, at: 0s, for: 10m}]
+    result: {done: 2, parked: 7}
+    effects: {parcel: 2}
     outcome: [PARKED]

@@ -1,6 +1,6 @@
 # Design (b): skip what fails. The partition flows again, and the bad order is gone without a trace.
 name: skip
-summary: One bad order in a keyed topic, skipped. Eight parcels arrive in time, and the ninth customer will call.
+summary: One bad order in a keyed topic, skipped. Eight parcels are shipped, and the ninth order is lost.
 horizon: 1h
 channels:
   orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, max_deliveries: 3, schema: order.v1,
@@ -10,7 +10,7 @@ nodes:
   shipping:
     team: shipping
     trigger: orders
-    skip_poison: drop                   # only a line in a log file records the drop
+    skip_poison: drop                   # no dead letter keeps the record
     do:
       - compute: parse
       - {call: carrier, timeout: 2s}
@@ -24,24 +24,32 @@ expect:
     - {anomaly: OOO, of: orders, because: "the network decides which click comes first; from here on it stays so"}
 
 scenarios:
-  calm: {load: 9, outcome: []}
+  calm: {load: 9, result: done, outcome: []}
   one-bad-order:
-    summary: Three attempts, then it counts as done. The lag is zero and the order was accepted.
+    summary: After three attempts the accepted order is dropped. The other eight are shipped.
     load: 9
     faults: [{poison: shipping/parse, nth: 3}]
+    result: {done: 8, lost: 1}
+    effects: {parcel: 8}
     outcome: [LOST]
   its-customer-orders-again:
-    summary: The change to the order is shipped, the order itself is not. Nothing shows that it was skipped.
+    summary: The customer's first order is dropped, and the two later ones are shipped.
     load: {count: 3, every: 10s, same: [customer_id]}
     faults: [{poison: shipping/parse}]
+    result: {done: 2, lost: 1}
+    effects: {parcel: 2}
     outcome: [LOST]
   the-carrier-is-down-for-ten-minutes:
-    summary: Each record gets only three attempts. An outage of ten minutes drops the whole topic.
+    summary: Each record gets only three attempts. An outage of ten minutes drops seven of nine good orders.
     load: 9
     faults: [{down: carrier, at: 0s, for: 10m}]
+    result: {done: 2, lost: 7}
+    effects: {parcel: 2}
     outcome: [LOST]
   shipping-dies-at-the-worst-moment:
     summary: One crash is within the three attempts.
     load: 9
     faults: [{crash: shipping, after: work, nth: 4}]
+    result: done
+    effects: {parcel: 9}
     outcome: []

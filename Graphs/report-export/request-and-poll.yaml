@@ -27,22 +27,31 @@ workflow: {start: browser, core: [api, exporter], must_complete: true}
 expect:
   once: [requested, report]
   all_or_none: [[requested, report]]
+  rides_out: 5m
 
 scenarios:
-  the-user-clicks-twice: {outcome: []}
+  the-user-clicks-twice: {result: done, effects: {requested: 1, report: 1}, outcome: []}
   exporter-dies-in-the-middle:
     summary: Half a minute of work is lost, and no request. The queue delivers it again when the lease ends.
-    faults: [{crash: exporter, before: report}]
+    faults: [{crash: exporter, at: 30s}]
+    result: done
+    effects: {report: 1}
     outcome: []
   exporter-is-down-for-five-minutes:
-    summary: The browser polls and is told "not yet". No connection is held open.
+    summary: The request waits in the queue. The poll comes before the report, which is written after six minutes.
     faults: [{down: exporter, at: 0s, for: 5m}]
+    result: done
+    effects: {report: 1}
     outcome: []
   the-answer-gets-lost:
     summary: It is unknown whether the request was accepted. A retry with the same key is harmless.
     faults: [{drop: api -> browser}]
+    result: done
+    effects: {requested: 1, report: 1}
     outcome: []
   a-report-that-cannot-be-made:
-    summary: Dead-lettered after five attempts. The browser polls forever, unless the status shows that.
+    summary: Dead-lettered after five attempts. Nothing tells the browser, whose request was accepted.
     faults: [{poison: exporter/report}]
+    result: parked
+    effects: {requested: 1, report: 0}
     outcome: [PARKED, SAGA]

@@ -15,15 +15,21 @@ expect: {once: [report]}
 
 scenarios:
   an-ordinary-export:
-    summary: Nothing fails here. The gateway gives up, the exporter does not, and the second click starts it again.
+    summary: Without any fault, the gateway gives up, the exporter does not, and the second click starts it again.
+    result: done
+    effects: {report: 2}
     outcome: [DUP, ORPHAN]
   ten-users:
     summary: Twenty exports for ten reports, and no user has one.
     load: {count: 10, every: 5s}
+    result: done
+    effects: {report: 20}
     outcome: [DUP, ORPHAN]
   exporter-is-down:
-    summary: Refused at once. The only run that the user understands.
+    summary: Both clicks are refused at once, and no report is made.
     faults: [{down: exporter, at: 0s, for: 10m}]
+    result: refused
+    effects: {report: 0}
     outcome: []
 
 allow:

@@ -3,9 +3,9 @@
 # a reply that never arrived has to be requested, and paid for, once more.
 name: durable-steps
 summary: An agent that remembers its own decisions. A crash costs one more call of the model at most.
-max_outage: 4m                          # after 5m the queue takes a repeated send for a new question
+max_outage: 1h                          # after `dedup` the queue takes a repeated send for a new question
 channels:
-  questions: {product: sqs_fifo, lease: 2m, dlq: true, redrive: team-agents}    # a send repeated within 5m is one run
+  questions: {kind: queue, dedup: 2h, lease: 2m, dlq: true, redrive: team-agents}    # a repeated send is one run
 nodes:
   user: {kind: client, do: [{send: questions, key: question_id}]}
   agent:
@@ -26,25 +26,34 @@ workflow: {start: user, core: [agent, model], must_complete: true}
 expect:
   once: [email, plan_paid, text_paid]
   exclusive: [[survey_ordered, expert_hired, archive_opened]]
+  rides_out: 5m
   tolerate:
-    - {anomaly: DUP, of: plan_paid, because: "a few tokens; the model takes no key, and asking twice changes nothing"}
+    - {anomaly: DUP, of: plan_paid, because: "a few tokens; the model takes no key, and only one answer is used"}
     - {anomaly: DUP, of: text_paid, because: "the same: an answer that was lost has to be asked for again"}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   agent-dies-after-its-third-tool:
     summary: The journal has the plan, the decision and the text. The run resumes at the email.
     faults: [{crash: agent, after: model.write}]
+    result: done
+    effects: {plan_paid: 1, text_paid: 1, email: 1}
     outcome: []
   the-answer-is-lost:
     summary: The one gap. The model is called and paid twice for the plan, but only one plan is used.
     faults: [{crash: model, after: work}]
+    result: done
+    effects: {plan_paid: 2, email: 1}
     outcome: [DUP]
   agent-dies-before-its-decision-is-recorded:
     summary: It decides again, and nothing contradicts the new decision, because nothing was done about the old one.
     faults: [{crash: agent, during: choose}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-question-is-delivered-twice:
     summary: The second delivery finds the run that the first one started.
     faults: [{duplicate: questions -> agent}]
+    result: done
+    effects: {plan_paid: 1, email: 1}
     outcome: []

@@ -23,22 +23,30 @@ workflow: {start: user, core: [agent, model, papers, web]}
 expect: {once: [email]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   agent-dies-before-it-writes:
-    summary: Plan and searches are paid for and lost. The user waits for an email that never comes.
+    summary: The paid plan and three searches are lost. The user waits for an email that never comes.
     faults: [{crash: agent, before: model.write}]
+    result: partial
+    effects: {plan_paid: 1, email: 0}
     outcome: [LOST]
   the-model-takes-too-long:
     summary: One timeout ends the run, after the user was already told "working on it".
     faults: [{slow: model, at: 0s, by: 40s, for: 10s}]
+    result: partial
+    effects: {email: 0}
     outcome: [LOST, ORPHAN]
   the-email-goes-out-before-the-crash:
     summary: The crash comes after all the work, so the user has the result.
     faults: [{crash: agent, after: email}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-question-arrives-twice:
-    summary: Two agents, two plans and two emails. Nothing recognises that it was one question.
+    summary: Two runs, two plans and two emails. Nothing recognises that it was one question.
     faults: [{duplicate: user -> agent}]
+    result: done
+    effects: {plan_paid: 2, email: 2}
     outcome: [DUP]
 
 allow:

@@ -1,8 +1,8 @@
-# Design (b): the question waits in a queue, and a crashed run restarts from the beginning. The model is called
-# again, and answers something else: the second run follows another plan and uses other tools. Keys do not help, because
-# the second plan does not repeat the first one. It contradicts it.
+# Design (b): the question waits in a queue, and a crashed run restarts from the beginning. The model is called again,
+# and may answer something else: the second run then follows another plan and uses another tool. Keys do not help,
+# because the second plan does not repeat the first one. It contradicts it.
 name: queue-and-retry
-summary: An agent whose whole run is repeated. Nothing is lost, the bill is doubled, and two plans are carried out.
+summary: An agent whose whole run is repeated. A crash loses nothing, but can double the bill and carry out two plans.
 channels:
   questions: {kind: queue, lease: 2m, max_deliveries: 3, dlq: true, redrive: team-agents}
 nodes:
@@ -26,18 +26,24 @@ expect:
   exclusive: [[survey_ordered, expert_hired, archive_opened]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   agent-dies-after-its-third-tool:
-    summary: The second run plans again and decides otherwise. Both tools were used, and both are on the bill.
+    summary: The second run plans again and decides otherwise. Two tools are used, and the model is paid twice over.
     faults: [{crash: agent, after: model.write}]
+    result: done
+    effects: {plan_paid: 2, text_paid: 2, email: 1}
     outcome: [DIVERGE, DUP]
   the-model-takes-too-long:
     summary: The reply came after the run had timed out. The call is paid for, and then repeated.
     faults: [{slow: model, at: 0s, by: 40s, for: 10s}]
+    result: done
+    effects: {plan_paid: 2}
     outcome: [DUP]
   the-email-server-refuses:
     summary: Three runs, three plans, no email. The question is dead-lettered, and all three runs are billed.
     faults: [{poison: agent/email}]
+    result: parked
+    effects: {plan_paid: 3, text_paid: 3, email: 0}
     outcome: [DIVERGE, DUP, PARKED, PARTIAL]
 
 allow:

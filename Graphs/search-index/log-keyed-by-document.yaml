@@ -18,21 +18,29 @@ expect:
   once: [document, indexed]
   all_or_none: [[document, indexed]]
   ordered: [{indexer: doc_id}]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   two-edits-and-the-first-is-late:
     summary: The second change waits behind the first one, because they share a partition.
     load: {count: 2, every: 100ms, same: [doc_id]}
     faults: [{delay: changes -> indexer, by: 5s}]
+    result: done
+    effects: {indexed: 2}
     outcome: []
   indexer-reads-again:
     summary: It reads from its last offset. What it had indexed already carries a key, and is skipped.
     faults: [{crash: indexer, after: work}]
+    result: done
+    effects: {indexed: 1}
     outcome: []
   one-document-cannot-be-indexed:
-    summary: The price of order. Every later change in this partition waits until an operator acts.
+    summary: The price of order. The first change always fails, and the second waits behind it until a person acts.
+    load: {count: 2, every: 100ms, same: [doc_id]}
     faults: [{poison: indexer/indexed}]
+    result: waiting
+    effects: {document: 2, indexed: 0}
     outcome: [SAGA, STUCK]
 
 allow:

@@ -22,18 +22,24 @@ expect:
   exclusive: [[money_back, new_parcel, voucher]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   agent-dies-between-two-tools:
     summary: The history has the decision and the first tool call, so the run resumes.
     faults: [{crash: agent, before: email}]
+    result: done
+    effects: {email: 1}
     outcome: []
   agent-dies-before-a-tool-reports:
     summary: The mail was sent, but the history does not record it. The activity runs again.
     faults: [{crash: agent, during: email}]
+    result: done
+    effects: {email: 2}
     outcome: [DUP]
   the-answer-is-lost:
     summary: The helpdesk retries after the run has closed. A second run compensates the customer differently.
     faults: [{drop: agent -> helpdesk}]
+    result: done
+    effects: {email: 2}
     outcome: [DIVERGE, DUP]
 
 allow:

@@ -21,14 +21,19 @@ workflow: {start: helpdesk, core: [agent]}
 expect:
   once: [email]
   exclusive: [[money_back, new_parcel, voucher]]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   agent-dies-before-a-tool-reports:
     summary: The activity runs again, and the key stops the second mail.
     faults: [{crash: agent, during: email}]
+    result: done
+    effects: {email: 1}
     outcome: []
   the-answer-is-lost:
-    summary: The helpdesk retries, and the start is rejected as a duplicate.
+    summary: The helpdesk retries. The id is still taken, so no second run starts.
     faults: [{drop: agent -> helpdesk}]
+    result: done
+    effects: {email: 1}
     outcome: []

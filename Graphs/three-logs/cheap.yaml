@@ -1,7 +1,7 @@
-# Three records of one order in three logs, each with the one setting that saves a wait. Every log answers a little
-# earlier, and the answer promises less: that one machine has the record, not that it will survive.
+# Three records of one order in three logs, each with one setting that saves a wait. Two acknowledge a record that only
+# one machine has. The third does not wait for a replica with the data, and lets one with an empty disk lead.
 name: cheap-logs
-summary: Three logs that acknowledge early, and for each the fault that loses an acknowledged record.
+summary: Three logs that trust a single machine, and for each the faults that lose an acknowledged record.
 horizon: 10m
 logs:
   quick: {protocol: kafka, acks: 1}
@@ -20,7 +20,7 @@ workflow: {start: web, core: [counter, shop, archive], must_complete: true}
 expect: {once: [count, order, audit]}
 
 scenarios:
-  calm: {load: 1, outcome: []}
+  calm: {load: 1, result: done, outcome: []}
   the-leader-goes-before-its-followers-came:
     summary: >-
       The leader cannot reach its followers, and does not wait for them. It crashes, one of them leads, and the
@@ -31,6 +31,8 @@ scenarios:
       - {crash: clicks/log/1, at: 2s, restart: 2m}
       - {crash: clicks/broker, at: 2s, restart: 30s}
       - {crash: counter, at: 2s, restart: 1m}
+    result: partial
+    effects: {count: 0}
     outcome: [LOST]
   the-last-replica-standing:
     summary: >-
@@ -42,6 +44,8 @@ scenarios:
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
       - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: shop, at: 15s, restart: 1m}
+    result: partial
+    effects: {order: 0}
     outcome: [LOST]
   one-disk-is-lost:
     summary: Two bookies are down, and one acknowledges. Its disk had the only copy.
@@ -51,8 +55,15 @@ scenarios:
       - {crash: audits/log/1, at: 2s, disk: wipe, restart: 2m}
       - {crash: audits/broker, at: 2s, restart: 30s}
       - {crash: archive, at: 2s, restart: 1m}
+    result: partial
+    effects: {audit: 0}
     outcome: [LOST]
-  a-record-that-nobody-can-work-on: {summary: No log helps., faults: [{poison: counter/count}], outcome: [STUCK]}
+  a-record-that-nobody-can-work-on:
+    summary: No log helps against a poison record. It is redelivered again and again.
+    faults: [{poison: counter/count}]
+    result: waiting
+    effects: {count: 0}
+    outcome: [STUCK]
 
 allow:
   - {rule: HW105, because: "the point of this file; sound has the same logs as they come"}

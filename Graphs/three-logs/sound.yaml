@@ -1,5 +1,5 @@
 # The same three logs with their defaults. Each acknowledges a record only when enough replicas have it to survive the
-# loss of one and a change of leader. The faults of the other file then cost only time.
+# loss of one and a change of leader. The machine faults of the other file then cost only time.
 name: sound-logs
 summary: Three logs that wait for a second copy, and the faults that then cost no more than time.
 horizon: 10m
@@ -17,10 +17,10 @@ nodes:
   shop: {trigger: orders, latency: 20s, do: [{write: order, key: order_id}]}
   archive: {trigger: audits, latency: 20s, do: [{write: audit, key: order_id}]}
 workflow: {start: web, core: [counter, shop, archive], must_complete: true}
-expect: {once: [count, order, audit]}
+expect: {once: [count, order, audit], rides_out: 5m}
 
 scenarios:
-  calm: {load: 1, outcome: []}
+  calm: {load: 1, result: done, outcome: []}
   the-leader-goes-before-its-followers-came:
     summary: The leader reaches no follower, so it acknowledges nothing. The record is resent to the new leader.
     faults:
@@ -29,30 +29,38 @@ scenarios:
       - {crash: clicks/log/1, at: 2s, restart: 2m}
       - {crash: clicks/broker, at: 2s, restart: 30s}
       - {crash: counter, at: 2s, restart: 1m}
+    result: done
+    effects: {count: 1}
     outcome: []
   the-last-replica-standing:
     summary: >-
-      The controller remembers who was in sync when there were still enough. A broker that lost its disk is not among
-      them any more, and the one that only hung leads when it comes back, with the record.
+      The replica that lost its disk is back first, but does not become the leader. The one that only hung leads when
+      it resumes, and still has the record.
     faults:
       - {crash: orders/log/3, at: 1s, restart: 1m}
       - {pause: orders/log/2, at: 3s, for: 59s}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
       - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: shop, at: 15s, restart: 1m}
+    result: done
+    effects: {order: 1}
     outcome: []
   one-disk-is-lost:
-    summary: One bookie's acknowledgement is not enough. The writer replaces a failed bookie with the fourth.
+    summary: One bookie is not enough. The record is acknowledged only after the two others are back.
     faults:
       - {crash: audits/log/2, at: 0s, restart: 1m}
       - {crash: audits/log/3, at: 0s, restart: 1m}
       - {crash: audits/log/1, at: 2s, disk: wipe, restart: 2m}
       - {crash: audits/broker, at: 2s, restart: 30s}
       - {crash: archive, at: 2s, restart: 1m}
+    result: done
+    effects: {audit: 1}
     outcome: []
   a-record-that-nobody-can-work-on:
-    summary: No log helps against a poison record. The later records of its partition wait.
+    summary: No log helps against a poison record. It is redelivered again and again.
     faults: [{poison: counter/count}]
+    result: waiting
+    effects: {count: 0}
     outcome: [STUCK]
 
 allow: [{rule: HW103, because: "what becomes of a bad record is the subject of poisoned-partition"}]

@@ -1,9 +1,10 @@
 # Design (b): the same nodes. Every effect has the order's key, and the sale is committed together with its event.
+# One gap is left: if the app gives up between the charge and the sale, the fan has paid and has no ticket.
 name: keys-and-outbox
-summary: Ticket sales in 16 nodes, with idempotency keys and an outbox. One charge and one ticket for each order.
+summary: Ticket sales in 16 nodes, with idempotency keys and an outbox. No double charge, and no lost event.
 channels:
   sales: {product: sns_sqs, schema: sale.v1, dlq: true, redrive: on-call}
-  tickets: {product: sqs, schema: ticket.v1, dlq: true, redrive: team-fulfilment}
+  tickets: {product: sqs, schema: ticket.v1, max_deliveries: 12, dlq: true, redrive: team-fulfilment}
   mails: {product: sqs, schema: mail.v1, dlq: true, redrive: team-growth}
 nodes:
   fan-app: {kind: client, do: [{call: gateway, key: order_id, timeout: 5s, retry: 2}]}
@@ -32,21 +33,27 @@ nodes:
   crm: {team: growth, trigger: sales, do: [{write: fan_profile, key: order_id}]}
   door-list: {team: fulfilment, trigger: sales, do: [{write: guest, key: order_id}]}
 workflow: {start: fan-app}
-expect: {once: [charge, ticket, email], all_or_none: [[sale, ticket]]}
+expect: {once: [charge, ticket, email], all_or_none: [[sale, ticket]], rides_out: 5m}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   payment-reply-is-lost:
     summary: The app retries with the same key, and Stripe charges once.
     faults: [{drop: payments -> checkout}]
+    result: done
+    effects: {charge: 1}
     outcome: []
   issuer-crashes:
     summary: The sale is delivered again, and the ticket is issued.
     faults: [{crash: issuer, before: ticket}]
+    result: done
+    effects: {ticket: 1}
     outcome: []
   mailer-crashes-after-sending:
     summary: The message is delivered again, and the key stops a second email.
     faults: [{crash: mailer, after: email}]
+    result: done
+    effects: {email: 1}
     outcome: []
 
 allow:

@@ -36,22 +36,30 @@ workflow: {start: fan-app}
 expect: {once: [charge, ticket, email], all_or_none: [[sale, ticket]]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   payment-reply-is-lost:
     summary: Checkout times out, the app retries, and the card is charged twice.
     faults: [{drop: payments -> checkout}]
+    result: done
+    effects: {charge: 2}
     outcome: [DUP]
   issuer-crashes:
     summary: The sale was acknowledged before the work, so the ticket is never issued.
     faults: [{crash: issuer, before: ticket}]
+    result: partial
+    effects: {sale: 1, ticket: 0}
     outcome: [LOST, SAGA]
   mailer-crashes-after-sending:
     summary: The message is delivered again, and the fan gets two emails.
     faults: [{crash: mailer, after: email}]
+    result: done
+    effects: {email: 2}
     outcome: [DUP]
   checkout-crashes-before-publishing:
     summary: The sale is stored but not published, and checkout stays down for longer than the app retries.
     faults: [{crash: checkout, after: sale, restart: 10m}]
+    result: partial
+    effects: {sale: 1, ticket: 0}
     outcome: [ORPHAN, PARTIAL, SAGA]
 
 allow:

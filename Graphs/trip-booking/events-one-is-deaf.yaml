@@ -1,5 +1,5 @@
-# Design (c) with one line missing: hotel does not subscribe to `failures`. Nothing reports it, no call fails, no log
-# has an error. In choreography, every service with something to undo must subscribe to the failure event.
+# Design (c) without the flight, and with one line missing: hotel does not subscribe to `failures`. Hotel sees no error,
+# and nothing is parked. In choreography, every service with something to undo must subscribe to the failure event.
 name: events-one-is-deaf
 summary: The trip by events, and hotel was added last. It never learns that a trip fell through.
 channels:
@@ -31,16 +31,20 @@ expect:
   compensated_by: {car_booked: car_cancelled}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   no-car-is-left:
     summary: The failure is published and delivered to every subscriber, but hotel is not one.
     faults: [{poison: rental/book/car_booked}]
+    result: partial
+    effects: {hotel_booked: 1, car_booked: 0}
     outcome: [SAGA]
   rental-sleeps-and-books-late:
     summary: The same without any poison. Car times out too early, and only car cancels its booking.
     faults: [{pause: rental, before: work, for: 70s}]
+    result: partial
+    effects: {hotel_booked: 1, car_booked: 1, car_cancelled: 1}
     outcome: [SAGA]
 
 allow:
   - {rule: HW402, because: "no tracker either: nobody knows that this trip fell through and its hotel did not"}
-  - {rule: HW403, because: "left out to show it; the line in the comment is the cure"}
+  - {rule: HW403, because: "left out to show it; the line in the comment cancels the hotel"}

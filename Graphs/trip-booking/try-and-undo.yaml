@@ -1,5 +1,5 @@
 # Design (a): one service books step by step, and keeps its list of undos in memory.
-# It looks complete, and it is as long as nothing fails twice: a crash loses the list.
+# That handles a booking that fails. But one crash loses the list, and a late booking can arrive after its undo.
 name: try-and-undo
 summary: A trip booked by calls, with an undo for each. The list of undos is in memory, so a crash loses it.
 nodes:
@@ -21,34 +21,48 @@ expect:
   compensated_by: {hotel_booked: hotel_cancelled, flight_booked: flight_cancelled, car_booked: car_cancelled}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   no-car-is-left:
-    summary: The plain case works. Flight and hotel are cancelled, in that order, and the customer is told so.
+    summary: The plain case works. Flight and hotel are cancelled, in that order, and the customer gets an error.
     faults: [{poison: car/car_booked}]
+    result: undone
+    effects: {flight_cancelled: 1, hotel_cancelled: 1}
     outcome: []
   trip-dies-while-undoing:
-    summary: Nothing records that a hotel was booked. It will charge for an unused night.
+    summary: The crash loses the remaining undos. Flight and hotel stay booked.
     faults: [{poison: car/car_booked}, {crash: trip, at: 62ms}]
+    result: partial
+    effects: {flight_cancelled: 0, hotel_cancelled: 0}
     outcome: [ORPHAN, SAGA]
   trip-dies-halfway:
     summary: No undo is tried, because the crash loses the list of undos.
     faults: [{crash: trip, after: flight.book}]
+    result: partial
+    effects: {hotel_booked: 1, flight_booked: 1, hotel_cancelled: 0, flight_cancelled: 0}
     outcome: [ORPHAN, SAGA]
   flight-booking-is-late:
     summary: Trip gives up and cancels the flight. Then the booking arrives, and there is nothing left to cancel it.
     faults: [{delay: trip -> flight, by: 3s}]
+    result: partial
+    effects: {flight_cancelled: 1, flight_booked: 1}
     outcome: [ORPHAN, SAGA]
   the-answer-of-the-car-is-lost:
     summary: The outcome is unknown. The undo was registered before the call, so it covers this case too.
     faults: [{crash: car, after: work, restart: 500ms}]
+    result: undone
+    effects: {car_booked: 1, car_cancelled: 1}
     outcome: []
   hotel-cannot-be-told:
-    summary: An undo can fail like any other call. The hotel is down when it has to cancel, and there is no retry.
+    summary: An undo can fail like any other call. The hotel's cancel fails, and there is no retry.
     faults: [{poison: car/car_booked}, {poison: hotel/cancel/hotel_cancelled}]
+    result: partial
+    effects: {hotel_booked: 1, hotel_cancelled: 0}
     outcome: [ORPHAN, SAGA]
   a-request-arrives-twice:
-    summary: Two rooms are booked, and one cancel would not undo both. No request has a key.
+    summary: Two rooms are booked, because no request has a key.
     faults: [{duplicate: trip -> hotel}]
+    result: done
+    effects: {hotel_booked: 2}
     outcome: [DUP]
 
 allow:

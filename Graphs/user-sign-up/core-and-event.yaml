@@ -27,20 +27,27 @@ workflow: {start: web, core: [sign_up, profile, billing], must_complete: true}
 expect:
   once: [profile_row, billing_row, crm_row, analytics_row, subscription, score, document, interests, audit_row]
   all_or_none: [[profile_row, billing_row]]
+  rides_out: 5m                         # for the readers: web is told ok only after the core is done
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   analytics-is-down:
     summary: Web has its account at once. Analytics reads the event ten minutes later.
     faults: [{down: analytics, at: 0s, for: 10m}]
+    result: done
+    effects: {analytics_row: 1}
     outcome: []
   sign-up-dies-in-the-middle:
     summary: The journal knows that the profile exists. Billing is next.
     faults: [{crash: sign_up, after: profile.create}]
+    result: done
+    effects: {profile_row: 1, billing_row: 1}
     outcome: []
   billing-cannot-take-this-user:
-    summary: Billing fails eight times. The profile is undone, and web is told that there is no account.
+    summary: Billing fails nine times. The profile is undone, and web gets an error.
     faults: [{poison: billing/billing_row}]
+    result: undone
+    effects: {billing_row: 0, profile_gone: 1}
     outcome: []
   the-answer-of-billing-never-comes:
     summary: Billing succeeded, but no reply arrives. An unknown outcome is undone, so both are closed when it is back.
@@ -48,10 +55,14 @@ scenarios:
       - {partition: [sign_up, billing], before: billing_row, for: 10m}
       - {crash: billing, after: billing_gone}
       - {crash: profile, after: profile_gone}
+    result: undone
+    effects: {billing_row: 1, billing_gone: 1, profile_gone: 1}
     outcome: []
   analytics-cannot-take-this-user:
     summary: A consumer outside the core is stuck, and its team must fix that. The account works.
     faults: [{poison: analytics/analytics_row}]
+    result: waiting
+    effects: {profile_row: 1, billing_row: 1, analytics_row: 0}
     outcome: [STUCK]
 
 allow:

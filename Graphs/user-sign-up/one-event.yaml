@@ -25,29 +25,42 @@ expect:
   all_or_none: [[account, profile_row, billing_row]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   analytics-is-down:
     summary: Analytics reads the event ten minutes later. No other node is affected.
     faults: [{down: analytics, at: 0s, for: 10m}]
+    result: done
+    effects: {analytics_row: 1}
     outcome: []
   billing-is-down:
     summary: The same for a reader that the account needs. In these ten minutes "signed up" was not quite true.
     faults: [{down: billing, at: 0s, for: 10m}]
+    result: done
+    effects: {billing_row: 1}
     outcome: []
   billing-cannot-take-this-user:
-    summary: Web was told "ok" an hour ago. The account has no billing, and the only trace is a lag in billing's group.
+    summary: Web is told "ok". An hour later the account has no billing, and the event is still being redelivered.
     faults: [{poison: billing/billing_row}]
+    result: waiting
+    effects: {account: 1, billing_row: 0}
     outcome: [SAGA, STUCK]
   analytics-cannot-take-this-user:
-    summary: The same anomaly for an unimportant reader. A topic does not know which of its readers matter.
+    summary: An unimportant reader is stuck in the same way. A topic does not know which of its readers matter.
     faults: [{poison: analytics/analytics_row}]
+    result: waiting
+    effects: {analytics_row: 0}
     outcome: [STUCK]
   the-event-arrives-twice:
     summary: All nine readers get the duplicate, and each has a key.
     faults: [{duplicate: sign_ups}]
+    result: done
+    effects: {profile_row: 1, billing_row: 1}
     outcome: []
   web-is-never-told:
+    summary: Sign-up crashes after its commit. The account is created, but web gets no answer.
     faults: [{crash: sign_up, after: work, restart: 10m}]
+    result: done
+    effects: {account: 1}
     outcome: [ORPHAN]
 
 allow:

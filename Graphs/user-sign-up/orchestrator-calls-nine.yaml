@@ -32,22 +32,30 @@ expect:
   all_or_none: [[profile_row, billing_row, crm_row, analytics_row, subscription]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   analytics-is-down:
-    summary: The account is complete, the sign-up "failed", and four services never hear of it.
+    summary: The account works, but web gets an error. Analytics and the five services after it never get the user.
     faults: [{down: analytics, at: 0s, for: 10m}]
+    result: partial
+    effects: {profile_row: 1, billing_row: 1, analytics_row: 0, audit_row: 0}
     outcome: [ORPHAN, SAGA]
   sign-up-dies-in-the-middle:
-    summary: The list of services already called was in memory.
+    summary: Three services have the user. The progress was in memory, so the other six are never called.
     faults: [{crash: sign_up, after: crm}]
+    result: partial
+    effects: {crm_row: 1, analytics_row: 0}
     outcome: [ORPHAN, SAGA]
   the-audit-is-slow:
-    summary: The last and least important service delays the sign-up, and then fails all of it.
+    summary: The call to the last service times out. All nine do their work, but web gets an error.
     faults: [{slow: audit, at: 0s, by: 2s, for: 10m}]
+    result: done
+    effects: {audit_row: 1}
     outcome: [ORPHAN]
   profile-is-down:
     summary: The first one refuses, so nothing happened, and web knows it.
     faults: [{down: profile, at: 0s, for: 10m}]
+    result: refused
+    effects: {profile_row: 0}
     outcome: []
 
 allow:

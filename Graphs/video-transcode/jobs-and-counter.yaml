@@ -1,7 +1,7 @@
-# Design (b): a queue of jobs, and a counter row; the worker that takes it to zero publishes. A worker slower than
-# its lease does its job twice and counts down twice, so zero comes while a rendition is still missing. This format
-# cannot count, so the run shows the second decrement, but not the film that is published too early.
-# The fix is a set instead of a counter: one row for each job, under the job's own key.
+# Design (b): a queue of jobs, and a counter row; the worker that takes it to zero would publish. A job that is
+# delivered twice counts down twice, so zero can come while a rendition is still missing. This file models only the
+# decrements, not the counter's value or the publishing. The fix is a set instead of a counter: one row for each job,
+# under the job's own key.
 name: jobs-and-counter
 summary: Jobs, workers and a counter of what is left. A job done twice is counted twice.
 channels:
@@ -23,17 +23,24 @@ expect:
   once: [job, rendition, large_rendition, countdown]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   a-worker-is-slower-than-its-lease:
-    summary: A zombie. The queue gives its job to another worker, and both count it.
+    summary: The worker hangs, and its leases expire twice. Each of the six jobs is done and counted three times.
     faults: [{pause: worker, before: rendition, for: 15s}]
+    result: done
+    effects: {countdown: 15, large_countdown: 3}
     outcome: [DUP]
   worker-dies-before-it-says-done:
+    summary: One job is counted but not acknowledged. It is delivered again, so six jobs count down seven times.
     faults: [{crash: worker, after: countdown}]
+    result: done
+    effects: {countdown: 6, large_countdown: 1}
     outcome: [DUP]
   one-rendition-cannot-be-made:
-    summary: Parked after five attempts. The counter stays at one, and only the dead letters say why.
+    summary: The large job is parked after five attempts, so only five of the six jobs count down.
     faults: [{poison: worker/large_jobs/encode}]
+    result: parked
+    effects: {countdown: 5, large_countdown: 0}
     outcome: [PARKED]
 
 allow:

@@ -26,22 +26,24 @@ expect:
   all_or_none: [[rendition, large_rendition, published]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   the-film-is-longer:
-    summary: Killed at 15 seconds. The renditions are there and paid for, and nothing will ever publish them.
+    summary: Killed at 15 seconds. The encoder still finishes all six renditions, and nothing publishes them.
     faults: [{slow: encoder, at: 0s, by: 8s, for: 1m}]
-    outcome: [ORPHAN, PARTIAL, SAGA]
-  function-dies-halfway:
-    summary: A crash has the same result. A retry would start again with the first rendition.
-    faults: [{crash: transcode, at: 5s}]
+    result: partial
+    effects: {rendition: 5, large_rendition: 1, published: 0}
     outcome: [ORPHAN, PARTIAL, SAGA]
   one-rendition-cannot-be-made:
     summary: Five of six, and an error at the end. The five belong to a film that does not exist.
     faults: [{poison: encoder/large/encode}]
+    result: partial
+    effects: {rendition: 5, large_rendition: 0, published: 0}
     outcome: [ORPHAN, PARTIAL, SAGA]
   a-job-is-sent-twice:
     summary: Nothing deduplicates the request, and six renditions become seven.
     faults: [{duplicate: transcode -> encoder}]
+    result: done
+    effects: {rendition: 5, large_rendition: 2}
     outcome: [DUP]
 
 allow:

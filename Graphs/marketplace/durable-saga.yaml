@@ -1,10 +1,11 @@
 # Design (b): the same nodes. A workflow engine runs the order, each undo is remembered, and the payout has a key.
+# Retries and deliveries outlast an outage of five minutes.
 name: durable-saga
-summary: A marketplace in 28 nodes, with a durable saga. Every order ends all done or all undone.
+summary: A marketplace in 28 nodes. A durable saga resumes after a crash, and undoes an order that cannot be shipped.
 channels:
   placed: {product: sqs, schema: cart.v1, dlq: true, redrive: team-orders}
-  confirmed: {product: sns_sqs, schema: order.v1, dlq: true, redrive: on-call}
-  payouts: {product: sqs, schema: payout.v1, dlq: true, redrive: team-money}
+  confirmed: {product: sns_sqs, schema: order.v1, max_deliveries: 15, dlq: true, redrive: on-call}
+  payouts: {product: sqs, schema: payout.v1, max_deliveries: 15, dlq: true, redrive: team-money}
 nodes:
   buyer: {kind: client, do: [{call: storefront, key: order_id, timeout: 5s, retry: 2}]}
   storefront: {team: web, do: [{call: accounts, timeout: 300ms}, {call: cart, timeout: 4s}]}
@@ -19,11 +20,12 @@ nodes:
     trigger: placed
     work: durable
     journal: {protocol: ideal}          # a hosted engine
+    backoff: [1s, 10s, 1m, 5m]          # a call gives up after about six minutes
     do:
-      - {call: risk, timeout: 2s, retry: 3}
-      - {call: stock.reserve, key: order_id, retry: 3, undo: {call: stock.release, key: order_id}}
-      - {call: pay.charge, key: order_id, timeout: 2s, retry: 3, undo: {call: pay.refund, key: order_id}}
-      - {call: ship.book, key: order_id, timeout: 2s, retry: 3, undo: {call: ship.cancel, key: order_id}}
+      - {call: risk, timeout: 2s, retry: 4}
+      - {call: stock.reserve, key: order_id, retry: 4, undo: {call: stock.release, key: order_id}}
+      - {call: pay.charge, key: order_id, timeout: 2s, retry: 4, undo: {call: pay.refund, key: order_id}}
+      - {call: ship.book, key: order_id, timeout: 2s, retry: 4, undo: {call: ship.cancel, key: order_id}}
       - publish: confirmed
   risk: {team: trust, do: [{call: features, timeout: 300ms}, {call: sift, timeout: 800ms}]}
   features: {team: trust, do: [{read: history}]}
@@ -51,21 +53,28 @@ workflow: {start: buyer}
 expect:
   once: [charge, label, transfer]
   all_or_none: [[reserved, charge, label]]
+  rides_out: 5m
   tolerate: [{anomaly: DUP, of: email, because: "SES takes no key, and a second receipt is harmless"}]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   order-crashes-after-charging:
     summary: The workflow resumes from its journal, and books the label.
     faults: [{crash: order, after: pay.charge}]
+    result: done
+    effects: {charge: 1, label: 1, refund: 0, released: 0}
     outcome: []
   no-label-can-be-bought:
-    summary: The charge is refunded and the stock is released.
+    summary: Five attempts fail in about six minutes. Then the charge is refunded and the stock is released.
     faults: [{poison: ship/label}]
+    result: undone
+    effects: {charge: 1, label: 0, refund: 1, released: 1}
     outcome: []
   bank-reply-is-lost:
     summary: The payout is delivered again, and the bank recognises its key.
     faults: [{drop: bank -> payout}]
+    result: done
+    effects: {transfer: 1}
     outcome: []
 
 allow:

@@ -53,18 +53,24 @@ expect:
   tolerate: [{anomaly: DUP, of: email, because: "SES takes no key, and a second receipt is harmless"}]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   order-crashes-after-charging:
     summary: The undos were in memory. The buyer has paid, and nothing is shipped or refunded.
     faults: [{crash: order, after: pay.charge}]
+    result: partial
+    effects: {charge: 1, label: 0, refund: 0, released: 0}
     outcome: [LOST, SAGA]
   no-label-can-be-bought:
     summary: The steps are undone, but the message is gone and the order has no record.
     faults: [{poison: ship/label}]
+    result: undone
+    effects: {charge: 1, label: 0, refund: 1, released: 1}
     outcome: [LOST]
   bank-reply-is-lost:
     summary: The payout is delivered again, and the seller is paid twice.
     faults: [{drop: bank -> payout}]
+    result: done
+    effects: {transfer: 2}
     outcome: [DUP]
 
 allow:

@@ -1,7 +1,7 @@
-# Design (a): intake stores a prescription and then publishes it, the label printer acknowledges before it prints, and
-# a record that always fails is retried forever.
+# Design (a): intake stores a prescription and then publishes it, `dispense` acknowledges before it ships, and a claim
+# that always fails is retried until it expires.
 name: ack-early
-summary: A pharmacy in 21 nodes. A crash loses a prescription, and one bad claim is stuck forever.
+summary: A pharmacy in 21 nodes. A crash loses a prescription, and one bad claim is stuck in its queue.
 horizon: 1h                             # a prescription that is not shipped by then counts as stuck
 channels:
   scripts: {product: pubsub, schema: script.v1, dlq: review}
@@ -48,22 +48,30 @@ workflow: {start: clinic}
 expect: {once: [claim, parcel, sms], all_or_none: [[claim, parcel]]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   dispense-crashes:
     summary: The job was acknowledged already. The insurer has paid, and nothing is shipped.
     faults: [{crash: dispense, after: stock}]
+    result: partial
+    effects: {claim: 1, parcel: 0}
     outcome: [LOST, SAGA]
   one-claim-always-fails:
-    summary: The claim is retried every 30 seconds, and no team is alerted.
+    summary: The claim is retried every 30 seconds, and never reaches the help desk.
     faults: [{poison: insurer/claim}]
+    result: waiting
+    effects: {claim: 0, case: 0}
     outcome: [STUCK]
   carrier-is-down-for-a-minute:
     summary: Three attempts fail, and the job is gone.
     faults: [{down: carrier, at: 0s, for: 1m}]
+    result: partial
+    effects: {claim: 1, parcel: 0}
     outcome: [LOST, SAGA]
   intake-crashes-before-publishing:
     summary: The prescription is stored but not published, and intake stays down for longer than the clinic retries.
     faults: [{crash: intake, after: prescription, restart: 10m}]
+    result: partial
+    effects: {prescription: 1, claim: 0, parcel: 0}
     outcome: [ORPHAN, PARTIAL]
 
 allow:

@@ -1,13 +1,13 @@
-# Design (b): the same nodes. Intake has an outbox, every consumer acknowledges after its work, and a record that always
-# fails is parked for a team.
+# Design (b): the same nodes. Intake has an outbox, every consumer acknowledges after its work, and a record that still
+# fails after about seven minutes is parked for a team.
 name: ack-late-and-park
-summary: A pharmacy in 21 nodes, with an outbox and dead-letter queues. Every prescription is shipped or parked.
+summary: A pharmacy in 21 nodes, with an outbox and dead-letter queues. A failed job is retried, and then parked.
 horizon: 1h                             # a prescription that is not shipped by then counts as stuck
 channels:
-  scripts: {product: pubsub, schema: script.v1, dlq: review}
-  claims: {product: sqs, schema: claim.v1, dlq: review}
-  labels: {product: sqs, schema: label.v1, dlq: review}
-  shipments: {product: pubsub, schema: shipment.v1, dlq: review}
+  scripts: {product: pubsub, schema: script.v1, backoff: 30s, dlq: review}
+  claims: {product: sqs, schema: claim.v1, max_deliveries: 15, dlq: review}
+  labels: {product: sqs, schema: label.v1, max_deliveries: 15, dlq: review}
+  shipments: {product: pubsub, schema: shipment.v1, backoff: 30s, dlq: review}
   review: {product: sqs, retention: 14d}
 nodes:
   clinic: {kind: client, do: [{call: api, key: rx_id, timeout: 5s, retry: 3}]}
@@ -43,21 +43,27 @@ nodes:
   registry: {team: compliance, trigger: shipments, do: [{effect: state_report, key: rx_id}]}
   help-desk: {team: compliance, trigger: review, do: [{write: case, key: rx_id}]}
 workflow: {start: clinic}
-expect: {once: [claim, parcel, sms], all_or_none: [[claim, parcel]]}
+expect: {once: [claim, parcel, sms], all_or_none: [[claim, parcel]], rides_out: 5m}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   dispense-crashes:
     summary: The job is delivered again, and the keys make it one parcel.
     faults: [{crash: dispense, after: stock}]
+    result: done
+    effects: {claim: 1, parcel: 1}
     outcome: []
   one-claim-always-fails:
     summary: The claim is parked, and the help desk opens a case.
     faults: [{poison: insurer/claim}]
+    result: parked
+    effects: {claim: 0, case: 1}
     outcome: [PARKED]
   carrier-is-down-for-a-minute:
     summary: The job stays in its queue until the carrier is back.
     faults: [{down: carrier, at: 0s, for: 1m}]
+    result: done
+    effects: {claim: 1, parcel: 1}
     outcome: []
 
 allow:

@@ -30,8 +30,10 @@ allow:
   - {rule: HW212, on: warehouse, because: This design is here to show the race.}
 
 scenarios:
-  shipped-first: {outcome: []}
+  shipped-first: {result: done, effects: {parcel: 1, refund: 0}, outcome: []}
   cancelled-while-packing:
     summary: The warehouse is held up after its check, and the cancellation arrives.
     faults: [{pause: warehouse, before: pack, for: 15s}]
+    result: done
+    effects: {parcel: 1, refund: 1}
     outcome: [DIVERGE, STALE]

@@ -19,8 +19,10 @@ nodes:
 expect: {exclusive: [[paid, cancelled]]}
 
 scenarios:
-  paid-in-time: {outcome: []}
+  paid-in-time: {result: done, effects: {paid: 1, cancelled: 0}, outcome: []}
   paid-at-the-last-moment:
     summary: The expiry reads between the read and the write of the payment.
     faults: [{hold: shop, before: pay/paid, until: expiry/paid}]
+    result: done
+    effects: {paid: 1, cancelled: 1}
     outcome: [DIVERGE]

@@ -1,10 +1,13 @@
-# Design (b): each write holds only if what its handler has read is unchanged, as `UPDATE … WHERE status = 'open'` does.
+# Design (b): each write holds only if what its handler read is unchanged, as `UPDATE … WHERE status = 'open'` does.
 name: first-write-wins
 summary: Payment and expiry write conditionally, so an order is paid or cancelled.
 channels:
   expiry: {kind: queue, dlq: true, redrive: shop-team}
 nodes:
-  customer: {kind: client, do: [{call: shop.place, retry: 3}, {wait: 10m}, {call: shop.pay, retry: 3}]}
+  customer:                             # retries each call for six minutes
+    kind: client
+    backoff: [1s, 1m, 5m]
+    do: [{call: shop.place, retry: 3}, {wait: 10m}, {call: shop.pay, retry: 3}]
   shop:
     concurrency: 10
     handlers:
@@ -15,11 +18,13 @@ nodes:
       pay:
         - {read: cancelled, row: order_id, found: [{stop: has expired}]}
         - {write: paid, row: order_id, key: order_id, if: unchanged, else: [{stop: has expired}]}
-expect: {exclusive: [[paid, cancelled]]}
+expect: {exclusive: [[paid, cancelled]], rides_out: 5m}
 
 scenarios:
-  paid-in-time: {outcome: []}
+  paid-in-time: {result: done, effects: {paid: 1, cancelled: 0}, outcome: []}
   paid-at-the-last-moment:
-    summary: Both checks pass, and the second write is refused.
+    summary: The payment is held until the expiry has read. Both checks pass, and the expiry's write is refused.
     faults: [{hold: shop, before: pay/paid, until: expiry/paid}]
+    result: done
+    effects: {paid: 1, cancelled: 0}
     outcome: []

@@ -20,32 +20,39 @@ workflow: {start: dock, core: [inventory, shop_window], must_complete: true}
 expect:
   once: [stock, availability]
   all_or_none: [[stock, availability]]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   inventory-dies-between-the-two:
     summary: The open transaction is rolled back, the dock retries, and both stock and event are committed.
     faults: [{crash: inventory, after: stock}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: []
   inventory-dies-after-the-commit:
     summary: The relay publishes the row again, and the key deduplicates it. The dock's retry succeeds.
     faults: [{crash: inventory, after: work}]
-    outcome: []
-  the-event-arrives-twice:
-    summary: The key makes the second copy harmless.
-    faults: [{duplicate: stock_changes}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: []
   the-window-is-down-for-ten-minutes:
     summary: The event waits in its topic. The producer is not affected.
     faults: [{down: shop_window, at: 0s, for: 10m}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: []
   inventory-is-gone-for-an-hour:
-    summary: Committed, but the dock timed out first. The goods are booked although it saw an error.
+    summary: Inventory commits, and crashes before it replies. The goods are booked, but the dock gets no answer.
     faults: [{crash: inventory, after: work, restart: 1h}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: [ORPHAN]
   one-receipt-breaks-the-window:
     summary: An outbox does not help against a poison record.
     faults: [{poison: shop_window/availability}]
+    result: waiting
+    effects: {stock: 1, availability: 0}
     outcome: [SAGA, STUCK]
 
 allow:

@@ -1,6 +1,6 @@
 # Design (b): the event first. Now it cannot be lost, but it can announce a write that never happened.
 name: publish-then-write
-summary: Inventory, the other order. A crash between the two commits, and the shop sells goods that are not there.
+summary: Inventory, the other order. A crash between the two commits, and the shop shows goods that are not in stock.
 horizon: 1h
 channels:
   stock_changes: {kind: topic, key: receipt_id, schema: stock-change.v1}
@@ -19,25 +19,36 @@ expect:
   all_or_none: [[stock, availability]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   inventory-dies-between-the-two:
-    summary: A ghost event. The window shows goods, the stock does not have them, and customers order.
+    summary: The event is published and the stock is never written. The window shows goods that are not booked.
     faults: [{crash: inventory, before: stock}]
+    result: partial
+    effects: {stock: 0, availability: 1}
     outcome: [ORPHAN, PARTIAL, SAGA]
   the-database-refuses-the-row:
     summary: Not only a crash. Any error of the second commit leaves the first one standing, and an event is not undone.
     faults: [{poison: inventory/stock}]
+    result: partial
+    effects: {stock: 0, availability: 1}
     outcome: [ORPHAN, PARTIAL, SAGA]
   the-request-gets-lost:
     summary: Only the dock knows of the pallet, and it does not retry.
     faults: [{drop: dock -> inventory}]
+    result: refused
+    effects: {stock: 0, availability: 0}
     outcome: [LOST]
   the-window-dies-after-writing:
-    summary: The consumer side is sound here, too.
+    summary: The topic redelivers, and the key stops the second write.
     faults: [{crash: shop_window, after: work}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: []
   one-receipt-breaks-the-window:
+    summary: The stock is written. The window fails on each delivery, and the event stays in the topic.
     faults: [{poison: shop_window/availability}]
+    result: waiting
+    effects: {stock: 1, availability: 0}
     outcome: [SAGA, STUCK]
 
 allow:

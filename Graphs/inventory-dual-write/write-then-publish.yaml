@@ -19,27 +19,38 @@ expect:
   all_or_none: [[stock, availability]]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   inventory-dies-between-the-two:
     summary: >-
       The stock is written, the event is not, and no stored trigger will send it. STUCK work would be stored and could
       be found. This is PARTIAL, and only a comparison of the two databases would show it.
     faults: [{crash: inventory, after: stock}]
+    result: partial
+    effects: {stock: 1, availability: 0}
     outcome: [ORPHAN, PARTIAL, SAGA]
   inventory-dies-after-both:
-    summary: All is done. Only the dock does not know, and books the pallet again tomorrow under another number.
+    summary: Stock and window are both updated, but the dock gets no answer and cannot know that.
     faults: [{crash: inventory, after: work}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: [ORPHAN]
   the-request-gets-lost:
     summary: Only the dock knows of the pallet, and it does not retry.
     faults: [{drop: dock -> inventory}]
+    result: refused
+    effects: {stock: 0, availability: 0}
     outcome: [LOST]
   the-window-dies-after-writing:
     summary: The topic redelivers and the key stops the second write. The consumer side of this design is sound.
     faults: [{crash: shop_window, after: work}]
+    result: done
+    effects: {stock: 1, availability: 1}
     outcome: []
   one-receipt-breaks-the-window:
+    summary: The stock is written. The window fails on each delivery, and the event stays in the topic.
     faults: [{poison: shop_window/availability}]
+    result: waiting
+    effects: {stock: 1, availability: 0}
     outcome: [SAGA, STUCK]
 
 allow:

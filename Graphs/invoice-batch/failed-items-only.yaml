@@ -9,25 +9,31 @@ nodes:
   mailer:
     kind: function
     max_runtime: 30s
-    trigger: {invoices: {batch: 10, window: 5s, partial: record}}
+    trigger: {invoices: {batch: 10, window: 5s, partial: record, commit: batch}}
     do: [{compute: render}, {effect: email, key: invoice_id}]
 workflow: {start: billing, core: [mailer], must_complete: true}
-expect: {once: [email]}
+expect: {once: [email], rides_out: 5m}
 
 scenarios:
-  calm: {load: {count: 10, every: 1ms}, outcome: []}
+  calm: {load: {count: 10, every: 1ms}, result: done, outcome: []}
   the-last-of-ten-is-bad:
     summary: Nine messages are deleted after the first attempt. The bad one comes back alone, and is parked alone.
     load: {count: 10, every: 1ms}
     faults: [{poison: mailer/render, nth: 10}]
+    result: {done: 9, parked: 1}
+    effects: {email: 9}
     outcome: [PARKED]
   the-first-of-ten-is-bad:
     summary: The function continues after the failure, and nine customers get their invoice.
     load: {count: 10, every: 1ms}
     faults: [{poison: mailer/render}]
+    result: {done: 9, parked: 1}
+    effects: {email: 9}
     outcome: [PARKED]
   mailer-dies-in-the-middle:
     summary: The whole batch comes back, and the key stops the five mails that have left already.
     load: {count: 10, every: 1ms}
     faults: [{crash: mailer, after: email, nth: 5}]
+    result: done
+    effects: {email: 10}
     outcome: []

@@ -18,6 +18,7 @@ nodes:
   mailer: {trigger: invoices, instances: 2, do: [{effect: invoice, key: invoice_id}]}
 expect:
   once: [{invoice: account_id}]
+  rides_out: 5m
   tolerate:
     - {anomaly: STUCK, of: sweeper, because: A run that always fails is retried until its code is fixed.}
 
@@ -25,9 +26,13 @@ scenarios:
   runs-overlap:
     summary: The second run waits for the lock, and then finds the invoice.
     load: {count: 2, same: [account_id]}
+    result: done
+    effects: {invoice: 1}
     outcome: []
   holder-outlives-its-lease:
     summary: The first run wakes up after its lease, and its write is refused.
     load: {count: 2, same: [account_id]}
     faults: [{pause: sweeper/1, before: total, for: 20m}]
+    result: done
+    effects: {invoice: 1}
     outcome: []

@@ -25,9 +25,13 @@ scenarios:
   runs-overlap:
     summary: The second run waits for the lock, and then finds the invoice.
     load: {count: 2, same: [account_id]}
+    result: done
+    effects: {invoice: 1}
     outcome: []
   holder-outlives-its-lease:
     summary: The lease ends during a pause. The second run gets in, and then the first wakes up and writes.
     load: {count: 2, same: [account_id]}
     faults: [{pause: sweeper/1, before: total, for: 20m}]
+    result: done
+    effects: {invoice: 2}
     outcome: [DUP, STALE]

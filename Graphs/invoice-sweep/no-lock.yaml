@@ -25,4 +25,6 @@ scenarios:
   runs-overlap:
     summary: The second run reads before the first has written.
     load: {count: 2, same: [account_id]}
+    result: done
+    effects: {invoice: 2}
     outcome: [DUP, STALE]

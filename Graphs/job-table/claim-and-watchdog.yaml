@@ -26,14 +26,19 @@ nodes:
 expect:
   ends: {job: [done]}
   implies: [{if: {job: done}, then: archive}]
+  rides_out: 5m
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   crash-after-the-claim:
     summary: The watchdog finds the job, and queues it again.
     faults: [{crash: worker, before: archive}]
+    result: done
+    effects: {archive: 1}
     outcome: []
   worker-is-only-slow:
     summary: A second worker finishes the job. The first wakes up, and changes nothing.
     faults: [{pause: worker/1, before: archive, for: 15m}]
+    result: done
+    effects: {archive: 1}
     outcome: []

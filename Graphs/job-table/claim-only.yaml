@@ -20,8 +20,10 @@ expect:
   implies: [{if: {job: done}, then: archive}]
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   crash-after-the-claim:
     summary: The message comes back, finds the job taken, and is acknowledged.
     faults: [{crash: worker, before: archive}]
+    result: lost
+    effects: {archive: 0}
     outcome: [STUCK]

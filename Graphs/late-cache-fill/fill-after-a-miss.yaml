@@ -22,5 +22,7 @@ allow:
 
 scenarios:
   update-during-a-miss:
-    summary: The update comes while the read is loading, and the old value stays until the next update.
+    summary: The update comes while the read is loading. The read then writes its old value into the entry.
+    result: done
+    effects: {settings: 1, entry: 2}
     outcome: [STALE]

@@ -17,9 +17,11 @@ nodes:
         - {compute: load, takes: 100ms}
         - {write: entry, row: tenant_id, if: unchanged, else: []}
       update: [{tx: [{write: settings}, {write: entry, row: tenant_id}]}]
-expect: {never: [STALE]}
+expect: {never: [STALE], rides_out: 5m}
 
 scenarios:
   update-during-a-miss:
-    summary: The update comes while the read is loading, and the entry stays empty.
+    summary: The update empties the entry while the read is loading, and the late fill is refused.
+    result: done
+    effects: {settings: 1, entry: 1}
     outcome: []

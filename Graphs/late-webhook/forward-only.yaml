@@ -20,10 +20,13 @@ nodes:
         - {effect: receipt, key: payment_id}
 expect:
   implies: [{if: receipt, then: {payment: paid}}]
+  rides_out: 5m
 
 scenarios:
-  in-order: {outcome: []}
+  in-order: {result: done, effects: {receipt: 1}, outcome: []}
   first-event-comes-last:
-    summary: The first `processing` is delayed. It arrives after its own retry, and after `succeeded`.
+    summary: The delayed `processing` arrives after its own retry and after `succeeded`. Its write is refused.
     faults: [{delay: provider -> shop, by: 20s}]
+    result: done
+    effects: {receipt: 1}
     outcome: []

@@ -22,8 +22,10 @@ expect:
   implies: [{if: receipt, then: {payment: paid}}]
 
 scenarios:
-  in-order: {outcome: []}
+  in-order: {result: done, effects: {receipt: 1}, outcome: []}
   first-event-comes-last:
-    summary: The first `processing` is delayed. It arrives after its own retry, and after `succeeded`.
+    summary: The delayed `processing` arrives after its own retry and after `succeeded`, and overwrites `paid`.
     faults: [{delay: provider -> shop, by: 20s}]
+    result: partial
+    effects: {receipt: 1}
     outcome: [STATE]

@@ -1,5 +1,5 @@
-# Design (a): the application waits in a thread. The customer polls, the officer calls back, and between the two calls
-# lies a day in which the only trace of the application is a variable of a process that is deployed twice a week.
+# Design (a): the application waits in a thread. The customer is told "accepted", and the officer calls back a day
+# later. Until then, the application exists only in memory.
 name: waiting-in-memory
 summary: A loan that waits for a human in memory. One deployment loses the application.
 horizon: 7d
@@ -20,18 +20,24 @@ workflow: {start: customer, core: [loan, officer]}
 expect: {once: [money_paid]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   deployed-during-the-wait:
     summary: The customer was told "accepted". A day later the approval arrives, and matches no application.
     faults: [{crash: loan, at: 2h}]
+    result: lost
+    effects: {money_paid: 0}
     outcome: [LOST, ORPHAN]
   approved-twice:
     summary: The first approval ends the wait, and the second one matches no wait.
     faults: [{duplicate: officer -> loan}]
+    result: done
+    effects: {money_paid: 1}
     outcome: [ORPHAN]
   applied-twice:
     summary: A request that arrives twice is two applications, and one loan too many.
     faults: [{duplicate: customer -> loan}]
+    result: done
+    effects: {money_paid: 2}
     outcome: [DUP]
 
 allow:

@@ -12,14 +12,18 @@ workflow: {start: till, core: [shop, loyalty]}
 expect: {once: [purchase, points]}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   loyalty-dies-after-the-commit:
-    summary: The same message is redelivered, and the inbox knows its id. This is the case that everybody tests.
+    summary: The same message is redelivered, and the inbox knows its id.
     faults: [{crash: loyalty, after: work}]
+    result: done
+    effects: {points: 1}
     outcome: []
   the-confirmation-is-lost:
     summary: The relay sends again. Two messages, two ids, two rows in the inbox, and twice the points.
     faults: [{drop: purchases -> shop}]
+    result: done
+    effects: {points: 2}
     outcome: [DUP]
 
 allow:

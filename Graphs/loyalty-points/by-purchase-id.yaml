@@ -9,15 +9,19 @@ nodes:
   shop: {do: [{tx: [{write: purchase}, {send: purchases}]}]}
   loyalty: {trigger: purchases, do: [{write: points, key: purchase_id}]}
 workflow: {start: till, core: [shop, loyalty]}
-expect: {once: [purchase, points]}
+expect: {once: [purchase, points], rides_out: 5m}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   loyalty-dies-after-the-commit:
     summary: The same message is redelivered, and the key deduplicates it as the inbox did.
     faults: [{crash: loyalty, after: work}]
+    result: done
+    effects: {points: 1}
     outcome: []
   the-confirmation-is-lost:
     summary: One purchase arrives as two messages with different ids. The key deduplicates the second.
     faults: [{drop: purchases -> shop}]
+    result: done
+    effects: {points: 1}
     outcome: []

@@ -2,7 +2,7 @@
 # a statement takes seven. It still mails the statement, but can no longer commit; by then the other member is at work
 # on the same record, and will be too slow as well.
 name: default-poll-interval
-summary: Seven minutes of work in a Kafka consumer group. Nothing breaks, and the same statement is mailed forever.
+summary: Seven minutes of work in a Kafka consumer group. With no fault, one statement is mailed again and again.
 horizon: 15m
 channels:
   closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1,
@@ -19,10 +19,14 @@ expect: {once: [statement]}
 scenarios:
   calm:
     summary: No fault is needed. The partition goes back and forth, and its offset never moves.
+    result: done
+    effects: {statement: 2}
     outcome: [DUP, STUCK]
   one-member-dies:
     summary: The other member takes over, and is too slow in just the same way.
     faults: [{crash: printer/1, at: 1m, restart: 10m}]
+    result: done
+    effects: {statement: 4}
     outcome: [DUP, STUCK]
 
 allow:

@@ -1,5 +1,5 @@
-# Design (b): `max_hold` (max.poll.interval.ms) is twice the work. A crashed member is still detected after 45
-# seconds, by its heartbeat. One that only hangs wakes up and finishes what its successor has begun, so the statement
+# Design (b): `max_hold` (max.poll.interval.ms) is about twice the work. A crashed member is still detected within 45
+# seconds, by its heartbeat. One that only hangs wakes up and finishes the same work as its successor, so the statement
 # needs a key as well.
 name: longer-poll-interval
 summary: The same consumer group with time to finish, and a key in case two members overlap.
@@ -14,15 +14,19 @@ nodes:
     trigger: closings
     do: [{compute: render, takes: 7m}, {effect: statement, key: statement_id}]
 workflow: {start: ledger, core: [printer], must_complete: true}
-expect: {once: [statement]}
+expect: {once: [statement], rides_out: 5m}
 
 scenarios:
-  calm: {outcome: []}
+  calm: {result: done, outcome: []}
   one-member-dies:
     summary: Its heartbeat stops, and the other member has the partition long before the 15 minutes are over.
     faults: [{crash: printer/1, at: 1m, restart: 10m}]
+    result: done
+    effects: {statement: 1}
     outcome: []
   one-member-hangs:
     summary: The paused member loses its partition unawares. Both finish the statement, and the key deduplicates it.
     faults: [{pause: printer/1, at: 1m, for: 2m}]
+    result: done
+    effects: {statement: 1}
     outcome: []

@@ -20,8 +20,12 @@ nodes:
 scenarios:
   one-after-the-other:
     load: {count: 2, every: 1s, same: [product_id]}
+    result: done
+    effects: {parcel: 1}
     outcome: []
   two-at-once:
     summary: The second buyer reads before the first has written.
     load: {count: 2, every: 5ms, same: [product_id]}
+    result: done
+    effects: {parcel: 2}
     outcome: [STATE]

@@ -16,12 +16,17 @@ nodes:
           - {write: stock, from: [1], add: -1, else: [{stop: sold out}]}
           - {send: orders}
   warehouse: {trigger: orders, instances: 2, do: [{effect: parcel, key: order_id}]}
+expect: {rides_out: 5m}
 
 scenarios:
   one-after-the-other:
     load: {count: 2, every: 1s, same: [product_id]}
+    result: done
+    effects: {parcel: 1}
     outcome: []
   two-at-once:
     summary: Both buyers pass the check, and the second decrement is refused.
     load: {count: 2, every: 5ms, same: [product_id]}
+    result: done
+    effects: {parcel: 1}
     outcome: []

@@ -121,8 +121,8 @@ let layers: [[Module]] = [
     cold(
       "Engine/Remedies",
       """
-      Checking CouplingAnalysis DesignRules Documents Explaining GraphFile GraphNodes Infrastructure LabEngine
-      MachineContract Primitives ProgressGraph Properties Results Searching Simulation Text
+      Checking CouplingAnalysis CouplingRuns DesignRules Documents Explaining GraphFile GraphNodes Infrastructure
+      LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Simulation Text
       """)
   ],
   [

@@ -24,7 +24,7 @@ scenarios:
     effects: {email: 27}
     outcome: [DUP, PARKED]
   the-first-of-ten-is-bad:
-    summary: No invoice is sent. Nine good messages use up their deliveries without ever being tried.
+    summary: No invoice is sent before a redrive. Nine good messages use up their deliveries without ever being tried.
     load: {count: 10, every: 1ms}
     faults: [{poison: mailer/render}]
     result: parked

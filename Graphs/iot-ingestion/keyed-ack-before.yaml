@@ -34,7 +34,7 @@ scenarios:
     effects: {latest: 2}
     outcome: [LOST]
   a-delivery-comes-twice:
-    summary: The same value, written over itself. Counted as DUP, and of no consequence here.
+    summary: The same reading is written twice. That counts as DUP, and breaks `once`.
     faults: [{duplicate: readings -> store}]
     result: done
     effects: {latest: 2}

@@ -36,8 +36,8 @@ scenarios:
     outcome: [LOST]
   the-last-replica-standing:
     summary: >-
-      All three have the record. Two are down for a while, and the third is the only in-sync replica when its disk
-      is replaced. Kafka 3.5 lets it lead again, and the two that come back truncate their logs to its empty one.
+      All three have the record. Two are down when the disk of the third is replaced.
+      Kafka 3.5 lets it lead again, and the two that come back truncate their logs to its empty one.
     faults:
       - {crash: orders/log/3, at: 1s, restart: 1m}
       - {pause: orders/log/2, at: 3s, for: 59s}

@@ -1,4 +1,9 @@
 // Written by EmbeddedExampleTests under HEADWAY_ACCEPT=1. The guards let that test build after a file is deleted.
+#if __has_embed("../../Graphs/README.md")
+{"Graphs/README.md", (const unsigned char[]){
+#embed "../../Graphs/README.md" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/agent-swarm/README.md")
 {"Graphs/agent-swarm/README.md", (const unsigned char[]){
 #embed "../../Graphs/agent-swarm/README.md" suffix(,)

@@ -13,12 +13,49 @@ import Testing
     return folder
   }
 
+  @Test func theTableNeedsNeitherScenariosNorSharedNames() throws {
+    let folder = try Folder()
+    try folder.write("d/a.yaml", "nodes: {web: {kind: client, do: [{call: pay, retry: 1}]}, pay: {do: [{effect: charge}]}}")
+    try folder.write(
+      "d/b.yaml",
+      """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops, retention: 1h}}
+      nodes: {app: {kind: client, do: [{send: jobs}]}, bill: {trigger: jobs, do: [{effect: debit, key: id}]}}
+      """)
+    try folder.write("d/README.md", "- [first](b.yaml)\n")
+    let run = try Program.run(["compare", "d", "--format", "markdown"], in: folder.url)
+    #expect(run.status == 0 && run.output.hasPrefix("|  | b | a |\n"))
+    for row in ["| PASS | FAIL |", "| charge twice |", "| redrive jobs", "1 queue, 1 DLQ, 1 dedup store | 1 service |"] {
+      #expect(run.output.contains(row), "\(run.output)")
+    }
+    let check = try Program.run(["check", "d/b.yaml"], in: folder.url).output
+    let limit = try #require(check.firstMatch(of: /if bill is down for over (\S+),/)).1
+    #expect(run.output.contains("if bill is down \\>\(limit): message expires"))
+    #expect(!run.output.contains("calm"))
+    #expect(try Program.run(["compare", "d", "-v"], in: folder.url).output.contains(/(?s)verdict.*\ncalm\n/))
+  }
+
+  @Test func aCheckThatIsCutShortClaimsNothing() throws {
+    let folder = try Folder()
+    let design = Program.root + "/Graphs/marketplace/durable-saga.yaml"
+    let run = try Program.run(["compare", design, "--budget", "1ms"], in: folder.url)
+    #expect(run.status == 0 && run.output.contains("INCOMPLETE"))
+    #expect(!run.output.contains(/PASS|nothing|no outage/), "\(run.output)")
+  }
+
+  @Test func aFaultThatNeverStruckIsNotClean() throws {
+    let folder = try designs()
+    let run = try Program.run(["compare", "designs", "--fault", "{crash: shop, after: work, nth: 9}"], in: folder.url)
+    #expect(run.output.contains(/sound +not tested: .* was never injected/))
+    #expect(run.output.contains(/\n  sound +1 of 1 /))
+  }
+
   @Test func theTextHasABlockForEachFaultAndALineForEachDesign() throws {
     let folder = try designs()
     let run = try Program.run(["compare", "designs", "--fault", crash], in: folder.url)
     #expect(run.status == 0)
     #expect(run.output.contains("calm\n  naive-checkout  none  accepted in"))
-    #expect(run.output.contains(/naive-checkout +DUP +accepted in [0-9.]+s +complete in/))
+    #expect(run.output.contains(/naive-checkout +DUP +accepted in [0-9.]+s +done in/))
     #expect(run.output.contains(/\n  sound +2 of 2 +2 of 2 +2 of 2 +none\n/))
     #expect(run.output.contains("\n  DUP: An effect happened more than once for one trigger, or for one value of a"))
     #expect(run.messages.contains("compared 2 designs: 4 runs"))

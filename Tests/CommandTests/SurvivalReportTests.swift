@@ -129,4 +129,11 @@ import Testing
       #expect(result.status == status && result.output.contains("the check is"))
     }
   }
+
+  @Test func theOptionsOfARaceHaveTheirHolds() throws {
+    let folder = try Folder()
+    let run = try Program.run(
+      ["check", Program.root + "/Graphs/late-cache-fill/fill-if-untouched.yaml"], in: folder.url)
+    #expect(run.output.contains("--fault '{hold: ") && !run.output.contains("--fault ''"))
+  }
 }

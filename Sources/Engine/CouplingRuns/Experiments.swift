@@ -38,7 +38,7 @@ struct Experiments {
 
   let graph: Graph
   let deployment: Deployment
-  private let index: GraphIndex
+  let index: GraphIndex
   private let seed: UInt64
   let baselines: [Baseline]
   private let blankJudge: WorkJudge
@@ -46,7 +46,7 @@ struct Experiments {
   private var stepsLeft = Self.mostSteps
 
   private static let mostSteps = 5_000_000
-  private static let mostStepsOfRun = 200_000
+  static let mostStepsOfRun = 200_000
   private static let mostRounds = 100
 
   /// Nil if the design is too large, or its runs without faults do not end or are too long to repeat for every place.
@@ -97,6 +97,24 @@ struct Experiments {
       if plan.choices == run.plan.choices { return run }
     }
     return nil
+  }
+
+  /// Nil if its faults do not fit or never strike, or the run was cut.
+  func run(_ named: RunSpecification) -> ObservedRun? {
+    guard let faults = named.faults.bound(in: deployment.graph) else { return nil }
+    let plan = RunPlan(
+      name: "faults", load: named.load(in: graph), faults: faults, choices: named.choices, outcome: nil)
+    let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+    return run.execution.isComplete && run.execution.unstruck.isEmpty ? run : nil
+  }
+
+  /// - Parameter plan: that of a baseline, with any faults.
+  func reference(to plan: RunPlan) -> RunSpecification {
+    var run = RunSpecification(faults: plan.faults.map(FaultText(graph: deployment.graph).named))
+    run.choices = plan.choices
+    if graph.usualLoad.count > 1 { run.same = [] }
+    if !plan.load.starts.isEmpty { run.starts = graph.names(ofStarts: plan.load.starts) }
+    return run
   }
 
   // MARK: Outages

@@ -117,7 +117,7 @@ private struct LimitSearch {
 
   private func report(_ found: Limit, of place: Edge.End, showing trial: Trial) -> OutageLimit {
     var limit = OutageLimit(
-      of: place, in: graph, length: found.length, bound: found.bound, run: reference(to: trial.plan),
+      of: place, in: graph, length: found.length, bound: found.bound, run: experiments.reference(to: trial.plan),
       request: RequestReport(trial.request, in: graph))
     limit.deadLetter = found.within.flatMap { $0.circumstance == .strayDeadLetter ? RequestReport($0, in: graph) : nil }
     return limit
@@ -173,14 +173,6 @@ private struct LimitSearch {
       length: length, plan: run.plan, request: request,
       isHarmless: use.isStrict ? request == use.usual : request.result == .done)
   }
-
-  private func reference(to plan: RunPlan) -> RunSpecification {
-    var run = RunSpecification(faults: plan.faults.map(FaultText(graph: graph).named))
-    run.choices = plan.choices
-    if graph.usualLoad.count > 1 { run.same = [] }
-    if !plan.load.starts.isEmpty { run.starts = graph.names(ofStarts: plan.load.starts) }
-    return run
-  }
 }
 
 extension OutageLimits {
@@ -188,10 +180,16 @@ extension OutageLimits {
     self.init()
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
-    guard var search = Experiments(graph, options, pace: pace).map(LimitSearch.init) else {
+    guard let experiments = Experiments(graph, options, pace: pace) else {
       omitted = places.map(graph.name(of:))
       return
     }
+    self = Self(measuring: places, in: experiments)
+  }
+
+  init(measuring places: [Edge.End], in experiments: Experiments) {
+    self.init()
+    var search = LimitSearch(experiments)
     for place in places { search.add(place, to: &self) }
   }
 }

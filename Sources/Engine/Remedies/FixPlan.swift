@@ -20,6 +20,8 @@ public struct FixRequest: Sendable {
   /// The search stops after it has linted or checked this many edited designs.
   var mostDrafts = Int.max
 
+  /// False where the edits are meant to change the results that scenarios state.
+  var runsScenarios = true
   public init(run: RunOptions = RunOptions(), rules: RuleOptions = RuleOptions()) {
     (self.run, self.rules) = (run, rules)
   }

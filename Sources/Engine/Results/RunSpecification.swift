@@ -13,6 +13,8 @@ public struct RunSpecification: Equatable, Codable, Sendable {
   public var isInterleaving = false
   public var savedRun: String?
 
+  /// True for two triggers, 1 ms apart, in place of the usual number.
+  package var isPair: Bool?
   package init(faults: [NamedFault]) { self.faults = faults }
 
   public init(_ scenario: ScenarioReport) {

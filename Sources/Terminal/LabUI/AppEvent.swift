@@ -39,6 +39,7 @@ public indirect enum AppEvent: Sendable {
   case addedFault(LabSession.AddedFault)
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
+  case decided(DecisionCard)
   /// The result of `Command.fixProblem`.
   case fixed(Problem, ProblemFix?)
   /// The state of the background check, and its findings if they changed.
@@ -103,6 +104,10 @@ public indirect enum Command: Equatable, Sendable {
   case fixProblem(Int?)
   /// Runs the design without the pending edits beside this one.
   case compareWithFile
+  /// Makes the decision card.
+  case decide(Connection)
+  /// Runs `AppState.selectedCell` beside this design.
+  case playCell
   /// Searches as `headway load` does.
   case study
   case start(RunPlan)

@@ -45,6 +45,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .docked(let explanation): if !state.focus.isInStrip { state.panes.story.show(DockedExplanation(explanation)) }
   case .advised(let explanation): state.add(advised: explanation)
   case .addedFault(let fault): state.ask(about: fault)
+  case .decided(let card): state.show(card)
   case .remedied(let plan): state.add(plan)
   case .fixed(let problem, let fix): state.offer(fix, for: problem)
   case .checking(let status, let found):
@@ -134,6 +135,7 @@ extension AppState {
     switch layers.last {
     case .menu(let menu): return press(key, in: menu)
     case .prompt(let prompt): return press(key, in: prompt)
+    case .decision: return pressOnCard(key)
     case nil: break
     }
     if answerQuestion(with: key) { return [] }
@@ -147,6 +149,7 @@ extension AppState {
       if isSplitBehind { split = nil }
       if !busy.isEmpty { return [.letGo] }
       if split?.counterpart.remedy != nil { return toggleSplit() }
+      if split?.counterpart.isCell == true { return returnToCard() }
       if !isEnlarged, find.isEmpty, selectedEdge == nil {
         (isInspecting, focus, bottom) = (false, .graph, .events)
         panes.story.show(nil)
@@ -226,6 +229,7 @@ extension AppState {
     case .undo: if let undoCommand { return [undoCommand] } else { takeBackEdit() }
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
+    case .compareEdge: return compareEdge()
     case .up, .down: return send(.scroll(action == .up ? -1 : 1), to: focus)
     case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
     case .pageUp, .pageDown: return turnPage(action == .pageUp ? -1 : 1)

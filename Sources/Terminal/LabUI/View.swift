@@ -27,6 +27,7 @@ public func view(_ state: AppState, into grid: inout Grid) {
   if let (popup, space) = state.card.map({ state.place($0, in: layout) }) {
     popup.draw(into: &grid, in: space, glyphs: state.glyphs)
   }
+  if state.showsDecision { state.decision?.draw(into: &grid, glyphs: state.glyphs) }
   if state.lesson?.hasKeys == true { LessonPanel(state)?.draw(into: &grid, in: state.lessonArea(in: layout)) }
 }
 
@@ -50,6 +51,7 @@ func drawGraph(of state: AppState, into grid: inout Grid, in area: Rect) {
 /// Below 40x10: the step, the last event, the keys, as far as there are rows.
 private func viewTiny(_ state: AppState, into grid: inout Grid) {
   if case .menu(let menu) = state.layers.last { return menu.draw(into: &grid, glyphs: state.glyphs) }
+  if state.showsDecision, let card = state.decision { return card.draw(into: &grid, glyphs: state.glyphs) }
   let rows = grid.bounds.height
   let broken = state.moment.properties.filter { $0.verdict == .violated }.count
   let first = StyledLine("\(state.moment.step)/\(state.history.tip)", Style(.title, bold: true))
@@ -109,7 +111,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
   let dash = " \(state.glyphs.horizontal) "
   switch pane {
   case .graph:
-    if state.split != nil { line.append(dash + state.graph.name, Style(.title, bold: true)) }
+    if let titles = state.splitTitles { line.append(dash + titles.own, Style(.title, bold: true)) }
     if state.view != .run, state.graph.logAlone == nil {
       line.append(dash + state.view.title, Style(.accent, bold: true))
     }

@@ -1,22 +1,25 @@
 import ArgumentParser
 import Checking
 import LabEngine
+import Remedies
 import Reporting
 import Results
 
-/// Several designs of one system under the same faults, side by side.
+/// Answers which of several designs, or which kind of one connection, and at what price.
 struct CompareCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
-    abstract: "Run several designs of one system under the same faults, side by side.",
+    abstract: "Compare designs of one system, or a call, a queue and an event on one edge.",
     discussion: """
       EXAMPLES:
         headway compare Graphs/checkout
+        headway compare shop.yaml --edge 'shop -> pay'
         headway compare sync.yaml durable.yaml --fault '{crash: pay, after: work}'
         headway compare sync.yaml durable.yaml --scenario shipping-is-down --format markdown
 
-      Without --fault and --scenario, it uses the faults of all scenarios of all designs. A fault is skipped for a \
-      design that lacks its target. There is no pass or fail: exit code 0 means that the table is complete.
+      It checks each design, and prints one table of what it does and costs. --fault and --scenario print one run of \
+      each design instead; a fault is skipped for a design that lacks its target. There is no pass or fail: exit code 0 \
+      means that the table was printed.
       """)
 
   enum Format: String, OutputFormat {
@@ -34,6 +37,18 @@ struct CompareCommand: ParsableCommand {
   var scenario: String?
 
   @Option(
+    help: ArgumentHelp("Compare this edge of one design as a call, a queue and an event.", valueName: "from -> to"))
+  var edge: String?
+
+  @Flag(
+    name: .shortAndLong, help: "Add a run of each design for every scenario; with --edge, the edits of each column.")
+  var verbose = false
+
+  @Option(
+    help: ArgumentHelp("Stop the work on one design after this time. (default: 60s)", valueName: "duration"),
+    transform: Self.parseBudget)
+  var budget = SearchBudget.milliseconds(60_000)
+  @Option(
     help: ArgumentHelp("The output format. (default: text)", valueName: "text|json|markdown"),
     transform: Format.parse)
   var format: Format = .text
@@ -42,20 +57,21 @@ struct CompareCommand: ParsableCommand {
   @OptionGroup var place: PlaceOptions
 
   func run() throws {
-    if scenario != nil, !fault.isEmpty {
-      throw CommandFailure(message: "`--scenario` and `--fault` exclude each other", status: 64)
+    guard [scenario != nil, !fault.isEmpty, edge != nil].count(where: \.self) < 2 else {
+      throw CommandFailure(message: "`--scenario`, `--fault` and `--edge` exclude each other", status: 64)
     }
-    let paths = Notes(isSilent: place.quiet).designs(paths)
+    let paths = inReadingOrder(Notes(isSilent: place.quiet).designs(paths))
     var files = TakenFiles(reading: paths.map(\.path))
     let delivery = try Delivery(to: place, sparing: &files)
     let line = ProgressLine(isSilent: place.quiet)
+    if let edge { return try deliver(card(for: edge, in: paths, line), to: delivery) }
     let comparison = try compare(paths, line)
     line.finish(summary(of: comparison))
     for design in comparison.designs { Notes(isSilent: place.quiet).tell(design) }
     switch format {
-    case .text: try delivery.deliver(ComparisonText.bytes(of: comparison, style: delivery.style))
+    case .text: try delivery.deliver(ComparisonText.bytes(of: comparison, listsRuns: listsRuns, style: delivery.style))
     case .json: try delivery.deliver(ComparisonJSON.bytes(of: comparison))
-    case .markdown: try delivery.deliver(ComparisonMarkdown.bytes(of: comparison))
+    case .markdown: try delivery.deliver(ComparisonMarkdown.bytes(of: comparison, listsRuns: listsRuns))
     }
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     if comparison.verdict != .pass { throw CommandFailure.verdict(comparison.verdict.exitCode) }
@@ -80,7 +96,11 @@ struct CompareCommand: ParsableCommand {
       return Interruption.signal == nil ? .goOn : .stop
     }
     switch result {
-    case .comparison(let comparison): return comparison
+    case .comparison(var comparison):
+      guard hasTable, comparison.verdict != .error else { return comparison }
+      comparison.profiles = zip(loaded, paths).compactMap { profile(of: $0, at: $1, line) }
+      if Interruption.signal != nil { comparison.isComplete = false }
+      return comparison
     case .unknownScenario(let known): throw RunRequest.unknownScenario(scenario ?? "", among: known)
     case .mistakes(let mistakes):
       var first = loaded.first.map { Lab.report(on: $0) } ?? GraphReport(file: "", name: "")
@@ -89,14 +109,44 @@ struct CompareCommand: ParsableCommand {
     }
   }
 
+  private func profile(of loaded: LoadedGraph, at path: GraphPaths.Resolved, _ line: ProgressLine) -> DesignProfile? {
+    let limit = WorkLimit(budget)
+    return DesignProfile(
+      of: loaded, CheckOptions(run: engine.run, rules: RuleArguments.ofProject),
+      regressions: Regressions.runs(beside: path), crew: Workers(jobs: Workers.processors)
+    ) {
+      line.update("checking \(loaded.file)")
+      return limit.allowsMore() ? .goOn : .stop
+    }
+  }
+
+  /// The designs of one folder follow its README. JSON keeps the order of the paths, on which scripts may rely.
+  private func inReadingOrder(_ designs: [GraphPaths.Resolved]) -> [GraphPaths.Resolved] {
+    guard paths.count == 1, format != .json else { return designs }
+    return FolderPage(in: paths[0]).ordered(designs) { GraphPaths.name(of: $0.path) }
+  }
+
+  private var hasTable: Bool { scenario == nil && fault.isEmpty }
+
+  private var listsRuns: Bool { !hasTable || verbose || format == .json }
+
   private var faults: ComparedFaults {
     if let scenario { return .scenario(scenario) }
-    return fault.isEmpty ? .scenarios : .faults(fault)
+    return fault.isEmpty && listsRuns ? .scenarios : .faults(fault)
   }
 
   private func summary(of comparison: Comparison) -> String {
-    let runs = comparison.rows.reduce(0) { $0 + $1.cells.count { $0.run != nil } }
+    let runs =
+      comparison.rows.reduce(0) { $0 + $1.cells.count { $0.run != nil } }
+      + comparison.profiles.reduce(0) { $0 + $1.report.runs }
     let end = comparison.isComplete ? "" : ", stopped before the end"
     return "compared \(comparison.designs.count) designs: \(runs) runs\(end)"
+  }
+
+  @Sendable private static func parseBudget(_ text: String) throws -> SearchBudget {
+    guard case .milliseconds(let length)? = try? SearchBudget.argument(text) else {
+      throw ValidationError("A time such as `30s`; more than zero.")
+    }
+    return .milliseconds(length)
   }
 }

@@ -1,5 +1,7 @@
 import LabUI
 import LogBench
+import Primitives
+import Reporting
 import SystemPackage
 
 /// The designs that come with the program (`docs/install.md#examples-and-lessons`).
@@ -84,16 +86,24 @@ struct GalleryShelves {
     add(.other, below: root, paths: own.filter { !designs.contains($0) })
   }
 
+  /// Folders and designs follow the order of the lists in the READMEs.
   private mutating func add(_ shelf: GalleryEntry.Shelf, below root: String, paths: [String]) {
-    for path in paths {
+    func folder(of path: String) -> String {
       let inner = path.dropFirst(root.count + 1)
-      let folder = inner.lastIndex(of: "/").map { String(inner[..<$0]) } ?? ""
-      if !folder.isEmpty, !folders.contains(where: { ($0.shelf, $0.name) == (shelf, folder) }),
-        let summary = Self.summary(of: "\(root)/\(folder)")
-      {
-        folders.append(GalleryFolder(shelf, name: folder, summary: summary))
+      return inner.lastIndex(of: "/").map { String(inner[..<$0]) } ?? ""
+    }
+    let index = FolderPage(in: root)
+    let questions = index.links
+    for designs in index.ordered(paths.grouped(by: folder), by: { folder(of: $0[0]) }) {
+      let name = folder(of: designs[0])
+      let page = FolderPage(in: "\(root)/\(name)")
+      let question = shelf == .library ? questions.first { $0.name == name }?.text : nil
+      var described = GalleryFolder(shelf, name: name, summary: question ?? page.summary)
+      described.table = page.table
+      if !name.isEmpty, !described.summary.isEmpty { folders.append(described) }
+      entries += page.ordered(designs, by: GraphPaths.name(of:)).map {
+        GalleryEntry(shelf, path: $0, folder: name, name: GraphPaths.stem(of: $0))
       }
-      entries.append(GalleryEntry(shelf, path: path, folder: folder, name: GraphPaths.stem(of: path)))
     }
   }
 
@@ -102,12 +112,11 @@ struct GalleryShelves {
     guard let bytes = try? InputFile.read(path, limit: 1 << 16) else { return true }
     return bytes.split { $0 == 0x0A || $0 == 0x0D }.contains { $0.starts(with: "nodes".utf8) }
   }
+}
 
-  /// The first paragraph of the folder's README, as people see it when they come by other ways.
-  private static func summary(of folder: String) -> String? {
-    guard let bytes = try? InputFile.read("\(folder)/README.md", limit: 1 << 16) else { return nil }
-    let lines = String(decoding: bytes, as: UTF8.self).split(omittingEmptySubsequences: false) { $0.isNewline }
-    let paragraph = lines.drop { $0.isEmpty || $0.hasPrefix("#") }.prefix { !$0.isEmpty }
-    return paragraph.isEmpty ? nil : paragraph.joined(separator: " ")
+extension FolderPage {
+  /// An empty page if the folder has no README.
+  init(in folder: String) {
+    self.init(String(decoding: (try? InputFile.read("\(folder)/README.md", limit: 1 << 16)) ?? [], as: UTF8.self))
   }
 }

@@ -159,7 +159,7 @@ struct LabCommand: ParsableCommand {
     loop.unplacedSession = opening.lab.dropped.isEmpty ? unplaced : unplaced ?? left.session
     loop.takeOver(from: left)
     // An edit of the old design is no counterpart of the new one.
-    if let other = left.state.split?.counterpart, other.remedy == nil {
+    if let other = left.state.split?.counterpart, other.remedy == nil, !other.isCell {
       loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
     }
     return loop

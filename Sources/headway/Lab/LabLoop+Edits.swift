@@ -39,7 +39,7 @@ extension LabLoop {
     }
     state = state.following(graph, history: session.history, moment: session.moment)
     handle(.session(session.history, session.moment))
-    if let beside, beside.remedy == nil {
+    if let beside, beside.remedy == nil, !beside.isCell {
       handle(.beside(Counterpart(beside.session, file: beside.file, following: session)))
     }
     if let checked { handle(.listed(checked.report)) } else { startFirstCheck() }

@@ -44,17 +44,14 @@ extension LabLoop {
 
   func carryOut(_ command: EditCommand) {
     switch command {
-    case .run(let edit, let title): run(edit.design, as: title, remedy: edit)
+    case .run(let edit, let title): run(edit, as: title)
     case .write(let edit): write(command) { path throws(CommandFailure) in try edit.write(beside: path) }
     case .revert(let edit): write(command) { path throws(CommandFailure) in try edit.revert(beside: path) }
     }
   }
 
-  func compareWithFile() {
-    if let original = state.whatIf.design { run(original, as: "before the edits", remedy: nil) }
-  }
-
-  private func run(_ loaded: LoadedGraph, as title: String, remedy: DesignEdit?) {
+  private func run(_ remedy: DesignEdit, as title: String) {
+    let loaded = remedy.design
     guard let graph = loaded.graph else { return }
     begin("running both designs") { [session, options = design.options] _ in
       let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(loaded))

@@ -209,6 +209,8 @@ final class LabLoop {
     case .change(let command): return carryOut(command)
     case .fixProblem(let position): return fixProblem(at: position)
     case .compareWithFile: return compareWithFile()
+    case .decide(let connection): return decide(connection)
+    case .playCell: return playCell()
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
@@ -337,7 +339,7 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile:
+      .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell:
       preconditionFailure("this is done at once")
     }
   }
@@ -346,18 +348,6 @@ final class LabLoop {
     let (exports, session, state) = (LabExports(loaded: design.loaded, seed: design.options.seed), session, state)
     guard export == .recording || export == .page else { return handle(.told(exports.write(export, session, state))) }
     begin("recording") { work in .event(.told(exports.write(export, session, state) { work.pace() })) }
-  }
-
-  private func openBeside(_ path: String) {
-    begin("running \(path)") { [session, design] _ in
-      do throws(CommandFailure) {
-        var copy = session
-        let other = try Counterparts.open(path, following: &copy, design.options)
-        return copy.point.branch == session.point.branch ? .event(.beside(other)) : .session(copy, then: .beside(other))
-      } catch {
-        return .event(.rejected(error.message ?? "'\(path)' cannot be executed", place: nil))
-      }
-    }
   }
 
   /// Lets the other design of a split screen run the branch that is shown.

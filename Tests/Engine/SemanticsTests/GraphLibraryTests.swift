@@ -27,7 +27,19 @@ import Testing
     let graph = try #require(loaded.graph, "\(loaded.diagnostics)")
     #expect(loaded.diagnostics.isEmpty)
     #expect(!graph.summary.isEmpty)
-    for scenario in graph.scenarios { #expect(scenario.outcome != nil, "\(scenario.name) declares no outcome") }
+    for scenario in graph.scenarios {
+      #expect(scenario.outcome != nil, "\(scenario.name) declares no outcome")
+      #expect(scenario.claims.contains { $0.key == "result" }, "\(scenario.name) states no result")
+    }
+  }
+
+  @Test(arguments: folders.dropFirst()) func theIndexHasEveryFolderAndItsPageEveryDesign(_ folder: String) throws {
+    let index = try #require(TextFile.read("\(Self.root)/README.md"))
+    #expect(index.contains("?](\(folder.dropFirst(Self.root.count + 1))/README.md)"))
+    let items = try #require(TextFile.read("\(folder)/README.md")).split(separator: "\n").filter { $0.hasPrefix("- [") }
+    for design in TextFile.names(in: folder, ending: ".yaml") {
+      #expect(items.contains { $0.contains("](\(design))") && $0.lowercased().contains("choose this") }, "\(design)")
+    }
   }
 
   @Test(arguments: Sweep.sample(files)) func scenariosShowTheSameOnIdealLogs(_ file: String) throws {

@@ -17,6 +17,8 @@ public struct Comparison: Equatable, Sendable {
   /// Calm first, then in the order in which the designs declare them, or that of the command line.
   public var rows: [ComparisonRow]
 
+  /// One for each design, in their order; empty in a comparison under given faults.
+  package var profiles: [DesignProfile] = []
   public init(seed: UInt64, logs: LogChoice, designs: [GraphReport] = [], rows: [ComparisonRow] = []) {
     self.seed = seed
     self.logs = logs
@@ -84,6 +86,8 @@ public struct ComparedRun: Equatable, Sendable {
   /// Nil for a load that is not measured.
   public var load: LoadReport?
   public var requests: [RequestReport] = []
+  /// The faults that were never injected. A run with any says nothing about them.
+  public var unstruck: [NamedFault] = []
 }
 
 public struct AnswerCount: Equatable, Sendable {

@@ -2,6 +2,7 @@ import ClusterModel
 import GraphFile
 import GraphNodes
 public import LabEngine
+import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
@@ -70,7 +71,7 @@ extension Lab {
   }
 
   /// Nil where somebody stopped it.
-  private static func cell(
+  static func cell(
     _ row: ComparisonRow, _ design: Deployment, _ options: RunOptions, pace: () -> Pace
   ) -> ComparisonCell? {
     guard pace() == .goOn else { return nil }
@@ -198,7 +199,10 @@ private struct TimedRun {
 
   func result(under load: Load) -> ComparedRun {
     let judgement = execution.judgement
-    let roots = execution.judge.rootOutcomes(facts: execution.facts)
+    let all = execution.judge.rootOutcomes(facts: execution.facts)
+    // Nobody waits for the firing of a timer, so it counts only in a design that has nothing else.
+    let requests = all.filter { if case .tick = RootNumber($0.root) { false } else { true } }
+    let roots = requests.isEmpty ? all : requests
     let answers = RootOutcome.Answer.allCases.map { answer in
       AnswerCount(answer: answer.rawValue, count: roots.count { $0.answer == answer })
     }
@@ -209,7 +213,8 @@ private struct TimedRun {
       completion: longest(roots, load, \.completedAt),
       steps: execution.simulator.steps, stateHash: execution.stateHash,
       isComplete: execution.isComplete, load: execution.loadReport,
-      requests: judgement.requestReports(in: execution.deployment.graph))
+      requests: judgement.requestReports(in: execution.deployment.graph),
+      unstruck: execution.unstruck.map(FaultText(graph: execution.deployment.graph).named))
   }
 
   private func longest(_ roots: [RootOutcome], _ load: Load, _ event: (RootOutcome) -> Int?) -> SimDuration? {

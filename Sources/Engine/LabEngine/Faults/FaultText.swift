@@ -55,9 +55,11 @@ public struct FaultText: Sendable {
     }
   }
 
+  /// A fault that a search has made may have no text yet.
   package func named(_ fault: Fault) -> NamedFault {
     NamedFault(
-      text: fault.text, entries: entries(of: fault), site: fault.kind.isHold ? nil : site(of: fault),
+      text: fault.text.isEmpty ? text(of: fault) : fault.text, entries: entries(of: fault),
+      site: fault.kind.isHold ? nil : site(of: fault),
       cause: Cause(fault.kind))
   }
 

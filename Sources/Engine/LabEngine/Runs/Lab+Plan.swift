@@ -98,6 +98,12 @@ extension Lab {
 
 extension RunSpecification {
   package func load(in graph: Graph) -> Load {
-    graph.scenarios.first { $0.name == scenario }?.load ?? graph.usualLoad(sharingNamed: same, starts: starts)
+    var load =
+      graph.scenarios.first { $0.name == scenario }?.load ?? graph.usualLoad(sharingNamed: same, starts: starts)
+    if isPair == true {
+      load.count = 2
+      load.every = .milliseconds(1)
+    }
+    return load
   }
 }

@@ -23,7 +23,7 @@ extension Change {
         "a `tx` around \(first.location)" + (first == last ? "" : " up to \(last.location)")
       case .move(let part, let target): "\(part.location) behind \(target.location)"
       case .nameHandler(let node, let name): "the `do` of `\(clipped(node))` as its handler `\(name)`"
-      case .append, .rename, .annotate: "\(kind.title) for `\(clipped(subject))`"
+      case .append, .insert, .rename, .annotate: "\(kind.title) for `\(clipped(subject))`"
       }
     }
     var remedy = Advice.Remedy(

@@ -31,6 +31,7 @@ public struct Change: Hashable, Sendable {
     /// Wraps consecutive steps of one list in a transaction (`tx`).
     case group(Part, through: Part)
     case move(Part, behind: Part)
+    case insert(YamlValue, behind: Part)
     /// Moves a node's `do` steps into a named handler, the first under `handlers`.
     case nameHandler(of: String, String)
   }

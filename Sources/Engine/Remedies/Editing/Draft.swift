@@ -123,6 +123,7 @@ struct Draft: Sendable {
       try text.rename(path + [old], to: verb)
     case .group(let first, let last): try text.group(try open(first), through: try open(last), under: "tx")
     case .move(let part, let target): try text.move(try open(part), behind: try open(target))
+    case .insert(let value, let target): try text.insert(value, behind: try open(target))
     case .nameHandler(let node, let name):
       try text.rename(["nodes", node, "do"], to: name)
       try text.nest(["nodes", node, name], under: "handlers")

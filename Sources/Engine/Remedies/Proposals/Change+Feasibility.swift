@@ -26,7 +26,8 @@ extension Change.Operation {
   fileprivate var part: Change.Part {
     switch self {
     case .set(let part, _, _), .remove(let part, _), .replace(let part, _, _, _), .group(let part, _),
-      .move(let part, _), .annotate(let part, _, _), .append(let part, _, _), .rename(let part, _, _):
+      .move(let part, _), .annotate(let part, _, _), .append(let part, _, _), .rename(let part, _, _),
+      .insert(_, let part):
       part
     case .nameHandler(let node, _): .node(node)
     }

@@ -113,9 +113,12 @@ extension Proposer {
     let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
     let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
     // A named handler is triggered by the channel of the same name, so name the new channel after the handler.
-    let name = handler.name ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
+    let isShared = graph.handlers.count { $0.name == handler.name } > 1
+    let name =
+      handler.name.map { isShared ? "\(callee.name)-\($0)" : $0 }
+      ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
     guard callee.kind != .external, handler.triggers == [.rpc], isOnlyCaller || handler.name == nil,
-      index.channel(named: name) == nil, graph.handlers.count(where: { $0.name == name }) <= 1
+      index.channel(named: name) == nil, name == handler.name || !graph.handlers.contains(where: { $0.name == name })
     else { return nil }
     let callOnly = [
       "timeout", "retry", "backoff", "jitter", "retry_budget", "breaker", "cache", "factor", "max_backoff", "exhausted",
@@ -128,7 +131,9 @@ extension Proposer {
     ]
     let channel = YamlValue.map(usual.map { .init(key: $0, value: $1) } + settings)
     operations.append(.set(.path(["channels"]), name, channel))
-    if handler.name == nil {
+    if let old = handler.name, old != name {
+      operations.append(.rename(.path(["nodes", callee.name, "handlers"]), old, to: name))
+    } else if handler.name == nil {
       operations.append(
         .set(.node(callee.name), "trigger", isOnlyCaller ? .string(name) : .list(["rpc", .string(name)])))
     }

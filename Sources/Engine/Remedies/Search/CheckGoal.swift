@@ -5,7 +5,7 @@ import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
-import Results
+package import Results
 import Synchronization
 
 /// An edited design with the result of its check.
@@ -29,7 +29,17 @@ final class CheckGoal: Goal {
     /// Allows only edits of settings, and checks them by the design rules without any simulation.
     case rules
     case settings
+    /// Allows no message in place of a call, and no edit that only hides an error or retries forever.
+    case sameConnections
     case anything
+
+    fileprivate func allows(_ change: Change) -> Bool {
+      switch self {
+      case .rules, .settings: change.kind.scope != .structure
+      case .sameConnections: ![.queue, .event, .optional].contains(change.kind) && !change.isLastResort
+      case .anything: true
+      }
+    }
   }
 
   let request: FixRequest
@@ -77,7 +87,7 @@ final class CheckGoal: Goal {
     let names = [defect.subject] + defect.names + anomalies.flatMap(\.failure.members)
     let codes = [defect.code] + anomalies.map(\.code.rawValue)
     return ((overload ?? []) + Proposer.proposals(against: codes, about: names, in: draft, run: diagnosis)).filter {
-      scope == .anything || !$0.contains { $0.kind.scope == .structure }
+      $0.allSatisfy(scope.allows)
     }
   }
 
@@ -109,7 +119,8 @@ final class CheckGoal: Goal {
   func quickly(_ all: [Draft]) -> [CheckTrial] {
     let unknown = all.filter { reports[$0.key] == nil && !abandoned.contains($0.key) }
     var options = options(for: all.first)
-    (options.onlySites, options.omittedScenarios) = (witnesses, deferred)
+    options.onlySites = witnesses
+    options.omittedScenarios.formUnion(deferred)
     let found = crew.map(unknown.count) { [options, runs, pace, request] position in
       let asked = Atomic(0)
       let report = Lab.check(unknown[position].loaded, options, regressions: request.savedRuns) { _ in
@@ -144,11 +155,13 @@ final class CheckGoal: Goal {
   /// Edits that fix the search's violations usually fix a long scenario too, so it waits for the full check. Not so an
   /// overload, which has its own remedies, or a declared `outcome`, which the edits have to update.
   func begin(with original: GraphReport, of draft: Draft) {
+    // Without a baseline, this does not compare each harm of the original with itself.
+    baseline = nil
+    _ = learn(from: original)
     // The report of `check` itself has no harms.
     baseline = HarmBaseline(of: draft.graph, request.run) { [unowned self] in
       (original.search?.harms.isEmpty == false ? original : check(draft)).search?.harms
     }
-    _ = learn(from: original)
     guard !witnesses.isEmpty else { return }
     let long = original.scenarios.filter { $0.steps > Self.longScenario }
     deferred = Set(long.filter { $0.expected == nil && !$0.outcome.contains(.overload) }.map(\.name))
@@ -211,6 +224,7 @@ final class CheckGoal: Goal {
     var options = CheckOptions(run: request.run, rules: request.rules, faults: faults)
     options.isTraced = false
     options.notesHarms = true
+    if !request.runsScenarios { options.omittedScenarios = Set(draft?.graph.scenarios.map(\.name) ?? []) }
     return options
   }
 }
@@ -222,5 +236,5 @@ extension CheckTrial {
 }
 
 extension GraphReport {
-  var runs: Int { scenarios.count + (search?.runs ?? 0) }
+  package var runs: Int { scenarios.count + (search?.runs ?? 0) }
 }

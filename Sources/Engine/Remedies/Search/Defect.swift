@@ -34,7 +34,7 @@ public struct Defect: Sendable {
   public let subject: String
   public internal(set) var expectations: [String] = []
   /// The run that shows it, if one does.
-  var run: RunSpecification?
+  package internal(set) var run: RunSpecification?
   /// The reason why no edit removed this defect, if that is known for certain.
   public internal(set) var obstacle: Advice.Obstacle?
   /// The names of other nodes, channels or effects that the defect involves, besides `subject`.
@@ -82,6 +82,12 @@ struct AcceptanceCriteria: Sendable {
     let own = Set(parts.map(\.place))
     let all = defects(in: original, isWhole: true).map(\.place)
     focus = allowsNew ? .only(own) : .allBut(Set(all).subtracting(own))
+  }
+
+  /// Asks that no defect is added, and that some of the original's end.
+  init(ending isWanted: (Defect) -> Bool, of draft: Draft, _ original: GraphReport) {
+    self.init(countsDeclared: true, failOn: .error, of: draft, original)
+    focus = .allBut(Set(defects(in: original, isWhole: true).filter { !isWanted($0) }.map(\.place)))
   }
 
   /// The defects of a report that no `outcome` of the file declares.

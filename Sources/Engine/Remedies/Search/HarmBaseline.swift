@@ -27,6 +27,8 @@ final class HarmBaseline {
   private let deployment: Deployment
   private let options: RunOptions
   private let hasDraws: Bool
+  /// False where speed matters more than telling two similar faults apart.
+  var repeatsRuns = true
   private let search: () -> [RunHarms]?
   /// Lazy, because most edits do no harm at all. For lookup only.
   private lazy var known: [Key: [FailureID]] = (search() ?? []).reduce(into: [:]) { known, run in
@@ -56,7 +58,8 @@ final class HarmBaseline {
         // A failure that the check still reports has hundreds of runs, whose timing any edit shifts. And after an edit
         // the same draws can lead to other branches, where other work is left undone.
         let isComparable = !harm.breaksExpectation && (harm.failure.code == .dup || !hasDraws)
-        let before = (isComparable ? rerun(run.run) : nil) ?? similar(to: run.run, at: harm.failure.subject)
+        let before =
+          (isComparable && repeatsRuns ? rerun(run.run) : nil) ?? similar(to: run.run, at: harm.failure.subject)
         if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
       }
     }

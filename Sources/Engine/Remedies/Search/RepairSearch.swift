@@ -30,12 +30,15 @@ struct RepairSearch<Target: Goal> {
 
   private let goal: Target
   /// How many more edited designs may be checked. Without a limit, an unfixable design would try every combination.
-  private var remainingTrials = 400
+  private var remainingTrials: Int
 
   /// When no single proposal helps, the search tries further edits on top of this many of the best proposals.
   private static var detoursTried: Int { 3 }
 
-  init(_ goal: Target) { self.goal = goal }
+  init(_ goal: Target, mostTrials: Int = 400) {
+    self.goal = goal
+    remainingTrials = mostTrials
+  }
 
   /// Returns a series of successively edited designs, beginning with `start`, each with fewer problems than the last.
   ///

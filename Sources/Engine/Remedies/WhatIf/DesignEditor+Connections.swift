@@ -56,7 +56,7 @@ extension DesignEditor {
     return .menu("\(from) calls", new + known)
   }
 
-  private func acceptingCalls(_ handler: HandlerID) -> [Operation] {
+  func acceptingCalls(_ handler: HandlerID) -> [Operation] {
     let node = Change.Part.node(graph[graph[handler].node].name)
     let hasOthers = graph[handler].name == nil && draft.writes("trigger", of: node)
     return hasOthers && !graph[handler].triggers.contains(.rpc) ? [.append(node, "trigger", "rpc")] : []
@@ -126,7 +126,7 @@ extension DesignEditor {
     }
   }
 
-  private func rerouting(_ id: StepID, through kind: ChannelKind) -> EditDialog {
+  func rerouting(_ id: StepID, through kind: ChannelKind) -> EditDialog {
     let proposer = Proposer(draft, index, about: [])
     guard let call = proposer.coupling.wiring.calls.first(where: { $0.step == id }) else {
       return .refused("\(name(of: id)) is not a call")
@@ -162,7 +162,7 @@ extension DesignEditor {
     return verbs + [.set(.channel(name), "kind", .word(kind.rawValue)), .remove(.channel(name), "product")]
   }
 
-  private func calling(_ id: ChannelID) -> EditDialog {
+  func calling(_ id: ChannelID) -> EditDialog {
     let (name, consumers) = (graph[id].name, index.consumers(of: id))
     guard let first = consumers.first, !index.publishers(to: id).isEmpty else {
       return .refused("\(name) needs a sender and a consumer")
@@ -194,7 +194,7 @@ extension DesignEditor {
 }
 
 extension ChannelKind {
-  fileprivate var verb: String { self == .queue ? "send" : "publish" }
+  var verb: String { self == .queue ? "send" : "publish" }
 
   fileprivate var summary: String {
     self == .queue ? "a command that is stored until one consumer has done it" : "an event that every subscriber gets"

@@ -37,6 +37,8 @@ public indirect enum EditDialog: Sendable {
   /// Nil unless the dialog has come to an edit.
   public var result: WhatIfDraft? { if case .done(let draft) = self { draft } else { nil } }
 
+  var refusal: String? { if case .refused(let reason) = self { reason } else { nil } }
+
   /// True if some choices and answers lead to an edit. Cost: a load of the design for each way that is tried.
   public var isPossible: Bool {
     switch self {

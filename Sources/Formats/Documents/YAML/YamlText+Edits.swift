@@ -109,16 +109,21 @@ extension YamlText {
 
   /// Moves a single-line element to just after a later element of the same list or an enclosing one.
   package mutating func move(_ path: [String], behind target: [String]) throws(NoPlace) {
-    guard let moved = self[path]?.range, moved.upperBound <= lineEnd(at: moved.lowerBound),
-      let anchor = self[target]?.range, let list = self[Array(target.dropLast())]
-    else { throw NoPlace() }
+    guard let moved = self[path]?.range, moved.upperBound <= lineEnd(at: moved.lowerBound) else { throw NoPlace() }
+    try insert(.verbatim(self[moved]), behind: target)
+    try remove(path)
+  }
+
+  /// Adds an element to a list, after the element at `target`.
+  package mutating func insert(_ value: YamlValue, behind target: [String]) throws(NoPlace) {
+    guard let anchor = self[target]?.range, let list = self[Array(target.dropLast())] else { throw NoPlace() }
+    let text = value.text(isJSON: isJSON)
     if list.isFlow {
-      try splice(anchor.upperBound..<anchor.upperBound, ", " + self[moved])
+      try splice(anchor.upperBound..<anchor.upperBound, ", " + text)
     } else {
       let (end, dash) = (lineEnd(at: anchor.upperBound), try dash(before: anchor.lowerBound))
-      try splice(end..<end, "\(lineBreak)\(indentation(ofLineAt: dash))- \(self[moved])")
+      try splice(end..<end, "\(lineBreak)\(indentation(ofLineAt: dash))- \(text)")
     }
-    try remove(path)
   }
 
   // MARK: Private

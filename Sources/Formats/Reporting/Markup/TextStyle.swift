@@ -25,7 +25,7 @@ public struct TextStyle: Equatable, Sendable {
 /// What a stretch of text stands for; colour is never its only signal.
 ///
 /// The raw value is the parameter list of the terminal's SGR sequence.
-package enum Ink: String {
+package enum Ink: String, Sendable {
   case plain = ""
   case strong = "1"
   case muted = "2"

@@ -24,7 +24,8 @@ extension RequestReport {
 
   private var detail: String? {
     if circumstance == .expired { return "the record expires, unless \(person) acts in time" }
-    if isDeclined, result != .parked, result != .undone { return "the design declines it" }
+    let hasTimedOut = result == .refused && told == .nothing
+    if isDeclined, !hasTimedOut, result != .parked, result != .undone { return "the design declines it" }
     let never = missing.isEmpty ? nil : "no \(list(missing, or: true))"
     return switch result {
     case .done: circumstance == .strayDeadLetter ? cleanUp : nil
@@ -119,13 +120,15 @@ extension OutageLimit {
   }
 
   /// An outage that is over while the request is still on the network was not ridden out in any useful sense.
-  var isNegligible: Bool { length < .milliseconds(10) }
+  static var shortestUseful: SimDuration { .milliseconds(10) }
+
+  var isNegligible: Bool { length < Self.shortestUseful }
 
   var consequence: String {
     guard request.result == .done else {
       return request.words + (deadLetter.map { "; after a shorter one, \($0.cleanUp)" } ?? "")
     }
-    if let unnoticed, unnoticed >= .milliseconds(10) { return "beyond \(unnoticed.roundedDown): \(request.words)" }
+    if let unnoticed, unnoticed >= Self.shortestUseful { return "beyond \(unnoticed.roundedDown): \(request.words)" }
     let isUnnoticed = request.circumstance == nil && (request.told == .ok || request.caller == nil)
     guard isUnnoticed else { return request.words }
     return bound == .none ? "done, however late" : "unknown: no longer outage was run"

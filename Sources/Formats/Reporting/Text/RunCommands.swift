@@ -16,6 +16,7 @@ extension RunSpecification {
   /// - Parameter usual: the seed of the report.
   func options(seed usual: UInt64) -> [String] {
     var options = scenario.map { ["--scenario \(quoted($0))"] } ?? faults.texts.map { "--fault \(quoted($0))" }
+    if isPair == true { options.append("--load '{count: 2, every: 1ms}'") }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
     options += (starts ?? []).map { "--start \(quoted($0))" }
     if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }

@@ -1,5 +1,6 @@
 public import Lessons
 public import ProgressGraph
+package import Reporting
 
 /// One thing that the gallery can open.
 public struct GalleryEntry: Sendable {
@@ -100,6 +101,8 @@ public struct GalleryFolder: Equatable, Sendable {
   public var name: String
   public var summary: String
 
+  /// The comparison of its designs, as its README has it.
+  package var table: FactTable?
   public init(_ shelf: GalleryEntry.Shelf, name: String, summary: String) {
     self.shelf = shelf
     self.name = name

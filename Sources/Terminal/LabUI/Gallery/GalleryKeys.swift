@@ -4,7 +4,7 @@ import Screen
 struct GalleryKey: Sendable {
   enum Move: Sendable {
     case rows(Int)
-    case first, last, open, create, search, help, mouse, redraw, suspend, close, interrupt, quitKeepingScreen
+    case first, last, open, compare, create, search, help, mouse, redraw, suspend, close, interrupt, quitKeepingScreen
   }
   let action: Action
   let move: Move
@@ -23,6 +23,7 @@ struct GalleryKey: Sendable {
   /// In the order of the key bar; of the help as well.
   static let all: [GalleryKey] = [
     GalleryKey(.open, .open, "open", "Open the selected lesson or design in the lab"),
+    GalleryKey(.sideBySide, .compare, "compare", "Show the table of the designs of this folder"),
     GalleryKey(.whatIf, .create, "new design", "Start a design in a new file"),
     GalleryKey(.find, .search, "search", "Search by name, summary or concept, such as outbox"),
     GalleryKey(.help, .help, "help", "List the keys that work here; Enter runs one"),
@@ -45,6 +46,9 @@ extension GalleryState {
   /// The key bar: what works now, the most useful first.
   var hints: [KeyBar.Hint] {
     if prompt != nil { return [KeyBar.Hint(key: "Enter", name: "create"), KeyBar.Hint(key: "Esc", name: "cancel")] }
+    if help?.page.isEmpty == false {
+      return [KeyBar.Hint(key: "Space", name: "more"), KeyBar.Hint(key: "Esc", name: "close")]
+    }
     if isSearching || help != nil {
       return [KeyBar.Hint(key: "Enter", name: help == nil ? "open" : "choose"), KeyBar.Hint(key: "Esc", name: "close")]
     }
@@ -54,6 +58,7 @@ extension GalleryState {
   private var shownKeys: [GalleryKey] {
     GalleryKey.all.prefix { $0.action != .up }.filter {
       keys.binding(of: $0.action)?.keys.isEmpty == false && (selected != nil || $0.action != .open)
+        && (selectedFolder?.table != nil || $0.action != .sideBySide)
     }
   }
 
@@ -79,6 +84,7 @@ extension GalleryState {
     case .first: self.move(by: -visible.count)
     case .last: self.move(by: visible.count)
     case .open: return open()
+    case .compare: openTable()
     case .create: prompt = Prompt(.newDesign, text: "design.yaml")
     case .search: isSearching = true
     case .help: help = helpMenu()
@@ -107,6 +113,15 @@ extension GalleryState {
       return []
     }
     return [.open(selected)]
+  }
+
+  mutating func openTable() {
+    guard let folder = selectedFolder, let table = folder.table else {
+      notice = "this folder's README has no table; `headway compare FOLDER` makes one"
+      return
+    }
+    help = Menu(title: "\(folder.name): \(folder.summary)", items: [Menu.Item(label: "close", effect: nil)])
+    help?.page.add(rows: table.styledLines(width: width - 4, glyphs: glyphs))
   }
 
   private mutating func pressInSearch(_ key: Key) -> [GalleryCommand] {
@@ -153,7 +168,9 @@ extension GalleryState {
 
   private mutating func pressInHelp(_ key: Key) -> [GalleryCommand] {
     guard var menu = help else { return [] }
-    switch menu.press(key) {
+    let space = menu.space(in: Rect(x: 0, y: 0, width: width, height: height))
+    let hasScrolled = menu.scroll(key, menu.popup(glyphs: glyphs).extent(in: space, glyphs: glyphs))
+    switch hasScrolled ? .stay : menu.press(key) {
     case .stay:
       help = menu
       return []

@@ -34,6 +34,7 @@ public struct GalleryState: Sendable {
   /// The last message; the next key clears it.
   public var notice = ""
   public var isMouseOn = true
+  /// The list of keys, or the table of a folder.
   var help: Menu?
   /// Asks for the file of a new design.
   var prompt: Prompt?
@@ -61,6 +62,11 @@ public struct GalleryState: Sendable {
   public var nextUnread: Int? {
     if let selected, case .unread = entries[selected].content { return selected }
     return entries.firstIndex { if case .unread = $0.content { true } else { false } }
+  }
+
+  var selectedFolder: GalleryFolder? {
+    selected.map { entries[$0] }.flatMap { entry in folders.first { $0.shelf == entry.shelf && $0.name == entry.folder }
+    }
   }
 
   var hasLessons: Bool { entries.contains { $0.shelf == .lessons } }
@@ -108,6 +114,7 @@ public struct GalleryState: Sendable {
     case .resized(let width, let height):
       self.width = width
       self.height = height
+      if help?.page.isEmpty == false { openTable() }
       return []
     case .closed: return [.quit(keepsScreen: false)]
     }

@@ -15,10 +15,13 @@ struct GalleryLayout {
   var preview: Rect?
   /// Within the preview, below the words.
   var drawing: Rect?
+  /// Below the drawing, where both fit.
+  var table: (area: Rect, lines: [StyledLine])?
   var keyBar: Rect
   var notice: Rect
   static let wordRows = 5
 
+  private static let fewestDrawingRows = 12
   init(_ state: GalleryState) {
     var rest = Rect(x: 0, y: 0, width: state.width, height: state.height)
     // What a small screen cannot do without is the list.
@@ -32,7 +35,14 @@ struct GalleryLayout {
     let inner = right.inset(by: 1)
     (listFrame, list) = (left, left.inset(by: 1))
     (previewFrame, preview) = (right, inner)
-    drawing = inner.cut(top: Self.wordRows).1
+    let below = inner.cut(top: Self.wordRows).1
+    drawing = below
+    guard let lines = state.selectedFolder?.table?.styledLines(width: inner.width - 2, glyphs: state.glyphs),
+      lines.count + Self.fewestDrawingRows <= below.height
+    else { return }
+    let (area, above) = below.cut(bottom: lines.count)
+    table = (area.cut(left: 1).1, lines)
+    drawing = above
   }
 }
 
@@ -133,6 +143,7 @@ private func drawPreview(of state: GalleryState, _ layout: GalleryLayout, into g
   for (row, line) in lines.prefix(area.height).enumerated() {
     grid.write(line, at: Point(x: area.x + 1, y: area.y + row), limit: width, glyphs: state.glyphs)
   }
+  if let (area, lines) = layout.table { ScrolledList(lines).draw(into: &grid, in: area, glyphs: state.glyphs) }
   guard let drawing = state.drawing?.drawing, let space = layout.drawing else { return }
   let canvas = GraphCanvas(drawing: drawing, area: space, pan: Point(x: 0, y: 0))
   drawing.paint(into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces(of: drawing, entry.graph))

@@ -69,7 +69,7 @@ extension AppState {
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
       .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .matrix, .focusProblems, .focusRuns,
-      .focusStory, .loadView, .replicasView:
+      .focusStory, .loadView, .replicasView, .compareEdge:
       return nil
     }
   }
@@ -78,7 +78,7 @@ extension AppState {
     .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .nextView, .editSource, .reload, .nextPlace,
     .nextEdge, .minimap, .fold, .lessAround, .moreAround, .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut,
     .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems, .focusStory,
-    .loadView, .replicasView, .crashNow,
+    .loadView, .replicasView, .crashNow, .compareEdge,
   ]
 
   /// True at the last step of a run that was cut before it came to rest.

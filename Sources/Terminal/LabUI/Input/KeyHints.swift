@@ -21,10 +21,12 @@ extension AppState {
     let step: Action = playback.isPlaying ? .playPause : refusal(of: .stepForward) == nil ? .stepForward : .stepBack
     return switch focus {
     case .graph where split?.counterpart.remedy != nil: [.open, .sideBySide, step, .tip]
+    case .graph where split?.counterpart.isCell == true: [.compareEdge, step, .playPause, .tip].withoutRepeats
     case .graph where view.showsCoupling:
       (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix]) + [.nextView]
     case .graph where view == .replicas:
       [step] + (isBroken ? [.explain] : []) + [.nextNotable, .faultMenu, .right, .nextMessage]
+    case .graph where selectedEdge != nil && lesson == nil: [.compareEdge, step, .nextEdge, .faultMenu, .whatIf]
     case .graph, .inspector:
       [step, .playPause, isBroken ? .explain : problems.rows.isEmpty ? .check : .focusProblems, .faultMenu, .whatIf]
         .withoutRepeats
@@ -42,6 +44,7 @@ extension AppState {
   /// What the key does now, where its usual name does not say that.
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
+    if action == .compareEdge, split?.counterpart.isCell == true { return "back to the card" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
     if focus.isAboutProblems {
       return action == .open ? StoryPane(self).offer?.name : [.down: "problem", .right: "line"][action]
@@ -67,6 +70,7 @@ extension AppState {
   var layerHints: [KeyBar.Hint]? {
     switch layers.last {
     case nil: whatIfHints
+    case .decision: cardHints
     case .menu(let menu) where !menu.page.isEmpty:
       pageHints(of: menu)
     case .menu(let menu):

@@ -57,7 +57,9 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow]
+  static let yielding: [Action] = [
+    .sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow, .compareEdge,
+  ]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -97,6 +99,7 @@ public struct KeyMap: Sendable {
     Binding(.check, [.character("v")], "check", "Check the design with every fault; list the findings"),
     Binding(.load, [.character("U")], "load", "Find the sustainable load and metastable failures"),
     Binding(.whatIf, [.character("W")], "edit", "Edit the design: add, connect, protect, fix a problem"),
+    Binding(.compareEdge, [.character("Y")], "call or queue?", "Compare an edge as a call, a queue and an event"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 

@@ -7,6 +7,7 @@ extension AppState {
   mutating func click(_ press: MousePress) -> [Command] {
     if layers.isEmpty, clickLesson(press) { return [] }
     if case .menu(let menu)? = layers.last { return click(press, in: menu) }
+    if showsDecision { return clickCard(press) }
     guard layers.isEmpty, size > .tiny else { return [] }
     let layout = LabLayout(self)
     if press.button != .release { notice = "" }

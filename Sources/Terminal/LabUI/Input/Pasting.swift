@@ -19,7 +19,7 @@ extension AppState {
     case .menu(var menu) where menu.filter != nil:
       menu.narrow(to: (menu.filter ?? "") + line)
       layers[layers.count - 1] = .menu(menu)
-    case .menu, nil: notice = "the pasted text was ignored: no input field is open"
+    case .menu, .decision, nil: notice = "the pasted text was ignored: no input field is open"
     }
   }
 }

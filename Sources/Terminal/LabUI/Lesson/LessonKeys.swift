@@ -83,7 +83,7 @@ extension AppState {
 
   /// False for the report of a search, which stays open while its question is answered.
   private var hasNumberedMenu: Bool {
-    guard case .menu(let menu)? = layers.last else { return false }
+    guard case .menu(let menu)? = layers.last else { return showsDecision }
     return menu.items.contains { $0.key == Self.digit(0) }
   }
 
@@ -91,7 +91,7 @@ extension AppState {
     switch layers.last {
     case .prompt: true
     case .menu(let menu): menu.filter != nil
-    case nil: false
+    case .decision, nil: false
     }
   }
 

@@ -145,4 +145,6 @@ extension Menu.Item {
 public enum Layer: Sendable {
   case menu(Menu)
   case prompt(Prompt)
+  /// `AppState.decision`.
+  case decision
 }

@@ -25,7 +25,8 @@ extension AppState {
     (
       "Understand",
       [
-        .lesson, .explain, .check, .sideBySide, .compare, .overlay, .matrix, .watch, .find, .findNext, .findPrevious,
+        .lesson, .explain, .check, .sideBySide, .compareEdge, .compare, .overlay, .matrix, .watch, .find, .findNext,
+        .findPrevious,
         .showMatches, .shrink, .load,
       ]
     ),

@@ -19,12 +19,25 @@ public struct Counterpart: Sendable {
   private(set) var obstacle: String?
   let runs: (own: ComparedRun, other: ComparedRun)
 
+  /// True for the run of a cell of a decision card.
+  public private(set) var isCell = false
+  /// True if the lab has looked in vain for a run that tells the two apart.
+  public var seemsEqual = false
   /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
   public init(_ session: LabSession, file: String, remedy: DesignEdit? = nil, following own: LabSession) {
     (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
     do { try self.session.mirror(own) } catch { obstacle = error.message }
     runs = (own.comparedRun, self.session.comparedRun)
   }
+
+  /// Shows the run that `session` has, whose faults need not fit the first design.
+  public init(cell session: LabSession, title: String, beside own: LabSession) {
+    (self.file, self.remedy, self.session, branch) = (title, nil, session, own.point.branch)
+    runs = (own.comparedRun, session.comparedRun)
+    isCell = true
+  }
+
+  public var differs: Bool { obstacle == nil && runs.own.differs(from: runs.other) }
 }
 
 /// Two designs played side by side in the same simulated time. The keyboard controls the first; the second follows.
@@ -81,8 +94,19 @@ extension AppState {
     split = Split(
       counterpart: counterpart, clock: SharedClock(own: history.branches[counterpart.branch].instants, other: instants),
       others: [other])
+    if counterpart.isCell, !playback.isPlaying { playOrPause() }
+    if counterpart.seemsEqual { notice = "no scenario, crash or outage that was tried tells these two apart" }
   }
 
+  /// Says which map is which, also where both designs have one name.
+  var splitTitles: (own: String, other: String)? {
+    guard let split else { return nil }
+    guard split.other.graph.name == graph.name, graph.logAlone == nil else {
+      return (graph.name, split.other.graph.name)
+    }
+    let isDraft = split.counterpart.isCell || split.counterpart.remedy != nil
+    return (isDraft ? "now" : whatIf.hasEdits ? "with your edits" : file, split.counterpart.file)
+  }
   /// True until the split screen's second design has been simulated under the faults of the displayed run.
   public var isSplitBehind: Bool { split.map { $0.counterpart.branch != history.current } ?? false }
 

@@ -22,8 +22,7 @@ struct SplitView {
 
   func draw(into grid: inout Grid) {
     if let area = layout.other {
-      let title = split.counterpart.remedy == nil ? split.other.graph.name : split.counterpart.file
-      let inner = framed(area, title, into: &grid)
+      let inner = framed(area, state.splitTitles?.other ?? "", into: &grid)
       if let obstacle {
         let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
         ScrolledList(lines).draw(into: &grid, in: inner.cut(left: 1).1, glyphs: state.glyphs)
@@ -44,8 +43,13 @@ struct SplitView {
 
   private func drawOutcomes(into grid: inout Grid, in area: Rect) {
     guard !state.isSplitBehind else { return }
-    let own = rows(of: state, split.counterpart.runs.own)
-    let other = obstacle == nil ? rows(of: split.other, split.counterpart.runs.other) : []
+    var own = rows(of: state, split.counterpart.runs.own)
+    var other = obstacle == nil ? rows(of: split.other, split.counterpart.runs.other) : []
+    // Without borders, the maps have no titles.
+    if !layout.hasBorders, let titles = state.splitTitles {
+      own.insert(("design", StyledLine(titles.own, Style(.title, bold: true))), at: 0)
+      if !other.isEmpty { other.insert(("design", StyledLine(titles.other, Style(.title, bold: true))), at: 0) }
+    }
     let (left, right) = area.cut(left: area.width / 2)
     let indent = area.width < 70 ? 0 : 9
     for (row, y) in zip(own.indices, area.y..<area.maxY) {

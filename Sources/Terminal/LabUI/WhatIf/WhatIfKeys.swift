@@ -90,6 +90,7 @@ extension AppState {
     case .review(let edit): review(edit)
     case .show(let dialog): show(dialog)
     case .choose(let choice): show(choice.next())
+    case .decide(let connection): return decide(connection)
     case .pick(let parts):
       guard beginEditing() else { break }
       (whatIf.parts, whatIf.isOpen, layers) = (parts, true, [])
@@ -181,7 +182,7 @@ extension AppState {
     let uses = [("w", isEditable ? "write" : "diff"), ("u", "undo")]
     let moves = [
       ("Esc", "close"), ("arrows", "select"), (keys.keyName(of: .nextPlace), "next"),
-      (keys.keyName(of: .nextEdge), "edge"),
+      (keys.keyName(of: .nextEdge), "edge"), (keys.keyName(of: .compareEdge), "call or queue?"),
       (keys.keyName(of: .faultMenu), "fault"), (keys.keyName(of: .focusProblems), "problems"),
     ]
     return (whatIf.hasEdits ? uses + moves + [("Enter", "compare")] : moves).map { KeyBar.Hint(key: $0, name: $1) }

@@ -1,3 +1,4 @@
+public import CouplingRuns
 public import LabEngine
 public import Remedies
 public import Results
@@ -29,6 +30,7 @@ public struct WhatIfState: Sendable {
   /// The unedited design, then one stage for each edit. Empty until the panel is first opened.
   var stages: [Stage] = []
   var writes = WriteHistory()
+  var card: CardPane?
   /// The parts of the remedy that the user is going through.
   var parts: [FixPart] = []
   /// What can be done at the selection. Kept, because finding out loads the design once for each action.
@@ -64,6 +66,7 @@ public struct WhatIfState: Sendable {
 public enum EditStep: Sendable {
   case show(EditDialog)
   case choose(EditDialog.Choice)
+  case decide(Connection)
   /// Lists the parts of a remedy.
   case pick([FixPart])
   /// Shows the diff, and asks whether to write it.

@@ -4,9 +4,9 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// A comparison as a Markdown table, for pull requests: faults against designs.
+/// A comparison as Markdown tables, for pull requests and the READMEs of the examples.
 public enum ComparisonMarkdown {
-  public static func bytes(of comparison: Comparison) -> [UInt8] {
+  public static func bytes(of comparison: Comparison, listsRuns: Bool) -> [UInt8] {
     var lines: [String] = []
     for design in comparison.designs {
       for diagnostic in design.diagnostics {
@@ -20,7 +20,8 @@ public enum ComparisonMarkdown {
       lines.append("- **WEAKENED** \(markdown(label)): \(logs)")
     }
     if !lines.isEmpty { lines.append("") }
-    if comparison.rows.contains(where: { !$0.cells.isEmpty }) { lines += table(comparison) }
+    if let table = comparison.table { lines += table.markdownLines + (listsRuns ? [""] : []) }
+    if listsRuns, comparison.rows.contains(where: { !$0.cells.isEmpty }) { lines += table(comparison) }
     if !comparison.isComplete { lines += ["", "**\(ReportText.stopped)**"] }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
@@ -37,11 +38,11 @@ public enum ComparisonMarkdown {
     }
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
     lines.append(markdownRow(["**clean runs**"] + totals.map { "\($0.clean) of \($0.runs)" }))
-    lines.append(markdownRow(["**complete**"] + totals.map { "\($0.completed) of \($0.triggers)" }))
+    lines.append(markdownRow(["**done**"] + totals.map { "\($0.done) of \($0.requests)" }))
     let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
-    let codes = totals.flatMap(\.codes).map(\.rawValue).sorted().withoutRepeats
+    let codes = comparison.codes
     lines += [
-      "", "Each cell has the anomalies of one run, then the reply, then the completion. \(ComparisonText.legend)",
+      "", "Each cell has the anomalies of one run, then the reply, then the result. \(ComparisonText.legend)",
     ]
     if !codes.isEmpty { lines += [""] + codes.map { "- " + markdownSentence(AnomalyGuide.definition(of: $0)) } }
     return lines + ["", "\(options). Written by \(programVersion)."]
@@ -50,6 +51,7 @@ public enum ComparisonMarkdown {
   private static func cell(_ cell: ComparisonCell) -> String {
     switch cell {
     case .notApplicable(let reason): return "– (\(markdown(reason)))"
+    case .run(let run) where !run.unstruck.isEmpty: return "– (\(markdown(run.unstruckWords)))"
     case .run(let run):
       let codes = run.outcome.isEmpty ? "none" : "**\(words(of: run.outcome))**"
       return "\(codes)<br>\(run.answerWords)<br>\(run.completionWords)" + (run.load?.brief.map { "<br>\($0)" } ?? "")

@@ -5,10 +5,9 @@ import ProgressGraph
 import Results
 import Text
 
-/// A comparison for people: a block for each set of faults with a line for each design, then the designs against all of
-/// it.
+/// A comparison for people: the table of the designs, and a block for each set of faults with a line for each design.
 public enum ComparisonText {
-  public static func bytes(of comparison: Comparison, style: TextStyle) -> [UInt8] {
+  public static func bytes(of comparison: Comparison, listsRuns: Bool, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
     for design in comparison.designs { CheckText.write(diagnosticsOf: design, to: &text) }
     let names = comparison.designs.labels()
@@ -18,12 +17,18 @@ public enum ComparisonText {
       text.warn(ofWeakened: design.weakened)
     }
     if comparison.designs.contains(where: { !$0.weakened.isEmpty }) { text.line() }
-    let width = widest(names) + 2
-    for row in comparison.rows where !row.cells.isEmpty {
-      write(row, of: names, padded: width, to: &text)
-      text.line()
+    if let table = comparison.table {
+      table.write(to: &text)
+      if listsRuns { text.line() } else { text.paragraph(method, .muted) }
     }
-    write(totalsOf: comparison, padded: width, to: &text)
+    if listsRuns {
+      let width = widest(names) + 2
+      for row in comparison.rows where !row.cells.isEmpty {
+        write(row, of: names, padded: width, to: &text)
+        text.line()
+      }
+      write(totalsOf: comparison, padded: width, to: &text)
+    }
     if !comparison.isComplete {
       text.line()
       text.line(ReportText.stopped, .warning)
@@ -46,54 +51,62 @@ public enum ComparisonText {
       text.add(name, indent: 2, padded: width)
       switch cell {
       case .notApplicable(let reason): text.line("does not apply: \(reason)", .muted)
+      case .run(let run) where !run.unstruck.isEmpty: text.line(run.unstruckWords, .warning)
       case .run(let run):
         text.add(words(of: run.outcome), padded: outcomes + 2, run.outcome.isEmpty ? .good : .bad)
         text.add(run.answerWords, padded: answers + 2)
-        text.line(run.completionWords, run.completed == run.triggers ? .plain : .warning)
+        text.line(run.completionWords, run.doneCount == run.requestCount ? .plain : .warning)
         if let brief = run.load?.brief { text.paragraph(brief, indent: width + outcomes + 4) }
       }
     }
   }
 
-  /// What each design came to under everything that applies to it.
+  /// What each design came to under the faults that struck in all of them.
   private static func write(totalsOf comparison: Comparison, padded width: Int, to text: inout StyledText) {
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
     guard totals.contains(where: { $0.runs > 0 }) else { return }
     let column = max(10, 2 * String(totals.map(\.triggers).max() ?? 0).count + 6)
     text.blanks(width + 2)
-    text.line(cells: ["clean", "accepted", "complete", "anomalies"], padded: [10, column, column, 0], .muted)
+    text.line(cells: ["clean", "accepted", "done", "anomalies"], padded: [10, column, column, 0], .muted)
     for (name, total) in zip(comparison.designs.labels(), totals) {
       text.add(name, indent: 2, padded: width, .strong)
       text.add("\(total.clean) of \(total.runs)", padded: 10)
       text.add("\(total.accepted) of \(total.triggers)", padded: column)
-      text.add("\(total.completed) of \(total.triggers)", padded: column)
+      text.add("\(total.done) of \(total.requests)", padded: column)
       text.line(words(of: total.codes), total.codes.isEmpty ? .good : .bad)
     }
-    for code in Set(totals.flatMap(\.codes).map(\.rawValue)).sorted() {
+    for code in comparison.codes {
       text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
     }
     text.line()
     text.paragraph("Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). \(legend)", .muted)
   }
 
+  private static let method = "From runs with one crash, outage or bad message each. Why: headway lab FILE"
+
   static let legend =
-    "Clean: runs without an anomaly. Accepted: triggers whose caller was answered or whose message was stored. "
-    + "Complete: triggers whose expected work was all done."
+    "The totals count only faults that struck in every design. Clean: runs without an anomaly. "
+    + "Accepted: triggers whose caller was answered or whose message was stored. "
+    + "Done: requests whose effects all happened, once or more."
 }
 
-/// The sums over the runs of one design.
+/// The sums over the runs of one design, of the rows that test every design: other sums could not be compared.
 struct DesignTotal {
   private let all: [ComparedRun]
 
   init(of design: Int, in comparison: Comparison) {
-    all = comparison.rows.filter { design < $0.cells.count }.compactMap { $0.cells[design].run }
+    let shared = comparison.rows.filter {
+      $0.cells.count { $0.run?.unstruck.isEmpty == true } == comparison.designs.count
+    }
+    all = shared.compactMap { $0.cells[design].run }
   }
 
   var runs: Int { all.count }
   var clean: Int { all.count(where: \.outcome.isEmpty) }
   var triggers: Int { all.map(\.triggers).reduce(0, +) }
   var accepted: Int { all.map(\.accepted).reduce(0, +) }
-  var completed: Int { all.map(\.completed).reduce(0, +) }
+  var requests: Int { all.map(\.requestCount).reduce(0, +) }
+  var done: Int { all.map(\.doneCount).reduce(0, +) }
   var codes: [AnomalyCode] { Set(all.flatMap(\.outcome)).sorted() }
 }
 
@@ -101,7 +114,14 @@ func words(of outcome: [AnomalyCode]) -> String {
   outcome.isEmpty ? "none" : outcome.map(\.rawValue).joined(separator: " ")
 }
 
+extension Comparison {
+  /// The anomaly codes of all runs, sorted.
+  var codes: [String] { Set(rows.flatMap(\.cells).flatMap { $0.run?.outcome ?? [] }.map(\.rawValue)).sorted() }
+}
+
 extension ComparedRun {
+  var unstruckWords: String { "not tested: " + enumerated(unstruck.map(\.unstruckWords)) }
+
   var accepted: Int { answers.first { $0.answer == "accepted" }?.count ?? 0 }
 
   /// `accepted in 0.032s`, `timed out`, `18 accepted, 2 failed`.
@@ -115,14 +135,14 @@ extension ComparedRun {
     return acceptance.map { "\(words) in \($0.seconds)" } ?? words
   }
 
+  /// How many requests have the result `done`, and how many there are.
+  var doneCount: Int { requests.filter { $0.result == .done }.map(\.count).reduce(0, +) }
+  var requestCount: Int { requests.map(\.count).reduce(0, +) }
+
+  /// The results that `run` prints: `done in 0.032s`, `undone`, `7 done and 2 parked`.
   public var completionWords: String {
-    let words =
-      switch (completed, triggers) {
-      case (0, _): requests.isEmpty ? "never complete" : enumerated(requests.map(\.result.rawValue).withoutRepeats)
-      case (triggers, 1): "complete"
-      default: "\(completed) of \(triggers) complete"
-      }
-    let time = completion.map { "\(words) in \($0.seconds)" } ?? words
+    let words = requestCount == 1 ? requests[0].result.rawValue : requests.headline ?? "no request"
+    let time = completion.flatMap { doneCount == requestCount ? "\(words) in \($0.seconds)" : nil } ?? words
     return isComplete ? time : "\(time) (stopped at a bound)"
   }
 }

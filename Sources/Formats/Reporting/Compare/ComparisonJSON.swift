@@ -1,4 +1,5 @@
 public import Checking
+import CouplingRuns
 import Documents
 import LabEngine
 import Primitives
@@ -14,15 +15,31 @@ public enum ComparisonJSON {
       writer.field("logs", comparison.logs.rawValue)
       writer.field("complete", comparison.isComplete)
       writer.field("verdict", comparison.verdict.rawValue)
-      writer.list("designs", comparison.designs) { writer, design in
+      writer.list("designs", Array(comparison.designs.indices)) { writer, position in
+        let design = comparison.designs[position]
         writer.field("file", design.file)
         writer.field("name", design.name)
         writer.weakened(design.weakened)
         writer.list("diagnostics", design.diagnostics) { ReportJSON.write($1, to: &$0) }
+        if !comparison.profiles.isEmpty { write(comparison.profiles[position], in: comparison, to: &writer) }
       }
       writer.list("faults", comparison.rows) { writer, row in
         write(row, of: comparison.designs, to: &writer)
       }
+    }
+  }
+
+  private static func write(_ profile: DesignProfile, in comparison: Comparison, to writer: inout JSONWriter) {
+    let graph = profile.report
+    let report = Report(command: .check, seed: comparison.seed, logs: comparison.logs)
+    writer.field("check", graph.verdictWord.rawValue)
+    writer.words("problems", graph.labProblems.map(\.headline))
+    writer.field("answerMs", profile.times?.answer.map(milliseconds))
+    writer.field("finishMs", profile.times?.finish.map(milliseconds))
+    if let limits = graph.limits { writer.fields(of: limits, on: graph.file, in: report) }
+    writer.incidents(graph.search?.incidents ?? [], on: graph.file, in: report)
+    writer.object("parts") { writer in
+      for part in OperatedPart.allCases { writer.field(part.rawValue, profile.parts[part] ?? 0) }
     }
   }
 
@@ -52,6 +69,7 @@ public enum ComparisonJSON {
 
   private static func write(_ run: ComparedRun, to writer: inout JSONWriter) {
     writer.words("outcome", run.outcome.map(\.rawValue))
+    writer.words("unstruck", run.unstruck.texts)
     writer.field("failed", run.failed)
     writer.field("triggers", run.triggers)
     writer.object("callers") { writer in

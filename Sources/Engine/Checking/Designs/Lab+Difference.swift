@@ -1,0 +1,69 @@
+import GraphNodes
+package import LabEngine
+import Primitives
+package import ProgressGraph
+package import Results
+
+extension Lab {
+  /// Keeps the search for a difference to about a second.
+  private static let mostRunsCompared = 150
+  private static let mostTriggersCompared = 100
+
+  /// Finds a run of `own` that ends otherwise in `other`, preferably with other anomalies.
+  ///
+  /// It tries `suspects`, the scenarios of both designs, and a crash and two outages of each node that they share.
+  package static func run(
+    differingIn own: Graph, and other: Graph, suspects: [RunSpecification], _ options: RunOptions, pace: () -> Pace
+  ) -> RunPlan? {
+    let designs = [own, other].map { Deployment($0, logs: options.logs.deployed) }
+    let failures = suspects.map {
+      ComparisonRow(name: "difference", faults: $0.faults, load: NamedLoad($0.load(in: own), in: own))
+    }
+    let scenarios = [own, other].flatMap { graph in
+      graph.scenarios.map {
+        ComparisonRow(
+          name: $0.name, faults: $0.faults.map(FaultText(graph: graph).named), load: NamedLoad($0.load, in: graph))
+      }
+    }
+    let (small, large) = (
+      scenarios.filter { $0.load.count <= mostTriggersCompared },
+      scenarios.filter { $0.load.count > mostTriggersCompared }
+    )
+    var found: ComparisonRow?
+    for row in (small + failures + outages(of: own, sharedWith: other)).prefix(mostRunsCompared) + large {
+      if found != nil, row.load.count > mostTriggersCompared { break }
+      let runs = designs.compactMap { cell(row, $0, options, pace: pace)?.run }
+      guard runs.count == 2, runs[0].differs(from: runs[1]) else { continue }
+      if found == nil || runs[0].outcome != runs[1].outcome { found = row }
+      if runs[0].outcome != runs[1].outcome { break }
+    }
+    guard let found else { return nil }
+    let faults = read(faults: found.faults.texts, in: designs[0].graph, as: "--fault").faults
+    return RunPlan(name: found.name, load: found.load.load(in: own), faults: faults, outcome: nil)
+  }
+
+  private static func outages(of own: Graph, sharedWith other: Graph) -> [ComparisonRow] {
+    let texts = FaultText(graph: own)
+    return own.nodeIDs.filter { own[$0].kind != .client && other.node(named: own[$0].name) != nil }.flatMap { node in
+      let faults: [(name: String, kind: FaultKind, point: FaultPoint)] = [
+        ("crashes", .crash(.node(node), restart: .seconds(1), disk: .keep), .after(.work(node))),
+        ("down-10s", .down(node, for: .seconds(10)), .at(.start)),
+        ("down-10m", .down(node, for: .seconds(600)), .at(.start)),
+      ]
+      return faults.map { name, kind, point in
+        let fault = Fault(kind: kind, point: point, text: "")
+        return ComparisonRow(
+          name: "\(own[node].name)-\(name)", faults: [texts.named(fault)], load: NamedLoad(own.usualLoad, in: own))
+      }
+    }
+  }
+}
+
+extension ComparedRun {
+  /// True if all faults struck in both runs, and they differ in more than their timing.
+  package func differs(from other: ComparedRun) -> Bool {
+    unstruck.isEmpty && other.unstruck.isEmpty
+      && (outcome != other.outcome || answers != other.answers
+        || requests.map(\.result) != other.requests.map(\.result))
+  }
+}

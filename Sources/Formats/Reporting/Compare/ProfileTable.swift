@@ -1,0 +1,108 @@
+import Checking
+import CouplingRuns
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Text
+
+extension Comparison {
+  /// The table with a column for each design (docs/compare.md#which-design); nil without profiles.
+  var table: FactTable? {
+    guard !profiles.isEmpty else { return nil }
+    var questions: [(String, (DesignProfile) -> FactTable.Cell)] = [
+      ("verdict", \.verdict), ("can go wrong", \.damage), ("answers in", \.answer), ("finishes in", \.finish),
+      ("refuses work", \.refusal), ("work ends unfinished", \.harm), ("people must", \.tasks),
+      ("you operate", { profile in OperatedPart.cell { profile.parts[$0] ?? 0 } }),
+    ]
+    if profiles.contains(where: { $0.loadTest != nil }) { questions.insert(("under load", \.load), at: 4) }
+    return FactTable(
+      headings: designs.labels { clipped($0, to: 60) }, rows: questions.map { FactTable.Row($0, profiles.map($1)) })
+  }
+}
+
+extension DesignProfile {
+  fileprivate typealias Cell = FactTable.Cell
+
+  private var incidents: [Incident] { report.search?.incidents ?? [] }
+
+  fileprivate var verdict: Cell {
+    let word = report.verdictWord
+    return Cell(word == .known ? "KNOWN to fail" : word.rawValue, word.ink)
+  }
+
+  fileprivate var damage: Cell {
+    let problems = report.problemPhrases()
+    guard problems.isEmpty else { return Cell(problems.joined(separator: "; "), .bad) }
+    guard report.isWhole, report.verdictWord == .pass else { return Cell("not fully checked", .warning) }
+    let unfinished = incidents.compactMap(\.request).filter { $0.result == .lost || $0.result == .partial }
+    let allowed = (incidents.compactMap(\.anomaly?.failure).phrases + unfinished.map(\.fate)).withoutRepeats
+    return allowed.isEmpty ? Cell("nothing found", .good) : Cell("allowed: " + allowed.joined(separator: "; "))
+  }
+
+  fileprivate var answer: Cell {
+    guard let times else { return Cell("not measured", .warning) }
+    return Cell(times.answer?.roundedDown ?? (times.request.caller == nil ? "no caller" : "never ok"))
+  }
+
+  fileprivate var finish: Cell {
+    guard let times else { return Cell("not measured", .warning) }
+    return Cell(
+      times.finish?.roundedDown ?? (times.request.result == .done ? "no effect" : "never: \(times.request.fate)"))
+  }
+
+  /// Of the scenarios with a measured load, an overloaded one, or else the one with the fewest answers in time.
+  fileprivate var loadTest: ScenarioReport? {
+    let measured = report.scenarios.filter { $0.load != nil }
+    func inTime(_ run: ScenarioReport) -> Int { run.load?.answers.first?.whole.outcomes.inTime ?? 0 }
+    return measured.first { $0.outcome.contains(.overload) } ?? measured.reversed().min { inTime($0) < inTime($1) }
+  }
+
+  fileprivate var load: Cell {
+    loadTest.flatMap { run in run.load?.brief.map { Cell("\(clipped(run.name, to: 40)): \($0)") } }
+      ?? Cell("not measured", .warning)
+  }
+
+  fileprivate var refusal: Cell { shortestOutage(isRefusal: true).map { Cell($0.condition) } ?? noOutage }
+
+  fileprivate var harm: Cell {
+    shortestOutage(isRefusal: false).map { Cell("\($0.condition): \($0.request.fate)") } ?? noOutage
+  }
+
+  private func shortestOutage(isRefusal: Bool) -> OutageLimit? {
+    report.limits?.all.filter { $0.bound == .result && ($0.request.result == .refused) == isRefusal }
+      .min { $0.length < $1.length }
+  }
+
+  private var noOutage: Cell {
+    guard let limits = report.limits, limits.omitted.isEmpty, !limits.measured.isEmpty else {
+      return Cell("not measured", .warning)
+    }
+    let longest = limits.all.filter { $0.bound == .maxOutage || $0.bound == .steps }.map(\.length).min()
+    return Cell(longest.map { "in no outage up to \($0.roundedDown)" } ?? "in no outage tried")
+  }
+
+  fileprivate var tasks: Cell {
+    let requests =
+      incidents.compactMap(\.request)
+      + (report.limits?.all ?? []).flatMap { [$0.request, $0.deadLetter] }.compactMap(\.self)
+    let parked = requests.filter { $0.result == .parked || $0.circumstance == .strayDeadLetter }
+    let places = [
+      ("redrive", parked.compactMap(\.channel)), ("resume", parked.filter { $0.channel == nil }.compactMap(\.holder)),
+      ("unblock", requests.filter { $0.result == .waiting }.compactMap(\.holder)),
+    ]
+    var tasks = places.filter { !$1.isEmpty }.map { "\($0) \(cellNames($1, limit: 2))" }
+    if report.labProblems.contains(where: { $0.cause != nil }) {
+      tasks.insert("repair the damage", at: 0)
+    } else if requests.contains(where: \.isAbandoned) {
+      tasks.append("redo work")
+    }
+    return Cell(tasks.isEmpty ? (report.isWhole ? "do nothing" : "not fully checked") : tasks.joined(separator: "; "))
+  }
+}
+
+extension OutageLimit {
+  fileprivate var condition: String {
+    "if \(clipped(place, to: 30)) is down" + (isNegligible ? " at all" : " >\(length.roundedDown)")
+  }
+}

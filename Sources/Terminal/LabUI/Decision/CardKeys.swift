@@ -1,0 +1,122 @@
+import CouplingRuns
+import LabEngine
+import LabGraph
+import Primitives
+import ProgressGraph
+package import Remedies
+import Reporting
+package import Results
+import Screen
+
+/// Opens the decision card, and carries out its keys.
+extension AppState {
+  /// The last card, while it is about the design that the lab runs.
+  var decision: CardPane? { whatIf.card?.words.card.design === whatIf.editedDesign ? whatIf.card : nil }
+
+  var showsDecision: Bool { if case .decision = layers.last { true } else { false } }
+
+  /// The run of the selected cell, what to call its design, and the run of that row for the connection as it is.
+  package var selectedCell: (evidence: Alternative.Evidence, title: String, present: RunSpecification?)? {
+    guard let decision, let evidence = decision.words.evidence(at: decision.cursor) else { return nil }
+    var present = decision.cursor
+    present.column = Connection.Kind.allCases.firstIndex(of: decision.words.card.connection.kind) ?? 0
+    return (evidence, decision.words.title(at: decision.cursor), decision.words.evidence(at: present)?.run)
+  }
+
+  mutating func compareEdge() -> [Command] {
+    if split?.counterpart.isCell == true { return returnToCard() }
+    guard beginEditing() else { return [] }
+    let all = Connection.all(in: graph)
+    let selected = all.filter(isSelected)
+    if selected.count == 1, selectedEdge != nil { return decide(selected[0]) }
+    guard !all.isEmpty else {
+      notice = "no node of this design hands work to another"
+      return []
+    }
+    let offered = selectedEdge != nil && !selected.isEmpty ? selected : selected + all.filter { !isSelected($0) }
+    let items = offered.enumerated().map {
+      Menu.Item(key: Self.digit($0), label: $1.name(in: graph), effect: .edit(.decide($1)))
+    }
+    var menu = Menu(title: "A call, a queue or an event for", items: items)
+    menu.isEditDialog = true
+    open(.menu(menu))
+    return []
+  }
+
+  private func isSelected(_ connection: Connection) -> Bool {
+    let path: [Edge.End] =
+      [.node(connection.from)] + (connection.channel.map { [.channel($0)] } ?? []) + [.node(connection.to)]
+    guard let edge = selectedEdge else { return path.contains(selection) }
+    return edge.hops.allSatisfy { hop in zip(path, path.dropFirst()).contains { $0 == hop.from && $1 == hop.to } }
+  }
+
+  mutating func decide(_ connection: Connection) -> [Command] {
+    guard decision?.words.card.connection == connection else { return [.decide(connection)] }
+    open(.decision)
+    return []
+  }
+
+  mutating func show(_ card: DecisionCard) {
+    whatIf.card = CardPane(card)
+    openBelow(.decision)
+  }
+
+  mutating func returnToCard() -> [Command] {
+    split = nil
+    if decision != nil { open(.decision) }
+    return []
+  }
+
+  mutating func pressOnCard(_ key: Key) -> [Command] {
+    guard let decision else { return closeLayer() }
+    if let column = decision.words.card.columns.indices.first(where: { Self.digit($0) == key }) {
+      choose(decision.words.card.columns[column])
+      return []
+    }
+    let action = keys.action(for: key)
+    if key == .escape || action == .close || action == .compareEdge { return closeLayer() }
+    if key == .enter { return playCell() }
+    if let action, [.quitNow, .quitKeepingScreen, .suspend, .redraw].contains(action) { return perform(action) }
+    let rows: [Action?: Int] = [.up: -1, .down: 1, .pageUp: -10, .pageDown: 10]
+    whatIf.card?.move(rows: rows[action] ?? 0, columns: [.left: -1, .right: 1][action] ?? 0)
+    return []
+  }
+
+  mutating func clickCard(_ press: MousePress) -> [Command] {
+    switch press.button {
+    case .wheelUp, .wheelDown: whatIf.card?.move(rows: press.button == .wheelUp ? -1 : 1)
+    case .right, .release: break
+    case .left:
+      let screen = Rect(x: 0, y: 0, width: width, height: height)
+      guard let cell = decision?.cell(at: press.point, in: screen, glyphs: glyphs) else { break }
+      if cell == decision?.cursor { return playCell() }
+      whatIf.card?.cursor = cell
+    }
+    return []
+  }
+
+  private mutating func playCell() -> [Command] {
+    guard selectedCell != nil else {
+      notice = "this cell is not about one run"
+      return []
+    }
+    whatIf.isOpen = false
+    return closeLayer() + [.playCell]
+  }
+
+  private mutating func choose(_ column: DecisionCard.Column) {
+    switch column {
+    case .impossible(let reason): notice = reason
+    case .tried(let tried) where tried.draft.design === whatIf.editedDesign:
+      _ = closeLayer()
+      notice = "the design stays as it is"
+    case .tried(let tried): stage(tried.draft)
+    }
+  }
+
+  var cardHints: [KeyBar.Hint] {
+    [("1 2 3", "choose"), ("Enter", "play this cell"), ("arrows", "move"), ("Esc", "close")].map {
+      KeyBar.Hint(key: $0, name: $1)
+    }
+  }
+}

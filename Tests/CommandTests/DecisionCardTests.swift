@@ -1,0 +1,123 @@
+import Foundation
+import LabTesting
+import Testing
+
+/// Method: `compare --edge` prints each column's file and the options of each cell's run. `run` and `check` are then
+/// asked about that file, and the words of the cell are compared with their trace and JSON.
+@Suite struct DecisionCardTests {
+  private struct Card: Decodable {
+    struct Column: Decodable {
+      let kind: String
+      let design: String?
+      let cells: [Cell]?
+    }
+
+    struct Cell: Decodable {
+      let question: String
+      let text: String
+      let runOptions: String?
+      let design: String?
+    }
+
+    let sender: String
+    let receiver: String
+    let columns: [Column]
+  }
+
+  private static let library = [
+    "email-notification/in-request", "email-notification/queue-and-key", "checkout/sync-chain", "checkout/queue-entry",
+    "checkout/durable-orchestrator", "inventory-dual-write/outbox", "search-index/outbox-and-version",
+    "loyalty-points/by-purchase-id", "bank-transfer/two-calls", "diskless-topic/on-kafka",
+  ]
+
+  private static let shop = """
+    nodes:
+      web: {kind: client, do: [{call: shop, key: id}]}
+      shop:
+        do:
+          - {call: tax}
+          - {call: psp, key: id}
+          - {call: hotel.book}
+          - {call: car.book, on_error: ignore}
+          - {publish: orders}  # tells everyone
+          - {write: order, key: id}
+      tax: {do: [{compute: rate}]}
+      psp: {kind: external, idempotency: true}
+      hotel: {handlers: {book: [{effect: room}]}}
+      car: {handlers: {book: [{effect: keys, key: id}]}}
+      mailer: {trigger: orders, do: [{effect: email, key: id}]}
+      crm: {trigger: orders, do: [{write: contact, key: id}]}
+    channels: {orders: {kind: topic, dlq: true, redrive: shop}}
+    expect: {once: [room]}
+
+    """
+
+  private let folder: Folder
+
+  init() throws {
+    folder = try Folder()
+    try folder.write("shop.yaml", Self.shop)
+  }
+
+  /// Nil for an edge that cannot be changed.
+  private func card(_ file: String, _ edge: String) throws -> Card? {
+    let run = try Program.run(["compare", file, "--edge", edge, "--format", "json", "--budget", "1h"], in: folder.url)
+    if run.status == 2, run.messages.contains(/cannot be (changed|compared): ./) { return nil }
+    return try JSONDecoder().decode(Card.self, from: Data(run.output.utf8))
+  }
+
+  @Test(arguments: library) func everyCellAgreesWithARunOfTheEditedFile(_ design: String) throws {
+    let file = Repository.path("Graphs/\(design).yaml")
+    let listing = try Program.run(["compare", file, "--edge", "none"], in: folder.url).messages
+    let cards = try listing.matches(of: /`([^`]+ -> [^`]+)`/).compactMap { try card(file, String($0.1)) }
+    #expect(!cards.isEmpty)
+    for card in cards {
+      for column in card.columns {
+        for cell in try #require(column.cells) {
+          try folder.write("edited.yaml", try #require(cell.design ?? column.design))
+          let claim = CellClaim(
+            text: cell.text, sender: card.sender, receiver: card.receiver, isCall: column.kind == "call",
+            options: try cell.runOptions.map {
+              try Array(Program.words(of: "headway run \($0)").drop { !$0.hasPrefix("--") })
+            },
+            folder: folder)
+          let place = "\(card.sender) -> \(card.receiver) as \(column.kind), \(cell.question): \(cell.text)"
+          #expect(try claim.holds(for: cell.question), "\(place) \(cell.runOptions ?? "")")
+        }
+      }
+    }
+  }
+
+  @Test func aColumnHasTheEditsThatMakeItSound() throws {
+    let queue = try #require(try card("shop.yaml", "shop -> hotel")).columns[1]
+    #expect(queue.design?.contains("{send: hotel-book}") == true)
+    try folder.write("edited.yaml", try #require(queue.design))
+    let run = try Program.run(["run", "edited.yaml", "--fault", "{crash: hotel, after: room}"], in: folder.url)
+    #expect(!run.output.contains("second time"), "\(run.output)")
+    #expect(run.status == 0 && queue.cells?[0].text != "none")
+  }
+
+  @Test func otherSubscribersKeepTheirTopic() throws {
+    let designs = try #require(try card("shop.yaml", "orders -> mailer")).columns.compactMap(\.design)
+    try #require(designs.count == 3)
+    #expect(designs.allSatisfy { $0.contains("crm: {trigger: orders") && $0.contains("# tells everyone") })
+    #expect(designs[0].contains("call: mailer") && designs[1].contains("send: mailer-requests"))
+  }
+
+  @Test func aColumnSaysWhatItRemoves() throws {
+    let edits = try #require(try card("shop.yaml", "shop -> car")).columns.map { $0.cells?[0].text ?? "" }
+    #expect(edits.map { $0.contains("drops on_error") } == [false, true, true])
+  }
+
+  @Test(arguments: [
+    (["shop -> psp"], 2 as Int32, "`psp` is external"), (["shop→tax"], 2, "`tax` only answers"),
+    (["shop -> orders"], 64, "several edges fit"), (["shop -> nobody"], 64, "`shop -> hotel.book`"),
+    (["web -> shop", "--scenario", "calm"], 64, "exclude each other"),
+    (["web -> shop", "--budget", "1ms"], 3, "a longer `--budget`"),
+  ])
+  func anEdgeWithoutACardSaysWhy(_ arguments: [String], _ status: Int32, _ words: String) throws {
+    let run = try Program.run(["compare", "shop.yaml", "--edge"] + arguments, in: folder.url)
+    #expect(run.status == status && run.output.isEmpty)
+    #expect(run.messages.contains(words), "\(run.messages)")
+  }
+}

@@ -1,0 +1,73 @@
+import Foundation
+import LabTesting
+import Testing
+
+/// Method: the decision card, the split screen and the gallery's tables, on the real program and judged by its screen.
+@Suite struct LabComparisonTests {
+  private static let down = "\u{1B}OB"
+  private static let shop = """
+    name: shop
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {do: [{effect: email, key: id}, {call: audit, key: id}]}
+      audit: {kind: external, idempotency: true}
+
+    """
+
+  private let folder: Folder
+
+  init() throws {
+    folder = try Folder()
+    try folder.write("shop.yaml", Self.shop)
+  }
+
+  private func lab(_ columns: Int = 160, _ rows: Int = 48) throws -> PseudoTerminal {
+    let lab = try PseudoTerminal(
+      PseudoTerminal.labAtStart(["shop.yaml", "--fresh"]), in: folder.url, columns: columns, rows: rows)
+    try lab.wait(for: "step ")
+    try lab.settleWholly()
+    return lab
+  }
+
+  @Test func aCellIsPlayedAndAColumnBecomesAPendingEdit() throws {
+    let lab = try lab()
+    try lab.press(";Y", until: "web -> shop: a call, a queue or an event?")
+    lab.expect("1 call (now)", "web is told", "web is not told", "only to subscribe")
+    try lab.press(Self.down + Self.down + "\r", until: "as a queue, shop refuses")
+    lab.expect("≠ parked")
+    try lab.press("Y", until: "Enter play this cell")
+    try lab.press("2", until: "last edit: web -> shop as a queue")
+    #expect(try folder.text("shop.yaml") == Self.shop)
+    try lab.press("Y", until: "web -> shop-requests -> shop")
+    try lab.press("1", until: "2 queue (now)")
+  }
+
+  @Test func everyCellIsReachedOnTheSmallestScreen() throws {
+    let lab = try lab(40, 10)
+    try lab.press("Y1", until: "2 queue")
+    try lab.press("l" + String(repeating: "j", count: 12), until: "1 topic, 1 DLQ")
+    lab.expect("3 event")
+  }
+
+  @Test func anEdgeThatCannotBeChangedSaysWhy() throws {
+    let lab = try lab()
+    try lab.press("Y2", until: "is external")
+    lab.expect("cannot be changed", not: "2 queue")
+  }
+
+  @Test func theSplitScreenOpensOnADifferenceAndNamesBothFiles() throws {
+    try folder.write("retrying.yaml", Self.shop.replacing("{call: shop}", with: "{call: shop, retry: 3}"))
+    let lab = try lab()
+    try lab.press("=", until: "retrying.yaml")
+    try lab.press("1", until: "Outcomes")
+    lab.expect("Graph ─ shop.yaml", "retrying.yaml ─", "≠ accepted", not: "injects one in both")
+  }
+
+  @Test func theGalleryShowsTheTableOfAFolder() throws {
+    try FileManager.default.removeItem(at: folder.url.appendingPathComponent("shop.yaml"))
+    let gallery = try PseudoTerminal(["lab"], in: folder.url, columns: 160, rows: 48)
+    try gallery.wait(for: "checkout  Calls, a queue, events or a workflow")
+    try gallery.press("/checkout/sync", until: "KNOWN to fail")
+    gallery.expect("you operate")
+  }
+}

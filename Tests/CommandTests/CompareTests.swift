@@ -15,7 +15,8 @@ import Testing
 
   @Test func theTableNeedsNeitherScenariosNorSharedNames() throws {
     let folder = try Folder()
-    try folder.write("d/a.yaml", "nodes: {web: {kind: client, do: [{call: pay, retry: 1}]}, pay: {do: [{effect: charge}]}}")
+    try folder.write(
+      "d/a.yaml", "nodes: {web: {kind: client, do: [{call: pay, retry: 1}]}, pay: {do: [{effect: charge}]}}")
     try folder.write(
       "d/b.yaml",
       """
@@ -25,7 +26,8 @@ import Testing
     try folder.write("d/README.md", "- [first](b.yaml)\n")
     let run = try Program.run(["compare", "d", "--format", "markdown"], in: folder.url)
     #expect(run.status == 0 && run.output.hasPrefix("|  | b | a |\n"))
-    for row in ["| PASS | FAIL |", "| charge twice |", "| redrive jobs", "1 queue, 1 DLQ, 1 dedup store | 1 service |"] {
+    for row in ["| PASS | FAIL |", "| charge twice |", "| redrive jobs", "1 queue, 1 DLQ, 1 dedup store | 1 service |"]
+    {
       #expect(run.output.contains(row), "\(run.output)")
     }
     let check = try Program.run(["check", "d/b.yaml"], in: folder.url).output
@@ -47,7 +49,7 @@ import Testing
     let folder = try designs()
     let run = try Program.run(["compare", "designs", "--fault", "{crash: shop, after: work, nth: 9}"], in: folder.url)
     #expect(run.output.contains(/sound +not tested: .* was never injected/))
-    #expect(run.output.contains(/\n  sound +1 of 1 /))
+    #expect(run.output.contains(/\n  sound +1 of 1\b/))
   }
 
   @Test func theTextHasABlockForEachFaultAndALineForEachDesign() throws {

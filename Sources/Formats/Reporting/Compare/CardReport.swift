@@ -12,6 +12,7 @@ package enum CardReport {
     let table = words.table
     var text = StyledText(style: style)
     text.paragraph(words.title, .strong)
+    if !words.remark.isEmpty { text.paragraph(words.remark) }
     table.write(to: &text)
     guard isVerbose else {
       text.paragraph("Each column is from runs of the design with its edits; -v lists them.", .muted)
@@ -31,8 +32,9 @@ package enum CardReport {
 
   package static func markdownTable(of card: DecisionCard) -> [UInt8] {
     let words = CardTable(card)
+    let remark = words.remark.isEmpty ? "" : " " + markdown(words.remark)
     return Array(
-      (["**\(markdown(words.title))**", ""] + words.table.markdownLines + [""]).joined(separator: "\n").utf8)
+      (["**\(markdown(words.title))**\(remark)", ""] + words.table.markdownLines + [""]).joined(separator: "\n").utf8)
   }
 
   /// `headway.edge/1`.
@@ -46,6 +48,7 @@ package enum CardReport {
       writer.field("sender", card.sender)
       writer.field("receiver", card.receiver)
       writer.field("kind", card.connection.kind.rawValue)
+      writer.field("remark", CardTable(card).remark)
       writer.list("columns", Array(card.columns.indices)) { write(column: $1, of: card, to: &$0) }
     }
   }

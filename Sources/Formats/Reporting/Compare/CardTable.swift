@@ -36,6 +36,21 @@ package struct CardTable: Sendable {
 
   package var title: String { "\(clipped(card.name)): a call, a queue or an event?" }
 
+  /// The edits of all columns, and what any edit assumes. Empty if there is neither.
+  package var remark: String {
+    let assumptions = card.columns.compactMap(\.alternative).flatMap(\.fixes).assumptions
+    let sentences = [
+      sharedFixes.isEmpty ? nil : "Every column includes \(sharedFixes.title).",
+      assumptions.isEmpty ? nil : "The edits assume that \(assumptions.joined(separator: ", and that ")).",
+    ]
+    return sentences.compactMap(\.self).joined(separator: " ").filter { $0 != "`" }
+  }
+
+  private var sharedFixes: [Change] {
+    let all = card.columns.compactMap(\.alternative).map(\.fixes)
+    return all.first?.filter { fix in all.allSatisfy { $0.contains(fix) } } ?? []
+  }
+
   package var table: FactTable {
     let headings = Connection.Kind.allCases.enumerated().map { number, kind in
       let isFixed = card.columns[number].alternative?.fixes.isEmpty == false
@@ -98,13 +113,14 @@ package struct CardTable: Sendable {
   }
 
   private func edits(of tried: Alternative) -> Answer {
-    var edits = tried.fixes.isEmpty ? [] : [tried.fixes.title]
-    edits += tried.fixes.assumptions.map { "assumes that \($0)" }
+    let own = tried.fixes.filter { !sharedFixes.contains($0) }
+    var edits = own.isEmpty ? [] : [own.title]
     if !tried.removals.isEmpty { edits.append("drops \(cellNames(tried.removals))") }
     if !tried.outdatedScenarios.isEmpty {
       edits.append("rewrite \(counted(tried.outdatedScenarios.count, "scenario"))")
     }
-    return Answer(edits.isEmpty ? "none" : edits.joined(separator: "; ").filter { $0 != "`" })
+    return Answer(
+      edits.isEmpty ? (sharedFixes.isEmpty ? "none" : "no others") : edits.joined(separator: "; ").filter { $0 != "`" })
   }
 
   private func problems(of tried: Alternative) -> Answer {

@@ -39,6 +39,12 @@ package struct FactTable: Equatable, Sendable {
     package let ink: Ink
     /// Nil for a label or a heading.
     package let position: Position?
+
+    package init(text: String, ink: Ink, position: Position? = nil) {
+      self.text = text
+      self.ink = ink
+      self.position = position
+    }
   }
 
   package let headings: [String]

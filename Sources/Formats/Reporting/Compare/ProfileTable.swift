@@ -53,14 +53,15 @@ extension DesignProfile {
 
   /// Of the scenarios with a measured load, an overloaded one, or else the one with the fewest answers in time.
   fileprivate var loadTest: ScenarioReport? {
-    let measured = report.scenarios.filter { $0.load != nil }
+    let measured = report.scenarios.filter { $0.load?.brief != nil }
     func inTime(_ run: ScenarioReport) -> Int { run.load?.answers.first?.whole.outcomes.inTime ?? 0 }
     return measured.first { $0.outcome.contains(.overload) } ?? measured.reversed().min { inTime($0) < inTime($1) }
   }
 
   fileprivate var load: Cell {
-    loadTest.flatMap { run in run.load?.brief.map { Cell("\(clipped(run.name, to: 40)): \($0)") } }
-      ?? Cell("not measured", .warning)
+    guard let run = loadTest, let brief = run.load?.brief else { return Cell("no load scenario", .muted) }
+    return Cell(
+      "\(clipped(run.name, to: 40)): \(run.outcome.contains(.overload) ? "overloaded; " : "")answers \(brief)")
   }
 
   fileprivate var refusal: Cell { shortestOutage(isRefusal: true).map { Cell($0.condition) } ?? noOutage }

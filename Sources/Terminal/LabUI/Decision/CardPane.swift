@@ -2,11 +2,13 @@ import CouplingRuns
 import Remedies
 import Reporting
 import Screen
+import Text
 
 /// A decision card over the screen, with a cursor on one cell.
 struct CardPane: Sendable {
   let words: CardTable
   private let table: FactTable
+  private let remark: String
   var cursor: FactTable.Position
 
   private static let widest = 150
@@ -14,6 +16,7 @@ struct CardPane: Sendable {
   init(_ card: DecisionCard) {
     words = CardTable(card)
     table = words.table
+    remark = words.remark
     cursor = FactTable.Position(
       row: CardTable.Question.allCases.firstIndex(of: .answer) ?? 0, column: card.connection.kind == .call ? 1 : 0)
   }
@@ -56,7 +59,9 @@ struct CardPane: Sendable {
     let width = min(space.width, Self.widest)
     let band = table.bands(width: width - 4).first { $0.contains(cursor.column) } ?? table.headings.indices
     let blocks = table.blocks(of: band, width: width - 4, glyphs: glyphs.ofText)
-    let rows = Array(blocks.dropFirst())
+    var rows = Array(blocks.dropFirst())
+    // The first row is that of the edits.
+    if !remark.isEmpty { rows[0] += wrapped(remark, to: width - 4).map { [FactTable.Span(text: $0, ink: .plain)] } }
     let room = space.height - 2 - blocks[0].count
     let first = (0...cursor.row).first { rows[$0...cursor.row].joined().count <= room } ?? cursor.row
     let isRoomy = rows.joined().count + rows.count <= room

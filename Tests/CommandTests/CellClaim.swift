@@ -17,6 +17,8 @@ struct CellClaim {
   let options: [String]?
   let folder: Folder
 
+  /// Blocked work is retried for thousands of lines.
+  private static let mostLines = 400
   private static let results = [
     "work done": ["done"], "only late": ["done"], "work refused": ["refused"], "work undone": ["undone"],
     "work lost": ["lost"], "work given up": ["failed"], "dead letter": ["parked"], "work blocked": ["waiting"],
@@ -51,10 +53,11 @@ struct CellClaim {
     let events = try trace()
     let wait = try Self.milliseconds(in: text)
     guard isCall else {
-      // The trace has no line for the start of a send, but it follows some earlier event at once, or by the latency.
+      // A send has no line for its start, which follows an event at once or by the node's latency of 10 ms. Its line is
+      // that of the record being stored, 1 ms before the confirmation.
       return wait == 0
         || events.contains { end in
-          isSend(end) && events.contains { [wait, wait + 10].contains(end.milliseconds - $0.milliseconds) }
+          isSend(end) && events.contains { [wait, wait + 10].contains(end.milliseconds + 1 - $0.milliseconds) }
         }
     }
     return events.indices.contains { start in
@@ -70,7 +73,7 @@ struct CellClaim {
       return text.hasPrefix("only") && sent < events.lastIndex { $0.who == receiver } ?? 0
     }
     let reply = try #require(events.lastIndex(where: isReply))
-    let effect = text.firstMatch(of: /: (\w+)/)?.1 ?? "replies"
+    let effect = text.firstMatch(of: /(?:done|begun): (\w+)/)?.1 ?? "replies"
     let goesOn = events[reply...].contains { $0.who == receiver && $0.what.contains(/^(calls|writes|performs)/) }
     return events[..<reply].contains { $0.what.contains(effect) } && goesOn == text.hasPrefix("it has begun")
   }
@@ -96,7 +99,7 @@ struct CellClaim {
     let events = try trace()
     let twice = events.filter { $0.what.contains("second time") && $0.what.contains(/^(writes|performs)/) }
     guard text.hasSuffix("no effect") else {
-      let effect = try #require(text.firstMatch(of: /(?:the \w+, also )?(\w+)/)?.1)
+      let effect = try #require(text.firstMatch(of: /(?:the \w+; )?(\w+)/)?.1)
       return twice.contains { $0.what.contains(effect) }
     }
     let attempts = events.count { $0.what.hasPrefix("calls \(receiver)") || isDelivery($0, to: receiver) }
@@ -129,8 +132,9 @@ struct CellClaim {
 
   private static func events(in output: String) -> [Event] {
     var time = 0
-    return output.split(separator: "\n").compactMap { line in
-      guard let match = line.wholeMatch(of: /\ *\d* +(?:(\d+)\.(\d{3})s +)?(?:[^\w\s] )? *([a-z]\S*) {2,}(\S.*)/) else {
+    let pattern = /\ *\d* +(?:(\d+)\.(\d{3})s +)?(?:[^\w\s] )? *([a-z]\S*) {2,}(\S.*)/
+    return output.components(separatedBy: "\n").prefix(Self.mostLines).compactMap { line in
+      guard let match = line.wholeMatch(of: pattern) else {
         return nil
       }
       if let seconds = match.1, let fraction = match.2 { time = Int(seconds + fraction) ?? time }
@@ -148,7 +152,9 @@ struct CellClaim {
     event.what.contains("delivers") && event.what.contains(" to \(node)")
   }
 
-  private func result(of output: String) throws -> Substring { try #require(output.firstMatch(of: /\nresult +(.*)/)).1 }
+  private func result(of output: String) throws -> Substring {
+    try #require(output.components(separatedBy: "\n").last { $0.hasPrefix("result ") }).dropFirst(6).drop { $0 == " " }
+  }
 
   private func describes(_ result: Substring, by words: String) -> Bool {
     let named = Self.results.filter { words.contains($0.key) }.flatMap(\.value)

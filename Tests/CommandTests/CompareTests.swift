@@ -20,7 +20,7 @@ import Testing
     try folder.write(
       "d/b.yaml",
       """
-      channels: {jobs: {kind: queue, dlq: true, redrive: ops, retention: 1h}}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
       nodes: {app: {kind: client, do: [{send: jobs}]}, bill: {trigger: jobs, do: [{effect: debit, key: id}]}}
       """)
     try folder.write("d/README.md", "- [first](b.yaml)\n")
@@ -49,7 +49,7 @@ import Testing
     let folder = try designs()
     let run = try Program.run(["compare", "designs", "--fault", "{crash: shop, after: work, nth: 9}"], in: folder.url)
     #expect(run.output.contains(/sound +not tested: .* was never injected/))
-    #expect(run.output.contains(/\n  sound +1 of 1\b/))
+    #expect(run.output.contains("There are no totals") && !run.output.contains("1 of 1"))
   }
 
   @Test func theTextHasABlockForEachFaultAndALineForEachDesign() throws {

@@ -97,6 +97,19 @@ import Testing
     #expect(run.status == 0 && queue.cells?[0].text != "none")
   }
 
+  @Test func anOldProblemIsNotThePriceOfThePresentKind() throws {
+    try folder.write(
+      "two.yaml",
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{call: pay}, {effect: ship}]}
+        pay: {do: [{effect: charge}]}
+      """)
+    let findings = try #require(try card("two.yaml", "shop -> pay")).columns.map { $0.cells?[1].text ?? "" }
+    #expect(findings.allSatisfy { !$0.contains("twice") }, "\(findings)")
+  }
+
   @Test func otherSubscribersKeepTheirTopic() throws {
     let designs = try #require(try card("shop.yaml", "orders -> mailer")).columns.compactMap(\.design)
     try #require(designs.count == 3)

@@ -16,6 +16,8 @@ package struct ConnectionRuns {
       case done
       /// The receiver has replied before its last steps.
       case begun
+      /// The receiver has finished, but has left work to others by a message or a call that it did not await.
+      case passedOn
       case stored, inOutbox, sent
     }
 
@@ -64,7 +66,7 @@ package struct ConnectionRuns {
       return nil
     }
     let meaning = meaning(after: entries[...end])
-    let called = meaning == .done || meaning == .begun ? connection.calledHandlers(experiments.index) : []
+    let called = [.done, .begun, .passedOn].contains(meaning) ? connection.calledHandlers(experiments.index) : []
     let effects = entries[...end].compactMap { entry -> String? in
       guard case .effect(let effect) = entry.observation, called.contains(effect.unit.handler) else { return nil }
       return graph[effect.step].verb.ownEffect.map { graph[$0] }
@@ -77,7 +79,11 @@ package struct ConnectionRuns {
   private func meaning(after entries: ArraySlice<ObservedRun.Entry>) -> Answer.Meaning {
     if case .call(let call) = graph[connection.step].verb {
       guard call.isAwaited else { return .sent }
-      return entries.contains { $0.root(finishing: connection.receiver) != nil } ? .done : .begun
+      guard entries.contains(where: { $0.root(finishing: connection.receiver) != nil }) else { return .begun }
+      let handovers = connection.calledHandlers(experiments.index).flatMap(experiments.index.steps).filter { step in
+        if case .call(let call) = graph[step].verb { !call.isAwaited } else { graph[step].verb.output != nil }
+      }
+      return entries.contains { handovers.contains(where: $0.begins) } ? .passedOn : .done
     }
     if entries.contains(where: { $0.root(handedOverBy: connection) != nil }) { return .stored }
     return graph.isInTransaction(connection.step) ? .inOutbox : .sent
@@ -111,7 +117,7 @@ package struct ConnectionRuns {
     let receiver = FaultTarget.node(connection.to)
     let faults = [
       message(.drop, from: source, to: receiver), message(.delay(by: .milliseconds(500)), from: source, to: receiver),
-      crash(.before(.work(connection.to))),
+      message(.delay(by: .seconds(20)), from: source, to: receiver), crash(.before(.work(connection.to))),
     ]
     let runs = ([pair] + faults.map { adding($0, to: pair) }).compactMap { run in
       isReordered(in: run).map { (run: run, isReordered: $0) }

@@ -47,13 +47,15 @@ extension ObservedRun {
     return entries.first { $0.step >= start.step && $0.completes(step) }.map { $0.time - start.time }
   }
 
-  /// From the client's first request, or else from the start of the run.
+  /// From the client's first request, or else from the start of the first work.
   fileprivate var finishTime: SimDuration? {
     let effects = entries.compactMap { entry -> (root: UInt64, time: SimInstant)? in
       if case .effect(let effect) = entry.observation { (effect.unit.root, entry.time) } else { nil }
     }
     let root = firstRoot?.root ?? effects.first?.root
-    let start = [clientRequests.first?.start.time ?? .start, effects.first?.time].compactMap(\.self).min() ?? .start
+    let arrival = entries.first { if case .arrived(let unit, _) = $0.observation { unit.root == root } else { false } }
+    let start =
+      [(clientRequests.first?.start ?? arrival)?.time, effects.first?.time].compactMap(\.self).min() ?? .start
     return effects.last { $0.root == root }.map { $0.time - start }
   }
 

@@ -4,6 +4,7 @@ import LabEngine
 import Remedies
 import Reporting
 import Results
+import Text
 
 /// Answers which of several designs, or which kind of one connection, and at what price.
 struct CompareCommand: ParsableCommand {
@@ -111,6 +112,9 @@ struct CompareCommand: ParsableCommand {
 
   private func profile(of loaded: LoadedGraph, at path: GraphPaths.Resolved, _ line: ProgressLine) -> DesignProfile? {
     let limit = WorkLimit(budget)
+    defer {
+      if limit.hasStopped, Interruption.signal == nil { line.announce(["\(loaded.file) needs a longer --budget"]) }
+    }
     return DesignProfile(
       of: loaded, CheckOptions(run: engine.run, rules: RuleArguments.ofProject),
       regressions: Regressions.runs(beside: path), crew: Workers(jobs: Workers.processors)
@@ -140,7 +144,7 @@ struct CompareCommand: ParsableCommand {
       comparison.rows.reduce(0) { $0 + $1.cells.count { $0.run != nil } }
       + comparison.profiles.reduce(0) { $0 + $1.report.runs }
     let end = comparison.isComplete ? "" : ", stopped before the end"
-    return "compared \(comparison.designs.count) designs: \(runs) runs\(end)"
+    return "compared \(counted(comparison.designs.count, "design")): \(runs) runs\(end)"
   }
 
   @Sendable private static func parseBudget(_ text: String) throws -> SearchBudget {

@@ -66,7 +66,7 @@ extension LabLoop {
 
   /// Each side has the run of its own cell. A fault that is timed for one design could miss the other.
   func playCell() {
-    guard let (evidence, title, present) = state.selectedCell, let graph = evidence.design.graph else { return }
+    guard let (evidence, titles, present) = state.selectedCell, let graph = evidence.design.graph else { return }
     begin("running both designs") { [session, options = design.options] _ in
       var other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(evidence.design))
       guard let plan = other.plan(of: evidence.run) else { return .event(.failed("this run cannot be repeated")) }
@@ -74,7 +74,7 @@ extension LabLoop {
       var copy = session
       copy.start(present.flatMap(copy.plan) ?? .calm(of: copy.graph))
       copy.go(to: 0)
-      return .session(copy, then: .beside(Counterpart(cell: other, title: title, beside: copy)))
+      return .session(copy, then: .beside(Counterpart(cell: other, titles: titles, beside: copy)))
     }
   }
 }

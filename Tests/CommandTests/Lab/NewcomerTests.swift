@@ -226,7 +226,7 @@ import Testing
 }
 
 extension PseudoTerminal {
-  fileprivate func press(_ keys: String, until text: String) throws {
+  func press(_ keys: String, until text: String) throws {
     type(keys)
     try wait(for: text)
     try settleWholly()
@@ -238,7 +238,7 @@ extension PseudoTerminal {
     try wait(for: text)
   }
 
-  fileprivate func expect(_ seen: String..., not unseen: String..., sourceLocation: SourceLocation = #_sourceLocation) {
+  func expect(_ seen: String..., not unseen: String..., sourceLocation: SourceLocation = #_sourceLocation) {
     let wrong = seen.filter { !screen.text.contains($0) } + unseen.filter(screen.text.contains)
     #expect(wrong.isEmpty, "\(screen.text)", sourceLocation: sourceLocation)
   }

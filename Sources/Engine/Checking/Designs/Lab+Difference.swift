@@ -5,10 +5,10 @@ package import ProgressGraph
 package import Results
 
 extension Lab {
-  /// Keeps the search for a difference to about a second.
-  private static let mostRunsCompared = 150
+  /// Scenarios with more triggers are slow, and are run last and only if nothing else differs.
   private static let mostTriggersCompared = 100
 
+  private static let mostRunsCompared = 150
   /// Finds a run of `own` that ends otherwise in `other`, preferably with other anomalies.
   ///
   /// It tries `suspects`, the scenarios of both designs, and a crash and two outages of each node that they share.
@@ -30,7 +30,7 @@ extension Lab {
       scenarios.filter { $0.load.count > mostTriggersCompared }
     )
     var found: ComparisonRow?
-    for row in (small + failures + outages(of: own, sharedWith: other)).prefix(mostRunsCompared) + large {
+    for row in (small + failures + outages(of: own, sharedWith: other) + large).prefix(mostRunsCompared) {
       if found != nil, row.load.count > mostTriggersCompared { break }
       let runs = designs.compactMap { cell(row, $0, options, pace: pace)?.run }
       guard runs.count == 2, runs[0].differs(from: runs[1]) else { continue }

@@ -8,7 +8,8 @@ package enum OperatedPart: String, CaseIterable, Sendable {
   case keyStores, undoSteps
 
   package func count(in graph: Graph) -> Int {
-    let channels = graph.channels.filter { $0.parksFor == nil }
+    let index = GraphIndex(graph)
+    let channels = graph.channelIDs.filter { index.channels(parkingIn: $0).isEmpty }.map { graph[$0] }
     let own = graph.nodes.filter { $0.kind != .client && $0.kind != .external }
     func nodes(withStep isWanted: (StepID) -> Bool) -> [Node] {
       own.filter { $0.handlers.flatMap(graph.allSteps(of:)).contains(where: isWanted) }

@@ -43,11 +43,7 @@ struct ConnectionRepair {
 
   /// The fully checked draft with the fewest defects; nil if the search was stopped.
   func repaired(_ changed: Draft, pace: @escaping @Sendable () -> Pace) -> CheckTrial? {
-    let goal = CheckGoal(request, crew: crew) { _ in pace() }
-    goal.criteria = criteria
-    goal.scope = .sameConnections
-    goal.begin(with: original, of: design)
-    goal.baseline?.repeatsRuns = false
+    let goal = goal(pace)
     var checked: [CheckTrial] = []
     if changed.key == design.key {
       checked = [CheckTrial(draft: design, report: original, defects: criteria.defects(in: original, isWhole: true))]
@@ -64,5 +60,25 @@ struct ConnectionRepair {
       if !goal.learn(from: trial.report) { break }
     }
     return checked.min { $0.defects.count < $1.defects.count }
+  }
+
+  /// The other columns' edits may end an old problem by the way. It must not seem to be the price of this one.
+  func borrowing(for trial: CheckTrial, from others: [CheckTrial], pace: @escaping @Sendable () -> Pace) -> CheckTrial {
+    func failures(_ trial: CheckTrial) -> Set<FailureID> { Set(trial.report.search?.violations.map(\.failure) ?? []) }
+    let lenders = others.filter { !failures(trial).isSubset(of: failures($0)) }
+    let draft = trial.draft.making(lenders.flatMap(\.draft.changes).filter { $0.reluctance == 0 }.withoutRepeats)
+    guard draft.key != trial.draft.key, let better = goal(pace).wholly(draft),
+      failures(better).isStrictSubset(of: failures(trial)), better.isNoWorse(than: trial)
+    else { return trial }
+    return better
+  }
+
+  private func goal(_ pace: @escaping @Sendable () -> Pace) -> CheckGoal {
+    let goal = CheckGoal(request, crew: crew) { _ in pace() }
+    goal.criteria = criteria
+    goal.scope = .sameConnections
+    goal.begin(with: original, of: design)
+    goal.baseline?.repeatsRuns = false
+    return goal
   }
 }

@@ -42,26 +42,30 @@ public struct DecisionCard: Sendable {
     sender = graph[connection.from].name
     receiver = graph[connection.to].name
 
-    let drafts = try Self.drafts(for: connection, of: base, request.run)
+    let drafts = try Self.drafts(for: connection, of: base, request.run) { pace(connection.kind) }
     guard
       let repair = ConnectionRepair(
         of: connection, in: base.draft, request, crew: crew, pace: { pace(connection.kind) })
     else { throw .stopped }
-    for (kind, dialog) in zip(Connection.Kind.allCases, drafts) {
-      guard let changed = dialog.result else {
-        columns.append(.impossible(dialog.refusal ?? ""))
-        continue
-      }
-      let alternative = repair.repaired(changed.draft) { pace(kind) }.flatMap { trial in
-        Alternative(kind, trial, of: connection, in: base, checked: repair.original, request.run) { pace(kind) }
+    let trials = zip(Connection.Kind.allCases, drafts).map { kind, dialog in
+      dialog.result.flatMap { repair.repaired($0.draft) { pace(kind) } }
+    }
+    for (position, kind) in Connection.Kind.allCases.enumerated() {
+      let lenders = kind == connection.kind ? trials.compactMap(\.self) : []
+      let trial = trials[position].map { repair.borrowing(for: $0, from: lenders) { pace(kind) } }
+      let alternative = trial.flatMap {
+        Alternative(kind, $0, of: connection, in: base, checked: repair.original, request.run) { pace(kind) }
       }
       // A run that was stopped looks like one that shows nothing.
       guard pace(kind) == .goOn else { throw .stopped }
-      columns.append(alternative.map { .tried($0) } ?? .impossible("no run without faults gets through it"))
+      let reason = drafts[position].refusal ?? "no run without faults gets through it"
+      columns.append(alternative.map { .tried($0) } ?? .impossible(reason))
     }
   }
 
-  private static func drafts(for connection: Connection, of base: WhatIfDraft, _ options: RunOptions) throws(Failure)
+  private static func drafts(
+    for connection: Connection, of base: WhatIfDraft, _ options: RunOptions, pace: @escaping () -> Pace
+  ) throws(Failure)
     -> [EditDialog]
   {
     let editor = DesignEditor(base, at: connection)
@@ -74,7 +78,8 @@ public struct DecisionCard: Sendable {
     guard editor.graph.nodes.count + editor.graph.channels.count < CouplingStudy.mostPlaces else {
       throw .unchangeable("\(name) cannot be compared: the limit is \(CouplingStudy.mostPlaces) nodes and channels")
     }
-    guard ConnectionRuns(connection, in: editor.graph, options, pace: { .goOn }) != nil else {
+    guard ConnectionRuns(connection, in: editor.graph, options, pace: pace) != nil else {
+      if pace() == .stop { throw .stopped }
       throw .unchangeable("\(name) cannot be compared: no run without faults uses it and comes to an end")
     }
     return drafts

@@ -68,10 +68,12 @@ package struct CardTable: Sendable {
     answer(to: Question.allCases[position.row], in: position.column).evidence
   }
 
-  /// What to call the design of a cell's run.
-  package func title(at position: FactTable.Position) -> String {
-    let variants: [Question: String] = [.refusal: ", \(receiver) refuses", .secondReader: ", second reader"]
-    return "as \(Connection.Kind.allCases[position.column].noun)" + (variants[Question.allCases[position.row]] ?? "")
+  /// What to call the present design, and that of a cell's run. Only the latter can be a variant.
+  package func titles(at position: FactTable.Position) -> (own: String, other: String) {
+    let other = "as \(Connection.Kind.allCases[position.column].noun)"
+    let question = Question.allCases[position.row]
+    if question == .refusal { return ("now, no refusal", "\(other), \(receiver) refuses") }
+    return question == .secondReader ? ("now, one reader", "\(other), second reader") : ("now", other)
   }
 
   private func label(of question: Question) -> String {
@@ -152,6 +154,7 @@ package struct CardTable: Sendable {
       switch answer.meaning {
       case .done: "it is done\(effects)"
       case .begun: "it has begun\(effects)"
+      case .passedOn: answer.effects.isEmpty ? "only: it is passed on" : "a part is done\(effects)"
       case .stored: "only: it is stored"
       case .inOutbox: "only: it goes to the outbox"
       case .sent: "nothing yet"
@@ -183,7 +186,8 @@ package struct CardTable: Sendable {
     let repeats = tried.repeats
     if let first = repeats.first {
       return Answer(
-        (message + [cellNames(repeats.map(\.effect))]).joined(separator: ", also "), .warning, tried.evidence(first.run)
+        (message + ["\(cellNames(repeats.map(\.effect))) twice"]).joined(separator: "; "), .warning,
+        tried.evidence(first.run)
       )
     }
     let effects = tried.report.isWhole ? "no effect" : "effects unknown"
@@ -218,7 +222,11 @@ extension OutageLimit {
       length < Self.shortestUseful ? "at once" : "after \(length.roundedDown)"
     }
     let moment = isMidRequest ? "mid-request, " : ""
-    if bound == .result { return "\(moment)\(after(length)): \(request.cellWords)" }
+    if bound == .result {
+      // A caller can give up long before the work suffers.
+      let words = request.told == .ok || request.result == .refused ? request.cellWords : request.fate
+      return "\(moment)\(after(length)): \(words)"
+    }
     if let unnoticed {
       let noticed = request.circumstance == .strayDeadLetter ? "work done, but a dead letter" : request.cellWords
       return "\(after(unnoticed)): \(noticed)"

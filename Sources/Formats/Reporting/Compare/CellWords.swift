@@ -40,7 +40,7 @@ extension GraphReport {
     let usual = (labProblems.filter { !isPoisoned($0) }.flatMap(failures) + harms).phrases
     let poisoned = labProblems.filter(isPoisoned).flatMap(failures).phrases.filter { !usual.contains($0) }
     return usual + (poisoned.isEmpty ? [] : ["if a step keeps failing: " + poisoned.joined(separator: ", ")])
-      + (others.isEmpty ? [] : [counted(others.count, others.count < labProblems.count ? "more error" : "error")])
+      + (others.isEmpty ? [] : [enumerated(others.map(\.headline).withoutRepeats, limit: 1).filter { $0 != "`" }])
   }
 
   /// False if the check left out runs or parts, so that finding nothing proves nothing.

@@ -33,6 +33,7 @@ public enum ComparisonJSON {
     let graph = profile.report
     let report = Report(command: .check, seed: comparison.seed, logs: comparison.logs)
     writer.field("check", graph.verdictWord.rawValue)
+    writer.field("complete", !graph.isOpen && graph.limits?.omitted.isEmpty != false)
     writer.words("problems", graph.labProblems.map(\.headline))
     writer.field("answerMs", profile.times?.answer.map(milliseconds))
     writer.field("finishMs", profile.times?.finish.map(milliseconds))

@@ -37,12 +37,15 @@ public enum ComparisonMarkdown {
       lines.append("| \(head) | \(row.cells.map(cell).joined(separator: " | ")) |")
     }
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
-    lines.append(markdownRow(["**clean runs**"] + totals.map { "\($0.clean) of \($0.runs)" }))
-    lines.append(markdownRow(["**done**"] + totals.map { "\($0.done) of \($0.requests)" }))
+    if comparison.hasTotals {
+      lines.append(markdownRow(["**clean runs**"] + totals.map { "\($0.clean) of \($0.runs)" }))
+      lines.append(markdownRow(["**done**"] + totals.map { "\($0.done) of \($0.requests)" }))
+    }
+    let legend = comparison.hasTotals ? ComparisonText.legend : ComparisonText.noTotals
     let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
     let codes = comparison.codes
     lines += [
-      "", "Each cell has the anomalies of one run, then the reply, then the result. \(ComparisonText.legend)",
+      "", "Each cell has the anomalies of one run, then the reply, then the result. \(legend)",
     ]
     if !codes.isEmpty { lines += [""] + codes.map { "- " + markdownSentence(AnomalyGuide.definition(of: $0)) } }
     return lines + ["", "\(options). Written by \(programVersion)."]

@@ -64,7 +64,20 @@ public enum ComparisonText {
   /// What each design came to under the faults that struck in all of them.
   private static func write(totalsOf comparison: Comparison, padded width: Int, to text: inout StyledText) {
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
-    guard totals.contains(where: { $0.runs > 0 }) else { return }
+    guard comparison.rows.contains(where: { !$0.cells.isEmpty }) else { return }
+    if comparison.hasTotals { write(totals, of: comparison, padded: width, to: &text) }
+    for code in comparison.codes {
+      text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
+    }
+    text.line()
+    text.paragraph(
+      "Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). \(comparison.hasTotals ? legend : noTotals)",
+      .muted)
+  }
+
+  private static func write(
+    _ totals: [DesignTotal], of comparison: Comparison, padded width: Int, to text: inout StyledText
+  ) {
     let column = max(10, 2 * String(totals.map(\.triggers).max() ?? 0).count + 6)
     text.blanks(width + 2)
     text.line(cells: ["clean", "accepted", "done", "anomalies"], padded: [10, column, column, 0], .muted)
@@ -75,14 +88,11 @@ public enum ComparisonText {
       text.add("\(total.done) of \(total.requests)", padded: column)
       text.line(words(of: total.codes), total.codes.isEmpty ? .good : .bad)
     }
-    for code in comparison.codes {
-      text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
-    }
-    text.line()
-    text.paragraph("Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). \(legend)", .muted)
   }
 
   private static let method = "From runs with one crash, outage or bad message each. Why: headway lab FILE"
+
+  static let noTotals = "There are no totals, since no fault struck in every design."
 
   static let legend =
     "The totals count only faults that struck in every design. Clean: runs without an anomaly. "
@@ -115,6 +125,9 @@ func words(of outcome: [AnomalyCode]) -> String {
 }
 
 extension Comparison {
+  /// Totals of the calm run alone would make a broken design look clean.
+  var hasTotals: Bool { rows.count == 1 || DesignTotal(of: 0, in: self).runs > 1 }
+
   /// The anomaly codes of all runs, sorted.
   var codes: [String] { Set(rows.flatMap(\.cells).flatMap { $0.run?.outcome ?? [] }.map(\.rawValue)).sorted() }
 }

@@ -33,11 +33,18 @@ extension DesignProfile {
 
   fileprivate var damage: Cell {
     let problems = report.problemPhrases()
-    guard problems.isEmpty else { return Cell(problems.joined(separator: "; "), .bad) }
+    // Beside failures, only what the file tolerates on purpose is worth the space.
+    let listed = incidents.filter { problems.isEmpty || $0.because != nil }
+    let unfinished = listed.compactMap(\.request).filter { $0.result == .lost || $0.result == .partial }
+    let allowed = (listed.compactMap(\.anomaly?.failure).phrases + unfinished.map(\.fate)).withoutRepeats
+    let words = (problems + (allowed.isEmpty ? [] : ["allowed: " + allowed.joined(separator: ", ")])).joined(
+      separator: "; ")
+    guard problems.isEmpty else {
+      return report.labProblems.contains { $0.severity == .error }
+        ? Cell(words, .bad) : Cell("warning: \(words)", .warning)
+    }
     guard report.isWhole, report.verdictWord == .pass else { return Cell("not fully checked", .warning) }
-    let unfinished = incidents.compactMap(\.request).filter { $0.result == .lost || $0.result == .partial }
-    let allowed = (incidents.compactMap(\.anomaly?.failure).phrases + unfinished.map(\.fate)).withoutRepeats
-    return allowed.isEmpty ? Cell("nothing found", .good) : Cell("allowed: " + allowed.joined(separator: "; "))
+    return words.isEmpty ? Cell("nothing found", .good) : Cell(words)
   }
 
   fileprivate var answer: Cell {

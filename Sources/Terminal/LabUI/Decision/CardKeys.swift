@@ -15,12 +15,14 @@ extension AppState {
 
   var showsDecision: Bool { if case .decision = layers.last { true } else { false } }
 
-  /// The run of the selected cell, what to call its design, and the run of that row for the connection as it is.
-  package var selectedCell: (evidence: Alternative.Evidence, title: String, present: RunSpecification?)? {
+  /// The run of the selected cell, the titles of the maps, and the run of that row for the connection as it is.
+  package var selectedCell:
+    (evidence: Alternative.Evidence, titles: (own: String, other: String), present: RunSpecification?)?
+  {
     guard let decision, let evidence = decision.words.evidence(at: decision.cursor) else { return nil }
     var present = decision.cursor
     present.column = Connection.Kind.allCases.firstIndex(of: decision.words.card.connection.kind) ?? 0
-    return (evidence, decision.words.title(at: decision.cursor), decision.words.evidence(at: present)?.run)
+    return (evidence, decision.words.titles(at: decision.cursor), decision.words.evidence(at: present)?.run)
   }
 
   mutating func compareEdge() -> [Command] {

@@ -19,8 +19,8 @@ public struct Counterpart: Sendable {
   private(set) var obstacle: String?
   let runs: (own: ComparedRun, other: ComparedRun)
 
-  /// True for the run of a cell of a decision card.
-  public private(set) var isCell = false
+  /// Of both maps, for the run of a cell of a decision card.
+  private(set) var cellTitles: (own: String, other: String)?
   /// True if the lab has looked in vain for a run that tells the two apart.
   public var seemsEqual = false
   /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
@@ -31,12 +31,13 @@ public struct Counterpart: Sendable {
   }
 
   /// Shows the run that `session` has, whose faults need not fit the first design.
-  public init(cell session: LabSession, title: String, beside own: LabSession) {
-    (self.file, self.remedy, self.session, branch) = (title, nil, session, own.point.branch)
+  public init(cell session: LabSession, titles: (own: String, other: String), beside own: LabSession) {
+    (self.file, self.remedy, self.session, branch) = (titles.other, nil, session, own.point.branch)
     runs = (own.comparedRun, session.comparedRun)
-    isCell = true
+    cellTitles = titles
   }
 
+  public var isCell: Bool { cellTitles != nil }
   public var differs: Bool { obstacle == nil && runs.own.differs(from: runs.other) }
 }
 
@@ -101,10 +102,11 @@ extension AppState {
   /// Says which map is which, also where both designs have one name.
   var splitTitles: (own: String, other: String)? {
     guard let split else { return nil }
+    if let titles = split.counterpart.cellTitles { return titles }
     guard split.other.graph.name == graph.name, graph.logAlone == nil else {
       return (graph.name, split.other.graph.name)
     }
-    let isDraft = split.counterpart.isCell || split.counterpart.remedy != nil
+    let isDraft = split.counterpart.remedy != nil
     return (isDraft ? "now" : whatIf.hasEdits ? "with your edits" : file, split.counterpart.file)
   }
   /// True until the split screen's second design has been simulated under the faults of the displayed run.

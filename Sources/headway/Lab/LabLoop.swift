@@ -182,12 +182,7 @@ final class LabLoop {
     switch command {
     case .go(let step): session.go(to: step)
     case .intervene(let intervention): return intervene(intervention)
-    case .plan(let text):
-      do {
-        return perform(.intervene(.fault(try session.fault(written: text))))
-      } catch {
-        return handle(.rejected(error.message, place: error.place))
-      }
+    case .plan(let text): return inject(written: text)
     case .keepLastFault: return keepLastFault()
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
     case .startScenario(let position): return perform(.start(plan(at: position)))
@@ -248,6 +243,14 @@ final class LabLoop {
       return
     }
     handle(.session(session.history, session.moment))
+  }
+
+  private func inject(written text: String) {
+    do {
+      intervene(.fault(try session.fault(written: text)))
+    } catch {
+      handle(.rejected(error.message, place: error.place))
+    }
   }
 
   private func copyRun() {

@@ -5,8 +5,7 @@ import Properties
 import Results
 import Text
 
-// The short forms that fit a cell of a `FactTable`.
-
+/// A list of names that, like the other forms in this file, is short enough for a cell of a `FactTable`.
 func cellNames(_ names: [String], limit: Int = 3) -> String {
   let all = names.withoutRepeats.map { clipped($0, to: 30) }
   return all.count <= limit ? enumerated(all) : enumerated(all.prefix(limit - 1) + ["\(all.count - limit + 1) more"])

@@ -103,7 +103,7 @@ package struct FactTable: Equatable, Sendable {
       + rows.map { markdownRow(([$0.label] + $0.cells.map(\.text)).map(markdown)) }
   }
 
-  /// The labels get less than an equal share. The columns share the rest, and one that needs less leaves it to the others.
+  /// The labels get less than an equal share. The columns share the rest; one that needs less leaves it to the others.
   private static func widths(of texts: [[String]], within total: Int) -> [Int] {
     var widths = texts[0].indices.map { column in widest(texts.map { $0[column] }) }
     widths[0] = min(widths[0], max(narrowestLabel, total / (widths.count + 1)))

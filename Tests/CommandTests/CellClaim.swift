@@ -53,11 +53,11 @@ struct CellClaim {
     let events = try trace()
     let wait = try Self.milliseconds(in: text)
     guard isCall else {
-      // A send has no line for its start, which follows an event at once or by the node's latency of 10 ms. Its line is
-      // that of the record being stored, 1 ms before the confirmation.
+      // A send has no line for its start, which follows an event at once, by a write to the journal (5 ms) or by the
+      // node's latency (10 ms). Its line is that of the record being stored, 1 ms before the confirmation.
       return wait == 0
         || events.contains { end in
-          isSend(end) && events.contains { [wait, wait + 10].contains(end.milliseconds + 1 - $0.milliseconds) }
+          isSend(end) && events.contains { [wait, wait + 5, wait + 10].contains(end.milliseconds + 1 - $0.milliseconds) }
         }
     }
     return events.indices.contains { start in

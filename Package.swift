@@ -22,6 +22,7 @@ let layers: [[Module]] = [
     warm("Formats/Documents", "CLibYAML"),
     clang("Terminal/CNcurses"),
     clang("CMain"),
+    clang("Formats/CTexts", data: "Files"),
   ],
   [
     hot("Kernel/ClusterModel", "MachineContract Primitives"),
@@ -136,7 +137,7 @@ let layers: [[Module]] = [
     cold(
       "Formats/Reporting",
       """
-      Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphFile GraphNodes
+      CTexts Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphFile GraphNodes
       LabEngine LogBench LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Text
       """),
   ],
@@ -152,14 +153,14 @@ let layers: [[Module]] = [
     cold(
       "Formats/Interchange",
       """
-      Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
+      CTexts Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
       SessionText Spans Stepping Text
       """),
     cold(
       "Terminal/Lessons",
       """
-      Checking CouplingAnalysis DesignRules Documents GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph
-      Reporting Results SessionText Stepping
+      Checking CouplingAnalysis CouplingRuns DesignRules Documents GraphFile LabEngine LogBench LogPictures LogStories
+      Primitives ProgressGraph Remedies Reporting Results SessionText Stepping Text
       """),
     warm(
       "Terminal/LabGraph",
@@ -172,16 +173,17 @@ let layers: [[Module]] = [
     cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis CouplingRuns Explaining GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures
-      LogStories MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText Stepping Text
+      Checking CouplingAnalysis CouplingRuns Explaining GraphDrawing GraphNodes LabEngine LabGraph Lessons LogBench
+      LogPictures LogStories MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText
+      Stepping Text
       """)
   ],
   [
     cold(
       "headway",
       """
-      ArgumentParser Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine
-      LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching
+      ArgumentParser CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange
+      LabEngine LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching
       SessionText Spans Stepping SystemPackage Text
       """)
   ],
@@ -263,7 +265,7 @@ struct Module {
   let folder: String
   /// Separated by white space.
   var imports = ""
-  /// A folder that tests read, and rewrite, in the source tree.
+  /// A folder that is not compiled: tests read and rewrite it in the source tree, or C embeds it.
   var data: String?
 
   var name: String { String(folder.split(separator: "/").last ?? "") }
@@ -286,7 +288,7 @@ func test(_ folder: String, _ imports: String = "", data: String? = nil) -> Modu
   Module(kind: .test, folder: folder, imports: imports, data: data)
 }
 
-func clang(_ folder: String) -> Module { Module(kind: .clang, folder: folder) }
+func clang(_ folder: String, data: String? = nil) -> Module { Module(kind: .clang, folder: folder, data: data) }
 
 func system(_ folder: String) -> Module { Module(kind: .system, folder: folder) }
 
@@ -357,7 +359,7 @@ extension Module {
         linkerSettings: [.unsafeFlags(Self.linkerFlags, .when(configuration: .release))])
     case .test:
       .testTarget(name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: swiftSettings)
-    case .clang: .target(name: name, path: path)
+    case .clang: .target(name: name, path: path, exclude: exclude)
     case .system: .systemLibrary(name: name, path: path)
     }
   }

@@ -4,6 +4,7 @@ import DesignRules
 import Glibc
 import LabEngine
 import LabUI
+import Reporting
 import Text
 
 /// Which design rules count, how much, and on which day their waivers are judged.
@@ -17,7 +18,7 @@ struct RuleArguments: ParsableArguments {
 
     static func isKnown(_ code: String) -> Bool {
       RuleBook.guide(to: code) != nil || RuleBook.otherCodes.contains(code)
-        || CodeGuide.ofSpans.contains { $0.code == code }
+        || Article.written(.spans).contains { $0.code == code }
     }
 
     init?(argument: String) {

@@ -50,7 +50,7 @@ struct ExplainCommand: ParsableCommand {
         format == .markdown
           ? ArticleMarkdown.bytes(of: article) : ArticleText.bytes(of: article, style: delivery.style))
     }
-    guard case .design(let text, _) = article.example else {
+    guard let text = article.exampleDesign else {
       throw CommandFailure(message: "`\(article.code)` has no example that is a graph", status: EX_USAGE)
     }
     try Delivery(to: example, as: "--example", sparing: &files).deliver(Array((text + "\n").utf8))

@@ -46,7 +46,7 @@ import Testing
 
   @Test func `every engine has a row`() {
     let rows = (Self.engines + Self.streamEngines).map(name)
-    #expect(rows.sorted() == GraphReader.wordGuides.filter { $0.kind == .engine }.map(\.word).sorted())
+    #expect(rows.sorted() == SystemName.engines.map(\.name).sorted())
   }
 
   @Test(arguments: engines)

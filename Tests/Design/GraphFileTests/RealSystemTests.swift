@@ -48,7 +48,7 @@ import Testing
 
   @Test func `every product has a row`() {
     let rows = Self.products.map(name)
-    #expect(rows.sorted() == GraphReader.wordGuides.filter { $0.kind == .product }.map(\.word).sorted())
+    #expect(rows.sorted() == SystemName.products.map(\.name).sorted())
   }
 
   @Test(arguments: products)

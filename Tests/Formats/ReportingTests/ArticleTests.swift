@@ -44,7 +44,7 @@ import Testing
   }
 
   /// What nothing has to run for. The others are tried by the real program (`ExplainTests`).
-  @Test(arguments: CodeGuide.all.map(\.code))
+  @Test(arguments: [.file, .spans, .budget, .check].flatMap(Article.written).map(\.code))
   func aCodesExampleShowsIt(_ code: String) throws {
     guard case .design(let text, let then) = try #require(Article.find(code)).example, then == ["lint"] else { return }
     let report = Lab.lint(Lab.load(Array(text.utf8), file: "try.yaml"), RuleOptions(today: "2026-01-31"))
@@ -57,17 +57,30 @@ import Testing
   }
 
   /// Examples of terms are runs that strike what they name.
-  @Test(arguments: Glossary.all.map(\.word))
+  @Test(arguments: Article.written(.term).map(\.code))
   func aTermsExampleRuns(_ word: String) throws {
     let article = try #require(Article.find(word))
     guard case .design = article.example else { return }
     #expect(try outcome(of: article).unstruck.isEmpty)
   }
 
-  @Test(arguments: Lab.wordGuides.map { ($0.word, $0.shows) })
-  func aWordsExampleShowsWhatItSays(_ word: String, _ code: AnomalyCode) throws {
-    let run = try outcome(of: try #require(Article.find(word)))
-    #expect(run.codes.contains(code) && run.unstruck.isEmpty, "\(run)")
+  @Test(arguments: [.product, .engine, .key].flatMap(Article.written).map(\.code))
+  func aWordsExampleShowsWhatItSays(_ word: String) throws {
+    let article = try #require(Article.find(word))
+    let (run, example) = (try outcome(of: article), try #require(article.sections.last))
+    #expect(run.codes.contains { example.heading == "An example of \($0.rawValue)" } && run.unstruck.isEmpty, "\(run)")
+    #expect(Lab.load(Array(example.text.utf8), file: "try.yaml").diagnostics.isEmpty)
+  }
+
+  @Test(arguments: [
+    "control plane", "data plane", "disaggregation", "Virtual Consensus", "ballot", "choreography", "orchestration",
+    "reliable progress", "progressable work", "responsibility boundary", "reliable rpc",
+  ])
+  func `the terms of the subject can be looked up`(_ word: String) { #expect(Article.find(word)?.kind == .term) }
+
+  @Test func `a line of the glossary has no page, and still writes the example of earlier releases`() throws {
+    #expect(!String(decoding: ArticleMarkdown.list(), as: UTF8.self).contains("seed.md"))
+    #expect(try #require(Article.find("seed")?.exampleDesign) == Article.find("DUP")?.exampleDesign)
   }
 
   /// The laws are found where they are judged, so that a new one cannot be forgotten here.
@@ -89,8 +102,8 @@ import Testing
   /// `Scripts/check-protocols` executes every search of its list, so what stands there is true.
   @Test func searchesThatBreakALawAreCheckedOnes() {
     let checked = TextFile.read("\(Repository.root)/Scripts/protocols.txt") ?? ""
-    for guide in LawGuide.all where guide.search.contains("--weaken") {
-      #expect(checked.contains("| \(guide.search)\n"), "\(guide.code)")
+    for search in Article.written(.law).flatMap(ArticleText.commands) where search.contains("--weaken") {
+      #expect(checked.contains("| \(search.trimmingPrefix("headway log "))\n"), "\(search)")
     }
   }
 

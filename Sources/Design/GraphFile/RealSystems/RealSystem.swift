@@ -19,12 +19,6 @@ struct RealSystem: Sendable {
   var traits = Traits()
   var facts = ProductFacts()
   var tracing = Tracing()
-  var behaviour: String
-  var surprises: [String]
-  /// Unconfirmed values, and known differences between the model and the system.
-  var caveats: [String] = []
-  var sources: [String]
-  var example: Demonstration
 
   /// Behaviour of a real system that depends on other settings, or that no graph file setting can express.
   struct Traits: Sendable {

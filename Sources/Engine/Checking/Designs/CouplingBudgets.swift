@@ -21,31 +21,6 @@ enum CouplingBudget: String, CaseIterable {
     }
   }
 
-  /// One design exceeds all of them: two hops wait for each other, the second one also for what nobody needs.
-  var guide: CodeGuide {
-    let (what, limit) =
-      switch self {
-      case .availability: ("The nodes that a request waits for have a lower combined availability", "99.9%")
-      case .syncDepth: ("A chain of synchronous calls is longer", "1")
-      case .orchestratorScope: ("An orchestrator calls a larger share of non-core nodes", "10%")
-      }
-    let design = """
-      name: deep
-      nodes:
-        web: {kind: client, do: [{call: shop, retry: 2}]}
-        shop: {do: [{call: pay}, {call: statistics}]}
-        pay: {work: idempotent, do: [{effect: charge, key: order_id}]}
-        statistics: {work: idempotent, do: [{write: total, key: order_id}]}
-      workflow: {start: web, core: [shop, pay]}
-      expect: {once: [charge]}
-      budgets: {\(rawValue): \(limit)}
-      """
-    return CodeGuide(
-      code: code, kind: .budget, title: "the budget `\(rawValue)` is exceeded", what: "\(what) than the budget allows.",
-      fix: "remove synchronous dependencies (`headway coupling` lists them), or change the budget",
-      example: .design(design, then: ["lint"]))
-  }
-
   /// Infinite where nodes wait for each other in a circle.
   func value(in report: CouplingReport) -> Double {
     switch self {

@@ -50,7 +50,7 @@ public enum ReportSARIF {
     static func all(of problems: [Problem]) -> [Rule] {
       var rules = AnomalyCode.allCases.sorted().map { code in
         Rule(
-          id: code.rawValue, severity: .error, summary: AnomalyGuide.definition(of: code.rawValue),
+          id: code.rawValue, severity: .error, summary: Article.definition(of: code.rawValue),
           help: AnomalyWording(code: code).remedy)
       }
       var known = Set(rules.map(\.id))

@@ -47,7 +47,7 @@ public enum ComparisonMarkdown {
     lines += [
       "", "Each cell has the anomalies of one run, then the reply, then the result. \(legend)",
     ]
-    if !codes.isEmpty { lines += [""] + codes.map { "- " + markdownSentence(AnomalyGuide.definition(of: $0)) } }
+    if !codes.isEmpty { lines += [""] + codes.map { "- " + markdownSentence(Article.definition(of: $0)) } }
     return lines + ["", "\(options). Written by \(programVersion)."]
   }
 

@@ -67,7 +67,7 @@ public enum ComparisonText {
     guard comparison.rows.contains(where: { !$0.cells.isEmpty }) else { return }
     if comparison.hasTotals { write(totals, of: comparison, padded: width, to: &text) }
     for code in comparison.codes {
-      text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
+      text.paragraph(Article.definition(of: code), indent: 2, .muted)
     }
     text.line()
     text.paragraph(

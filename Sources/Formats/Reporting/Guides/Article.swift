@@ -43,30 +43,24 @@ public struct Article: Sendable {
   public enum Example: Sendable {
     /// A graph file, and the command that shows what it is about: its name, then what follows the file.
     case design(text: String, then: [String])
-    /// Whole commands, one after the other. A key may have none.
+    /// Whole commands, one after the other. A key or a term may have none.
     case commands([String])
-
-    static func command(_ words: String) -> Example { .commands([words]) }
   }
 
   /// As reports print it: `HW201`, `DUP`, `R-I4`, `lease`.
   public var code: String
   public var title: String
   public var kind: Kind
-  public var sections: [Section]
-  public var example: Example
+  public var sections: [Section] = []
+  public var example = Example.commands([])
   /// If the word that was looked up is also a key of the graph file: a paragraph for each map that has it.
   var keyUses: [String] = []
 }
 
 extension Article {
-  /// In the order in which they are listed.
-  public static let all: [Article] = codesAndTerms + Lab.wordGuides.map { Article(word: $0) }
-
-  private static let codesAndTerms: [Article] =
-    RuleBook.guides.map { Article($0) } + CodeGuide.all.map { Article($0) } + AnomalyGuide.all.map(\.article)
-    + CouplingPage.cards.map { Article($0) } + LawGuide.all.map(\.article)
-    + Glossary.all.map(\.article)
+  /// Those of one kind are in the order in which they are listed.
+  public static let all: [Article] =
+    RuleBook.guides.map { Article($0) } + CouplingPage.cards.map { Article($0) } + Kind.allCases.flatMap(written)
 
   /// All that `find` knows, without synonyms.
   public static var words: [String] { all.flatMap { [$0.code, $0.title] } + Lab.keyNames }
@@ -77,13 +71,14 @@ extension Article {
     guard word != AnomalyCode.state.rawValue, let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
     let title = key.summary.prefix(1).lowercased() + key.summary.dropFirst().dropLast()
     var article =
-      listed(word) ?? Article(code: word.lowercased(), title: title, kind: .key, sections: [], example: .commands([]))
+      listed(word) ?? Article(code: word.lowercased(), title: title, kind: .key)
     article.keyUses = key.paragraphs
     return article
   }
 
   var sectionsWithKeyUses: [Section] {
-    sections + (keyUses.isEmpty ? [] : [Section(heading: "In a graph file", text: keyUses.joined(separator: "\n"))])
+    let uses = keyUses.isEmpty ? [] : [Section(heading: "In a graph file", text: keyUses.joined(separator: "\n"))]
+    return kind == .key ? uses + sections : sections + uses
   }
 
   private static func listed(_ word: String) -> Article? {
@@ -91,8 +86,27 @@ extension Article {
     let singular = wanted.hasSuffix("s") ? String(wanted.dropLast()) : wanted
     return all.first { $0.code == word } ?? all.first { $0.code.lowercased() == wanted }
       ?? all.first { $0.title.lowercased() == wanted }
-      ?? all.first { $0.kind == .term && $0.code.lowercased() == Glossary.synonyms[wanted, default: singular] }
+      ?? all.first { $0.kind == .term && $0.code.lowercased() == synonyms[wanted, default: singular] }
   }
+
+  /// Other spellings that reports and screens use, in lower case, with the term that explains each.
+  private static let synonyms = [
+    "not judged": "not tested", "holds": "expectation", "broken": "expectation", "props": "expectation",
+    "properties": "expectation", "random seed": "seed", "waived": "waiver", "anomalies": "anomaly",
+    "remedies": "remedy", "database": "row", "edit": "remedy", "edits": "remedy", "half points": "injection point",
+    "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
+    "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
+    "known failure": "known", "declared": "known", "cut short": "incomplete",
+    "done": "result", "refused": "result", "undone": "result", "failed": "result", "waiting": "result",
+    "told": "result", "accepted": "result", "needs a person": "result", "can also happen": "result",
+    "rides_out": "rides out", "outage limit": "rides out", "any outage": "rides out", "not measured": "rides out",
+    "long_outage": "long outage", "short fault": "long outage", "tolerated": "tolerance", "under": "tolerance",
+    "excused": "excuse", "compensated": "compensation", "not checked": "incomplete",
+    "term": "ballot", "orchestrator": "orchestration", "responsibility boundaries": "responsibility boundary",
+    // The verdicts of earlier releases.
+    "as declared": "known", "beyond": "known", "inconclusive": "incomplete", "partly checked": "incomplete",
+    "not deployed yet": "incomplete", "nothing checked": "incomplete",
+  ]
 
   /// Titles of earlier releases, with their codes. `explain` accepted them, so it still does.
   private static let formerTitles = [
@@ -139,7 +153,7 @@ extension Article {
     if let variant = guide.onPlatform {
       sections.insert(Section(heading: "In infrastructure files", text: variant.what), at: 1)
       let acceptance =
-        RuleBook.reportedAsLoss.contains(code) ? AnomalyGuide.acceptance(of: .lost) : Self.acceptance(of: code)
+        RuleBook.reportedAsLoss.contains(code) ? Self.lossAcceptance : Self.acceptance(of: code)
       let paragraphs = [variant.why, variant.fix, acceptance].compactMap { $0 }
       sections.insert(Section(heading: "On AWS", text: paragraphs.joined(separator: "\n")), at: 2)
     }
@@ -150,39 +164,9 @@ extension Article {
     "To accept a finding, add to headway.yaml `allow: [{rule: \(rule), on: NAME, because: REASON}]`."
   }
 
-  init(_ guide: CodeGuide) {
-    code = guide.code
-    title = guide.title
-    kind =
-      switch guide.kind {
-      case .file: .file
-      case .spans: .spans
-      case .budget: .budget
-      case .check: .check
-      }
-    sections = [Section(heading: "What it means", text: guide.what)]
-    switch guide.example {
-    case .commands(let commands): example = .commands(commands)
-    case .design(let text, let then):
-      example = .design(text: text, then: then)
-      if Self.isReadable(text) { sections.append(Section(heading: "Shows it", text: text, isVerbatim: true)) }
-    }
-    sections.append(Section(heading: "What to do", text: guide.fix + "."))
-  }
-
-  init(word guide: WordGuide) {
-    code = guide.word
-    title = guide.title
-    kind =
-      switch guide.kind {
-      case .product: .product
-      case .engine: .engine
-      case .key: .key
-      }
-    sections = guide.sections.map { Section(heading: $0.heading, text: $0.paragraphs.joined(separator: "\n")) }
-    example = .design(text: guide.design, then: ["run", "--scenario", WordGuide.scenario])
-    sections.append(Section(heading: "An example of \(guide.shows.rawValue)", text: guide.design, isVerbatim: true))
-  }
+  private static let lossAcceptance =
+    "To accept it, add to headway.yaml `expect: {tolerate: [{anomaly: LOST, of: NAME, because: REASON}]}`. "
+    + "`allow` takes only the codes of rules."
 
   /// False for a file whose mistake is its size.
   static func isReadable(_ text: String) -> Bool { text.utf8.count < 4_000 }
@@ -199,12 +183,10 @@ extension Article {
     example = .design(text: RuleBook.guide(to: "HW402")?.passing ?? "", then: ["coupling"])
   }
 
-  /// The design that a rule warns of, with what goes wrong in it.
-  ///
-  /// - Parameter choices: where it matters how a decision falls, as `headway run --choose` takes it.
-  static func example(of rule: String, _ faults: String..., choices: String? = nil) -> Example {
-    guard let guide = RuleBook.guide(to: rule) else { preconditionFailure("\(rule) is no rule") }
-    let choices = choices.map { ["--choose", $0] } ?? []
-    return .design(text: guide.failing, then: ["run"] + faults.flatMap { ["--fault", $0] } + choices)
+  var isInGlossary: Bool { kind == .term && ArticleText.commands(for: self).isEmpty }
+
+  /// What `--example` writes. Up to release 0.4.0, the terms of the glossary had the example of DUP.
+  public var exampleDesign: String? {
+    if case .design(let text, _) = example { text } else { isInGlossary ? Self.find("DUP")?.exampleDesign : nil }
   }
 }

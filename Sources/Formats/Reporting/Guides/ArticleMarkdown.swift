@@ -30,16 +30,16 @@ public enum ArticleMarkdown {
     return Array(lines.joined(separator: "\n").utf8)
   }
 
-  /// Everything that can be looked up; anomalies and terms have a page of their own.
+  /// Everything that can be looked up; anomalies and terms with an example have a page of their own.
   public static func list() -> [UInt8] {
     var lines = ["# Codes and terms", ""]
     for kind in Article.Kind.allCases {
       let heading = kind.heading.lowercased()
       lines += ["## \(heading.capitalizedFirst)", "", "| | |", "|---|---|"]
       for article in Article.all where article.kind == kind {
-        let hasPage = kind == .anomaly || kind == .term
+        let hasPage = kind == .anomaly || kind == .term && !article.isInGlossary
         let code = hasPage ? "[\(article.code)](\(fileName(of: article)))" : "`\(article.code)`"
-        lines.append("| \(code) | \(article.title) |")
+        lines.append("| \(code) | \(article.isInGlossary ? article.sections[0].text : article.title) |")
       }
       lines.append("")
     }

@@ -3,7 +3,7 @@ import Text
 /// Articles for people: one whole, or the list of all.
 public enum ArticleText {
   /// What the example is called in the commands that use it.
-  private static let file = "try.yaml"
+  static let file = "try.yaml"
 
   public static func bytes(of article: Article, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)

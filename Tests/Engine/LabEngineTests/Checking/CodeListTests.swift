@@ -3,6 +3,7 @@ import DesignRules
 import GraphFile
 import LabEngine
 import LabTesting
+import Reporting
 import Testing
 
 /// `docs/codes.txt` holds every code that was ever given out. One that the program no longer has stays there as
@@ -14,7 +15,7 @@ import Testing
   private static let codes: [(code: String, meaning: String)] =
     DiagnosticCode.allCases.map { ($0.rawValue, String(describing: $0)) }
     + RuleBook.guides.map { ($0.code, $0.title) }
-    + CodeGuide.all.filter { $0.kind != .file }.map { ($0.code, $0.title) }
+    + [.spans, .budget, .check].flatMap(Article.written).map { ($0.code, $0.title) }
 
   @Test func noCodeMeansTwoThings() {
     #expect(Set(Self.codes.map(\.code)).count == Self.codes.count)

@@ -1,36 +1,27 @@
-import Documents
 import Primitives
-public import ProgressGraph
 
-/// The `headway explain` articles on broker products, workflow engines and their settings.
-extension GraphReader {
-  public static let wordGuides: [WordGuide] =
-    RealSystem.products.map { $0.guide(as: .product) } + RealSystem.engines.map { $0.guide(as: .engine) }
-    + KeyGuides.all
+/// The parts of the article on a product or an engine that follow from its defaults.
+package struct SystemDescription: Sendable {
+  package let title: String
+  package let settings: [String]
+  package let provenance: String
+
+  package init?(_ name: String) {
+    let product = RealSystem.products.first { $0.name == name }
+    guard let system = product ?? RealSystem.engines.first(where: { $0.name == name }) else { return nil }
+    title = system.title
+    settings = system.settingSentences(isProduct: product != nil) + system.traits.sentences
+    provenance = system.provenance
+  }
 }
 
 extension RealSystem {
-  fileprivate func guide(as kind: WordGuide.Kind) -> WordGuide {
-    let isProduct = kind == .product
-    let sections: [WordGuide.Section] = [
-      ("How it behaves", [behaviour]), ("What surprises people", surprises),
-      ("What it sets", settingSentences(isProduct: isProduct) + traits.sentences), ("Caveats", caveats),
-      ("How it is known", [provenance]), ("Sources", sources),
-    ]
-    let isOnTopic = ["topic", "stream"].contains(defaults.item["kind"]?.text)
-    let design = example.design(
-      name: name, on: isOnTopic ? .topic : .queue, product: isProduct ? name : nil, engine: isProduct ? nil : name)
-    return WordGuide(
-      name, kind: kind, title: title, sections: sections.filter { !$0.paragraphs.isEmpty }, design: design,
-      shows: example.shows)
-  }
-
-  private var provenance: String {
+  fileprivate var provenance: String {
     guard let verifiedAgainst else { return "Taken from documentation and source code. It was not run." }
     return "Verified against \(verifiedAgainst), on one server. `Scripts/conformance \(name)` repeats the experiments."
   }
 
-  private func settingSentences(isProduct: Bool) -> [String] {
+  fileprivate func settingSentences(isProduct: Bool) -> [String] {
     let places: [(name: String, keys: Defaults)] = [
       (isProduct ? "The channel" : "The node", defaults), ("A reader that is a function", functionReader ?? ""),
       (functionReader == nil ? "Each reader" : "Any other reader", reader),

@@ -85,6 +85,10 @@ public struct KafkaConfiguration: Equatable, Sendable {
   /// True: consumers read from followers too (KIP-392).
   public var followerReads = false
 
+  /// True: a restarted broker cannot register until its old session has expired. Where no time passes, the expiry and
+  /// the registration may be one step.
+  public var waitsForOldSession = false
+
   public init() {}
 
   /// Whether the controller keeps eligible leader replicas, with all that hangs on them.

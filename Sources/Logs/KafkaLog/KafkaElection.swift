@@ -14,7 +14,7 @@ extension KafkaController {
 
   // MARK: Registration
 
-  /// A broker's process started. Its earlier one is gone, so that is fenced first, if it was not yet.
+  /// A broker's process started. The session of its earlier one has to end first.
   mutating func onRegister(
     _ incarnation: KafkaIncarnation, previousEpoch: UInt64?, directory: KafkaDirectoryID, from position: Int,
     into out: inout Outbox<KafkaMachine>
@@ -26,6 +26,8 @@ extension KafkaController {
       return
     }
     let registration = image.brokers[position]
+    // Kafka answers DUPLICATE_BROKER_REGISTRATION, and the broker tries again.
+    guard registration.isFenced || !configuration.waitsForOldSession else { return }
     var newer = image
     fence(position, in: &newer)
     let wasClean = !configuration.cleanShutdownMarker || previousEpoch == registration.epoch

@@ -13,11 +13,12 @@ struct KafkaDescriptor: LogDescriptor {
   /// The time allowed for recovery: a broker's session timeout (9 s), plus the heartbeat that detects the timeout.
   static let settlingTime = SimDuration.seconds(15)
 
-  private let configuration: KafkaConfiguration
+  private var configuration: KafkaConfiguration
   private let group: KafkaGroup
 
   init(_ configuration: KafkaConfiguration, first: MachineID) {
     self.configuration = configuration
+    self.configuration.waitsForOldSession = true
     group = KafkaGroup(first: first, brokerCount: configuration.replicas)
   }
 

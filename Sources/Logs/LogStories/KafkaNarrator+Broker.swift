@@ -14,7 +14,7 @@ extension KafkaNarrator {
 
     var events: [LogEvent] {
       if case .broker(let old)? = step.crashed { return restart(of: old).map { [$0] } ?? [] }
-      return [role, fetch, lateReply, truncation, append, earlyAnswer, commit, proposal].compactMap { $0 }
+      return [role, fetch, lateReply, truncation, append, earlyAnswer, commit, read, proposal].compactMap { $0 }
     }
   }
 }
@@ -75,7 +75,8 @@ extension KafkaNarrator.Broker {
       return step.event(.membership, "\(own) asks to add \(list([position])) to the ISR, \(doubt).", isUnsafe: true)
     }
     let reason = added.count == 1 ? "it has" : "they have"
-    return step.event(.membership, "\(own) asks to add \(list(added)) to the ISR, as \(reason) caught up.")
+    let wait = rules.maximalISR ? " Commits wait for \(added.count == 1 ? "it" : "them") from now on." : ""
+    return step.event(.membership, "\(own) asks to add \(list(added)) to the ISR, as \(reason) caught up.\(wait)")
   }
 
   /// Why the sound rules would not count this follower as caught up.
@@ -127,8 +128,9 @@ extension KafkaNarrator.Broker {
     let (first, end) = (before.highWatermark, after.highWatermark)
     guard let leadership = after.leadership, end > first else { return nil }
     // The former leader may have committed these already: a follower hears of that late.
-    let origin = end <= leadership.epochStart ? "the inherited " : ""
-    let action = "\(own) commits \(origin)\(entries(of: after, from: first, to: end))"
+    let committed = entries(of: after, from: first, to: end)
+    let action =
+      end <= leadership.epochStart ? "\(own) now knows \(committed) as committed" : "\(own) commits \(committed)"
     if partition.isr.count < rules.minISR {
       return step.event(.commit, "\(action), without waiting for an ISR of \(rules.minISR).", isUnsafe: true)
     }
@@ -137,9 +139,21 @@ extension KafkaNarrator.Broker {
       return step.event(
         .commit, "\(action) without \(list([position])), which may be in the ISR by now.", isUnsafe: true)
     }
-    let sentence = "\(action), because the whole ISR has \(end - first == 1 ? "it" : "them")"
-    let named = "\(sentence): \(list(partition.isr))."
-    return step.event(.commit, named.count <= 100 ? named : "\(sentence).")
+    // A replica that this very step proposes was not counted yet.
+    let proposed =
+      rules.maximalISR && leadership.pendingChange == before.leadership?.pendingChange
+      ? leadership.maximalISR.subtracting(partition.isr) : ServerSet()
+    let sentence = "\(action), because the whole ISR has \(end - first == 1 ? "it" : "them"): \(list(partition.isr))"
+    return step.event(
+      .commit, sentence + (proposed.isEmpty ? "." : ". It also waited for the proposed \(list(proposed))."))
+  }
+
+  private var read: LogEvent? {
+    for case .readAnswered(_, let tail) in step.observed {
+      return step.event(
+        .read, "\(own) answers a read up to \(tail). Unlike Kafka, the model first checks that it still leads.")
+    }
+    return nil
   }
 
   private var lateReply: LogEvent? {

@@ -12,7 +12,7 @@ extension KafkaNarrator {
     let after: KafkaController
 
     var events: [LogEvent] {
-      [fencing, request, reassignment, removal, addition, eligibility, election, recovery].compactMap { $0 }
+      [duplicate, fencing, request, reassignment, removal, addition, eligibility, election, recovery].compactMap { $0 }
     }
   }
 }
@@ -28,6 +28,13 @@ extension KafkaNarrator.Controller {
   /// The broker that this step registers, fences or unfences.
   private var changed: Int? { after.group.positions.first { before.image.brokers[$0] != after.image.brokers[$0] } }
 
+  private var duplicate: LogEvent? {
+    guard rules.waitsForOldSession, case .message(.register, let sender) = step.input, step.sent.isEmpty,
+      let position = after.group.position(of: sender), !after.image.brokers[position].isFenced
+    else { return nil }
+    return step.event(.fence, "\(own) refuses to register \(list([position])) while its session has not expired.")
+  }
+
   private var fencing: LogEvent? {
     guard let position = changed else { return nil }
     let broker = list([position])
@@ -35,7 +42,8 @@ extension KafkaNarrator.Controller {
       return step.event(.suspicion, "\(own) misses the heartbeats of \(broker), so it fences it: it may not lead.")
     }
     if case .message(.register, _) = step.input {
-      return step.event(.fence, "\(own) sees that \(broker) has restarted, so it fences it until its next heartbeat.")
+      let wait = before.image.brokers[position].isFenced ? "" : "waits out the old session, and "
+      return step.event(.fence, "\(own) \(wait)registers the restarted \(broker) as fenced.")
     }
     return after.image.brokers[position].isFenced
       ? step.event(.fence, "\(own) fences \(broker), because it asks to shut down.")
@@ -114,14 +122,14 @@ extension KafkaNarrator.Controller {
     let action = "\(own) removes \(list(removed)) from the ISR"
     if new.isr.isEmpty { return step.event(.membership, "\(action), which is now empty.") }
     if stopsCommits { return step.event(.membership, "\(action), which is now too small to commit.") }
-    return step.event(.membership, "\(action), so commits do not wait for \(removed.count == 1 ? "it" : "them").")
+    return step.event(.membership, "\(action), so commits will not wait for \(removed.count == 1 ? "it" : "them").")
   }
 
   private var addition: LogEvent? {
     let added = new.isr.filter { !old.isr.contains($0) }
     guard proposal != nil, !added.isEmpty else { return nil }
-    let them = added.count == 1 ? "it" : "them"
-    return step.event(.membership, "\(own) adds \(list(added)) to the ISR, so commits wait for \(them).")
+    return step.event(
+      .membership, "\(own) adds \(list(added)) to the ISR, so \(added.count == 1 ? "it" : "they") may lead.")
   }
 
   private var reassignment: LogEvent? {
@@ -154,7 +162,7 @@ extension KafkaNarrator.Controller {
         : (": of those last eligible, it has the best log", false)
     }
     if (proposal?.change.isr ?? old.isr).contains(position) {
-      return (", because it is in the ISR, which commits wait for", false)
+      return (" from the ISR" + (rules.maximalISR ? ", which has confirmed every committed record" : ""), false)
     }
     if old.elr.contains(position) { return (", because it is eligible and no ISR member can lead", false) }
     guard leader == old.lastKnownLeader else { return (" from outside the ISR, without checking its log", true) }

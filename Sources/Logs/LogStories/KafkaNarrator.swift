@@ -43,7 +43,7 @@ struct KafkaNarrator: LogNarrator {
       case .stopping: "stopping"
       case .stopped: "stopped"
       }
-    let commit = "commit \(broker.highWatermark)"
+    let commit = "high watermark \(broker.highWatermark)"
     // A broker has no metadata until it is registered.
     guard let position = broker.group.position(of: broker.id), position < broker.image.brokers.count else {
       return ReplicaState(role, [commit])
@@ -68,7 +68,7 @@ struct KafkaNarrator: LogNarrator {
 
   func label(of message: M.Message) -> MessageLabel {
     switch message {
-    case .fetch(let fetch) where fetch.confirms != nil: MessageLabel(.data, "fetch, confirms leader")
+    case .fetch(let fetch) where fetch.confirms != nil: MessageLabel(.data, "still the leader (model only)")
     case .fetch(let fetch) where fetch.offset == 0: MessageLabel(.routine, "fetch from the start")
     // The offset of a fetch is the only confirmation that a follower gives.
     case .fetch(let fetch): MessageLabel(.data, "fetch, has up to \(fetch.offset)")
@@ -93,7 +93,7 @@ struct KafkaNarrator: LogNarrator {
   private func label(of reply: KafkaFetchReply) -> MessageLabel {
     if let diverging = reply.diverging { return MessageLabel(.control, "logs differ after \(diverging.endOffset)") }
     if !reply.records.isEmpty { return MessageLabel(.data, "records \(list(entries: reply.records.map(\.payload)))") }
-    if reply.confirm != nil { return MessageLabel(.data, "fetch again, for a read") }
+    if reply.confirm != nil { return MessageLabel(.data, "still the leader? (model only)") }
     return MessageLabel(.routine, "high watermark \(reply.highWatermark)")
   }
 
@@ -114,7 +114,7 @@ struct KafkaNarrator: LogNarrator {
     enumerated(positions.map { name(group.broker(at: $0)) }, limit: 3)
   }
 
-  private func epoch(_ partition: KafkaPartition) -> String { "leader epoch \(partition.leaderEpoch)" }
+  private func epoch(_ partition: KafkaPartition) -> String { "epoch \(partition.leaderEpoch)" }
 
   /// `ISR 1 2`; only the count where the numbers would not fit a box.
   private func detail(_ title: String, _ brokers: ServerSet) -> String {

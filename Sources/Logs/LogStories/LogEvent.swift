@@ -6,6 +6,7 @@ public struct LogEvent: Equatable, Sendable {
     /// A machine takes an entry from a client, and gives it a position.
     case append
     case commit
+    case read
     /// A machine concludes that another has failed, and starts to replace it.
     case suspicion
     case vote

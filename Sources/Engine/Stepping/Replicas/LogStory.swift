@@ -101,7 +101,7 @@ public final class LogStory: Equatable, Sendable {
     case .vote: 44
     case .fence: 42
     case .suspicion: 25
-    case .restart, .violation: 5
+    case .read, .restart, .violation: 5
     }
   }
 }

@@ -24,6 +24,12 @@ public struct KafkaBench: BenchedLog {
     group = KafkaGroup(first: MachineID(0), brokerCount: configuration.replicas + spares)
   }
 
+  public static func inTime(_ configuration: KafkaConfiguration, clients: Int) -> KafkaBench {
+    var timed = configuration
+    timed.waitsForOldSession = true
+    return KafkaBench(timed, clients: clients, spares: 0)
+  }
+
   public func machines() -> [(machine: M, store: M.Store)] {
     M.group(startingAt: MachineID(0), configuration, spares: spares)
   }

@@ -142,7 +142,7 @@ extension LogEvent {
     case .violation: Style(.bad, bold: true)
     case .fault, .truncation: Style(.warning)
     case .acknowledgement, .commit: Style(.good)
-    case .append, .restart: .plain
+    case .append, .read, .restart: .plain
     case .suspicion, .vote, .leadership, .fence, .recovery, .membership, .segment, .holeFill: Style(.accent)
     }
   }

@@ -14,7 +14,7 @@ program=$build_folder/release/headway
 stamp=$build_folder/headway.stamp
 
 # The example designs and the lessons are embedded in the program.
-readonly inputs=(Package.swift Sources Graphs Tutorials)
+readonly inputs=(Package.swift Sources Graphs Tutorials docs/stories)
 
 sum_of_inputs() {
   (cd "$root" && find "${inputs[@]}" -type f -exec cksum {} + | LC_ALL=C sort | cksum | sed 's/ .*//')

@@ -1,4 +1,5 @@
 public import LabEngine
+import LogStories
 import Primitives
 import ProgressGraph
 public import Reporting
@@ -37,10 +38,14 @@ extension LabSession {
     switch subject {
     case .next:
       nextActions.map { action in
-        let text = printer.text(of: action)
+        let message = moment.logs.lazy.flatMap(\.messages).first { $0.code.map { "deliver \($0)" } == action.code }
+        let text = printer.text(of: action) + (message.map { ": \($0.label.text)" } ?? "")
         let due = action.dueIn > .zero ? "due in \(action.dueIn.written)" : "due now"
         return Offer(text, detail: (action.isBackground ? "background, " : "") + due, .next(action.code, text: text))
       }
+    case .inputs where graph.logAlone != nil:
+      moment.logs.flatMap(\.machines).flatMap { $0.requests.map(\.asking) + [$0.isolation].compactMap(\.self) }
+        .map { Offer($0.text, $0) }
     case .inputs:
       inputs.map { action in
         let text = printer.text(of: action)

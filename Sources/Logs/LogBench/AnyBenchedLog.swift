@@ -89,6 +89,7 @@ extension BenchedLog {
   func words(forMessage message: Replica.Message) -> String { words(for: message[as: M.Message.self]) }
   func words(forTimer timer: Replica.Timer) -> String { words(for: timer[as: M.Timer.self]) }
   func words(forWrite write: Erased) -> String { words(for: write[as: M.Write.self]) }
+  func label(forOperation operation: Erased) -> String { label(for: operation[as: M.Operation.self]) }
   func words(forOperation operation: Erased) -> String { words(for: operation[as: M.Operation.self]) }
 
   func picture(among replicas: Cluster<Replica>, _ laws: Erased) -> LogPicture {

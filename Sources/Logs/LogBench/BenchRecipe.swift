@@ -21,11 +21,45 @@ public struct BenchRecipe: Equatable, Sendable {
     order.limits[.reconfigurations] = kind == .raft ? 1 : 0
   }
 
-  public init(replaying report: BenchReport) {
-    order = BenchOrder(report.order.kind)
-    (order.settings, order.weakened) = (report.order.settings, report.order.weakened)
-    (order.clients, order.limits) = (report.order.clients, report.order.limits)
-    steps = report.told.map { Step(choice: $0.choice, words: $0.words) }
+  public init(replaying report: BenchReport) { self.init(report.order, steps: report.told) }
+
+  /// The whole script, which may go on after an invariant has broken, to show what follows from that.
+  public init(playing script: BenchScript, _ order: BenchOrder) throws(BenchRefusal) {
+    var teller = BenchTeller(try order.kind.log.make(for: order), limits: order.limits)
+    teller.playsToEnd = true
+    do {
+      try teller.play(script)
+    } catch {
+      // `headway log` never comes to the lines after a violation, so they need not be possible.
+      if teller.steps.allSatisfy(\.broken.isEmpty) { throw error }
+    }
+    self.init(order, steps: teller.steps)
+  }
+
+  private init(_ whole: BenchOrder, steps told: [BenchStep]) {
+    order = BenchOrder(whole.kind)
+    (order.settings, order.weakened) = (whole.settings, whole.weakened)
+    (order.clients, order.limits) = (whole.clients, whole.limits)
+    steps = told.map { Step(choice: $0.choice, words: $0.words) }
+  }
+
+  /// What a counterexample lacks: its last weakened rule, or else the last setting that is off.
+  public var missingRule: String? {
+    guard steps != nil else { return nil }
+    return order.weakened.last?.name ?? order.settings.last { ["off", "false"].contains($0.value) }?.name
+  }
+
+  /// The same schedule with `missingRule`, without the steps that the rule prevents.
+  ///
+  /// - Parameter script: that of a story, which adapts to the rule better than its single steps do.
+  public func restoringRule(script: BenchScript?) throws(BenchRefusal) -> BenchRecipe {
+    guard let rule = missingRule, let steps else { return self }
+    var restored = order
+    if order.weakened.isEmpty { restored.settings.append(BenchOrder.Choice(rule, "on")) }
+    restored.weakened.removeAll { $0.name == rule }
+    var script = script ?? BenchScript(imitating: steps.map(\.words))
+    for line in script.lines.indices { script.lines[line].isOptional = true }
+    return try BenchRecipe(playing: script, restored)
   }
 
   public var text: String {

@@ -100,7 +100,7 @@ public struct BenchRun: Sendable {
         case .append: "\(nextEntry > appends ? "append" : "retry") [\(BenchPayload(UInt8(nextEntry)))]"
         case .read: "read"
         case .takeover: "take over"
-        case .operation: words
+        case .operation: log.label(forOperation: operation)
         }
       return Request(kind: kind, machine: machine, operation: operation, words: words, label: label)
     }

@@ -16,6 +16,8 @@ public struct BenchScript: Equatable, Sendable {
   public enum Wish: Equatable, Sendable {
     /// The action whose words begin so.
     case action(String)
+    /// The action that is most like the step of another run, in which the protocol had other rules.
+    case imitate(String)
     /// What is on its way among these machines arrives, until nothing of that is left. No names: among all.
     case deliver([String])
     /// The same, and what they write becomes durable.
@@ -36,14 +38,16 @@ public struct BenchScript: Equatable, Sendable {
   public var name: String
   public var lines: [Line]
   /// The words of its first line, also if that is a comment.
-  public var heading: [String]
-
+  public var heading: [String] = []
+  /// The comments directly below the first line. A story has its title there, and then what to watch.
+  public var caption: [String] = []
   /// Reads a script. Everything that is no verb is an action's words, so every text is one; whether there is such an
   /// action shows when it is played.
   public init(_ text: String, name: String) {
     self.name = name
     let texts = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     heading = texts[0].split { $0.isWhitespace || $0 == "\u{FEFF}" }.map(String.init)
+    caption = texts.dropFirst().prefix { $0.hasPrefix("#") }.map { String($0.dropFirst().drop(while: \.isWhitespace)) }
     lines = texts.enumerated().compactMap { offset, line in
       let words = line.split(whereSeparator: \.isWhitespace)
       guard let first = words.first, !first.hasPrefix("#") else { return nil }
@@ -51,6 +55,12 @@ public struct BenchScript: Equatable, Sendable {
       let wish = Self.wish(isOptional ? words.dropFirst() : words[...])
       return Line(number: offset + 1, wish: wish, isOptional: isOptional)
     }
+  }
+
+  /// Follows these steps as far as other rules allow, and then lets all messages arrive.
+  init(imitating steps: [String]) {
+    name = ""
+    lines = (steps.map(Wish.imitate) + [.settle([])]).map { Line(number: 1, wish: $0, isOptional: true) }
   }
 
   private static func wish(_ words: ArraySlice<Substring>) -> Wish {
@@ -70,15 +80,18 @@ extension BenchTeller {
   /// Steps of one `settle` or `deliver`, at most: more is a protocol that repeats itself for ever.
   private static var longestSettling: Int { 10_000 }
 
+  private var hasStopped: Bool { !playsToEnd && !path.history.broken.isEmpty }
+
   /// Does what a script asks for, up to where a law is broken.
   ///
   /// - Throws: the first line that asks for what cannot happen.
   mutating func play(_ script: BenchScript) throws(BenchRefusal) {
     for line in script.lines {
-      guard path.history.broken.isEmpty else { return }
+      guard !hasStopped else { return }
       do throws(Obstacle) {
         switch line.wish {
         case .action(let words): try take(words)
+        case .imitate(let words): imitate(words)
         case .deliver(let names): try settle(machines(names), withWrites: false)
         case .settle(let names): try settle(machines(names), withWrites: true)
         case .lose(let names): try lose(machines(names))
@@ -109,6 +122,24 @@ extension BenchTeller {
     }
   }
 
+  private mutating func imitate(_ words: String) {
+    let subject = words.prefix { $0 != ":" }
+    // A restored rule may change the content of a message, or hold it back until a write is durable.
+    let wanted =
+      subject.contains(" -")
+      ? [words, words.split(separator: " ").prefix(subject.count { $0 == " " } + 2).joined(separator: " ")] : [words]
+    while !hasStopped, !wanted.contains(where: { (try? take($0)) != nil }) {
+      let write = choices.firstIndex { action in
+        if case .completeWrite(let machine) = action {
+          subject.hasPrefix("\(rules.log.name(of: machine)) -")
+        } else {
+          false
+        }
+      }
+      guard let write, take(write) else { return }
+    }
+  }
+
   /// What can happen instead: at the machine that the line begins with, if it names one.
   private func alternatives(to words: String, _ told: [String]) -> String {
     let actor = String(words.prefix { $0 != ":" }).split(separator: " -").first ?? ""
@@ -119,7 +150,7 @@ extension BenchTeller {
 
   private mutating func settle(_ machines: [MachineID], withWrites: Bool) throws(Obstacle) {
     for _ in 0..<Self.longestSettling {
-      guard path.history.broken.isEmpty, let choice = next(among: machines, withWrites) else { return }
+      guard !hasStopped, let choice = next(among: machines, withWrites) else { return }
       take(choice)
     }
     throw Obstacle(message: "the log has not settled after \(Self.longestSettling) steps")

@@ -33,6 +33,8 @@ struct BenchTeller {
   private(set) var path: BenchPath
   private(set) var steps: [BenchStep] = []
 
+  /// True if a script goes on after an invariant has broken.
+  var playsToEnd = false
   init(from path: BenchPath) { self.path = path }
 
   init(_ log: any BenchedLog, limits: Budgets) {

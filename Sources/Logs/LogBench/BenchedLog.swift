@@ -90,6 +90,8 @@ public protocol BenchedLog: AnyBenchedLog, ReplicaGroup where M.Operation: LogOp
   func words(for timer: M.Timer) -> String
   func words(for write: M.Write) -> String
   func words(for operation: M.Operation) -> String
+  /// For a menu. Unlike the words, which are the default, no saved run has it.
+  func label(for operation: M.Operation) -> String
   func picture(of cluster: ClusterView<M>, _ laws: Laws) -> LogPicture
 }
 
@@ -105,6 +107,7 @@ extension BenchedLog {
   public func zone(of machine: MachineID) -> Int? { isPeer(machine) ? machine.index % 3 : 0 }
   public var batchingWait: SimDuration { .zero }
   public var numbersAppends: Bool { false }
+  public func label(for operation: M.Operation) -> String { words(for: operation) }
 }
 
 // The bench has no client machines, and shows a log by its picture.

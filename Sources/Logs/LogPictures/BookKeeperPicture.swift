@@ -28,9 +28,18 @@ extension BookKeeperPicture {
     let listed = metadata.chain.links.map { "\($0.ledger)" }.joined(separator: " ")
     let terse = metadata.ledgers.enumerated().map { "L\($0.offset + 1) \(group.words(for: $0.element))" }
     return LogPicture(
-      rows: rows, facts: ["listed ledgers \(listed)"] + ledgers, terse: ["list \(metadata.chain.words)"] + terse)
+      rows: rows, facts: ["listed ledgers \(listed)"] + ledgers, terse: ["list \(metadata.chain.words)"] + terse,
+      segments: segments(of: metadata))
   }
 
+  private func segments(of metadata: MetadataContents) -> [LogPicture.Segment] {
+    var next: UInt64 = 1
+    return metadata.chain.links.map { link in
+      let count = metadata[link.ledger].flatMap { $0.status == .closed ? UInt64($0.lastEntry + 1) : nil }
+      defer { next += count ?? 0 }
+      return LogPicture.Segment(name: "ledger \(link.ledger)", first: next, last: count.map { next + $0 - 1 })
+    }
+  }
   /// `closed at entry 2 on bookies 1 2 3 (from entry 1 on 1 2 4)`. It has no comma, because commas separate facts.
   private func words(for metadata: LedgerMetadata) -> String {
     let status =

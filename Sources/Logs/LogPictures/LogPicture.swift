@@ -51,14 +51,29 @@ public struct LogPicture: Equatable, Sendable {
     }
   }
 
+  /// One link of a log that is a chain.
+  public struct Segment: Equatable, Sendable {
+    /// `ledger 2`, `native`.
+    public var name: String
+    /// Counted from 1.
+    public var first: UInt64
+    /// Nil while it is open, and less than `first` if it was closed empty.
+    public var last: UInt64?
+    /// True if the log of another protocol holds it.
+    public var isHosted = false
+  }
+
   public var rows: [Row]
+  /// Empty unless the log is a chain.
+  public var segments: [Segment] = []
   /// Of the log as a whole, in order: `committed 3`, `ISR 1 2`, `loglet 2: open from 3`.
   public var facts: [String]
   /// As release 0.3.0 abbreviated them; nil if they are the same.
   var terseFacts: [String]?
 
-  public init(rows: [Row], facts: [String], terse: [String]? = nil) {
+  public init(rows: [Row], facts: [String], terse: [String]? = nil, segments: [Segment] = []) {
     (self.rows, self.facts, terseFacts) = (rows, facts, terse)
+    self.segments = segments
   }
 }
 

@@ -35,8 +35,12 @@ extension RaftPicture {
         entry.content.words(word), epoch: entry.term, isDurable: index <= durable,
         state: index <= committed ? .committed : .stored)
     }
+    let isSpare =
+      slot.machine.role == .follower && !slot.machine.isRetired
+      && group.servers.firstIndex(of: machine).map(slot.machine.membership.all.contains) != true
     return row(
-      for: machine, role: "\(isUp ? slot.machine.role.words : "down") t\(term)", firstPosition: log.firstIndex,
+      for: machine, role: "\(!isUp ? "down" : isSpare ? "spare" : slot.machine.role.words) t\(term)",
+      firstPosition: log.firstIndex,
       cells: cells,
       facts: (log.firstIndex > 1 ? ["snapshot to \(log.snapshot.lastIndex)"] : [])
         + (isUp ? facts(of: slot.machine) : []))

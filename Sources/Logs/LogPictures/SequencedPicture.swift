@@ -22,7 +22,12 @@ extension SequencedPicture {
     var facts = ["committed \(view.decidedEnd)", "positions handed out \(handedOut)"]
     if !open.isEmpty { facts.append("undecided at \(open.prefix(6).joined(separator: " "))") }
     if view.trimmed > 0 { facts.append("trimmed up to \(view.trimmed)") }
-    return LogPicture(rows: rows.map { withTerseWords($0, view) }, facts: facts, terse: facts.map(terse))
+    let starts = view.layout.starts.map(UInt64.init)
+    let epochs = starts.indices.map {
+      LogPicture.Segment(name: "epoch \($0 + 1)", first: starts[$0] + 1, last: starts.dropFirst($0 + 1).first)
+    }
+    return LogPicture(
+      rows: rows.map { withTerseWords($0, view) }, facts: facts, terse: facts.map(terse), segments: epochs)
   }
 
   private func withTerseWords(_ row: LogPicture.Row, _ view: SequencedView) -> LogPicture.Row {
@@ -34,7 +39,8 @@ extension SequencedPicture {
 
   private func terse(_ fact: String) -> String {
     [
-      ("positions handed", "handed"), ("undecided at", "open"), ("trimmed up to", "trimmed"), ("no member", "outside"),
+      ("app server", "client"), ("positions handed", "handed"), ("undecided at", "open"), ("trimmed up to", "trimmed"),
+      ("no member", "outside"),
       ("epoch ", "e"), (", empty", ", tail 0"), (", up to", ", tail"), ("next position", "next"),
       ("counter lost", "idle"), ("replaced", "over"), ("reconfigures", "seals"),
     ].reduce(fact) { $0.replacing($1.0, with: $1.1) }
@@ -82,7 +88,7 @@ extension SequencedPicture {
       let isOver = sequencer.next != nil && sequencer.epoch != view.layout.epoch
       (role, facts) = ("sequencer", slot.status == .up ? [sequencer.words] + (isOver ? ["replaced"] : []) : [])
     } else if case .appServer(let server) = slot.machine {
-      (role, facts) = ("client", slot.status == .up ? server.facts(word: word) : [])
+      (role, facts) = ("app server", slot.status == .up ? server.facts(word: word) : [])
     }
     return row(for: machine, role: role, facts: facts)
   }

@@ -19,9 +19,17 @@ extension VirtualLogPicture {
     rows.append(row(for: group.metaStore, role: "MetaStore", facts: [version] + chain, terse: ["MetaStore", terse]))
     rows += group.replicas.map(replicaRow)
     if group.configuration.loglet == .backup { rows.append(backupRow()) }
-    return LogPicture(rows: rows, facts: ["committed \(committed)"] + chain, terse: ["committed \(committed)", terse])
+    return LogPicture(
+      rows: rows, facts: ["committed \(committed)"] + chain, terse: ["committed \(committed)", terse],
+      segments: view.chain.segments.map(link))
   }
 
+  private func link(_ segment: VirtualLogSegment) -> LogPicture.Segment {
+    let home = segment.loglet.home
+    return LogPicture.Segment(
+      name: group.configuration.kind(of: home).rawValue, first: segment.start + 1, last: segment.stop,
+      isHosted: home == .sharedLog)
+  }
   private func logServerRows(_ position: Int) -> [LogPicture.Row] {
     let machine = group.logServers[position]
     let logServer = cluster[machine].status == .up ? cluster[machine].machine.logServer : nil

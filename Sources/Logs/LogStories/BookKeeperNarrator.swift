@@ -81,9 +81,9 @@ struct BookKeeperNarrator: LogNarrator {
     case .recovered: return ReplicaState("owner", ["no ledger yet"])
     case .opening(let record, _, _): return ReplicaState("owner", [record == nil ? "opens a ledger" : "lists a ledger"])
     case .writing(let writer):
-      let bookies = writer.ensemble.bookies.map { "\($0 + 1)" }.joined(separator: " ")
+      let bookies = writer.ensemble.bookies.map { name(broker.group.bookie($0)) }.joined(separator: " ")
       let ensemble =
-        writer.ensemble.bookies.count > 4 ? "\(writer.ensemble.bookies.count) bookies" : "bookies \(bookies)"
+        writer.ensemble.bookies.count > 4 ? "\(writer.ensemble.bookies.count) bookies" : bookies
       return ReplicaState(
         "writer", ["ledger \(writer.ledger)", ensemble, "\(writer.lac + 1) confirmed"], epoch: UInt64(writer.ledger),
         isOrderer: true)

@@ -80,8 +80,9 @@ public struct ReplicaState: Equatable, Sendable {
   /// The term, ballot, epoch, ledger or loglet that it is in.
   public let epoch: UInt64?
   /// True while it believes that it orders the entries.
-  public let isOrderer: Bool
-
+  public var isOrderer: Bool
+  /// True in the log of another protocol that holds loglets.
+  public internal(set) var isHost = false
   init(_ role: String, _ details: [String] = [], epoch: UInt64? = nil, isOrderer: Bool = false) {
     (self.role, self.details, self.epoch, self.isOrderer) = (role, details, epoch, isOrderer)
   }

@@ -68,8 +68,8 @@ extension MultiPaxosNarrator.Compute {
       return step.event(.leadership, "\(action), without a majority.", isUnsafe: true)
     }
     guard after.isSyncing else { return step.event(.leadership, "\(action), so it takes appends.") }
-    let explained = "\(action): every majority includes one of them."
-    let isExplained = membership.newMembers == nil && voters.count > 1 && explained.count <= 100
+    let explained = "\(action). Majorities overlap, so they have seen every entry that a majority stored."
+    let isExplained = membership.newMembers == nil && voters.count > 1
     return step.event(.leadership, isExplained ? explained : "\(action).")
   }
 

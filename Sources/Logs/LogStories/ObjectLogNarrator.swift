@@ -90,7 +90,8 @@ struct ObjectLogNarrator: LogNarrator {
     }
     if case .persisted(.object(_, let batch?)) = step.input {
       return [
-        step.event(.append, "\(own) has the object with \(words(for: batch)) on disk, so it outlives its broker.")
+        step.event(
+          .append, "\(own) has the object with \(words(for: batch)) on disk, so a crash of the broker cannot lose it.")
       ]
     }
     if case .message(.put(let key, let batch), let sender) = step.input, let old = objects[key], old != batch {

@@ -16,10 +16,9 @@ struct RaftNarrator: LogNarrator {
   func part(of machine: M) -> LogPart { .ordersAndStores }
 
   func state(of server: M) -> ReplicaState {
-    let isMember = server.configuration.servers.firstIndex(of: server.id).map(server.membership.all.contains) ?? false
     let role =
       switch server.role {
-      case .follower: server.isRetired ? "new disk" : isMember ? "follower" : "spare"
+      case .follower: server.isRetired ? "new disk" : isMember(server) ? "follower" : "spare"
       case .preCandidate: "pre-candidate"
       case .candidate: "candidate"
       case .leader: "leader"
@@ -30,7 +29,11 @@ struct RaftNarrator: LogNarrator {
   }
 
   func timeout(_ timer: RaftTimer, of server: M) -> String? {
-    timer == .election && server.role != .leader ? "election timeout" : nil
+    timer == .election && server.role != .leader && isMember(server) ? "election timeout" : nil
+  }
+
+  private func isMember(_ server: M) -> Bool {
+    server.configuration.servers.firstIndex(of: server.id).map(server.membership.all.contains) ?? false
   }
 
   func label(of message: M.Message) -> MessageLabel {
@@ -149,13 +152,11 @@ struct RaftNarrator: LogNarrator {
         .commit, "\(action) by counting copies, although it is of the old term \(term).", isUnsafe: true)
     }
     let own = entries.filter { $0.term == step.before.currentTerm }
-    let inherited =
-      own.count < entries.count ? ", and with that the inherited \(words(for: Array(entries.dropLast(own.count))))" : ""
     let reason = holders.isEmpty ? "a quorum has" : "\(list(holders)) \(holders.count == 1 ? "has" : "have")"
-    let action = "\(name(step.id)) commits \(words(for: own))\(inherited)"
+    let action = "\(name(step.id)) commits \(words(for: own)), because \(reason) \(own.count == 1 ? "it" : "them")."
+    let earlier = Array(entries.dropLast(own.count))
     return step.event(
-      .commit, "\(action), because \(reason) \(entries.count == 1 ? "it" : "them")."
-    )
+      .commit, action + (earlier.isEmpty ? "" : " So it knows \(words(for: earlier)) as committed too."))
   }
 
   private func truncation(_ step: Step) -> LogEvent? {

@@ -44,7 +44,7 @@ extension VirtualLogNarrator {
       return step.event(.fence, sentence, isUnsafe: true)
     }
     let isSound = rules.storeQuorumSize >= rules.majority && rules.sealPersisted && rules.fsync
-    let consequence = isSound ? "which stops appends and has each committed entry" : "so it asks for the end"
+    let consequence = isSound ? "so no append can commit, and those servers know its end" : "so it asks for the end"
     return step.event(.fence, "\(action) on a majority, \(consequence).")
   }
 

@@ -15,7 +15,7 @@ struct VirtualLogNarrator: LogNarrator {
 
   func part(of machine: M) -> LogPart {
     switch machine {
-    case .appServer(let server): server.logServer != nil && server.group.host == nil ? .ordersAndStores : .uses
+    case .appServer(let server): activeLogServer(of: server) == nil ? .uses : .ordersAndStores
     case .logServer: .ordersAndStores
     case .metaStore: .keepsMetadata
     case .backupStore: .stores
@@ -28,15 +28,25 @@ struct VirtualLogNarrator: LogNarrator {
     case .appServer(let server):
       let last = server.chain.last
       let doing = server.change.map { [words(for: $0.step)] } ?? (server.isStale ? ["awaits new chain"] : [])
-      if let logServer = server.logServer, last.home != .sharedLog { return state(of: logServer, last.id, doing) }
+      if let logServer = activeLogServer(of: server) { return state(of: logServer, last.id, doing) }
       return ReplicaState("app server", [words(for: last.id)] + doing, epoch: last.id.version)
     case .logServer(let server): return state(of: server, nil, [])
     case .metaStore(let store):
       let last = store.chain.last
       return ReplicaState("MetaStore", [words(for: last.id), "starts at \(last.start + 1)"], epoch: last.id.version)
     case .backupStore(let store): return ReplicaState("backup store", [counted(store.memory.copies.count, "loglet")])
-    case .replica(let replica): return host(of: replica)?.state(of: replica) ?? ReplicaState("replica")
+    case .replica(let replica):
+      var state = host(of: replica)?.state(of: replica) ?? ReplicaState("replica")
+      state.isHost = true
+      return state
     }
+  }
+
+  /// Nil while the newest loglet that it knows of is in the log of another protocol.
+  private func activeLogServer(of server: AppServer) -> LogServer? {
+    let last = server.chain.last
+    let storesNewer = server.logServer?.memory.copies.contains { $0.id.version > last.id.version } == true
+    return last.home != .sharedLog || storesNewer ? server.logServer : nil
   }
 
   /// - Parameter known: the last loglet in the chain of the app server around the LogServer.

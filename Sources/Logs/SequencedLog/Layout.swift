@@ -9,7 +9,7 @@ public struct Layout: Equatable, Sendable, Fingerprintable {
   }
 
   /// The first log position of each epoch, from epoch 1. Never empty.
-  let starts: [Int]
+  public let starts: [Int]
   /// The storage servers, in chain order. Never empty.
   public let members: [Member]
 

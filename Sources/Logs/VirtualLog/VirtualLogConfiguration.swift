@@ -143,3 +143,14 @@ public struct VirtualLogConfiguration: LogConfiguration {
     return warnings
   }
 }
+
+extension VirtualLogConfiguration {
+  public func kind(of home: Loglet.Home) -> LogletKind {
+    switch home {
+    case .logServers: .native
+    case .striped: .striped
+    case .backupStore: .backup
+    case .sharedLog: loglet
+    }
+  }
+}

@@ -73,6 +73,7 @@ extension Detail {
         if step.kind == .call { lines[1].policy = step.policy }
       }
     }
+    if step.isRelayed, !isBrief { note("via relay") }
     if step.lacksKey { note("no key", .warning) }
     if let key = step.key, !isBrief { note("key \(key)") }
     return lines

@@ -27,6 +27,8 @@ extension Diagram {
     public var key: String?
     /// True if the effect must not happen twice, and nothing at its node prevents that.
     public var lacksKey = false
+    /// True for a message that goes through an outbox.
+    var isRelayed = false
     /// The name of a write or an effect.
     public var effect: String?
     var channel: ChannelID?
@@ -106,12 +108,19 @@ private struct StepReader {
     step.condition = condition(of: id)
     if case .call(let call) = graph[id].verb { step.lacksKey = lacksKey(call) }
     step.key = graph[id].verb.identity.map { graph[$0] }
+    let isInTransaction =
+      node.work == .transactional || parents.contains { if case .transaction = $0.verb { true } else { false } }
+    step.isRelayed = step.kind == .message && isInTransaction
     guard let effect = graph[id].effect else { return step }
     step.effect = graph[effect]
     let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }
     step.lacksKey =
       guarded.contains(effect) && step.key == nil && !node.acceptsKeys && !isDeduplicated
       && (node.work == .none || step.kind == .effect)
+    if step.lacksKey, node.work == .idempotent {
+      step.lacksKey = false
+      step.key = "request id"
+    }
     return step
   }
 

@@ -42,6 +42,7 @@ package struct GraphPane {
     }
     let faces = stories.indices.map { face(of: $0, stories[$0], texts[$0]) }
     drawing.paint(into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces, linkStyles: linkStyles)
+    BoundaryOutlines(state, drawing: drawing, canvas: canvas).draw(into: &grid, in: space)
     markDots(into: &grid, on: canvas)
     markEdits(into: &grid, on: canvas)
     var marks = GraphMarks(state: state, drawing: drawing, canvas: canvas, space: space)
@@ -178,6 +179,9 @@ package struct GraphPane {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
     line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
+    if !state.boundaries.isEmpty {
+      line.append("\(BoundaryOutlines.stroke(glyphs)) responsibility boundary  ", Style(.good))
+    }
     if !state.edited.isEmpty { line.append("+ edited  ", Self.editStyle) }
     for mark in usedMarks {
       line.append("\(mark.glyph(glyphs)) \(mark.rawValue)  ", Style(mark.style.role))

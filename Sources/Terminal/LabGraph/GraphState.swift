@@ -23,6 +23,8 @@ package final class GraphState {
   package var path: [Edge.End] = []
   /// False hides the replicas of logs, unless one has failed.
   package var showsLogs = true
+  /// The nodes of each responsibility boundary that is outlined, its owner first.
+  package var boundaries: [[NodeID]] = []
   /// The nodes and channels with pending edits.
   package var edited: [Edge.End] = []
   /// The playback position: the current simulation step plus the fraction of that step that has been animated.

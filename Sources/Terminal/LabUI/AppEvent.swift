@@ -132,6 +132,8 @@ public indirect enum Command: Equatable, Sendable {
   /// A value over the whole branch, as `WatchExpression` reads it; a second time ends it.
   case watch(String)
   case lesson(LessonWish)
+  /// Shows a counterexample with the rule that it lacks, or without it again.
+  case toggleRule
   case undo, redo
   case setMouse(Bool)
   case use(Theme)

@@ -1,6 +1,7 @@
 import GraphDrawing
 public import LabGraph
 import Lessons
+import LogBench
 public import Primitives
 public import ProgressGraph
 import Results
@@ -59,6 +60,7 @@ public struct AppState: Sendable {
   /// In the Replicas view; nil follows the machine that orders.
   var selectedReplica: MachineID?
   public internal(set) var view = LabView.run
+  @Boxed public var logView = LogViewState()
   @Boxed var map: MapState
   @Boxed var panes = PaneStates()
   public var playback = Playback()
@@ -74,6 +76,8 @@ public struct AppState: Sendable {
   public var busy = ""
   public var isMouseOn = true
 
+  /// The nodes of each responsibility boundary, its owner first; nil while they are not outlined.
+  var boundaries: [[NodeID]]?
   /// Nil until an overlay asks for it.
   @Boxed var coupling: CouplingState? = nil
   @Boxed var keptViews: KeptViews? = nil
@@ -108,11 +112,14 @@ public struct AppState: Sendable {
     self.width = width
     self.height = height
     selection = graph.logAlone == nil ? .node(graph.workflow.start ?? NodeID(0)) : .channel(ChannelID(0))
-    if graph.logAlone != nil { view = .replicas }
     // The inspector has the spans of a run that was fitted to a trace.
     isInspecting = history.seen != nil && LabLayout.hasRoomForInspector(width)
     (machineNames, edges) = (MachineNames(graph), graph.edges())
     map = MapState(of: graph)
+    if let alone = graph.logAlone {
+      view = .replicas
+      logView.missingRule = BenchRecipe(alone.recipe)?.missingRule
+    }
     if !look.extent.groups.isEmpty {
       notice = "\(scene.whole.boxes.count) nodes and channels are folded into \(scene.folding.shown.boxes.count) boxes"
     }
@@ -149,6 +156,7 @@ public struct AppState: Sendable {
     (state.path, state.edited) = (explainedPath, editedPlaces)
     state.request = requestProgress
     state.showsLogs = showsLogs
+    state.boundaries = boundaries ?? []
     state.stepsPerSecond = playback.isPlaying ? playback.stepsPerSecond : 0
     return state
   }

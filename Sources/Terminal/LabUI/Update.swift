@@ -182,6 +182,7 @@ extension AppState {
       return []
     }
     if focus.isAboutProblems, Self.leavingStory.contains(action) { focus = .graph }
+    if Self.leavingAnatomy.contains(action) { logView.showsAnatomy = false }
     guard action != .playPause, let target = split?.position(after: action) else {
       return carryOutOnLog(action) ?? carryOut(action)
     }
@@ -230,6 +231,8 @@ extension AppState {
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
     case .compareEdge: return compareEdge()
+    case .restoreRule: return [.toggleRule]
+    case .boundaries: showBoundaries(boundaries == nil)
     case .up, .down: return send(.scroll(action == .up ? -1 : 1), to: focus)
     case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
     case .pageUp, .pageDown: return turnPage(action == .pageUp ? -1 : 1)

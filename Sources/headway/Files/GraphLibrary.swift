@@ -57,6 +57,10 @@ struct GalleryShelves {
       entries.append(GalleryEntry(.logs, path: LogOpening.path(of: kind), folder: "", name: kind.rawValue))
       entries[entries.count - 1].content = .log(kind.title)
     }
+    for story in LogOpening.stories {
+      entries.append(GalleryEntry(.stories, path: story.name, folder: "", name: story.name))
+      entries[entries.count - 1].content = .log(story.caption.joined(separator: ". "))
+    }
     let libraryRoot = library.flatMap { GraphPaths.real($0) }
     // Beside the library of a source tree lie only designs for tests and benchmarks.
     if libraryRoot == nil || libraryRoot != GraphPaths.real("Graphs") { addDesigns(below: ".", besides: libraryRoot) }

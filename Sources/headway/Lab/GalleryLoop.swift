@@ -61,7 +61,7 @@ struct GalleryLoop {
 
   private mutating func read(_ position: Int) {
     let entry = state.entries[position]
-    guard entry.shelf != .logs else { return }
+    if case .log = entry.content { return }
     guard entry.shelf != .lessons else { return state.fill(position, with: lesson(at: entry.path)) }
     switch GraphInput.read(.file(path: state.entries[position].path)) {
     case .text(let bytes, let file): state.fill(position, with: Lab.load(bytes, file: file))

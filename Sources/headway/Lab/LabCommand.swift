@@ -26,7 +26,7 @@ struct LabCommand: ParsableCommand {
         headway lab checkout.yaml --load '50/s for 1m' --with shop.max_wait=500ms
         headway lab --run runs/checkout-DUP.json
         headway lab --protocol raft   one replicated log, without a design
-        headway lab docs/stories/raft-figure-8.steps
+        headway lab raft-figure-8     a story in which a log fails
         headway lab --resume
 
       The lab opens on the worst problem, or on the story of the run that you name; --step 0 starts at the beginning. \
@@ -40,7 +40,8 @@ struct LabCommand: ParsableCommand {
 
   @Argument(
     help: ArgumentHelp(
-      "A graph file, a saved run or session (*.json), or the story of a log (*.steps).", valueName: "graph|run"),
+      "A graph file, a saved run or session (*.json), or the story of a log (its name, or *.steps).",
+      valueName: "graph|run"),
     completion: .file()
   )
   var path: String?
@@ -59,7 +60,7 @@ struct LabCommand: ParsableCommand {
     guard Console.isInteractive else {
       let told =
         log.protocol.map { "log \($0)" } ?? path.map { path in
-          path.hasSuffix(".steps")
+          path.hasSuffix(".steps") || LogOpening.builtInStory(path) != nil
             ? "log PROTOCOL --script \(path)" : sessions.savedRun == nil ? "run \(path)" : "replay \(path)"
         } ?? "run GRAPH"
       throw CommandFailure.cannot(
@@ -178,6 +179,9 @@ struct LabCommand: ParsableCommand {
       loop.state.whatIf.missingFile = "--with has changed the design; open the lab without it to edit the file"
       loop.state.notice = "running with \(settings); the file is not changed"
     }
+    if loaded.graph?.logAlone != nil {
+      loop.state.introduceLog(story: try? LogOpening.story(at: path), isNew: !opening.lab.isResumed && !namesView)
+    }
     if let news = opening.lab.news { loop.handle(news) }
     if let selection = opening.selection { loop.select(selection, inspects: true) }
     guard !namesView, !opening.request.isSavedRun, loaded.graph?.logAlone == nil, opening.lab.news == nil else {
@@ -214,7 +218,8 @@ struct LabCommand: ParsableCommand {
       }
       return LogOpening.path(of: try LogRequest.kind(named: name))
     }
-    guard log.rules.set.isEmpty && log.rules.weaken.isEmpty || path?.hasSuffix(".steps") == true else {
+    let isStory = try path.flatMap(LogOpening.story) != nil
+    guard log.rules.set.isEmpty && log.rules.weaken.isEmpty || isStory else {
       throw CommandFailure(message: "`--set` and `--weaken` need `--protocol` or a story", status: 64)
     }
     // A saved run has its design with it; the graph beside it is how `check` names the file to open.

@@ -38,6 +38,8 @@ final class LabLoop {
   var design: LabDesign
   /// Nil unless edits are pending.
   var setAside: UneditedDesign?
+  /// Set aside while its schedule is shown with the rule restored.
+  var counterexample: LabSession?
   /// What goes on beside the screen; one thing at a time.
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
@@ -142,7 +144,9 @@ final class LabLoop {
     // What the lab has opened by itself must not turn the next start into a resumed session.
     guard state.opening == .over else { return }
     let isPlaying = state.playback.isPlaying && ending == nil
-    keeper?.keep(setAside?.session ?? session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
+    keeper?.keep(
+      setAside?.session ?? counterexample ?? session, screen: state.memory, now: Self.milliseconds(),
+      isPlaying: isPlaying)
     room?.keepPlace()
     let trouble = keeper?.trouble ?? room?.trouble
     if trouble != state.storageTrouble { handle(.storage(trouble: trouble)) }
@@ -206,6 +210,7 @@ final class LabLoop {
     case .compareWithFile: return compareWithFile()
     case .decide(let connection): return decide(connection)
     case .playCell: return playCell()
+    case .toggleRule: return toggleRule()
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
@@ -342,7 +347,8 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell:
+      .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell,
+      .toggleRule:
       preconditionFailure("this is done at once")
     }
   }

@@ -58,6 +58,7 @@ enum LogRequest {
 
   /// Reads a schedule that somebody wrote.
   static func script(_ path: String) throws(CommandFailure) -> BenchScript {
+    if let story = LogOpening.builtInStory(path) { return story }
     let bytes: [UInt8]
     do {
       bytes = try InputFile.read(path, limit: longestScript)

@@ -60,3 +60,16 @@ public struct ResponsibilityBoundary: CouplingMetric {
       "A failure below \(graph[largest].name) repeats the work of \(graph.listed(members(of: largest))).")
   }
 }
+
+extension CouplingReport {
+  /// The nodes for whose work each channel, timer or journal is responsible, its owner first. Unlike in M12, the callees
+  /// of a durable node belong to it: they are not rerun together, but only its journal reruns them.
+  public var responsibilities: [[NodeID]] {
+    let inner = wiring.calls.filter { graph[$0.to].work != .durable }
+    let calls = Arcs(vertices: graph.nodes.count, inner.map { ($0.from.index, $0.to.index) })
+    let callees = Set(inner.filter { graph[$0.from].work == .durable }.map(\.to))
+    return boundary.owners.filter { !callees.contains($0) }.map { owner in
+      [owner] + calls.reached(from: [owner.index]).map { NodeID($0) }.filter { $0 != owner }
+    }
+  }
+}

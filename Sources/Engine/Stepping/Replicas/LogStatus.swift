@@ -22,6 +22,10 @@ public struct LogStatus: Equatable, Sendable {
   public var machines: [Machine] { details.machines.value }
   /// The latest ones, the oldest first.
   public var messages: [ReplicaMessage] { details.messages.value }
+  /// Nil for the ideal log.
+  public var anatomy: LogAnatomy? {
+    LogProtocol(rawValue: runs).flatMap { LogAnatomy($0, parts: machines.map(\.part)) }
+  }
   /// True while its machines talk or write.
   public var isReplicating = false
   let details: Details

@@ -21,7 +21,7 @@ extension MomentReader {
           guard case .channel(let channel) = owner, channel.index < graph.channels.count else { return [] }
           return consumers(of: channel, in: now.track)
         },
-        machines: OnDemand { [self] in machines(of: deployment.placements[position], in: now.track) },
+        machines: OnDemand { [self] in machines(ofLog: position, in: now.track) },
         messages: OnDemand { [self] in messages(of: deployment.placements[position], upTo: now.track.step) })
       // A run that has come to rest may leave messages of its logs on the wire.
       let isOver = now.track.step == branch.tip && !branch.isCut
@@ -39,7 +39,8 @@ extension MomentReader {
 
   // MARK: Machines
 
-  private func machines(of log: Deployment.LogPlacement, in track: LabTrack) -> [LogStatus.Machine] {
+  private func machines(ofLog position: Int, in track: LabTrack) -> [LogStatus.Machine] {
+    let log = deployment.placements[position]
     let (simulator, narration) = (track.execution.simulator, deployment.narration(of: log))
     let (upcoming, requests) = (simulator.upcoming, track.execution.bench?.requests ?? [])
     return zip(log.replicas, log.specification.layout.names).map { id, name in
@@ -47,6 +48,12 @@ extension MomentReader {
         id: id, name: name, health: health(of: id, in: track), target: deployment.target(ofReplica: id))
       guard let narration, case .replica(let replica) = simulator.cluster[id].machine else { return machine }
       (machine.part, machine.state) = (narration.part(of: replica), narration.state(of: replica))
+      // The leader of a host still leads after a swap, but no longer orders the entries of this log.
+      if machine.state?.isHost == true, machine.isOrderer,
+        picture(of: position, in: track).segments.last?.isHosted != true
+      {
+        machine.state?.isOrderer = false
+      }
       let cut = simulator.cluster.severedLinks.filter { $0.from == id }.map(\.to)
       machine.isCutOff = !cut.isEmpty
       machine.isIsolated = machine.isCutOff && log.replicas.allSatisfy { $0 == id || cut.contains($0) }

@@ -18,4 +18,13 @@ extern const unsigned char *_Nonnull const player_markup;
 extern const unsigned char *_Nonnull const player_script;
 extern const unsigned char *_Nonnull const agent_skill;
 
+// A file of docs/stories, without its ending.
+struct story_file {
+  const char *_Nonnull name;
+  const unsigned char *_Nonnull text;
+};
+
+int story_file_count(void);
+struct story_file story_file_at(int index);
+
 #endif

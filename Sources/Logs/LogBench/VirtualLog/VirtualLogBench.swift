@@ -19,12 +19,26 @@ public struct VirtualLogBench: BenchedLog {
   public let configuration: VirtualLogConfiguration
   public let group: VirtualLogGroup
 
+  /// What a native loglet can be swapped for.
+  private var otherHome: Loglet.Home
   /// - Parameter spares: not used: the next loglet is placed on the same LogServers, as any loglet may be.
   public init(_ configuration: VirtualLogConfiguration, clients: Int, spares: Int) {
     self.configuration = configuration
     group = VirtualLogGroup(configuration, clients: clients, host: configuration.loglet.host)
+    otherHome = configuration.loglet.home
   }
 
+  /// A striped loglet needs no further machines. Searches leave this swap to `loglet=striped`.
+  public static func inTime(_ configuration: VirtualLogConfiguration, clients: Int) -> VirtualLogBench {
+    var bench = VirtualLogBench(configuration, clients: clients, spares: 0)
+    if configuration.loglet == .native { bench.otherHome = .striped }
+    return bench
+  }
+
+  public func label(for operation: M.Operation) -> String {
+    guard case .move(let home) = operation else { return words(for: operation) }
+    return "swap to a \(configuration.kind(of: home).rawValue) loglet"
+  }
   public func machines() -> [(machine: M, store: M.Store)] { group.machines() }
 
   public func laws() -> VirtualLogLaws { VirtualLogLaws(group: group) }
@@ -86,7 +100,7 @@ public struct VirtualLogBench: BenchedLog {
 
   /// Where the loglets are not native, a chain goes from them to native ones and back.
   private func moves(from home: Loglet.Home) -> [M.Operation] {
-    let other = home == .logServers ? configuration.loglet.home : .logServers
+    let other = home == .logServers ? otherHome : .logServers
     return other == home ? [] : [.move(to: other)]
   }
 

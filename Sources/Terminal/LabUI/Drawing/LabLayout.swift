@@ -38,7 +38,7 @@ struct LabLayout {
     (title, rest) = screen.cut(top: 1)
     (notice, rest) = rest.cut(bottom: 1)
     (keyBar, rest) = rest.cut(bottom: 1)
-    if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest) }
+    if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest, leavesWidth: state.needsWidth) }
     hasBorders = state.size >= .standard
     hasHeadline = state.size >= .narrow && (state.split == nil || state.view == .matrix)
     if !hasBorders, state.split == nil, rest.height >= 7 {
@@ -68,8 +68,8 @@ struct LabLayout {
       panes = [(state.focus, rest)]
       return
     }
-    guard rest.height >= 18, state.graph.logAlone == nil else {
-      // Below a lesson's rows there is no room for a dock, and a log alone needs none, so the panes are tabs.
+    guard rest.height >= 18, state.graph.logAlone == nil, state.lesson == nil || state.view != .replicas else {
+      // Below a lesson's rows there is no room for a dock, and a log needs the rows itself, so the panes are tabs.
       let (time, main) = rest.cut(bottom: 1)
       panes = [(state.single, main), (.time, time)]
       mainTabs =
@@ -187,12 +187,15 @@ struct LabLayout {
   }
 
   private mutating func placeSplit(in rest: Rect, _ state: AppState) {
-    let (strip, upper) = rest.cut(
-      bottom: hasBorders
-        ? (state.single == .graph ? (state.graph.logAlone == nil ? 7 : 5) : max(7, rest.height / 4)) : 3)
-    let (time, above) = upper.cut(bottom: state.size >= .narrow ? 1 : 0)
+    let outcomeRows = rest.height >= 18 && (state.graph.logAlone == nil || state.logView.showsAnatomy) ? 7 : 5
+    // Above a lesson on a low screen, two maps need all rows.
+    let hasOutcomes = rest.height >= 18 || state.graph.logAlone != nil
+    let rows = state.single != .graph ? max(7, rest.height / 4) : hasOutcomes ? outcomeRows : 0
+    let (strip, upper) = rest.cut(bottom: hasBorders ? rows : 3)
+    let (time, above) = upper.cut(bottom: state.size >= .narrow && !state.logView.showsAnatomy ? 1 : 0)
     let (own, other) = above.cut(left: above.width / 2)
     (panes, self.other) = ([(.graph, own)] + (time.isEmpty ? [] : [(.time, time)]), other)
+    guard !strip.isEmpty else { return }
     if hasBorders { dock = strip }
     if state.single == .graph { outcomes = strip } else { panes.append((state.focus, strip)) }
   }

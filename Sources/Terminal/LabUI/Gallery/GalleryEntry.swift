@@ -10,6 +10,7 @@ public struct GalleryEntry: Sendable {
     case lessons = "Lessons"
     case library = "Library"
     case logs = "Replicated logs"
+    case stories = "Stories in which a log fails"
     /// YAML below the current folder that does not look like a design.
     case other = "Other YAML files"
   }
@@ -18,7 +19,7 @@ public struct GalleryEntry: Sendable {
     /// Its turn has not come yet: the screen opens before everything is read.
     case unread
     case design(Graph)
-    /// A protocol that runs alone, with one line about it.
+    /// A protocol that runs alone or a story, with one line about it.
     case log(String)
     /// With how far somebody is, `done` or `2/4`, and the design that it begins with.
     case lesson(Lesson, standing: Standing, Graph?)

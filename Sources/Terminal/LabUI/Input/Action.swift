@@ -6,11 +6,11 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   case bookmark, bookmarks, viewBack, viewForward, compare, sideBySide
   // Faults and branches
   case faultMenu, scenarioMenu, branchMenu, lastBranch, undo, redo
-  case crashNow, nextMessage, faultList, inputMenu, chooseNext, check, load, shrink, whatIf, compareEdge
+  case crashNow, nextMessage, faultList, inputMenu, chooseNext, check, load, shrink, whatIf, compareEdge, restoreRule
   // Looking
   case up, down, left, right, pageUp, pageDown, open, nextPlace, nextEdge
   case panLeft, panDown, panUp, panRight, zoomIn, zoomOut, zoomFit, minimap, fold, lessAround, moreAround
-  case listView, dimOthers, overlay, matrix, nextView, loadView, replicasView, enlargePane, explain
+  case listView, dimOthers, overlay, matrix, nextView, loadView, replicasView, enlargePane, explain, boundaries
   case find, findNext, findPrevious, showMatches
   case nextPane, previousPane
   case focusGraph, focusInspector, focusTime, focusLog, focusEvents, focusLanes, focusProperties, focusProgress

@@ -48,7 +48,7 @@ extension AppState {
     case .minimap: return mapRefusal
     case .fold: return map.foldingRefusal(in: self)
     case .lessAround, .moreAround: return map.neighbourhoodRefusal(isLess: action == .lessAround, in: self)
-    case .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut, .zoomFit, .dimOthers:
+    case .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut, .zoomFit, .dimOthers, .boundaries:
       return showsDrawing ? nil : "the graph is shown as a list"
     case .listView:
       return size >= .narrow || view == .matrix ? nil : "the screen is too small for a drawing"
@@ -60,6 +60,7 @@ extension AppState {
       case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }
     case .crashNow: return crashTarget == nil ? "select a running node of yours, before the end of the run" : nil
+    case .restoreRule: return logView.missingRule == nil ? "this is no counterexample of a log that lacks a rule" : nil
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
     case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
@@ -75,7 +76,7 @@ extension AppState {
   }
 
   private static let needingDesign: Set<Action> = [
-    .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .nextView, .editSource, .reload, .nextPlace,
+    .whatIf, .check, .load, .shrink, .scenarioMenu, .overlay, .matrix, .boundaries, .editSource, .reload, .nextPlace,
     .nextEdge, .minimap, .fold, .lessAround, .moreAround, .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut,
     .zoomFit, .dimOthers, .listView, .focusInspector, .focusLanes, .focusProgress, .focusProblems, .focusStory,
     .loadView, .replicasView, .crashNow, .compareEdge,

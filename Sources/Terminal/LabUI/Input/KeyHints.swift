@@ -6,7 +6,8 @@ import Stepping
 extension AppState {
   /// What the key bar shows, the most useful first. Every hint works when it is shown.
   var hints: [(action: Action, hint: KeyBar.Hint)] {
-    let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).filter { refusal(of: $0) == nil }.prefix(5)
+    let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).withoutRepeats.filter { refusal(of: $0) == nil }
+      .prefix(5)
     // Whoever sees only a few hints must see how to get help and how to leave.
     let first = width < 60 ? 1 : width < 80 ? 2 : working.count
     return (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap { action in
@@ -24,8 +25,12 @@ extension AppState {
     case .graph where split?.counterpart.isCell == true: [.compareEdge, step, .playPause, .tip].withoutRepeats
     case .graph where view.showsCoupling:
       (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix]) + [.nextView]
+    case .graph where logView.showsAnatomy: [.nextView, step, .faultMenu, .sideBySide]
     case .graph where view == .replicas:
-      [step] + (isBroken ? [.explain] : []) + [.nextNotable, .faultMenu, .right, .nextMessage]
+      [step, .restoreRule] + (isBroken ? [.explain] : []) + [.nextNotable, .faultMenu, .right]
+        + [graph.logAlone == nil ? .nextMessage : .nextView]
+    case .graph where lesson?.play.step.challenge?.unit == .edits: [.whatIf, .editSource, .check, step]
+    case .graph where lesson != nil: [step, .nextNotable, .tip, isBroken ? .explain : .faultMenu, .faultMenu, .whatIf]
     case .graph where selectedEdge != nil && lesson == nil: [.compareEdge, step, .nextEdge, .faultMenu, .whatIf]
     case .graph, .inspector:
       [step, .playPause, isBroken ? .explain : problems.rows.isEmpty ? .check : .focusProblems, .faultMenu, .whatIf]
@@ -45,6 +50,8 @@ extension AppState {
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
     if action == .compareEdge, split?.counterpart.isCell == true { return "back to the card" }
+    if action == .nextView, graph.logAlone != nil { return logView.showsAnatomy ? "lanes" : "anatomy" }
+    if action == .restoreRule, logView.restoredRule != nil { return "without the rule" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
     if focus.isAboutProblems {
       return action == .open ? StoryPane(self).offer?.name : [.down: "problem", .right: "line"][action]
@@ -62,6 +69,7 @@ extension AppState {
 
   func heading(of pane: Pane) -> String {
     if pane == .story { return StoryPane(self).title }
+    if pane == .graph, logView.showsAnatomy { return "Anatomy" }
     let count = pane == .problems && problems.errorCount > 0 ? " (\(problems.errorCount))" : ""
     return (pane == .graph && graph.logAlone != nil ? view.title : pane.title) + count
   }

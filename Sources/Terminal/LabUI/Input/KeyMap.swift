@@ -58,7 +58,7 @@ public struct KeyMap: Sendable {
 
   /// Their standard keys are younger than settings files, which may have given them away.
   static let yielding: [Action] = [
-    .sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow, .compareEdge,
+    .sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow, .compareEdge, .restoreRule, .boundaries,
   ]
 
   private static let time: [Binding] = [
@@ -100,6 +100,8 @@ public struct KeyMap: Sendable {
     Binding(.load, [.character("U")], "load", "Find the sustainable load and metastable failures"),
     Binding(.whatIf, [.character("W")], "edit", "Edit the design: add, connect, protect, fix a problem"),
     Binding(.compareEdge, [.character("Y")], "call or queue?", "Compare an edge as a call, a queue and an event"),
+    Binding(
+      .restoreRule, [.character("!")], "restore the rule", "Rerun a log's counterexample with the rule that it lacks"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 
@@ -122,6 +124,7 @@ public struct KeyMap: Sendable {
       .dimOthers, [.character("o"), .function(2)], "dim others", "Dim everything but the selection's neighbours"),
     Binding(.overlay, [.character("O")], "overlay", "Cycle the views of the map: run, coupling, safe to retry"),
     Binding(.matrix, [.character("X")], "outages", "Show who suffers from each outage, as a list or a matrix"),
+    Binding(.boundaries, [.character("I")], "boundaries", "Outline the work that each reliable trigger repeats"),
     Binding(.nextView, [.character("V")], "views", "Next view: coupling, requests, load, replicas, outages"),
     Binding(.loadView, [], "load view", "Show the charts of the load"),
     Binding(.replicasView, [], "replicas", "Show the replicas of the selection's log"),

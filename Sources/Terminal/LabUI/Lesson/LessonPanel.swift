@@ -15,8 +15,9 @@ struct LessonPanel {
   }
 
   /// Reserves the panel: a column at the left where the screen is wide, else rows at the bottom.
-  static func cut(from area: Rect) -> (panel: Rect, rest: Rect) {
-    if area.width >= 110 { return area.cut(left: min(56, area.width / 3)) }
+  static func cut(from area: Rect, leavesWidth: Bool) -> (panel: Rect, rest: Rect) {
+    if area.width >= (leavesWidth ? 160 : 110) { return area.cut(left: min(56, area.width / 3)) }
+    if area.width >= 110, area.height >= 24 { return area.cut(bottom: area.height / 3) }
     // At 24 rows, the map must keep room for three boxes above each other.
     return area.cut(bottom: area.height >= 18 ? (area.height * 2 + 2) / 5 : max(2, area.height / 3))
   }

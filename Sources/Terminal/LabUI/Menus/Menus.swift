@@ -27,7 +27,7 @@ extension AppState {
       [
         .lesson, .explain, .check, .sideBySide, .compareEdge, .compare, .overlay, .matrix, .watch, .find, .findNext,
         .findPrevious,
-        .showMatches, .shrink, .load,
+        .showMatches, .shrink, .load, .restoreRule, .boundaries,
       ]
     ),
     ("Share", [.export, .copy, .quitKeepingScreen]),

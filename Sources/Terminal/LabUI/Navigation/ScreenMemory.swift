@@ -21,6 +21,8 @@ extension AppState {
     if case .anomaly(let code, let subject)? = openedProblem, showsStory {
       words.append("story=\(code.rawValue) \(subject)")
     }
+    if logView.showsAnatomy { words.append("anatomy") }
+    if boundaries != nil { words.append("boundaries") }
     if isEnlarged { words.append("enlarged") }
     if !find.isEmpty { words.append("find=\(find)") }
     return words
@@ -49,6 +51,8 @@ extension AppState {
         let code = AnomalyCode(rawValue: String(value.prefix { $0 != " " }))
         panes.story = StoryState(
           about: code.map { .anomaly($0, subject: String(value.dropFirst($0.rawValue.count + 1))) })
+      case "anatomy": logView.showsAnatomy = graph.logAlone != nil
+      case "boundaries": showBoundaries(graph.logAlone == nil)
       case "enlarged": isEnlarged = true
       case "find": find = value
       default: break

@@ -23,6 +23,7 @@ struct LogLegend {
     }
     if hasBoxes {
       entries += [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "stored"), ("~", "not synced")]
+      if log.ordersPointers { entries.append((glyphs.pick("↗", "^"), "pointer")) }
       entries += [(MessageLabel.Plane.data, "data"), (.control, "control")].map { (String($0.stroke(glyphs)), $1) }
     }
     var lines: [StyledLine] = []

@@ -29,10 +29,12 @@ struct TitleLine {
     let listed = history.listed
     let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]
-    let file = state.file.split(separator: "/").last.map(String.init) ?? state.file
+    let file =
+      state.logView.story?.caption.first ?? state.file.split(separator: "/").last.map(String.init) ?? state.file
     let time = clockText(max(state.moment.time, state.split?.other.moment.time ?? .start))
     var parts = [(4, StyledLine("step \(state.moment.step)/\(history.tip)", Style(.plain, bold: true)))]
     parts += weakened.map { (0, $0) }
+    if let rule = state.logView.restoredRule { parts.append((6, StyledLine("with \(rule)", Style(.good, bold: true)))) }
     parts.append((1, StyledLine(file, Style(.title, bold: true))))
     parts.append((5, StyledLine("t=\(time)", Style(.muted))))
     if listed.count > 1, !state.focus.isAboutProblems {

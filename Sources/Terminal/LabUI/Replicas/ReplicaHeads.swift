@@ -12,12 +12,13 @@ struct ReplicaHeads {
   let rows: [LogPicture.Row]
   let selected: MachineID?
   let lostEntries: [String]
+  let ordersPointers: Bool
   let glyphs: GlyphSet
 
   /// - Parameter area: one column of equal width for each machine.
   func draw(into grid: inout Grid, in area: Rect) {
     let pitch = area.width / machines.count
-    let (titles, boxes) = area.cut(top: area.height > 2 ? 1 : 0)
+    let (titles, boxes) = area.cut(top: area.height > 3 ? 1 : 0)
     var first = 0
     for group in machines.grouped(by: \.part) where !titles.isEmpty {
       draw(group[0].part, at: Point(x: area.x + first * pitch, y: area.y), width: group.count * pitch - 1, into: &grid)
@@ -61,7 +62,10 @@ struct ReplicaHeads {
     func write(_ line: StyledLine, x: Int, y: Int, limit: Int) {
       grid.write(line, at: Point(x: x, y: y), limit: limit, glyphs: glyphs)
     }
-    write(StyledLine(pieces: [title(of: machine)]), x: inner.x, y: box.y, limit: inner.width + (hasBorder ? 0 : 1))
+    let title = title(of: machine)
+    write(
+      StyledLine(fitted(title.text, to: inner.width), title.style), x: inner.x, y: box.y,
+      limit: inner.width + (hasBorder ? 0 : 1))
     let entries = entries(of: machine, width: inner.width)
     var lines = state(of: machine, width: inner.width)
     if !entries.text.isEmpty, inner.height > 1 {
@@ -79,8 +83,8 @@ struct ReplicaHeads {
   private func state(of machine: LogStatus.Machine, width: Int) -> [StyledLine] {
     guard machine.health != .crashed else { return [StyledLine(machine.health.word, machine.health.style)] }
     guard let state = machine.state else { return [] }
-    var lines = [StyledLine(machine.health == .up ? state.role : machine.health.word, machine.style)]
-    for detail in state.details {
+    var lines = [StyledLine(machine.health == .up ? fitted(state.role, to: width) : machine.health.word, machine.style)]
+    for detail in state.details.map({ fitted($0, to: width) }) where detail.count <= width {
       if lines[lines.count - 1].text.count + detail.count + 2 <= width {
         lines[lines.count - 1].append(", " + detail)
       } else {
@@ -90,15 +94,28 @@ struct ReplicaHeads {
     return lines
   }
 
-  /// The last ones that fit. The records of a design are too long to be named.
+  private static let shortWords = [
+    ("high watermark", "watermark"), ("watermark", "HW"), ("configuration", "config"), ("controller", "ctrl"),
+    ("safekeeper", "keeper"), ("pageserver", "pages"), ("compute ", "c"), ("app server", "app"), ("sequencer", "seq"),
+    ("layout store", "layout"), ("metadata service", "service"), ("object store", "store"), ("metadata", "meta"),
+    ("starts at", "from"), ("recovering", "recover"), ("proposer", "leader"), ("LogServer", "server"),
+  ]
+
+  private func fitted(_ text: String, to width: Int) -> String {
+    Self.shortWords.reduce(text) { $0.count <= width ? $0 : $0.replacing($1.0, with: $1.1) }
+  }
+
+  /// The last ones that fit. A record of a design is named by its number alone.
   private func entries(of machine: LogStatus.Machine, width: Int) -> StyledLine {
     var pieces: [StyledLine.Piece] = []
     var used = 0
     for entry in rows.filter({ $0.machine == machine.id }).flatMap(\.cells).reversed() {
-      let name = entry.text.count <= 2 && !entry.isNoOp ? entry.text : ""
+      let ending = entry.text.split(separator: "-").last ?? ""
+      let name = ending.count <= 2 && !entry.isNoOp ? String(ending) : ""
       var piece = StyledLine.Piece(name, Style(Style.Role(epoch: entry.epoch)))
       switch entry.state {
       case _ where lostEntries.contains(name): piece = .init(glyphs.pick("✗", "x") + name, Style(.bad, bold: true))
+      case .committed where ordersPointers && machine.part == .orders: piece.text = glyphs.pick("↗", "^") + name
       case .committed: piece.text = glyphs.pick("■", "#") + name
       case .stored: piece.text = (entry.isDurable ? glyphs.pick("□", "o") : "~") + name
       case .garbage, .hole: piece = .init("-" + (entry.state == .hole ? "" : name), Style(.muted))

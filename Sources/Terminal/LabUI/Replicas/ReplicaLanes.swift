@@ -36,7 +36,8 @@ struct ReplicaLanes {
     heads = ReplicaHeads(
       machines: log.machines.byPart, rows: log.picture.rows,
       selected: isSelecting ? state.selectedMachine(of: log)?.id : nil,
-      lostEntries: state.logExplanation.isEmpty ? [] : story.lostEntries, glyphs: state.glyphs)
+      lostEntries: state.logExplanation.isEmpty ? [] : story.lostEntries, ordersPointers: log.ordersPointers,
+      glyphs: state.glyphs)
     (step, playhead, glyphs, self.area) = (state.moment.step, state.playhead, state.glyphs, area)
     (messages, selectedMessage) = (log.messages, state.selectedMessage)
     moments = story.moments.prefix { $0.step <= state.moment.step }.filter {
@@ -52,7 +53,7 @@ struct ReplicaLanes {
   func draw(into grid: inout Grid) {
     guard !area.isEmpty, !heads.machines.isEmpty else { return }
     guard hasLanes else { return drawWithoutLanes(into: &grid) }
-    let height = area.height >= 24 ? 7 : area.height >= 14 ? 6 : area.height >= 10 ? 4 : area.height >= 7 ? 3 : 1
+    let height = area.height >= 24 ? 7 : area.height >= 14 ? 6 : area.height >= 10 ? 4 : area.height >= 6 ? 3 : 1
     let (top, body) = area.cut(top: height)
     heads.draw(into: &grid, in: Rect(x: left, y: top.y, width: pitch * heads.machines.count, height: top.height))
     if hasClient {
@@ -129,7 +130,7 @@ struct ReplicaLanes {
     let (start, end, journey) = (column(of: message.from), column(of: message.to), message.journey)
     let isOver = message.code == nil
     let isLost = isOver && journey.loss != nil
-    var style = isLost ? Style(.bad) : isOver ? Style(.muted) : Style(message.label.plane.role, bold: true)
+    var style = isLost ? Style(.bad) : Style(message.label.plane.role, bold: !isOver, dim: isOver)
     style.isReversed = isSelected(message)
     let way = end < start ? -1 : 1
     let progress = isOver ? 1 : journey.progress(at: playhead)
@@ -161,7 +162,7 @@ extension MessageLabel.Plane {
     }
   }
 
-  fileprivate var role: Style.Role {
+  var role: Style.Role {
     switch self {
     case .data: .accent
     case .control: .topic

@@ -55,6 +55,8 @@ extension [LogStatus.Machine] {
 }
 
 extension LogStatus {
+  var ordersPointers: Bool { runs == LogProtocol.objectLog.rawValue }
+
   /// `"heartbeat" from S1 to S2`.
   func words(for message: ReplicaMessage) -> String {
     let machines = machines

@@ -24,7 +24,9 @@ struct ReplicasView {
 
   var headline: StyledLine {
     let title = state.graph.logAlone == nil ? "\(log.name) (\(log.runs))" : log.runs
-    var line = StyledLine("\(title): ", Style(.title, bold: true))
+    // Beside a lesson, the news needs the room.
+    var line = StyledLine(
+      state.lesson != nil && state.graph.logAlone == nil ? "" : "\(title): ", Style(.title, bold: true))
     let machines = log.machines
     let leaders = machines.filter(\.isOrderer)
     if let leader = leaders.first, leaders.count == 1 {
@@ -46,15 +48,22 @@ struct ReplicasView {
     // An orderer that stores nothing holds no copy, and equally long logs may end in different entries.
     let stores = Set(machines.filter { $0.part == .stores || $0.part == .ordersAndStores }.map(\.id))
     let ends = log.picture.rows.filter { $0.machine.map(stores.contains) ?? true }.compactMap { row in
-      row.cells.last.map { (position: row.firstPosition + UInt64(row.cells.count), epoch: $0.epoch) }
+      row.cells.lastIndex { $0.state != .hole && $0.state != .garbage }.map {
+        (position: row.firstPosition + UInt64($0), epoch: row.cells[$0].epoch)
+      }
     }
     let last = ends.max { ($0.epoch, $0.position) < ($1.epoch, $1.position) }
     let copies = ends.count { $0.position == last?.position && $0.epoch == last?.epoch }
-    line.append(copies == 0 ? "." : "; the last entry has \(counted(copies, "copy", "copies")).")
+    // The object store stands for a replicated one, and a host's copies are not in the picture.
+    let isKnown = copies > 0 && !log.ordersPointers && log.picture.segments.last?.isHosted != true
+    line.append(!isKnown ? "." : "; the last stored entry has \(counted(copies, "copy", "copies")).")
     return line
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
+    if state.logView.showsAnatomy, let anatomy = AnatomyView(log, glyphs: state.glyphs) {
+      return anatomy.draw(into: &grid, in: area.cut(left: 1).1)
+    }
     let parts = parts(of: area)
     if !parts.table.isEmpty { LogPane(state, showing: log).draw(into: &grid, in: parts.table) }
     ReplicaLanes(log, of: state, in: parts.lanes).draw(into: &grid)
@@ -73,10 +82,16 @@ struct ReplicasView {
     let (table, rest) = area.cut(top: area.height >= rows + Self.leastLanes ? rows : 0)
     let inner = rest.cut(left: 1).1
     var lines = explanation(width: inner.width)
-    let room = lines.isEmpty ? (inner.height - 9) / 3 : inner.height - (inner.height >= 14 ? 5 : 0)
+    var room = lines.isEmpty ? (inner.height - 9) / 3 : inner.height - (inner.height >= 14 ? 5 : 0)
     if lines.isEmpty {
       lines = LogLegend(log: log, glyphs: state.glyphs).lines(
         width: inner.width, hasTable: !table.isEmpty, hasBoxes: true)
+      if log.picture.segments.count > 1, inner.height >= 7,
+        let chain = log.picture.chain(width: inner.width - 6, glyphs: state.glyphs)
+      {
+        lines.insert(StyledLine(pieces: [.init("chain ", Style(.muted))] + chain.pieces), at: 0)
+        room = max(1, room)
+      }
     } else {
       lines = lines.suffix(max(0, room))
     }
@@ -85,6 +100,11 @@ struct ReplicasView {
   }
 
   private func explanation(width: Int) -> [StyledLine] {
+    if state.moment.step == 0, let title = state.logView.story?.caption.first {
+      return [StyledLine(title, Style(.title, bold: true)), StyledLine(state.logView.note ?? "")].flatMap {
+        $0.wrapped(to: width, indent: 0, glyphs: state.glyphs)
+      }
+    }
     let lines = state.logExplanation.enumerated().flatMap { number, moment in
       StyledLine("\(number + 1). \(moment.event.sentence)", moment.event.style)
         .wrapped(to: width, indent: 3, glyphs: state.glyphs)

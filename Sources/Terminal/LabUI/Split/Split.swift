@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import LabGraph
+import LogBench
 import ProgressGraph
 public import Remedies
 import Screen
@@ -19,6 +20,8 @@ public struct Counterpart: Sendable {
   private(set) var obstacle: String?
   let runs: (own: ComparedRun, other: ComparedRun)
 
+  /// Of two logs alone.
+  private(set) var costs: (own: BenchMeasures, other: BenchMeasures)?
   /// Of both maps, for the run of a cell of a decision card.
   private(set) var cellTitles: (own: String, other: String)?
   /// True if the lab has looked in vain for a run that tells the two apart.
@@ -28,6 +31,7 @@ public struct Counterpart: Sendable {
     (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
     do { try self.session.mirror(own) } catch { obstacle = error.message }
     runs = (own.comparedRun, self.session.comparedRun)
+    if let first = own.graph.logCosts, let second = session.graph.logCosts { costs = (first, second) }
   }
 
   /// Shows the run that `session` has, whose faults need not fit the first design.
@@ -74,7 +78,7 @@ extension AppState {
       return Menu.Item(
         key: Self.digit(rank), label: label, detail: design.summary, effect: .command(.openBeside(design.path)))
     }
-    guard graph.logAlone == nil else { return Menu(title: "Lose the leader, side by side with", items: items) }
+    guard graph.logAlone == nil else { return Menu(title: "Compare with", items: items) }
     items.append(Menu.Item(key: .character("+"), label: "another file ...", effect: .prompt(Prompt(.designPath))))
     return Menu(title: "Side by side with", items: items)
   }
@@ -92,6 +96,7 @@ extension AppState {
       glyphs: glyphs, width: width, height: height)
     let instants = counterpart.obstacle == nil ? other.history.branches[other.history.current].instants : []
     if split == nil { (focus, isEnlarged) = (.graph, false) }
+    if split == nil, graph.logAlone != nil { logView.showsAnatomy = true }
     split = Split(
       counterpart: counterpart, clock: SharedClock(own: history.branches[counterpart.branch].instants, other: instants),
       others: [other])
@@ -141,6 +146,8 @@ extension AppState {
     (playback.isHeld, other.playback.isHeld) = (now.own == next.own, now.other == next.other)
     (other.map.look.zoom, other.map.look.isList) = (look.zoom, look.isList)
     other.map.look.overlay = look.overlay
+    other.logView.showsAnatomy = logView.showsAnatomy
+    other.showBoundaries(boundaries != nil)
     other.coupling = coupling?.other.map { CouplingState(study: $0) }
     other.selection = other.graph.node(named: name(of: selection)).map { .node($0) } ?? other.selection
     other.sideArea = layout.other?.inset(by: layout.hasBorders ? 1 : 0)

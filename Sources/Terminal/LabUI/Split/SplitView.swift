@@ -23,7 +23,7 @@ struct SplitView {
   func draw(into grid: inout Grid) {
     if let area = layout.other {
       let inner = framed(area, state.splitTitles?.other ?? "", into: &grid)
-      if let obstacle {
+      if let obstacle, !state.logView.showsAnatomy {
         let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
         ScrolledList(lines).draw(into: &grid, in: inner.cut(left: 1).1, glyphs: state.glyphs)
       } else if state.graph.logAlone != nil {
@@ -32,7 +32,9 @@ struct SplitView {
         drawGraph(of: split.other, into: &grid, in: inner)
       }
     }
-    if let area = layout.outcomes { drawOutcomes(into: &grid, in: framed(area, "Outcomes", into: &grid)) }
+    if let area = layout.outcomes {
+      drawOutcomes(into: &grid, in: framed(area, state.logView.showsAnatomy ? "Costs" : "Outcomes", into: &grid))
+    }
   }
 
   private func framed(_ area: Rect, _ title: String, into grid: inout Grid) -> Rect {
@@ -45,6 +47,9 @@ struct SplitView {
     guard !state.isSplitBehind else { return }
     var own = rows(of: state, split.counterpart.runs.own)
     var other = obstacle == nil ? rows(of: split.other, split.counterpart.runs.other) : []
+    if state.logView.showsAnatomy, let costs = split.counterpart.costs {
+      (own, other) = (costs.own.rows, costs.other.rows)
+    }
     // Without borders, the maps have no titles.
     if !layout.hasBorders, let titles = state.splitTitles {
       own.insert(("design", StyledLine(titles.own, Style(.title, bold: true))), at: 0)
@@ -58,7 +63,9 @@ struct SplitView {
       grid.write(
         own[row].value, at: Point(x: left.x + 1 + indent, y: y), limit: left.width - indent - 2, glyphs: state.glyphs)
       guard !other.isEmpty else { continue }
-      if own[row].value != other[row].value {
+      // The machines of two logs have different names, whatever they do.
+      let namesMachines = state.graph.logAlone != nil && ["fault", "now"].contains(own[row].label)
+      if own[row].value != other[row].value, !namesMachines {
         grid[right.x, y] = Cell(state.glyphs.pick("≠", "|"), Style(.accent, bold: true))
       }
       grid.write(other[row].value, at: Point(x: right.x + 2, y: y), limit: right.width - 2, glyphs: state.glyphs)

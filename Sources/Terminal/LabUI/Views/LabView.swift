@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import LabGraph
 import ProgressGraph
 import Stepping
@@ -41,6 +42,7 @@ extension AppState {
   }
 
   mutating func showNextView() {
+    guard graph.logAlone == nil else { return logView.showsAnatomy.toggle() }
     let views = offeredViews
     switchView(to: views[((views.firstIndex(of: view) ?? 0) + 1) % views.count])
   }
@@ -49,6 +51,12 @@ extension AppState {
   mutating func showNextOverlay() {
     switchView(to: view == .coupling ? .safety : view == .safety ? .run : .coupling)
     isInspecting = true
+  }
+
+  mutating func showBoundaries(_ isOn: Bool) {
+    guard isOn != (boundaries != nil) else { return }
+    boundaries = isOn ? CouplingReport(graph).responsibilities : nil
+    if boundaries?.isEmpty == true { notice = "this design has no reliable trigger" }
   }
 
   var overlay: OverlayView? {

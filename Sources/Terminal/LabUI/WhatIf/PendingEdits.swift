@@ -24,6 +24,7 @@ extension AppState {
     (next.recent, next.sentPrompts) = (recent, sentPrompts)
     next.fileErrors = fileErrors
     next.dockRows = dockRows
+    next.logView = logView
     next.keepSelectionVisible()
     return next
   }

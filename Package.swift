@@ -183,8 +183,8 @@ let layers: [[Module]] = [
       "headway",
       """
       ArgumentParser CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange
-      LabEngine LabUI Lessons LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching
-      SessionText Spans Stepping SystemPackage Text
+      LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting Results Screen
+      Searching SessionText Spans Stepping SystemPackage Text
       """)
   ],
   [

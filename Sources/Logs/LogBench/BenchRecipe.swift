@@ -25,8 +25,7 @@ public struct BenchRecipe: Equatable, Sendable {
 
   /// The whole script, which may go on after an invariant has broken, to show what follows from that.
   public init(playing script: BenchScript, _ order: BenchOrder) throws(BenchRefusal) {
-    var teller = BenchTeller(try order.kind.log.make(for: order), limits: order.limits)
-    teller.playsToEnd = true
+    var teller = BenchTeller(try order.kind.log.make(for: order), limits: order.limits, endsWhenBroken: false)
     do {
       try teller.play(script)
     } catch {

@@ -17,6 +17,7 @@ final class BenchRules: Model {
   let log: any BenchedLog
   let limits: Budgets
   let lateAnswers: Int?
+  let endsWhenBroken: Bool
   private let chosen: Reductions
   /// Before anything has happened.
   private let laws: Erased
@@ -24,7 +25,10 @@ final class BenchRules: Model {
   private let appends: [Erased]
   private let reads: [Erased]
 
-  init(_ log: any BenchedLog, limits: Budgets, reductions: Reductions, lateAnswers: Int? = nil) {
+  init(
+    _ log: any BenchedLog, limits: Budgets, reductions: Reductions, lateAnswers: Int? = nil, endsWhenBroken: Bool = true
+  ) {
+    self.endsWhenBroken = endsWhenBroken
     (self.log, self.limits, self.lateAnswers, chosen, laws) = (log, limits, lateAnswers, reductions, log.erasedLaws())
     appends = (0..<limits[.appends]).map { log.append(BenchPayload(UInt8($0 + 1))) }
     reads = (0..<limits[.reads]).map { log.read(request: Self.request(ofRead: $0)) }
@@ -177,7 +181,7 @@ final class BenchRules: Model {
 
   func marks(of history: History) -> StateMarks {
     let acknowledged: StateMarks = history.common.hasAcknowledged ? .counted : []
-    return history.broken.isEmpty ? acknowledged : acknowledged.union([.notable, .final])
+    return history.broken.isEmpty || !endsWhenBroken ? acknowledged : acknowledged.union([.notable, .final])
   }
 
   // MARK: What is read

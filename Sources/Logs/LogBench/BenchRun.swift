@@ -55,7 +55,7 @@ public struct BenchRun: Sendable {
     let needsDetectors = recipe.steps == nil && order.limits[.reconfigurations] == 0
     let log =
       try needsDetectors ? order.kind.log.inTime(for: order, clients: order.clients) : order.kind.log.make(for: order)
-    var teller = BenchTeller(log, limits: order.limits)
+    var teller = BenchTeller(log, limits: order.limits, endsWhenBroken: false)
     (rules, cluster, history) = (teller.rules, teller.cluster, teller.path.history)
     script = recipe.steps.map { steps in
       var actions: [Action<Replica>] = []

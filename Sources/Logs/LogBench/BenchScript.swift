@@ -80,7 +80,7 @@ extension BenchTeller {
   /// Steps of one `settle` or `deliver`, at most: more is a protocol that repeats itself for ever.
   private static var longestSettling: Int { 10_000 }
 
-  private var hasStopped: Bool { !playsToEnd && !path.history.broken.isEmpty }
+  private var hasStopped: Bool { rules.endsWhenBroken && !path.history.broken.isEmpty }
 
   /// Does what a script asks for, up to where a law is broken.
   ///

@@ -33,12 +33,10 @@ struct BenchTeller {
   private(set) var path: BenchPath
   private(set) var steps: [BenchStep] = []
 
-  /// True if a script goes on after an invariant has broken.
-  var playsToEnd = false
   init(from path: BenchPath) { self.path = path }
 
-  init(_ log: any BenchedLog, limits: Budgets) {
-    self.init(from: BenchRules(log, limits: limits, reductions: .none).origin())
+  init(_ log: any BenchedLog, limits: Budgets, endsWhenBroken: Bool = true) {
+    self.init(from: BenchRules(log, limits: limits, reductions: .none, endsWhenBroken: endsWhenBroken).origin())
   }
 
   var rules: BenchRules { path.model }

@@ -142,7 +142,7 @@ extension KafkaNarrator.Broker {
     // A replica that this very step proposes was not counted yet.
     let proposed =
       rules.maximalISR && leadership.pendingChange == before.leadership?.pendingChange
-      ? leadership.maximalISR.subtracting(partition.isr) : ServerSet()
+      ? leadership.maximalISR.filter { !partition.isr.contains($0) } : []
     let sentence = "\(action), because the whole ISR has \(end - first == 1 ? "it" : "them"): \(list(partition.isr))"
     return step.event(
       .commit, sentence + (proposed.isEmpty ? "." : ". It also waited for the proposed \(list(proposed))."))

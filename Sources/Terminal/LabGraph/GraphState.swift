@@ -1,4 +1,5 @@
 package import LabEngine
+package import Primitives
 package import ProgressGraph
 package import Screen
 package import Stepping

@@ -160,7 +160,7 @@ extension AppState {
       if view == .replicas { selectedMessage = nil }
       return []
     }
-    defer { lesson?.open(focus, view) }
+    defer { noteViews() }
     return perform(action)
   }
 

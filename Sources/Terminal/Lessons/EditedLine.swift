@@ -1,6 +1,7 @@
 /// A line that the edit of a step removes from the design, or adds to it.
 public struct EditedLine: Equatable, Sendable {
-  public var isAdded: Bool
+  /// As in a diff: `+`, `-` or a space.
+  public var mark: Character
   /// Without its indentation.
   public var text: String
 }
@@ -11,21 +12,33 @@ extension LessonPlay {
     guard stage == .open, !lesson.isAboutOwn, let edit = step.edit else { return [] }
     let (old, new) = (Self.lines(of: design), Self.lines(of: String(decoding: edit.bytes, as: UTF8.self)))
     let changes = new.difference(from: old)
-    // Each change is placed by the number of unchanged lines above it.
-    let placed = [changes.removals, changes.insertions].flatMap { changes in
-      changes.enumerated().map { earlier, change in
-        switch change {
-        case .remove(let offset, let text, _): (place: offset - earlier, line: EditedLine(isAdded: false, text: text))
-        case .insert(let offset, let text, _): (place: offset - earlier, line: EditedLine(isAdded: true, text: text))
-        }
+    // A line that only moves would look unchanged without the lines that it passes.
+    let isMove = old.sorted() == new.sorted()
+    let removed = Set(changes.removals.map(\.offset))
+    let added = Set(changes.insertions.map(\.offset))
+    var (lines, before, after) = ([EditedLine](), 0, 0)
+    while lines.count(where: { $0.mark != " " }) < changes.count {
+      let mark: Character = removed.contains(before) ? "-" : added.contains(after) ? "+" : " "
+      if mark != " " || isMove && !lines.isEmpty {
+        lines.append(EditedLine(mark: mark, text: mark == "+" ? new[after] : old[before]))
       }
+      if mark != "+" { before += 1 }
+      if mark != "-" { after += 1 }
     }
-    return placed.sorted { $0.place < $1.place }.map(\.line)
+    return lines
   }
 
   /// Comments, the name and the summary do not change how a design runs.
   private static func lines(of design: String) -> [String] {
     design.split(whereSeparator: \.isNewline).filter { !$0.hasPrefix("name:") && !$0.hasPrefix("summary:") }
       .map { String($0.drop(while: \.isWhitespace)) }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
+  }
+}
+
+extension CollectionDifference.Change {
+  fileprivate var offset: Int {
+    switch self {
+    case .insert(let offset, _, _), .remove(let offset, _, _): offset
+    }
   }
 }

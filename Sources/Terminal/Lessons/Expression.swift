@@ -53,13 +53,13 @@ public struct Expression: Equatable, Sendable {
 
 /// What an expression can ask of the lab, under the name that it is written with.
 enum Measure: String, CaseIterable, Sendable {
-  case step, tip, ended, branches, checked
+  case step, tip, ended, branches, checked, lost, chain
   case seen, times, struck, selected, viewed, found, lint, metric, trigger, kind, committed, copies, log, bench
 
   /// How many arguments it takes.
   var arguments: ClosedRange<Int> {
     switch self {
-    case .step, .tip, .ended, .branches, .checked: 0...0
+    case .step, .tip, .ended, .branches, .checked, .lost, .chain: 0...0
     case .times, .selected, .viewed, .trigger, .kind, .committed, .copies, .bench: 1...1
     case .seen, .struck, .found, .lint, .metric: 1...2
     case .log: 2...2
@@ -73,7 +73,9 @@ enum Measure: String, CaseIterable, Sendable {
     // A design may be asked for what it should not have.
     case .kind: nil
     // Subjects are effects as well.
-    case .step, .tip, .ended, .branches, .checked, .seen, .times, .struck, .viewed, .found, .lint, .bench: nil
+    case .step, .tip, .ended, .branches, .checked, .seen, .times, .struck, .viewed, .found, .lint, .bench, .lost,
+      .chain:
+      nil
     case .metric: 1
     }
   }

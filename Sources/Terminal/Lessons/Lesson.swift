@@ -1,3 +1,4 @@
+public import LabEngine
 public import LogBench
 import Primitives
 
@@ -22,7 +23,7 @@ public struct Lesson: Equatable, Sendable {
 
   /// What the lesson is started by and its progress kept under; nobody else's.
   public internal(set) var id: String
-  /// Its place in the course, from 1; nil for a lesson of somebody's own.
+  /// The number in its folder's name, which opens it too.
   public internal(set) var number: Int?
   public internal(set) var title = ""
   public internal(set) var summary = ""
@@ -31,7 +32,7 @@ public struct Lesson: Equatable, Sendable {
   public internal(set) var minutes = 10
   /// Lessons that are better done before.
   public internal(set) var needs: [String] = []
-  /// The first is the one that it begins with.
+  /// The first is the one that it begins with. Empty if every step has a log.
   public internal(set) var designs: [File] = []
   /// At least one.
   public internal(set) var steps: [LessonStep] = []
@@ -45,6 +46,15 @@ public struct Lesson: Equatable, Sendable {
   public internal(set) var contentHash: UInt64 = 0
   /// Of the design that it begins with (`LessonFingerprints`).
   var designHash: UInt64 = 0
+
+  public var challenge: Challenge? { steps.first?.challenge }
+
+  /// What it begins with.
+  public var firstDesign: LoadedGraph {
+    if let design = designs.first { return Lab.load(design.bytes, file: design.name) }
+    guard let log = steps[0].log?.loaded else { preconditionFailure("the reader has required a design or a log") }
+    return log
+  }
 
   public func design(named name: String) -> File? { designs.first { $0.name == name } }
 
@@ -101,6 +111,13 @@ public struct LessonStep: Equatable, Sendable {
   public internal(set) var view: View?
   /// True if the rest of the run is hidden until the step is done.
   public internal(set) var isGuess = false
+  /// True if the learner can answer before the goal is reached, as a guess.
+  public internal(set) var asksFirst = false
+  /// A log that runs alone during this step, in place of the design.
+  public internal(set) var log: BenchRecipe?
+  /// A design of the lesson, or with `log` a protocol, to be shown side by side.
+  public internal(set) var beside: String?
+  public internal(set) var challenge: Challenge?
   /// The design that the step offers in place of the current one.
   public internal(set) var edit: Lesson.File?
   public internal(set) var goal: Expression?
@@ -125,4 +142,9 @@ public struct LessonMistake: Error, Equatable, Sendable {
   public init(line: Int, column: Int = 1, _ message: String) {
     (self.line, self.column, self.message) = (line, column, message)
   }
+}
+
+extension BenchRecipe {
+  /// Nil if its settings are invalid.
+  var loaded: LoadedGraph? { try? Lab.load(self, file: order.kind.rawValue) }
 }

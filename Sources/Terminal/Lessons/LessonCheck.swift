@@ -68,11 +68,12 @@ public struct LessonCheck: Sendable {
   private func complaintsAboutPlaces(in step: LessonStep) -> [String] {
     var expressions = step.deadEnds.map(\.when) + (step.goal.map { [$0] } ?? [])
     if case .value(let value, _)? = step.question?.answer { expressions.append(value) }
-    let places = expressions.flatMap(\.places)
+    let places = expressions.flatMap(\.places) + (step.challenge?.fixed ?? [])
     if lesson.isAboutAny {
       return places.prefix(1).map { "`\($0)` is specific to one design, but the lesson is for any design (`own`)" }
     }
-    let graphs = lesson.designs.compactMap { Lab.load($0.bytes, file: $0.name).graph }
+    let graphs = (step.log?.loaded.map { [$0] } ?? lesson.designs.map { Lab.load($0.bytes, file: $0.name) }).compactMap(
+      \.graph)
     return places.filter { name in
       !graphs.contains { $0.node(named: name) != nil || $0.channel(named: name) != nil }
     }.map { "no design of this lesson has `\($0)`" }
@@ -87,7 +88,8 @@ public struct LessonCheck: Sendable {
     let line = play.step.line
     var mistakes: [LessonMistake] = []
     try located(at: line, "begin") { () throws(LessonMistake) in try play.beginStep(in: &practice, crew: crew) }
-    if play.look(at: &practice) == .reached {
+    if play.step.challenge?.unit == .edits { try play.carryOut(.check, in: &practice, crew: crew) }
+    if play.look(at: &practice) == .reached || play.verdict?.score != nil {
       mistakes.append(LessonMistake(line: line, "the goal is already met at the start of the step"))
       try play.beginStep(in: &practice, crew: crew)
     }
@@ -97,6 +99,11 @@ public struct LessonCheck: Sendable {
     for end in play.step.deadEnds { mistakes += try self.mistakes(of: end, play, practice) }
     wander(play, practice)
     try located(at: line, "solution") { () throws(LessonMistake) in try play.solve(in: &practice, crew: crew) }
+    if let challenge = play.step.challenge, play.verdict?.score != challenge.par {
+      let verdict =
+        play.verdictLines.first ?? (challenge.unit == .edits ? "It lacks the move `check`." : "It misses the goal.")
+      throw LessonMistake(line: line, "the solution does not reach the par of \(challenge.par). \(verdict)")
+    }
     guard play.stage == .done else {
       throw LessonMistake(line: line, "the solution does not reach the goal `\(play.step.goal?.text ?? "")`")
     }

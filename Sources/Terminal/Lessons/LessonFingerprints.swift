@@ -6,7 +6,8 @@ import Primitives
 enum LessonFingerprints {
   static func ofStep(_ step: Item) -> UInt64 {
     var fingerprinter = Fingerprinter()
-    for key in ["goal", "answer", "value", "bench"] {
+    // Later keys count only where they are present, so that the hashes in stored progress stay valid.
+    for key in ["goal", "answer", "value", "bench"] + ["log", "challenge"].filter({ step[$0] != nil }) {
       fingerprinter.feed(name: step[key].map(FlowText.text)?.filter { !$0.isWhitespace } ?? "")
     }
     return fingerprinter.value

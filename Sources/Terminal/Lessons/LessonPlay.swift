@@ -31,6 +31,8 @@ public struct LessonPlay: Sendable {
     case right
     /// With the lesson's reason, if it has one for this answer.
     case wrong(String?)
+    /// The run will tell.
+    case guessed
   }
 
   public let lesson: Lesson
@@ -42,6 +44,14 @@ public struct LessonPlay: Sendable {
   /// Where the step began: there, dead ends lead back to. Whoever changes the design says where that is in the new one.
   public var start: LabPoint
 
+  /// The position of the answer that the learner has guessed.
+  public private(set) var guess: Int?
+  /// Of a challenge: on the design or the run that the learner has now.
+  public private(set) var verdict: ChallengeVerdict?
+  public internal(set) var bestScore: Int?
+  public internal(set) var hasSeenSolution = false
+
+  public var takesGuess: Bool { step.asksFirst && stage == .open && guess == nil }
   public var step: LessonStep { lesson.steps[position] }
   public var isLast: Bool { position == lesson.steps.count - 1 }
   public var isDone: Bool { isLast && stage == .done }
@@ -58,8 +68,7 @@ public struct LessonPlay: Sendable {
 
   /// Begins a lesson at its first step. Nil for a lesson whose design cannot be executed.
   public static func begin(_ lesson: Lesson, _ options: RunOptions) -> (play: LessonPlay, practice: Practice)? {
-    guard let design = lesson.designs.first, let practice = Practice(Lab.load(design.bytes, file: design.name), options)
-    else { return nil }
+    guard let practice = Practice(lesson.firstDesign, options) else { return nil }
     return (LessonPlay(lesson, start: practice.session.point), practice)
   }
 
@@ -69,11 +78,15 @@ public struct LessonPlay: Sendable {
   public mutating func beginStep(
     in practice: inout Practice, crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace = { .goOn }
   ) throws(LessonMistake) {
+    if let log = step.log { practice.open(log) } else { practice.leaveLog() }
     for move in step.begin { try carryOut(move, in: &practice, crew: crew, pace: pace) }
     practice.forgetViews()
     start = practice.session.point
     (stage, hints) = (.open, 0)
-    if step.goal == nil { stage = step.question == nil ? .done : .asked }
+    guess = nil
+    verdict = nil
+    hasSeenSolution = false
+    if step.goal == nil, step.challenge == nil { stage = step.question == nil ? .done : .asked }
   }
 
   /// Begins the step once more.
@@ -83,7 +96,9 @@ public struct LessonPlay: Sendable {
     in practice: inout Practice, with design: LoadedGraph?, crew: any Crew = OneByOne(),
     pace: @escaping @Sendable () -> Pace = { .goOn }
   ) throws(LessonMistake) {
-    if let design, design.text != practice.design.text, let older = Practice(design, practice.options) {
+    practice.leaveLog()
+    if step.log == nil, let design, design.text != practice.design.text, let older = Practice(design, practice.options)
+    {
       practice.replace(with: older)
       start = practice.session.point
     }
@@ -100,14 +115,44 @@ public struct LessonPlay: Sendable {
 
   /// Looks at what an action has led to. Nil where nothing has come of it for the lesson.
   public mutating func look(at practice: inout Practice) -> Turn? {
+    if step.challenge != nil, let goal = step.goal {
+      return take(practice.isTrue(goal) ? ChallengeJudge(lesson)?.verdict(onRunOf: practice) : nil)
+    }
     guard stage == .open, let goal = step.goal else { return nil }
     if practice.isTrue(goal) {
       stage = step.question == nil ? .done : .asked
+      if let guess { _ = choose(guess) }
       return .reached
     }
     guard let end = step.deadEnds.first(where: { practice.isTrue($0.when) }) else { return nil }
     practice.session.show(start)
     return .deadEnd(end.text)
+  }
+
+  /// Records the verdict of a challenge, which is still judged once it is done: the score may improve.
+  @discardableResult
+  public mutating func take(_ verdict: ChallengeVerdict?) -> Turn? {
+    self.verdict = verdict
+    guard let score = verdict?.score else { return nil }
+    if !hasSeenSolution { bestScore = min(score, bestScore ?? score) }
+    defer { stage = .done }
+    return stage == .done ? nil : .reached
+  }
+
+  /// Why the learner's guess was wrong, once the run has shown that.
+  public var wrongGuess: String? {
+    guard stage == .asked, let choice = guess.flatMap({ step.question?.choices[$0] }) else { return nil }
+    return "You guessed \"\(choice.text)\". \(choice.objection ?? "")"
+  }
+
+  /// Opens what the step's search has found, at its end. A goal or an answer that still needs the design keeps it.
+  public func showCounterexample(in practice: inout Practice) {
+    if case .value? = step.question?.answer { return }
+    guard stage != .open, step.search != nil, let report = practice.bench, report.finding.violation != nil else {
+      return
+    }
+    practice.open(BenchRecipe(replaying: report))
+    practice.session.go(to: .max)
   }
 
   /// Takes a typed answer. Every answer is wrong while nothing is asked.
@@ -122,6 +167,10 @@ public struct LessonPlay: Sendable {
 
   /// Takes a numbered answer, by its position in the question's choices.
   public mutating func choose(_ position: Int) -> Verdict {
+    if takesGuess, step.question?.choices.indices.contains(position) == true {
+      guess = position
+      return .guessed
+    }
     guard stage == .asked, let choices = step.question?.choices, choices.indices.contains(position) else {
       return .wrong(nil)
     }
@@ -138,6 +187,7 @@ public struct LessonPlay: Sendable {
     }
     let selected = practice.selection.map { practice.session.graph.name(of: $0) }
     practice.replace(with: edited)
+    verdict = nil
     practice.selection = selected.flatMap(practice.place)
     let scenarios = practice.session.graph.scenarios.map(\.name)
     if let name = names.first(where: { $0 != "calm" && scenarios.contains($0) }) { try? practice.run(name) }
@@ -164,10 +214,11 @@ public struct LessonPlay: Sendable {
         let known = lesson.designs.map(\.name).joined(separator: ", ")
         throw LessonMistake(line: 1, "the lesson has no design `\(name)`; it has \(known)")
       }
-      practice.replace(with: try Self.practice(of: design, practice.options))
+      practice.replace(with: try Self.practice(of: design, like: practice))
+      hasSeenSolution = step.challenge != nil
     case .apply:
       guard let edit = step.edit, !lesson.isAboutOwn else { throw LessonMistake(line: 1, "this step offers no edit") }
-      adopt(try Self.practice(of: edit, practice.options), in: &practice)
+      adopt(try Self.practice(of: edit, like: practice), in: &practice)
     case .bench:
       guard let order = step.search else { throw LessonMistake(line: 1, "this step has no search") }
       do {
@@ -176,6 +227,9 @@ public struct LessonPlay: Sendable {
       } catch {
         throw LessonMistake(line: 1, "the log bench rejects this search: \(error.complaint)")
       }
+    case .check where step.challenge?.unit == .edits:
+      try practice.carryOut(move, crew: crew, pace: pace)
+      take(ChallengeJudge(lesson)?.verdict(on: practice.design, crew: crew, pace: pace))
     case .answer: throw LessonMistake(line: 1, "there is no question here")
     case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .run, .branch, .undo, .redo,
       .select, .show, .check, .why, .finding:
@@ -183,9 +237,10 @@ public struct LessonPlay: Sendable {
     }
   }
 
-  private static func practice(of design: Lesson.File, _ options: RunOptions) throws(LessonMistake) -> Practice {
-    let loaded = Lab.load(design.bytes, file: design.name)
-    guard let practice = Practice(loaded, options) else {
+  private static func practice(of design: Lesson.File, like old: Practice) throws(LessonMistake) -> Practice {
+    // It becomes the content of the learner's one file.
+    let loaded = Lab.load(design.bytes, file: old.isOnLog ? design.name : old.design.file)
+    guard let practice = Practice(loaded, old.options) else {
       throw LessonMistake(line: 1, "`\(design.name)` cannot be executed: \(loaded.diagnostics.first?.message ?? "")")
     }
     return practice
@@ -198,16 +253,19 @@ public struct LessonPlay: Sendable {
     guard !lesson.isAboutOwn else {
       throw LessonMistake(line: 1, "the lesson has no solution for your own design")
     }
-    if !step.begin.isEmpty {
+    if !step.begin.isEmpty || step.log != nil {
       try beginStep(in: &practice, crew: crew, pace: pace)
     } else {
+      practice.leaveLog()
       practice.session.show(start)
     }
+    hasSeenSolution = step.challenge != nil
     for move in step.solution {
       if case .answer = move { continue }
       try carryOut(move, in: &practice, crew: crew, pace: pace)
     }
     _ = look(at: &practice)
     if stage == .asked { stage = .done }
+    showCounterexample(in: &practice)
   }
 }

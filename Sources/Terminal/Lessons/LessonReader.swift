@@ -42,25 +42,25 @@ extension Lesson {
 }
 
 /// Makes a lesson of a document, and collects what is wrong with it.
-private struct LessonReader {
+struct LessonReader {
   let designs: [Lesson.File]
   var mistakes: [LessonMistake] = []
 
   init(designs: [Lesson.File]) { self.designs = designs }
 
-  private mutating func report(_ message: String, at item: Item) {
+  mutating func report(_ message: String, at item: Item) {
     mistakes.append(LessonMistake(line: item.line, column: item.column, message))
   }
 
   /// Tells of keys that nobody reads.
-  private mutating func expect(_ keys: [String], in item: Item, of what: String) {
+  mutating func expect(_ keys: [String], in item: Item, of what: String) {
     if item.pairs == nil { report("\(what) must be a map with \(keys.joined(separator: ", "))", at: item) }
     for entry in item.entries() where !keys.contains(entry.name) {
       report("\(what) has no `\(entry.name)`; it has \(keys.joined(separator: ", "))", at: entry.key)
     }
   }
 
-  private mutating func text(_ key: String, of item: Item, isNeeded: Bool = true) -> String {
+  mutating func text(_ key: String, of item: Item, isNeeded: Bool = true) -> String {
     guard let value = item[key] else {
       if isNeeded { report("`\(key)` is missing here", at: item) }
       return ""
@@ -74,7 +74,7 @@ private struct LessonReader {
   }
 
   /// One text or a list of them.
-  private mutating func texts(_ key: String, of item: Item) -> [String] {
+  mutating func texts(_ key: String, of item: Item) -> [String] {
     guard let value = item[key] else { return [] }
     if let text = value.text { return [text] }
     return (value.elements ?? []).compactMap { element in
@@ -111,11 +111,15 @@ private struct LessonReader {
         report("`minutes` must be a number", at: minutes)
       }
     }
-    lesson.designs = orderedDesigns(document)
     lesson.readings = (document["read"]?.elements ?? []).compactMap { reading($0) }
     let steps = document["steps"]?.elements ?? []
     if steps.isEmpty { report("a lesson needs a list of `steps`", at: document["steps"] ?? document) }
     lesson.steps = steps.map { step($0) }
+    let needsDesign = document["design"] != nil || steps.isEmpty || steps.contains { $0["log"] == nil }
+    if needsDesign { lesson.designs = orderedDesigns(document) }
+    if let challenge = steps.compactMap({ $0["challenge"] }).first, steps.count > 1 || lesson.isAboutAny {
+      report("a challenge is a lesson of one step, on its own design", at: challenge)
+    }
     return lesson
   }
 
@@ -147,7 +151,7 @@ private struct LessonReader {
     expect(
       [
         "say", "task", "begin", "goal", "ask", "answer", "value", "within", "bench", "dead_end", "hints", "solution",
-        "done", "choices", "edit", "view", "guess",
+        "done", "choices", "edit", "view", "guess", "ask_first", "log", "beside", "challenge",
       ], in: item, of: "a step")
     var step = LessonStep(line: item.line)
     step.goalHash = LessonFingerprints.ofStep(item)
@@ -165,8 +169,15 @@ private struct LessonReader {
     if let name = item["view"] {
       do throws(LessonMistake) { step.view = try Move.view(name.text ?? "") } catch { report(error.message, at: name) }
     }
-    if step.goal == nil, step.question == nil, item["goal"] == nil, item["ask"] == nil {
+    if step.goal == nil, step.question == nil, item["goal"] == nil, item["ask"] == nil, item["challenge"] == nil {
       report("a step needs a `goal` or an `ask`", at: item)
+    }
+    step.asksFirst = flag("ask_first", of: item)
+    if step.asksFirst, item["choices"] == nil { report("`ask_first` needs `choices`", at: item) }
+    step.challenge = item["challenge"].flatMap { challenge($0, of: item) }
+    step.log = item["log"].flatMap { log($0) }
+    if item["beside"] != nil {
+      step.beside = item["log"] == nil ? design("beside", of: item)?.name : kind("beside", of: item)?.rawValue
     }
     step.search = item["bench"].flatMap { search($0) }
     if let end = item["dead_end"] {
@@ -264,38 +275,4 @@ private struct LessonReader {
     }
   }
 
-  // MARK: The log bench
-
-  /// `{protocol: raft, weaken: {persist_vote: off}, elections: 2}`: every interleaving within these bounds.
-  private mutating func search(_ item: Item) -> BenchOrder? {
-    let bounds = Budget.allCases.map(\.name)
-    expect(["protocol", "set", "weaken", "clients", "states"] + bounds, in: item, of: "a search")
-    guard let kind = item["protocol"]?.text.flatMap({ BenchKind(rawValue: $0) }) else {
-      report("`protocol` must be one of \(BenchKind.allCases.map(\.rawValue).joined(separator: ", "))", at: item)
-      return nil
-    }
-    var order = BenchOrder(kind)
-    order.mode = .exhaustive
-    order.settings = choices("set", of: item)
-    order.weakened = choices("weaken", of: item)
-    for budget in Budget.allCases {
-      order.limits[budget] = number(budget.name, of: item, 0...min(budget.most, Budgets.most)) ?? order.limits[budget]
-    }
-    order.clients = number("clients", of: item, 1...BenchOrder.mostClients) ?? order.clients
-    order.stateBound = number("states", of: item, 1...100_000_000) ?? order.stateBound
-    return order
-  }
-
-  private func choices(_ key: String, of item: Item) -> [BenchOrder.Choice] {
-    (item[key]?.entries() ?? []).map { BenchOrder.Choice($0.name, $0.value.text ?? "") }
-  }
-
-  private mutating func number(_ key: String, of item: Item, _ range: ClosedRange<Int>) -> Int? {
-    guard let value = item[key] else { return nil }
-    guard let number = value.text.flatMap({ Int($0) }), range.contains(number) else {
-      report("`\(key)` must be a number from \(range.lowerBound) to \(range.upperBound)", at: value)
-      return nil
-    }
-    return number
-  }
 }

@@ -18,6 +18,9 @@ public struct LessonRecord: Equatable, Sendable {
   /// Stays true, whatever becomes of the lesson and however often it is begun anew.
   public var isDone: Bool
 
+  /// Of a challenge. It stays too, unless the challenge changes.
+  public var bestScore: Int?
+  public var hasSeenSolution = false
   public init(
     id: String, contentHash: UInt64, position: Int, steps: Int, stage: LessonPlay.Stage, hints: Int, start: LabPoint,
     isDone: Bool
@@ -34,6 +37,8 @@ extension LessonPlay {
       id: lesson.id, contentHash: lesson.contentHash, position: position, steps: lesson.steps.count, stage: stage,
       hints: hints, start: start, isDone: isDone || older?.isDone ?? false)
     (record.designHash, record.goalHash) = (lesson.designHash, step.goalHash)
+    record.bestScore = [bestScore, older.flatMap(lesson.bestScore)].compactMap(\.self).min()
+    record.hasSeenSolution = hasSeenSolution
     return record
   }
 
@@ -43,13 +48,20 @@ extension LessonPlay {
     let step = lesson.steps[position]
     // What was reached or answered counts only while the step asks the same.
     var stage = record.goalHash ?? step.goalHash == step.goalHash ? record.stage : .open
-    if stage == .open, step.goal == nil { stage = .asked }
+    if stage == .open, step.goal == nil, step.challenge == nil { stage = .asked }
     if stage == .asked, step.question == nil { stage = .done }
     self.init(lesson, position: position, stage: stage, hints: min(record.hints, step.hints.count), start: record.start)
+    bestScore = lesson.bestScore(in: record)
+    hasSeenSolution = record.hasSeenSolution
   }
 }
 
 extension Lesson {
+  /// Nil for a score of another version of the challenge.
+  public func bestScore(in record: LessonRecord) -> Int? {
+    record.designHash == designHash && record.goalHash == steps[0].goalHash ? record.bestScore : nil
+  }
+
   fileprivate func position(of record: LessonRecord) -> Int? {
     if record.contentHash == contentHash { return record.position }
     // The learner works on a copy of the design, of which the goals of another design say nothing.

@@ -40,6 +40,7 @@ public enum Move: Equatable, Sendable {
 /// What a learner can open, as lessons name it.
 public enum View: String, CaseIterable, Sendable {
   case graph, inspector, time, log, events, lanes, properties, progress, coupling, why, check, compare, load
+  case anatomy, boundaries
 }
 
 /// The words of moves, for readers, help texts and what typed words could have meant.

@@ -8,7 +8,7 @@ extension LessonPlay {
   /// What the learner's attempt lacks; nil before an attempt is complete. An attempt is a run of the learner's own,
   /// followed to its end, or a check that the goal asks for.
   public func nearMiss(in practice: Practice) -> String? {
-    guard stage == .open, let goal = step.goal else { return nil }
+    guard stage == .open, verdict == nil, let goal = step.goal else { return nil }
     let conditions = if case .all(let terms) = goal.term { terms } else { [goal.term] }
     let session = practice.session
     let hasRun = session.point.branch != start.branch && session.moment.step >= session.history.tip
@@ -56,14 +56,15 @@ extension Practice {
     case .seen where isTooMuch: return "this run still has a \(problem)"
     case .seen where count == 0: return "this run shows no \(problem), which the task is looking for"
     case .times: return "the count of `\(first)` is \(count) in this run, and the task needs \(wanted)"
-    case .lint where isTooMuch: return "the design still has the finding \(problem), so it needs the edit first"
+    case .lint where isTooMuch: return "the design still has the finding \(problem)"
     case .found where isTooMuch: return "the check still finds a \(problem)"
+    case .lost: return "this run loses no acknowledged entry"
     case .checked: return "the check of this design has not run"
     case .ended: return "this run is not at its end"
     case .selected: return "`\(first)` is not selected"
     case .viewed: return "you have not opened the view `\(first)`"
     case .struck, .seen, .lint, .found, .step, .tip, .branches, .metric, .trigger, .kind, .committed, .copies, .log,
-      .bench:
+      .bench, .chain:
       return nil
     }
   }

@@ -111,6 +111,10 @@ extension Practice {
     case .ended: return .flag(session.isOver)
     case .branches: return .count(session.history.listed.count)
     case .checked: return .flag(check != nil)
+    case .lost:
+      let story = session.history.logStory
+      return .count(session.moment.step >= story.violationStep ?? .max ? story.lostEntries.count : 0)
+    case .chain: return .text((session.moment.logs.first?.picture.segments ?? []).map(\.name).joined(separator: " "))
     case .seen: return .count(session.anomalies.count { Self.fits($0.code, $0.subject, first, second) })
     case .times: return .count(session.applications(of: first))
     case .struck: return .count(session.injectedFaults.count { fits($0, first, second) })
@@ -151,7 +155,7 @@ extension Practice {
   }
 
   private func metric(_ id: String, _ node: String?) -> Value {
-    guard let metric = coupling.metrics.first(where: { type(of: $0).card.id == id }) else { return .nothing }
+    guard let metric = coupling?.metrics.first(where: { type(of: $0).card.id == id }) else { return .nothing }
     let value = metric.value(in: session.graph)
     guard let node else { return Self.value(of: value) }
     guard case .fields(let fields) = value, let own = fields.first(where: { $0.name == node }) else { return .nothing }

@@ -28,9 +28,11 @@ public struct Practice: Sendable {
   @Boxed public var bench: BenchReport?
   /// How often another design, or the same one anew, has taken this one's place: each has a session of its own.
   public private(set) var replacements = 0
+  /// The design's own practice, while a log alone has its place. An array, since a struct cannot contain itself.
+  private var setAside: [Practice] = []
   /// What the design rules say of it, and what its coupling is.
   let findings: [Diagnostic]
-  let coupling: CouplingReport
+  let coupling: CouplingReport?
 
   /// Runs the calm run and stands at its start. Nil for a design that cannot be executed.
   public init?(_ design: LoadedGraph, _ options: RunOptions = RunOptions()) {
@@ -43,14 +45,28 @@ public struct Practice: Sendable {
   ///   - session: of this design.
   public init(_ design: LoadedGraph, _ options: RunOptions, _ session: LabSession) {
     (self.design, self.options, self.session) = (design, options, session)
-    findings = Lab.lint(design, RuleOptions()).findings.filter { !$0.isSuppressed }
-    coupling = CouplingReport(session.graph)
+    let isLog = session.graph.logAlone != nil
+    findings = isLog ? [] : Lab.lint(design, RuleOptions()).findings.filter { !$0.isSuppressed }
+    coupling = isLog ? nil : CouplingReport(session.graph)
   }
 
   public mutating func replace(with other: Practice) {
     let count = replacements + 1
     self = other
     replacements = count
+  }
+
+  public var isOnLog: Bool { session.graph.logAlone != nil }
+
+  /// Puts a log alone in the place of the design, until `leaveLog`.
+  mutating func open(_ recipe: BenchRecipe) {
+    guard var log = recipe.loaded.flatMap({ Practice($0, options) }) else { return }
+    log.setAside = isOnLog ? setAside : [self]
+    replace(with: log)
+  }
+
+  mutating func leaveLog() {
+    if let design = setAside.first { replace(with: design) }
   }
 
   public mutating func open(_ view: View) {
@@ -93,6 +109,7 @@ extension Practice {
     case .redo: session.redo()
     case .select(let name): selection = try known(name)
     case .show(let view): open(view)
+    case .check where isOnLog: throw LessonMistake(line: 1, "this needs a design, and a log runs alone")
     case .check: checkDesign(crew, pace)
     case .finding(let code): try showFinding(code)
     case .why: try explain()
@@ -110,7 +127,10 @@ extension Practice {
   }
 
   private mutating func goToNotable(after isAfter: Bool) throws(LessonMistake) {
-    guard let step = session.history.notableStep(after: isAfter, session.moment.step) else {
+    let (history, present) = (session.history, session.moment.step)
+    let decisions = isOnLog ? history.logStory.moments.map(\.step) : []
+    let decision = isAfter ? decisions.first { $0 > present } : decisions.last { $0 < present }
+    guard let step = decision ?? history.notableStep(after: isAfter, present) else {
       throw LessonMistake(line: 1, isAfter ? "no later notable event" : "no earlier notable event")
     }
     session.go(to: step)

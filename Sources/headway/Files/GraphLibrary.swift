@@ -40,7 +40,7 @@ struct GalleryShelves {
   /// With the library and the lessons that come with the program. Without them it still lists the current folder.
   static func current() -> GalleryShelves {
     do {
-      return GalleryShelves(library: try GraphLibrary.folder(), lessons: try LessonFolder.course())
+      return GalleryShelves(library: try GraphLibrary.folder(), lessons: try LessonFolder.parts())
     } catch {
       var shelves = GalleryShelves(library: nil)
       shelves.remark = error.message ?? shelves.remark
@@ -48,10 +48,10 @@ struct GalleryShelves {
     }
   }
 
-  /// - Parameter lessons: folders, in the order of the course.
-  init(library: String?, lessons: [String] = []) {
-    for path in lessons {
-      entries.append(GalleryEntry(.lessons, path: path, folder: "", name: GraphPaths.name(of: path)))
+  /// - Parameter lessons: the parts of the course.
+  init(library: String?, lessons: [(title: String, paths: [String])] = []) {
+    for (title, paths) in lessons {
+      entries += paths.map { GalleryEntry(.lessons, path: $0, folder: title, name: GraphPaths.name(of: $0)) }
     }
     for kind in BenchKind.allCases {
       entries.append(GalleryEntry(.logs, path: LogOpening.path(of: kind), folder: "", name: kind.rawValue))

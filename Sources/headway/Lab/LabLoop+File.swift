@@ -22,8 +22,8 @@ extension LabLoop {
     // A reload would close a menu or a prompt under the user's fingers.
     guard hasUnreadSave, ending == nil, !state.isInDialog, let finding = file?.read() else { return }
     hasUnreadSave = false
-    // A lesson reloads its copy when the learner asks for that.
-    if room != nil, case .changed = finding { return }
+    // A lesson cannot carry pending edits over to the saved design.
+    if room != nil, setAside != nil, case .changed = finding { return }
     goOn(with: finding)
     successor?.followsSave = true
   }

@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import Lessons
+import ProgressGraph
 import Reporting
 import Results
 import Screen
@@ -10,35 +11,40 @@ import Stepping
 extension LabLoop {
   convenience init(_ room: LessonRoom, on screen: LabScreen) {
     let practice = room.practice
+    let path = practice.isOnLog ? nil : room.designPath
     let state = screen.state(
-      of: practice.session, file: room.designPath ?? practice.design.file, seed: practice.options.seed,
+      of: practice.session, file: path ?? practice.design.file, seed: practice.options.seed,
       recalling: room.screen, notice: room.notice)
     self.init(
       session: practice.session,
-      design: LabDesign(loaded: practice.design, options: practice.options, path: room.designPath),
+      design: LabDesign(loaded: practice.design, options: practice.options, path: path),
       terminal: screen.terminal, state: state, keeper: room.keeper)
     self.room = room
-    self.state.teach(LessonDesk(room.play, design: practice.design.text, next: room.next))
+    self.state.teach(LessonDesk(room.play, design: practice.design.text, path: path, next: room.next))
     if let place = practice.selection { select(place) }
     // A resumed lesson keeps the view in which it was left.
     let isResumed = !room.screen.isEmpty && practice.replacements == 0
     handle(isResumed ? .lesson(room.play, nil) : room.news)
     if let view = practice.viewed.last { self.state.show(view) }
+    showBeside()
   }
 
   /// Asks what the last action means to the lesson.
   func lookAfterLesson() {
-    guard ending == nil, setAside == nil, var room, room.play.stage == .open else { return }
-    room.practice.selection = state.selection
-    for view in state.lesson?.opened ?? [] { room.practice.open(view) }
-    if let report = checked?.report, report.search?.isComplete == true { room.practice.check = report }
-    let tried = session.point.branch
+    guard ending == nil, var room, room.play.stage == .open || room.play.step.challenge?.unit == .faults else { return }
+    var practice = editedPractice() ?? room.practice
+    practice.selection = state.selection
+    for view in state.lesson?.opened ?? [] { practice.open(view) }
+    if let report = checked?.report, report.search?.isComplete == true { practice.check = report }
+    let (tried, verdict) = (session.point.branch, room.play.verdict)
     // Swapped, not copied: of a session that two hold, the next step costs a copy.
-    swap(&room.practice.session, &session)
-    let turn = room.play.look(at: &room.practice)
-    let miss = room.play.nearMiss(in: room.practice)
-    swap(&room.practice.session, &session)
+    swap(&practice.session, &session)
+    let turn = room.play.look(at: &practice)
+    let miss = room.play.nearMiss(in: practice)
+    swap(&practice.session, &session)
+    if setAside == nil { room.practice = practice }
     self.room = room
+    if room.play.verdict != verdict { handle(.lesson(room.play, .judged)) }
     switch turn {
     case .reached: handle(.lesson(room.play, .reached))
     case .deadEnd(let text):
@@ -49,9 +55,38 @@ extension LabLoop {
     }
   }
 
+  /// The lesson's view of the design with its pending edits; nil if there are none.
+  private func editedPractice() -> Practice? {
+    setAside == nil ? nil : Practice(design.loaded, design.options, session)
+  }
+
+  /// Judges each new design of a challenge beside the screen.
+  func lookAfterChallenge() {
+    guard ending == nil, let lesson = room?.play.lesson, lesson.challenge?.unit == .edits else { return }
+    if judging?.design !== design.loaded {
+      judging?.work?.letGo()
+      judging = (
+        design.loaded,
+        SideWork("judging") { [loaded = design.loaded] work in
+          .judged(ChallengeJudge(lesson)?.verdict(on: loaded, crew: SideWork.crew) { work.pace() })
+        }
+      )
+      take(verdict: nil)
+    } else if case .judged(let verdict)? = judging?.work?.result() {
+      judging?.work = nil
+      take(verdict: verdict)
+    }
+  }
+
+  func take(verdict: ChallengeVerdict?) {
+    room?.play.take(verdict)
+    if let room { handle(.lesson(room.play, .judged)) }
+  }
+
   func carryOut(_ wish: LessonWish) {
     guard var room else { return }
-    guard setAside == nil || wish == .hint else { return handle(.failed(Self.needsWrite)) }
+    // Pending edits go into the learner's copy with whatever changes the step or the design.
+    if let edited = editedPractice() { room.practice.replace(with: edited) }
     (room.practice.session, room.practice.selection) = (session, state.selection)
     switch wish {
     case .hint:
@@ -95,6 +130,7 @@ extension LabLoop {
     let before = room.practice.replacements
     room.adopt(copy)
     self.room = room
+    judging.take()?.work?.letGo()
     guard room.practice.replacements == before else {
       // The screen is about one graph, and one session of it.
       ending = .changed
@@ -106,8 +142,15 @@ extension LabLoop {
     if let view = room.practice.viewed.last { state.show(view) }
     handle(.session(session.history, session.moment))
     handle(room.news)
+    if case .lesson(_, .step) = room.news { showBeside() }
   }
 
+  private func showBeside() {
+    guard let play = room?.play, let name = play.step.beside else { return }
+    guard let file = play.lesson.design(named: name) else { return openBeside(name) }
+    guard let other = Practice(Lab.load(file.bytes, file: name), design.options) else { return }
+    handle(.beside(Counterpart(other.session, file: name, following: session)))
+  }
   static func run(_ room: LessonRoom, on screen: LabScreen) throws(CommandFailure) -> Ending {
     var room = room
     return try teach(in: &room, on: screen)
@@ -129,8 +172,8 @@ extension LabLoop {
         continue
       }
       last = loop.state
-      room.screen = loop.state.memory
-      try room.readDesign()
+      room.screen = room.practice.isOnLog || loop.session.graph.logAlone != nil ? [] : loop.state.memory
+      if let saved = loop.successor?.design { room.adopt(saved) }
     }
   }
 }

@@ -111,7 +111,7 @@ extension LabLoop {
 
   /// Finding the edit repeats the run many times, so the explanation is shown first.
   func advise(on explanation: Explanation) {
-    guard case .violation = explanation.question else { return }
+    guard case .violation = explanation.question, !state.isInChallenge else { return }
     begin("looking for a fix", givesWay: true) { [session, design] work in
       var advised = explanation
       session.advise(on: &advised, of: design.loaded) { work.pace() }

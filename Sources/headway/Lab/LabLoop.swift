@@ -51,6 +51,8 @@ final class LabLoop {
   /// The runs behind the views of coupling.
   var measuring: SideWork?
   var previewing: RunningPreview?
+  /// The latest design of a challenge, and its judge until that has a verdict.
+  var judging: (design: LoadedGraph, work: SideWork?)?
   private var studied: LoadStudy?
   /// The load search whose first results have been shown, while it runs.
   private weak var shownSearch: SideWork?
@@ -103,19 +105,23 @@ final class LabLoop {
     resumeStory()
     while true {
       lookAfterFile()
+      lookAfterChallenge()
       keep()
       lookAfterWhatIf()
       lookAfterCoupling()
       if let ending {
         dropResults()
         originalCheck?.letGo()
+        judging?.work?.letGo()
         if let setAside, !setAside.isCarriedOver { session = setAside.session }
         return ending
       }
       lookAfterCrashPreview()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let isIdle = work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
+      let isIdle =
+        work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
+        && judging?.work == nil
       let wait = [frameWait, isIdle ? nil : Self.sideWorkWait, file?.patience].compactMap(\.self).min()
       var input = terminal.next(within: wait, or: file?.watch?.descriptor)
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
@@ -417,6 +423,7 @@ final class LabLoop {
       studied = study
       handle(.studied(study))
     case .lesson(let copy): adopt(copy)
+    case .judged(let verdict): take(verdict: verdict)
     }
     lookAfterLesson()
   }

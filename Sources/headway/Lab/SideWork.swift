@@ -1,5 +1,6 @@
 import Glibc
 import LabUI
+import Lessons
 import Remedies
 import Results
 import Stepping
@@ -20,6 +21,7 @@ final class SideWork: Sendable {
     /// An explanation without its fix yet. `takesKeys` is false where the user only moved to a problem.
     case explained(Explanation, branch: Int, takesKeys: Bool)
     case lesson(LessonCopy)
+    case judged(ChallengeVerdict?)
   }
   private struct Desk {
     var words: String

@@ -5,31 +5,48 @@ import Text
 
 /// The lessons with how far somebody is, in the order of the course.
 enum CourseText {
-  /// Only the next lesson has its summary: with all of them the list would not fit a screen.
-  static func bytes(_ lessons: [Lesson], _ records: [LessonRecord], width: Int) -> [UInt8] {
-    let next = lessons.first { Standing(in: $0, records) != .done }
-    let numbers = lessons.map { $0.number.map(String.init) ?? "-" }
-    let margin = max(2, numbers.map(\.count).max() ?? 0)
-    let indent = margin + 8
-    func paragraph(_ text: String, after head: String) -> [String] {
-      wrapped(text, to: max(10, width - indent)).enumerated().map { ($0 == 0 ? head : "").padded(to: indent) + $1 }
+  typealias Part = (title: String, lessons: [Lesson])
+
+  /// Only the next lesson has its summary.
+  static func bytes(_ parts: [Part], _ records: [LessonRecord], width: Int) -> [UInt8] {
+    let all = parts.flatMap(\.lessons)
+    let nameWidth = (all.map(\.id.count).max() ?? 0) + 2
+    var lines: [String] = []
+    for (title, lessons) in parts {
+      lines.append("\(title), \(lessons.reduce(0) { $0 + $1.minutes }) min")
+      for lesson in lessons {
+        let standing = Standing(in: lesson, records)
+        let head =
+          "  " + (standing == .new ? "" : standing.text).padded(to: 5) + lesson.id.padded(to: nameWidth)
+          + "\(lesson.minutes) min".padded(to: 8)
+        let indent = head.count + 30 <= width ? head.count : 9
+        let rest = wrapped(topic(of: lesson, records), to: max(10, width - indent))
+        lines.append(indent == head.count ? head + (rest.first ?? "") : String(head.dropLast(2)))
+        lines += rest.dropFirst(indent == head.count ? 1 : 0).map { "".padded(to: indent) + $0 }
+      }
+      lines.append("")
     }
-    var lines = zip(lessons, numbers).flatMap { lesson, number in
-      let standing = Standing(in: lesson, records)
-      let head = String(repeating: " ", count: margin - number.count) + "\(number)  "
-      return paragraph(lesson.title, after: head + (standing == .new ? "" : standing.text))
-        + (lesson.id == next?.id ? paragraph(lesson.summary, after: "") : [])
-    }
-    lines.append("")
-    lines.append(next.map { "headway learn \($0.argument)" } ?? "You have done them all.")
+    let next = all.first { Standing(in: $0, records) != .done }
+    lines +=
+      next.map { wrapped("Next: \($0.summary)", to: width) + ["headway learn \($0.id)"] } ?? ["You have done them all."]
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  static func json(_ lessons: [Lesson], _ records: [LessonRecord]) -> [UInt8] {
+  /// The name already says what stands before the colon of a title.
+  private static func topic(of lesson: Lesson, _ records: [LessonRecord]) -> String {
+    guard let challenge = lesson.challenge else {
+      return String(lesson.title.split(separator: ": ", maxSplits: 1).last ?? "")
+    }
+    let score = records.first { $0.id == lesson.id }.flatMap(lesson.bestScore)
+    return "challenge: par \(challenge.words(for: challenge.par))" + (score.map { ", yours \($0)" } ?? "")
+  }
+
+  static func json(_ parts: [Part], _ records: [LessonRecord]) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
       writer.field("schema", "headway.lessons/1")
-      writer.list("lessons", lessons) { writer, lesson in
+      writer.list("lessons", parts.flatMap { part in part.lessons.map { (part.title, $0) } }) { writer, entry in
+        let (part, lesson) = entry
         let record = records.first { $0.id == lesson.id }
         writer.field("id", lesson.id)
         writer.field("title", lesson.title)
@@ -39,15 +56,16 @@ enum CourseText {
         writer.field("minutes", lesson.minutes)
         writer.field("steps", lesson.steps.count)
         writer.field("step", record.flatMap { LessonPlay(lesson, $0) }.map { $0.position + 1 } ?? 0)
+        writer.field("part", part)
+        guard let challenge = lesson.challenge else { return }
+        writer.field("counts", challenge.unit.rawValue)
+        writer.field("par", challenge.par)
+        writer.field("budget", challenge.budget)
+        writer.field("score", record.flatMap(lesson.bestScore))
       }
     }
     return writer.finish()
   }
-}
-
-extension Lesson {
-  /// How `headway learn` names it.
-  var argument: String { number.map(String.init) ?? id }
 }
 
 extension String {

@@ -16,6 +16,7 @@ struct LearnCommand: ParsableCommand {
         headway learn                                the lessons and your progress
         headway learn 1                              start, or continue where you left off
         headway learn break-it --plain               the same as lines of text, without a screen
+        headway learn charge-once                    a challenge: find a design of your own
         headway learn 2 --hint
         headway learn --new 'Idempotency keys'       a lesson of your own (docs/lessons.md)
         headway learn --check Tutorials/02-break-it  verifies that a lesson works
@@ -98,7 +99,7 @@ struct LearnCommand: ParsableCommand {
     }
     try ending.conclude(screen)
     let isDone = LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
-    let name = room.play.lesson.id == first ? lesson ?? first : room.play.lesson.argument
+    let name = room.play.lesson.id == first ? lesson ?? first : room.play.lesson.id
     let again = "`headway learn \(quotedPath(name))` resumes where you left off"
     Console.message(isDone ? "this lesson is done; `headway learn` lists what comes next" : again)
   }
@@ -135,7 +136,7 @@ struct LearnCommand: ParsableCommand {
 
   private func tellCourse() throws {
     let records = progress()?.records() ?? []
-    let lessons = try LessonFolder.course().map { folder throws(CommandFailure) in try LessonFolder.read(folder) }
+    let lessons = try LessonFolder.parts().map { CourseText.Part($0.title, try $0.paths.map(LessonFolder.read)) }
     if format == .json { return try Console.output(CourseText.json(lessons, records)) }
     guard !lessons.isEmpty else { throw CommandFailure.cannot(LessonFolder.noCourse) }
     try Console.output(CourseText.bytes(lessons, records, width: Console.style(of: 1, colour: .auto).width))
@@ -152,6 +153,9 @@ struct LearnCommand: ParsableCommand {
     let step = play.step
     guard hint else {
       var lines = ["Step \(play.position + 1): \(filled(step.task))"] + step.solution.map { "  \($0.text)" }
+      for case .design(let name) in step.solution where step.challenge != nil {
+        lines.append(String(decoding: lesson.design(named: name)?.bytes ?? [], as: UTF8.self))
+      }
       let isTold = step.solution.contains { if case .answer = $0 { true } else { false } }
       if !isTold, case .words(let right)? = step.question?.answer { lines += right.prefix(1).map { "  answer \($0)" } }
       return try Console.output(Array((lines.joined(separator: "\n") + "\n").utf8))

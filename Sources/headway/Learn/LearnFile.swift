@@ -130,6 +130,8 @@ struct LearnFile {
         if let design = record.designHash { writer.field(hash: "design", design) }
         if let goal = record.goalHash { writer.field(hash: "goal", goal) }
         writer.field("done", record.isDone)
+        if let score = record.bestScore { writer.field("score", score) }
+        if record.hasSeenSolution { writer.field("sawSolution", true) }
         writer.field("position", record.position)
         writer.field("steps", record.steps)
         writer.field("stage", record.stage.rawValue)
@@ -158,6 +160,8 @@ struct LearnFile {
           isDone: try fields.flag("done")))
       records[records.count - 1].designHash = try? fields.hash("design")
       records[records.count - 1].goalHash = try? fields.hash("goal")
+      records[records.count - 1].bestScore = try? fields.integer("score", in: 0...most)
+      records[records.count - 1].hasSeenSolution = (try? fields.flag("sawSolution")) == true
     }
     return records
   }

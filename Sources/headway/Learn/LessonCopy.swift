@@ -35,6 +35,11 @@ struct LessonCopy: Sendable {
       news = .lesson(play, .edited)
     case .search:
       try play.carryOut(.bench, in: &practice, crew: crew, pace: pace)
+      _ = play.look(at: &practice)
+      play.showCounterexample(in: &practice)
+      news = .lesson(play, .reached)
+      // A search that passes has no run to show.
+      guard practice.bench != nil else { return }
       let text = practice.bench.map { BenchText.bytes(of: BenchOutcome($0), style: style) } ?? []
       news = .searched(
         String(decoding: text, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)

@@ -9,11 +9,15 @@ enum LessonFolder {
     "no lessons were found beside the library; unset HEADWAY_LIBRARY, or set it to a folder `Graphs` beside `Tutorials`"
 
   /// The lessons that come with the program, in the order of the course; beside the designs of the library.
-  static func course() throws(CommandFailure) -> [String] {
+  static func course() throws(CommandFailure) -> [String] { try parts().flatMap(\.paths) }
+
+  static func parts() throws(CommandFailure) -> [(title: String, paths: [String])] {
     guard let real = GraphPaths.real(try GraphLibrary.folder()) else { return [] }
     let root = real.split(separator: "/").dropLast().map { "/" + $0 }.joined() + "/Tutorials"
     let names = (try? GraphPaths.entries(of: root)) ?? []
-    return names.sorted().map { "\(root)/\($0)" }.filter { GraphPaths.exists("\($0)/\(Lesson.fileName)") }
+    let folders = names.sorted().filter { GraphPaths.exists("\(root)/\($0)/\(Lesson.fileName)") }
+    let outline = (try? InputFile.read("\(root)/\(CoursePart.fileName)", limit: sizeLimit)) ?? []
+    return CoursePart.parts(of: folders, outline: outline).map { ($0.title, $0.folders.map { "\(root)/\($0)" }) }
   }
 
   /// The folder of a lesson that somebody names by its number or its name, or by the folder itself.

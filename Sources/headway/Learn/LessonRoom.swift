@@ -48,16 +48,16 @@ struct LessonRoom {
     let damage = file?.setAsideIfDamaged()
     let record = file?.record(of: lesson.id)
     let old = isFresh ? nil : record.flatMap { LessonPlay(lesson, $0) }
-    let design = lesson.designs[0]
-    var path = file.map { "\($0.folder)/lessons/\(lesson.id)/\(design.name)" }
-    var trouble = path == nil ? "no home folder is known: this lesson is not being saved" : nil
-    if let wanted = path, old == nil || !GraphPaths.exists(wanted) {
+    let design = lesson.designs.first
+    var path = file.flatMap { file in design.map { "\(file.folder)/lessons/\(lesson.id)/\($0.name)" } }
+    var trouble = file == nil ? "no home folder is known: this lesson is not being saved" : nil
+    if let design, let wanted = path, old == nil || !GraphPaths.exists(wanted) {
       do throws(CommandFailure) { try Self.begin(design, at: wanted) } catch {
         (path, trouble) = (nil, "this lesson is not being saved: \(error.message ?? wanted)")
       }
     }
     designPath = path
-    let opening = try Self.opening(design, at: path, isFresh: old == nil)
+    let opening = try Self.opening(lesson, at: path, isFresh: old == nil)
     practice = opening.practice
     keeper = opening.keeper
     play = old ?? LessonPlay(lesson, start: practice.session.point)
@@ -72,6 +72,12 @@ struct LessonRoom {
     designTrouble = trouble
     if old == nil {
       try beginStep()
+    } else if play.step.log != nil {
+      // The session of a log is not kept, but what the learner has reached is.
+      let reached = play
+      try beginStep()
+      play = reached
+      play.start = practice.session.point
     } else if opening.lab?.isResumed == false {
       try findStep()
     }
@@ -80,11 +86,11 @@ struct LessonRoom {
   }
 
   private static func opening(
-    _ design: Lesson.File, at path: String?, isFresh: Bool
+    _ lesson: Lesson, at path: String?, isFresh: Bool
   ) throws(CommandFailure) -> (practice: Practice, keeper: SessionKeeper?, lab: LabOpening?) {
     guard let path else {
-      guard let practice = Practice(Lab.load(design.bytes, file: design.name)) else {
-        throw .cannot("'\(design.name)' cannot be executed: `headway learn --check` says why")
+      guard let practice = Practice(lesson.firstDesign) else {
+        throw .cannot("'\(lesson.firstDesign.file)' cannot be executed: `headway learn --check` says why")
       }
       return (practice, nil, nil)
     }
@@ -181,7 +187,9 @@ struct LessonRoom {
     try change { room throws(LessonMistake) in
       try room.play.carryOut(move, in: &room.practice, crew: room.crew, pace: Self.pace)
     }
-    return look()
+    let turn = look()
+    if move == .bench { try change { room in room.play.showCounterexample(in: &room.practice) } }
+    return turn
   }
 
   private mutating func look() -> LessonPlay.Turn? {
@@ -197,11 +205,16 @@ struct LessonRoom {
   }
 
   /// Takes over what the learner wrote into the copy of the design, if they did.
-  mutating func readDesign() throws(CommandFailure) {
-    guard let designPath else { return }
+  private mutating func readDesign() throws(CommandFailure) {
+    guard let designPath, !practice.isOnLog else { return }
     let request = try RunRequest(
       graph: designPath, scenario: nil, faults: [], choices: .none, practice.options, colour: .auto)
-    guard request.loaded.text != practice.design.text, let changed = Practice(request.loaded, practice.options) else {
+    adopt(request.loaded)
+  }
+
+  /// - Parameter design: what the learner's copy now holds.
+  mutating func adopt(_ design: LoadedGraph) {
+    guard design.text != practice.design.text, let changed = Practice(design, practice.options) else {
       return
     }
     play.adopt(changed, in: &practice)
@@ -241,11 +254,13 @@ struct LessonRoom {
   }
 
   private mutating func keepDesignOfStep() {
-    if let designPath { keepDesign(at: designPath + ".start") }
+    if let designPath, !practice.isOnLog { keepDesign(at: designPath + ".start") }
   }
 
   private mutating func keepDesign(since count: Int, unlike text: String) {
     guard practice.replacements != count, let designPath else { return }
+    keeper = nil
+    guard !practice.isOnLog else { return }
     if practice.design.text != text { keepDesign(at: designPath) }
     newSession()
   }

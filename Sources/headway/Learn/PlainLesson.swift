@@ -2,12 +2,14 @@ import Glibc
 import LabEngine
 import LabUI
 import Lessons
+import LogStories
 import ProgressGraph
 import Reporting
 import Results
 import Screen
 import SessionText
 import Stepping
+import Text
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.
 ///
@@ -42,8 +44,7 @@ struct PlainLesson {
   /// Goes on until the learner leaves, or there is nothing more to read.
   mutating func run() throws(CommandFailure) {
     let lesson = play.lesson
-    let number = lesson.number.map { "Lesson \($0): " } ?? ""
-    say("\(number)\(lesson.title) (\(lesson.steps.count) steps, about \(lesson.minutes) minutes)")
+    say("\(lesson.title) (\(counted(lesson.steps.count, "step")), about \(lesson.minutes) minutes)")
     if !room.notice.isEmpty { say("Note: \(room.notice)") }
     if play.position == 0 { say("Type a command: `help` lists them, `quit` leaves.") }
     tellStep()
@@ -64,7 +65,9 @@ struct PlainLesson {
   }
 
   private mutating func take(_ text: String) throws(CommandFailure) {
-    if let number = Int(text), play.stage == .asked, let count = play.step.question?.choices.count, count > 0 {
+    if let number = Int(text), play.stage == .asked || play.takesGuess, let count = play.step.question?.choices.count,
+      count > 0
+    {
       return (1...count).contains(number) ? tell(room.choose(number - 1)) : say("the answers are 1 to \(count)")
     }
     guard let word = Word(rawValue: text) else { return try carryOut(text) }
@@ -80,7 +83,7 @@ struct PlainLesson {
       try room.beginAgain()
       tellStep()
     case .edit: try edit()
-    case .places: tell(pane: .graph)
+    case .places: show(.graph)
     case .quit: preconditionFailure("whoever reads the line ends the lesson")
     }
   }
@@ -94,7 +97,9 @@ struct PlainLesson {
     .help: "help", .open: "select", .nextPlace: "select", .left: "select", .right: "select", .up: "select",
     .down: "select", .compare: "show compare", .focusGraph: "places", .focusInspector: "show inspector",
     .focusTime: "branch", .focusLog: "show log", .focusEvents: "show events", .focusLanes: "show lanes",
-    .focusProperties: "show properties", .focusProgress: "show progress",
+    .focusProperties: "show properties", .focusProgress: "show progress", .whatIf: "edit",
+    .boundaries: "show boundaries",
+    .nextView: "show anatomy",
   ]
 
   // MARK: Moves
@@ -106,7 +111,8 @@ struct PlainLesson {
     let before = session.point
     let turn = try room.carryOut(move)
     tell(what: move, since: before)
-    tell(turn)
+    if move == .check || play.step.challenge?.unit == .faults { play.verdictLines.forEach(say) }
+    tell(move == .check && play.verdict?.score != nil ? .reached : turn)
   }
 
   private mutating func check(_ answer: String) {
@@ -117,6 +123,7 @@ struct PlainLesson {
   private func tell(_ verdict: LessonPlay.Verdict) {
     switch verdict {
     case .wrong(let reason): say("No. \(reason.map(filled) ?? "Look again; `hint` helps.")")
+    case .guessed: say("Now do the task, and see.")
     case .right:
       say("Right.")
       tellDone()
@@ -145,7 +152,7 @@ struct PlainLesson {
     let turn = try room.reload()
     say("The design is \(path)")
     say(place)
-    tell(turn)
+    if play.step.challenge?.unit == .edits { try carryOut("check") } else { tell(turn) }
   }
 
   // MARK: Telling
@@ -177,16 +184,20 @@ struct PlainLesson {
     say(filled(play.step.text))
     let edit = play.edit(of: room.practice.design.text)
     if !edit.isEmpty { say("\nThe edit (`apply` makes it, `edit` opens your editor):") }
-    for line in edit { say("  \(line.isAdded ? "+" : "-") \(line.text)") }
+    for line in edit { say("  \(line.mark) \(line.text)") }
+    if let challenge = play.step.challenge { say(challenge.terms) }
+    if play.step.challenge?.unit == .edits { say("Change \(room.designPath ?? "the design"); `edit` then judges it.") }
+    if let view = play.step.view, view == .anatomy || view == .boundaries { show(view) }
     say("\nTo do: \(filled(play.step.task))")
     say(place)
-    if play.stage == .asked { tellQuestion() }
+    if play.stage == .asked || play.takesGuess { tellQuestion() }
     if play.stage == .done { tellDone() }
   }
 
   private func tellQuestion() {
     guard let question = play.step.question else { return }
-    say("Question: \(filled(question.text))")
+    if let guess = play.wrongGuess { say(filled(guess)) }
+    say("\(play.takesGuess ? "Guess first" : "Question"): \(filled(question.text))")
     for (position, choice) in question.choices.enumerated() { say("  \(position + 1)  \(filled(choice.text))") }
     say(question.choices.isEmpty ? "(type `answer ...`)" : "(type its number, or `answer ...`)")
   }
@@ -210,7 +221,7 @@ struct PlainLesson {
       case .source(let source, let purpose): say("  \(source): \(purpose)")
       }
     }
-    let next = room.next.map { "`headway learn \($0.argument)` starts the next one: \($0.title)" }
+    let next = room.next.map { "`headway learn \($0.id)` starts the next one: \($0.title)" }
     say("This lesson is done; \(next ?? "`headway learn` lists the others").")
   }
 
@@ -219,6 +230,7 @@ struct PlainLesson {
     case .show(let view): show(view)
     case .why: explain()
     case .check: tellFindings()
+    case .bench where room.practice.bench == nil: tellEvents(since: LabPoint(branch: 0, step: 0))
     case .bench:
       let outcome = room.practice.bench.map { BenchText.bytes(of: BenchOutcome($0), style: style) }
       Console.write(outcome ?? [], to: STDOUT_FILENO)
@@ -234,7 +246,11 @@ struct PlainLesson {
   /// What happened on the way, where it was a way forward; and where the learner is now.
   private func tellEvents(since before: LabPoint) {
     let (step, history) = (session.moment.step, session.history)
-    if session.point.branch == before.branch, step > before.step {
+    if room.practice.isOnLog {
+      for moment in history.logStory.moments where moment.step > before.step && moment.step <= step {
+        say("  s\(moment.step) \(moment.event.sentence)")
+      }
+    } else if session.point.branch == before.branch, step > before.step {
       let passed = history.events.filter { $0.step > before.step && $0.step <= step }
       let most = 12
       if passed.count > most { say("  ... \(passed.count - most) earlier events") }
@@ -260,6 +276,9 @@ struct PlainLesson {
     guard let broken = session.moment.properties.first(where: { $0.verdict == .violated }) else {
       return say("nothing is broken at this step")
     }
+    guard !room.practice.isOnLog else {
+      return say(session.history.logStory.explanation.map(\.event.sentence).joined(separator: "\n"))
+    }
     let explanation = session.explain(.property(broken.name))
     let story = Story(explanation)
     say(story.title)
@@ -274,6 +293,8 @@ struct PlainLesson {
 
   private func show(_ view: View) {
     switch view {
+    case .anatomy, .boundaries: play.lines(for: view, in: room.practice).forEach(say)
+    case _ where room.practice.isOnLog: tell(pane: .log)
     case .graph: tell(pane: .graph)
     case .inspector: tell(pane: .inspector)
     case .time, .load: tell(pane: .time)

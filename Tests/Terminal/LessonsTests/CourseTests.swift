@@ -80,7 +80,7 @@ import Testing
   @Test func `an edit shows its lines, and keeps the scenario of the task`() throws {
     let (before, old) = try play("15-two-planes", step: 3)
     let step = LessonPlay(before.lesson, position: 3, start: before.start)
-    let lines = step.edit(of: old.design.text).map { ($0.isAdded ? "+" : "-") + $0.text.prefix(4) }
+    let lines = step.edit(of: old.design.text).map { String($0.mark) + $0.text.prefix(4) }
     #expect(lines == ["-log:", "+log:", "-outc", "+outc"])
     let (play, practice) = try play("20-under-load", step: 3, "apply")
     #expect(play.edit(of: practice.design.text).isEmpty)

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// Why a scalar is not what its place asks for.
@@ -145,4 +145,12 @@ func problem(ofName text: String, as kind: Shape.Name) -> String? {
   let isAscii = text.utf8.allSatisfy { $0 < 0x80 }
   if !isAscii, text.unicodeScalars.contains(where: isInvisible) { return "a name cannot contain invisible characters" }
   return nil
+}
+
+extension SimDuration {
+  /// As a graph file writes it; nil for any other text.
+  package init?(written text: String) {
+    guard let duration = try? ScalarReading.duration(text.filter { !$0.isWhitespace }).get() else { return nil }
+    self = duration
+  }
 }

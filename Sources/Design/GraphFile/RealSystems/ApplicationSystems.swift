@@ -32,15 +32,6 @@ extension RealSystem {
     RealSystem(
       name: "lambda", title: "AWS Lambda",
       defaults: "kind: function, max_runtime: 3s, timeout: none",
-      facts: ProductFacts(maxima: "max_runtime: 15m"),
-      behaviour: "A function is stopped after three seconds, wherever it is. Its `Timeout` can be up to 15 minutes.",
-      surprises: [
-        "A function that is stopped keeps the effects of its earlier steps, and a retry repeats all of them.",
-        "`kind: function` alone has the longest `max_runtime` that Lambda allows, not its default.",
-      ],
-      caveats: ["The timeouts and retries of its calls are those of your client library. Set them on each call."],
-      sources: ["botocore 1.43.11: Lambda, CreateFunction"],
-      example: Demonstration(
-        shows: .dup, faults: "{slow: bank, by: 5s, for: 1s}", steps: "{effect: mail}, {call: bank}"))
+      facts: ProductFacts(maxima: "max_runtime: 15m"))
   ]
 }

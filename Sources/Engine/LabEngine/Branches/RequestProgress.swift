@@ -86,11 +86,27 @@ package struct RequestProgress: Sendable {
     attemptOfWork[work.workID].map { marks(ofAttempt: $0, in: work.handler) }
   }
 
+  /// An attempt that decides anew does not take back the effects of the branch that an earlier one chose.
+  private func markAbandonedBranches(before attempt: Int, in handler: HandlerID, _ marks: inout StepMarks) {
+    let graph = record.deployment.graph
+    let open = graph.allSteps(of: handler).filter { step in
+      marks[step] == .notReached
+        && graph.nesting(of: step).dropFirst().contains { if case .choose = graph[$0].verb { true } else { false } }
+    }
+    guard !open.isEmpty else { return }
+    for earlier in 0..<attempt where record.entries[earlier].work == record.entries[attempt].work {
+      var former = StepMarks(graph)
+      record.steps.mark(&former, of: earlier, in: handler, through: step, graph)
+      for step in open where former[step] == .done { marks[step] = .done }
+    }
+  }
+
   private func marks(ofAttempt attempt: Int, in handler: HandlerID) -> StepMarks {
     let graph = record.deployment.graph
     let entry = record.entries[attempt]
     var marks = StepMarks(graph)
     record.steps.mark(&marks, of: entry.resumes ?? attempt, in: handler, through: step, graph)
+    markAbandonedBranches(before: attempt, in: handler, &marks)
     if graph[entry.node].kind == .stream {
       for write in writesBeforeCheckpoint(of: attempt) where marks[write] == .done { marks[write] = .uncommitted }
     }

@@ -83,7 +83,7 @@ extension Execution {
     guard var driver = benchDriver.take()?.wrappedValue else { return }
     defer { benchDriver = Boxed(wrappedValue: driver) }
     driver.run.follow(action.onBench)
-    if driver.run.violation != nil, driver.scripted == nil {
+    if driver.run.violation?.step == simulator.steps, driver.scripted == nil {
       ending = .rested(.settled)
       return
     }

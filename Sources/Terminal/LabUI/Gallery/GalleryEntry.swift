@@ -46,13 +46,13 @@ public struct GalleryEntry: Sendable {
   /// As the list has it.
   public var name: String {
     guard case .lesson(let lesson, _, _) = content else { return fileName }
-    return (lesson.number.map { "\($0) " } ?? "") + lesson.title
+    return lesson.title
   }
 
   /// How far somebody is in a lesson; empty for everything else.
   var standing: Standing? { if case .lesson(_, let standing, _) = content { standing } else { nil } }
 
-  var title: String { folder.isEmpty ? name : "\(folder)/\(name)" }
+  var title: String { folder.isEmpty || shelf == .lessons ? name : "\(folder)/\(name)" }
 
   var summary: String {
     switch content {

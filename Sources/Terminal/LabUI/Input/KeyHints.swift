@@ -1,3 +1,4 @@
+import Lessons
 import Primitives
 import ProgressGraph
 import Screen

@@ -38,7 +38,7 @@ extension AppState {
       switchView(to: view)
       return []
     }
-    defer { lesson?.open(focus, view) }
+    defer { noteViews() }
     return clickPane(at: point, layout)
   }
 

@@ -16,7 +16,13 @@ struct LessonCard {
   private let keys: KeyMap
   private var play: LessonPlay { desk.play }
 
-  init(_ desk: LessonDesk, _ keys: KeyMap) { (self.desk, self.keys) = (desk, keys) }
+  /// True if the design is no longer the one that the lesson began with.
+  private let hasTried: Bool
+
+  init(_ desk: LessonDesk, _ keys: KeyMap, hasEdits: Bool = false) {
+    (self.desk, self.keys) = (desk, keys)
+    hasTried = hasEdits || desk.play.lesson.designs.first?.bytes.elementsEqual(desk.design.utf8) == false
+  }
 
   var place: String { "\(play.position + 1)/\(play.lesson.steps.count)" }
   var panelKey: String { keys.keyName(of: .lesson) }
@@ -27,6 +33,7 @@ struct LessonCard {
     switch play.stage {
     case .open: LessonText(keys).line(play.step.task, Style(.accent))
     case .asked: StyledLine("Answer the question.", Style(.accent))
+    case .done where play.step.challenge != nil: StyledLine("The challenge is solved.", Style(.good, bold: true))
     case .done: StyledLine(play.isLast ? "The lesson is done." : "This step is done.", Style(.good, bold: true))
     }
   }
@@ -35,16 +42,17 @@ struct LessonCard {
   func page(isSpacious: Bool) -> Page {
     var page = Page()
     switch play.stage {
+    case _ where play.step.challenge != nil: addChallenge(to: &page)
     case .open:
       page.add(lines(play.step.text))
       addEdit(to: &page)
+      if play.takesGuess { addQuestion(to: &page, after: "Guess first. ") }
+      if let guess = play.guess {
+        page.add(lines("Your guess: \(play.step.question?.choices[guess].text ?? "")", Style(.accent)))
+      }
     case .asked:
       if isSpacious || play.step.goal == nil { page.add(lines(play.step.text, Style(.muted))) }
-      page.add(lines(play.step.question?.text ?? "", Style(.plain, bold: true)))
-      for (position, choice) in choices.enumerated() {
-        let number = StyledLine.Piece(" \(position + 1)  ", Style(.accent, bold: true))
-        page.add(rows: [StyledLine(pieces: [number] + LessonText(keys).line(choice.text).pieces)])
-      }
+      addQuestion(to: &page)
     case .done: addEnd(to: &page)
     }
     for (position, hint) in play.step.hints.prefix(play.stage == .done ? 0 : play.hints).enumerated() {
@@ -54,7 +62,9 @@ struct LessonCard {
     return page
   }
 
-  private var choices: [LessonStep.Question.Choice] { play.stage == .asked ? play.step.question?.choices ?? [] : [] }
+  private var choices: [LessonStep.Question.Choice] {
+    play.stage == .asked || play.takesGuess ? play.step.question?.choices ?? [] : []
+  }
 
   private var warning: String {
     switch desk.turn {
@@ -63,15 +73,42 @@ struct LessonCard {
         + (branch.map { " Your attempt is kept as the branch \($0)." } ?? "")
     case .answered(let answer, .wrong(let reason)): "No, it is not \"\(answer)\". \(reason ?? "Look again.")"
     case .trouble(let message): message
-    case .step, .hint, .edited, .nearMiss, .reached, .answered(_, .right), .solved: desk.nearMiss ?? ""
+    case .step, .hint, .edited, .judged, .nearMiss, .reached, .answered(_, .right), .answered(_, .guessed), .solved:
+      desk.nearMiss ?? play.wrongGuess ?? ""
     }
+  }
+
+  private func addQuestion(to page: inout Page, after lead: String = "") {
+    page.add(lines(lead + (play.step.question?.text ?? ""), Style(.plain, bold: true)))
+    for (position, choice) in choices.enumerated() {
+      let number = StyledLine.Piece(" \(position + 1)  ", Style(.accent, bold: true))
+      page.add(rows: [StyledLine(pieces: [number] + LessonText(keys).line(choice.text).pieces)])
+    }
+  }
+
+  /// Once the learner has tried something, its verdict comes before the situation.
+  private func addChallenge(to page: inout Page) {
+    guard let challenge = play.step.challenge else { return }
+    let isSolved = play.verdict?.score != nil
+    let text =
+      play.verdict == nil && challenge.unit == .edits ? "Judging ..." : play.verdictLines.joined(separator: "\n")
+    let verdict = lines(text, Style(isSolved ? .good : .warning))
+    let isFirst = hasTried || challenge.unit == .faults
+    if isFirst { page.add(verdict) }
+    guard !isSolved else { return addEnd(to: &page) }
+    page.add(lines(play.step.text))
+    page.add(lines(challenge.terms))
+    if !isFirst { page.add(verdict) }
+    guard challenge.unit == .edits else { return }
+    page.add(lines("<whatIf> edits here, <editSource> in your editor, and <check> lists the runs.", Style(.muted)))
+    page.add(desk.path.map { [StyledLine("Each save of \($0) is judged.", Style(.muted))] } ?? [])
   }
 
   private func addEdit(to page: inout Page) {
     guard !desk.edit.isEmpty else { return }
     page.add([StyledLine("The edit:", Style(.plain, bold: true))])
     page.add(
-      rows: desk.edit.map { StyledLine(" \($0.isAdded ? "+" : "-") \($0.text)", Style($0.isAdded ? .good : .bad)) })
+      rows: desk.edit.map { StyledLine(" \($0.mark) \($0.text)", Style(["+": .good, "-": .bad][$0.mark] ?? .muted)) })
   }
 
   /// What the step means; at the end of the lesson, what all of it does.
@@ -81,13 +118,17 @@ struct LessonCard {
       let how = play.step.hints.last.map { " \($0)" } ?? ""
       page.add(lines("The solution has been played.\(how)", Style(.accent)))
       if let answer { page.add(lines("The answer is \(answer).", Style(.accent))) }
-    } else {
-      page.add([StyledLine(play.step.question == nil ? "Done." : "Right.", Style(.good, bold: true))])
+    } else if play.step.challenge == nil {
+      let isGuessed = play.guess != nil && desk.turn == .reached
+      page.add([
+        StyledLine(
+          play.step.question == nil ? "Done." : isGuessed ? "You guessed right." : "Right.", Style(.good, bold: true))
+      ])
     }
     page.add(lines(play.step.done))
     guard play.isLast else { return }
     page.add(lines(play.lesson.aha, Style(.plain, bold: true)))
-    if let next = desk.next { page.add([StyledLine("Next lesson: \(next)", Style(.accent))]) }
+    if let next = desk.next { page.add([StyledLine("Next: \(next)", Style(.accent))]) }
     let readings = play.lesson.readings.map { reading in
       switch reading {
       case .explain(let term): "- headway explain \(term.contains(" ") ? "'\(term)'" : term)"
@@ -136,7 +177,7 @@ struct LessonCard {
   /// What Enter does in the panel; nil where it only returns the keys to the lab.
   var mainOption: Option? {
     switch play.stage {
-    case .open: play.step.search == nil && desk.edit.isEmpty ? nil : options.first
+    case .open: play.step.search == nil && desk.edit.isEmpty ? nil : options.first { !$0.name.isEmpty }
     case .asked: choices.isEmpty ? options.first : nil
     case .done: options.first
     }
@@ -145,7 +186,9 @@ struct LessonCard {
   /// The keys to show, as they have to be pressed now.
   var hints: [KeyBar.Hint] {
     var hints = options.filter { !$0.name.isEmpty }.map { KeyBar.Hint(key: $0.key.name, name: $0.name) }
-    if !choices.isEmpty { hints.insert(KeyBar.Hint(key: "1-\(choices.count)", name: "answer"), at: 0) }
+    if !choices.isEmpty {
+      hints.insert(KeyBar.Hint(key: "1-\(choices.count)", name: play.takesGuess ? "guess" : "answer"), at: 0)
+    }
     if desk.hasKeys { return hints + [KeyBar.Hint(key: panelKey, name: "back to the lab")] }
     let first = hints.prefix(mainOption != nil || !choices.isEmpty ? 1 : 0).map { hint in
       let isDirect = !choices.isEmpty || hint.key == Self.applyKey.name && keys.action(for: Self.applyKey) == nil

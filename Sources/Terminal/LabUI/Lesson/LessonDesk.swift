@@ -1,4 +1,5 @@
 public import Lessons
+import ProgressGraph
 import Stepping
 
 /// What a learner asks of the lesson beside the lab.
@@ -23,6 +24,8 @@ public enum LessonTurn: Equatable, Sendable {
   case hint
   case reached
   case edited
+  /// A challenge has a new verdict, or none any more.
+  case judged
   case answered(String, LessonPlay.Verdict)
   /// Why the learner's attempt does not count; nil once that attempt is no longer shown.
   case nearMiss(String?)
@@ -51,10 +54,13 @@ public struct LessonDesk: Sendable {
   var hasKeys = false
   /// Rows of the text that are out of sight above.
   var passed = 0
-  private let design: String
+  let design: String
 
+  /// Of the learner's copy.
+  let path: String?
   /// - Parameter design: the text of the design that the lab runs.
-  public init(_ play: LessonPlay, design: String, next: Lesson?) {
+  public init(_ play: LessonPlay, design: String, path: String? = nil, next: Lesson?) {
+    self.path = path
     (self.play, self.design, self.next, edit) = (play, design, next?.title, play.edit(of: design))
   }
 
@@ -64,7 +70,7 @@ public struct LessonDesk: Sendable {
     // News stands at the end of the text.
     switch turn {
     case .step: (opened, nearMiss, passed, hasKeys) = ([], nil, 0, false)
-    case .edited, .solved, .answered(_, .right): (nearMiss, passed) = (nil, 0)
+    case .judged, .edited, .solved, .answered(_, .right), .answered(_, .guessed): (nearMiss, passed) = (nil, 0)
     case .reached: (nearMiss, passed) = (nil, play.stage == .asked ? .max : 0)
     case .deadEnd: (nearMiss, passed) = (nil, .max)
     case .hint, .trouble, .answered(_, .wrong): passed = .max
@@ -78,12 +84,6 @@ public struct LessonDesk: Sendable {
 
   mutating func open(_ view: View) {
     if !opened.contains(view) { opened.append(view) }
-  }
-
-  /// The pane that has the focus while a key is pressed, and the view in the main pane.
-  mutating func open(_ pane: Pane, _ view: LabView) {
-    open(pane.view)
-    open(view.lessonView)
   }
 }
 
@@ -120,6 +120,19 @@ extension AppState {
   /// True while the learner is guessing: the timeline and the charts then end at the current step.
   var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
 
+  public var isInChallenge: Bool { lesson?.play.step.challenge != nil }
+
+  /// True if what the lesson shows would be cut beside its panel.
+  var needsWidth: Bool { split != nil || shownLog?.machines.count ?? 0 > 5 }
+
+  /// Tells the lesson what is on the screen after a key or a click.
+  mutating func noteViews() {
+    let shown: [View?] = [
+      focus.view, view.lessonView, logView.showsAnatomy ? .anatomy : nil, boundaries.map { _ in .boundaries },
+    ]
+    for case let view? in shown { lesson?.open(view) }
+  }
+
   /// Opens the panel of a lesson.
   public mutating func teach(_ desk: LessonDesk) { lesson = desk }
 
@@ -130,11 +143,15 @@ extension AppState {
     guard turn == .step else { return }
     (layers, playback.isPlaying, isInspecting, isEnlarged, focus, bottom) = ([], false, false, false, .graph, .events)
     select(replica: nil)
+    split = nil
+    showBoundaries(false)
     if let view = play.step.view { show(view) }
   }
 
   /// Opens a view that the lesson speaks of.
   public mutating func show(_ view: View) {
+    logView.showsAnatomy = view == .anatomy && graph.logAlone != nil
+    if view == .boundaries, graph.logAlone == nil { showBoundaries(true) }
     if let main = LabView.allCases.first(where: { $0.lessonView == view }) {
       switchView(to: main)
       if view == .log, let place = moment.logs.first?.place, logsOfSelection.isEmpty { selection = place }

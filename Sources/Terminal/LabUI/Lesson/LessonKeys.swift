@@ -13,7 +13,9 @@ extension AppState {
     }
     guard desk.hasKeys else {
       // While a question is open, the digits of its answers do not open panes.
-      if let answer = card.answers.first(where: { $0.key == key }), !hasNumberedMenu { return carryOut(answer.effect) }
+      if let answer = card.answers.first(where: { $0.key == key }), !hasNumberedMenu, !whatIf.isOpen {
+        return carryOut(answer.effect)
+      }
       let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
       return applies ? applyEdit() : nil
     }
@@ -84,7 +86,7 @@ extension AppState {
   /// False for the report of a search, which stays open while its question is answered.
   private var hasNumberedMenu: Bool {
     guard case .menu(let menu)? = layers.last else { return showsDecision }
-    return menu.items.contains { $0.key == Self.digit(0) }
+    return lesson?.play.stage == .open || menu.items.contains { $0.key == Self.digit(0) }
   }
 
   private var isTyping: Bool {

@@ -11,7 +11,7 @@ struct LessonPanel {
   /// Nil where no lesson is open.
   init?(_ state: AppState) {
     guard let desk = state.lesson else { return nil }
-    (self.desk, card, glyphs) = (desk, LessonCard(desk, state.keys), state.glyphs)
+    (self.desk, card, glyphs) = (desk, LessonCard(desk, state.keys, hasEdits: state.whatIf.hasEdits), state.glyphs)
   }
 
   /// Reserves the panel: a column at the left where the screen is wide, else rows at the bottom.
@@ -45,7 +45,9 @@ struct LessonPanel {
     // A question and a result are the text itself, so a low panel does not repeat them.
     var footer = desk.play.stage == .open || isTall || !hasBorder(area) ? rows(task) : []
     if isTall { footer = [StyledLine()] + footer + [StyledLine()] + keyRows(in: inner.width) }
-    let heading = isTall ? rows(StyledLine(desk.play.lesson.title, Style(.title, bold: true))) + [StyledLine()] : []
+    let heading =
+      isTall && desk.play.step.challenge == nil
+      ? rows(StyledLine(desk.play.lesson.title, Style(.title, bold: true))) + [StyledLine()] : []
     let (below, above) = inner.cut(bottom: min(footer.count, desk.hasKeys ? inner.height / 2 : inner.height))
     return Parts(
       text: above, rows: heading + card.page(isSpacious: isTall).rows(in: inner.width, glyphs: glyphs), footer: below,
@@ -83,9 +85,11 @@ struct LessonPanel {
 
   private func drawBorder(into grid: inout Grid, in area: Rect, _ parts: Parts) {
     let lesson = desk.play.lesson
-    let (name, step) = (lesson.number.map { "Lesson \($0)" } ?? "Lesson", desk.play.position + 1)
     let isTall = area.height >= 18
-    let title = " \(name), step \(step) of \(lesson.steps.count)\(isTall ? "" : ": \(lesson.title)") "
+    let title =
+      lesson.challenge != nil
+      ? " \(lesson.title) "
+      : " Lesson, step \(desk.play.position + 1) of \(lesson.steps.count)\(isTall ? "" : ": \(lesson.title)") "
     _ = Frame(title: StyledLine(title, Style(.title, bold: true)), isFocused: desk.hasKeys)
       .draw(into: &grid, in: area, glyphs: glyphs)
     let strong = Style(.accent, bold: true)

@@ -1,4 +1,5 @@
 import LabEngine
+import LogBench
 import Primitives
 import ProgressGraph
 import Reporting

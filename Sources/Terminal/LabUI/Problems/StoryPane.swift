@@ -90,7 +90,7 @@ struct StoryPane {
   }
 
   private mutating func addFix(of explanation: Explanation) {
-    guard case .violation = explanation.question else { return }
+    guard case .violation = explanation.question, !lab.isInChallenge else { return }
     offer = (explanation.advice == nil ? "look for fixes" : "search further", .action(.explain))
     guard let advice = explanation.advice else { return }
     let help = advice.help.filter { $0 != "`" }

@@ -24,10 +24,14 @@ struct AnatomyView {
   }
 
   /// Draws the fullest form that fits.
-  func draw(into grid: inout Grid, in area: Rect) {
+  func draw(into grid: inout Grid, in area: Rect, isCompared: Bool) {
+    // Two logs side by side get the same form, so boxes need room for the largest anatomy.
+    let fitsAny = area.width >= Self.labelWidth + 4 * Self.narrowestBox && area.height >= 18
     let notes = notes(width: area.width)
     let pitch = min(Self.widestBox, (area.width - Self.labelWidth) / anatomy.groups.count)
-    let boxes = pitch < Self.narrowestBox ? [] : [boxes(pitch: pitch) + [StyledLine()], boxes(pitch: pitch)]
+    let boxes =
+      pitch < Self.narrowestBox || isCompared && !fitsAny
+      ? [] : [boxes(pitch: pitch) + [StyledLine()], boxes(pitch: pitch)]
     let brief = list(width: area.width, isBrief: true)
     let jobs =
       (boxes + [list(width: area.width, isBrief: false)]).first { $0.count + notes.count <= area.height } ?? brief

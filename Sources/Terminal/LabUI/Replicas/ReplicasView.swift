@@ -1,4 +1,5 @@
 import LabGraph
+import LogBench
 import LogPictures
 import LogStories
 import Primitives
@@ -62,7 +63,7 @@ struct ReplicasView {
 
   func draw(into grid: inout Grid, in area: Rect) {
     if state.logView.showsAnatomy, let anatomy = AnatomyView(log, glyphs: state.glyphs) {
-      return anatomy.draw(into: &grid, in: area.cut(left: 1).1)
+      return anatomy.draw(into: &grid, in: area.cut(left: 1).1, isCompared: state.split != nil || state.sideArea != nil)
     }
     let parts = parts(of: area)
     if !parts.table.isEmpty { LogPane(state, showing: log).draw(into: &grid, in: parts.table) }

@@ -22,8 +22,8 @@ extension BenchMeasures {
     let disks = disksTolerated.map { counted($0, "disk") } ?? "any disk"
     let rows = [
       ("append", "\(delays)\(wait), \(counted(messagesToCommit, "message"))"),
-      ("failover", "\(outage?.rough ?? "not by itself"); restart \(restartOutage?.rough ?? "fails")"),
       ("orderer", copiesThroughOrderer == 0 ? "never sees the entry" : "moves the entry \(copiesThroughOrderer) times"),
+      ("if lost", "\(outage.map { "down \($0.rough)" } ?? "stays down"); restarted \(restartOutage?.rough ?? "too")"),
       ("machines", "\(machines); may lose \(disks)"),
       ("one slow", survivesSlowMachine ? "appends are as fast" : "appends are slower"),
     ]

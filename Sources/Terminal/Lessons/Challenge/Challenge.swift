@@ -1,0 +1,73 @@
+import Primitives
+import Text
+
+/// What makes a lesson of one step a challenge: any solution counts, and has a score (docs/lessons.md#challenges).
+public struct Challenge: Equatable, Sendable {
+  public enum Unit: String, Sendable {
+    /// The learner changes the design until its expectations and scenarios hold.
+    case edits
+    /// The learner injects faults until the step's goal is met.
+    case faults
+  }
+
+  public let unit: Unit
+  /// The score of the author's solution.
+  public let par: Int
+  /// The highest score that counts.
+  public let budget: Int
+  /// Nodes and channels that must stay as they are, beside clients and externals.
+  var fixed: [String] = []
+  /// The longest time that the caller may wait in a run without faults.
+  var answersWithin: SimDuration?
+  /// Words that no fault, and no key or value that is added, may have.
+  var forbidden: [String] = []
+
+  /// `3 edits`.
+  public func words(for score: Int) -> String { counted(score, String(unit.rawValue.dropLast())) }
+
+  /// The rules that the learner has to know.
+  public var terms: String {
+    let sentences = [
+      "Par is \(words(for: par)), and the budget \(budget).",
+      unit == .edits ? "An edit writes, changes or removes one key." : nil,
+      fixed.isEmpty ? nil : "You cannot change \(enumerated(fixed.map { "`\($0)`" }, "or")).",
+      forbidden.isEmpty ? nil : "Do it without \(enumerated(forbidden.map { "`\($0)`" }, "or")).",
+    ]
+    return sentences.compactMap(\.self).joined(separator: " ")
+  }
+
+  func verdict(for score: Int) -> ChallengeVerdict {
+    score <= budget
+      ? .solved(score: score) : .failed("this works, but with \(words(for: score)); the budget is \(budget)")
+  }
+}
+
+/// What a challenge says to one design or one run.
+public enum ChallengeVerdict: Equatable, Sendable {
+  case solved(score: Int)
+  /// It breaks a rule of the challenge.
+  case refused(String)
+  /// With the story of a run that shows it, if there is one.
+  case failed(String, story: [String] = [])
+
+  public var score: Int? { if case .solved(let score) = self { score } else { nil } }
+}
+
+extension LessonPlay {
+  /// The latest verdict of the challenge: a sentence, and then the story. Empty if there is none.
+  public var verdictLines: [String] {
+    guard let challenge = step.challenge, let verdict else { return [] }
+    switch verdict {
+    case .refused(let reason): return ["Refused: \(reason)."]
+    case .failed(let reason, let story): return ["Not yet: \(reason)."] + story.enumerated().map { " \($0 + 1). \($1)" }
+    case .solved(let score):
+      let distance =
+        score == challenge.par ? "par" : "\(abs(score - challenge.par)) \(score < challenge.par ? "under" : "over") par"
+      let best = bestScore.flatMap { $0 < score ? " Your best is \($0)." : nil } ?? ""
+      return [
+        "Solved with \(challenge.words(for: score)): \(distance)."
+          + (hasSeenSolution ? " A solution that was shown is not scored." : best)
+      ]
+    }
+  }
+}

@@ -1,0 +1,135 @@
+import Checking
+import CouplingRuns
+import DesignRules
+import Documents
+import GraphFile
+public import LabEngine
+public import Primitives
+import ProgressGraph
+import Reporting
+public import Results
+import SessionText
+import Stepping
+import Text
+
+/// Judges the learner's design or run. Only runs count: a design rule that no run confirms does not.
+public struct ChallengeJudge: Sendable {
+  private let challenge: Challenge
+  private let original: LoadedGraph
+
+  /// Nil for a lesson that is no challenge.
+  public init?(_ lesson: Lesson) {
+    guard let challenge = lesson.challenge else { return nil }
+    self.challenge = challenge
+    original = lesson.firstDesign
+  }
+
+  // MARK: Edits
+
+  /// Nil if it was stopped.
+  public func verdict(on design: LoadedGraph, crew: any Crew, pace: @escaping @Sendable () -> Pace) -> ChallengeVerdict?
+  {
+    guard let old = Self.parts(of: original), let new = Self.parts(of: design) else {
+      return .refused("this is no graph file")
+    }
+    if let objection = EditRules(challenge: challenge, old: old, new: new).objection { return .refused(objection) }
+    var after = Self.calmRun(of: new.graph)
+    if let objection = Self.omission(in: after, comparedWith: Self.calmRun(of: old.graph)) {
+      return .refused(objection)
+    }
+    var options = CheckOptions(run: RunOptions(), rules: RuleOptions())
+    options.isTraced = false
+    let report = Lab.check(design, options, crew: crew) { _ in pace() }
+    let failure = Self.failure(in: report, &after, pace: pace) ?? slowness(of: new.graph, pace: pace)
+    return pace() == .stop ? nil : failure ?? challenge.verdict(for: EditDistance.between(old.document, new.document))
+  }
+
+  private static func parts(of design: LoadedGraph) -> (document: Item, graph: Graph)? {
+    YamlDocument.readForeign(Array(design.text.utf8), file: design.file).document.flatMap { item in
+      design.graph.map { (item, $0) }
+    }
+  }
+
+  private static func calmRun(of graph: Graph) -> LabSession {
+    var session = LabSession(graph, .calm(of: graph), RunOptions())
+    session.go(to: .max)
+    return session
+  }
+
+  private static func omission(in new: LabSession, comparedWith old: LabSession) -> String? {
+    let graph = old.graph
+    // Which branch a run takes is chance.
+    let steps = graph.steps.filter { step in
+      step.parent.map { if case .choose = graph[$0].verb { false } else { true } } ?? true
+    }
+    let effects = steps.compactMap(\.verb.ownEffect).map { graph[$0] }
+    if let effect = effects.first(where: { old.applications(of: $0) > 0 && new.applications(of: $0) == 0 }) {
+      return "`\(effect)` no longer happens, even without a fault"
+    }
+    // A default follows from the steps, and names them in their order.
+    let kept = new.moment.properties.map { $0.name.sorted() }
+    return old.moment.properties.first { $0.verdict != .observed && !kept.contains($0.name.sorted()) }.map {
+      "the expectation `\($0.name)` is no longer checked"
+    }
+  }
+
+  private static func failure(in report: GraphReport, _ session: inout LabSession, pace: @escaping () -> Pace)
+    -> ChallengeVerdict?
+  {
+    let problems = report.unmergedProblems.filter { $0.violation != nil || $0.scenario != nil }
+    guard let problem = problems.first(where: { $0.violation != nil }) ?? problems.first else {
+      if let untested = report.expectations.first(where: { !$0.holds }) {
+        return .refused("no run tests `\(untested.name)` any more")
+      }
+      return report.isOpen || report.search?.isComplete != true
+        ? .failed("the check of this design does not finish") : nil
+    }
+    let others = Set(problems.map(\.headline)).count - 1
+    let reason =
+      (problem.violation == nil ? problem.message : problem.headline)
+      + (others > 0 ? " (and \(counted(others, "more problem")))" : "")
+    guard let plan = problem.run.flatMap(session.plan) else { return .failed(reason) }
+    session.start(plan)
+    session.go(to: .max)
+    guard let riddle = problem.violation.map({ Riddle.anomaly($0.code, subject: $0.subject) }) ?? session.firstFailure
+    else {
+      let events = session.history.events.filter { $0.kind == .fault || $0.kind == .effect || $0.kind == .anomaly }
+      return .failed(reason, story: events.prefix(6).map(\.sentence))
+    }
+    session.go(to: session.step(of: riddle) ?? .max)
+    return .failed(reason, story: Story(session.explain(riddle, pace: pace)).lines.map(\.text))
+  }
+
+  private func slowness(of graph: Graph, pace: @escaping () -> Pace) -> ChallengeVerdict? {
+    guard let times = RequestTimes(measuring: graph, RunOptions(), pace: pace), times.request.result == .done,
+      times.request.caller == nil || times.answer != nil
+    else { return .failed("even without a fault, the request is not done and answered") }
+    guard let limit = challenge.answersWithin, let answer = times.answer, answer > limit else { return nil }
+    return .failed("the caller waits \(answer.written), and the goal is \(limit.written)")
+  }
+
+  // MARK: Faults
+
+  /// - Parameter practice: meets the goal.
+  func verdict(onRunOf practice: Practice) -> ChallengeVerdict {
+    guard practice.design.runsLike(original) else {
+      return .refused("the design must stay as it was; use faults alone")
+    }
+    let session = practice.session
+    let recipe = session.recipe(of: session.point.branch)
+    let all =
+      recipe.plan.faults.map(Intervention.fault)
+      + recipe.deeds.filter { $0.step <= session.moment.step }.map(\.intervention)
+    let faults = all.compactMap { intervention -> String? in
+      switch intervention {
+      case .fault(let fault): FaultText(graph: session.graph).text(of: fault)
+      case .message, .input, .next: intervention.text
+      case .heal, .healAll, .quiet, .withdraw, .skipped: nil
+      }
+    }
+    if let word = challenge.forbidden.first(where: { word in faults.contains { $0.contains(word) } }) {
+      return .refused("this challenge is to be solved without `\(word)`")
+    }
+    return challenge.verdict(for: faults.count)
+  }
+}

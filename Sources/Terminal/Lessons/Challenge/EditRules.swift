@@ -1,0 +1,137 @@
+import Documents
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// Tells a solution of a challenge from a design that passes because it promises less or does less.
+struct EditRules {
+  let challenge: Challenge
+  let old: (document: Item, graph: Graph)
+  let new: (document: Item, graph: Graph)
+
+  /// The first rule that the new design breaks.
+  var objection: String? {
+    changedGoal ?? changedFixedPart ?? changedGiven ?? changedWork ?? inventedUndo ?? forbiddenWord
+  }
+
+  /// All other keys state the goal, or the conditions under which it is checked.
+  private static let editable = ["headway", "name", "summary", "nodes", "channels", "logs", "rows"]
+
+  private func differs(at path: String...) -> Bool {
+    let (before, after) = (path.reduce(old.document) { $0?[$1] }, path.reduce(new.document) { $0?[$1] })
+    return EditDistance.distance(before, after) > 0
+  }
+
+  private var changedGoal: String? {
+    let keys = (old.document.entries() + new.document.entries()).map(\.name)
+    return keys.first { !Self.editable.contains($0) && differs(at: $0) }.map {
+      "`\($0)` is part of the goal, and must stay as it was"
+    }
+  }
+
+  private var changedFixedPart: String? {
+    let others = old.graph.nodes.filter { $0.kind == .client || $0.kind == .external }.map(\.name)
+    let place = (challenge.fixed + others).first { differs(at: "nodes", $0) || differs(at: "channels", $0) }
+    let shared = ["rows", "logs"].flatMap { key in old.document.entries(key).map(\.name).filter { differs(at: key, $0) }
+    }
+    return (place ?? shared.first).map { "`\($0)` is not yours to change" }
+  }
+
+  // MARK: Nodes
+
+  /// Facts of the world, which no design decision changes. An `engine` may set them too, so the graph is compared.
+  private static let givens: [(key: String, isSame: @Sendable (Node, Node) -> Bool)] = [
+    ("kind", { $0.kind == $1.kind }), ("latency", { $0.latency == $1.latency }),
+    ("fails", { $0.failureShare == $1.failureShare }), ("managed", { $0.isManaged == $1.isManaged }),
+    ("instances", { $0.instances == $1.instances }),
+    ("concurrency", { !$0.statesConcurrency || $0.concurrency == $1.concurrency }),
+  ]
+
+  private var changedGiven: String? {
+    for before in old.graph.nodes {
+      guard let after = new.graph.node(named: before.name).map({ new.graph[$0] }) else {
+        return "the node `\(before.name)` is gone"
+      }
+      if let given = Self.givens.first(where: { !$0.isSame(before, after) }) {
+        return "the `\(given.key)` of `\(before.name)` is a given"
+      }
+    }
+    let added = new.graph.nodes.filter { old.graph.node(named: $0.name) == nil }
+    return added.first { $0.isManaged || $0.kind == .client || $0.kind == .external }.map {
+      "the new node `\($0.name)` must be one that you run, and that can crash"
+    }
+  }
+
+  // MARK: Work
+
+  /// What a step does for the business, without how it is protected.
+  private struct Work: Equatable {
+    let node: String
+    let name: String
+    /// Its duration, count, row and condition.
+    let details: [String?]
+    let isEffect: Bool
+  }
+
+  private static func work(in graph: Graph) -> [Work] {
+    graph.steps.compactMap { step in
+      let (name, extent): (String?, String?) =
+        switch step.verb {
+        case .effect(let name, _): ("effect: \(graph[name])", nil)
+        case .write(let name, _, _): ("write: \(graph[name])", step.row?.change.map { "\($0)" })
+        case .read(let name, _, let age): ("read: \(graph[name])", age.map { "\($0)" })
+        case .compute(let takes): ("compute: \(step.label)", "\(takes)")
+        case .fail(let reason): ("fail: \(graph[reason])", nil)
+        case .wait(let wait): ("wait", wait.limitIsTimeout ? nil : wait.limit.map { "\($0)" })
+        case .choose(let choose): ("choose", "\(choose.branches.map { ($0.name, $0.weight) }) \(choose.loop ?? 0)")
+        case .each(let count, _, _): ("each", "\(count)")
+        case .call, .send, .publish, .transaction, .checkpoint, .parallel, .signal, .reply, .stop: (nil, nil)
+        }
+      return name.map {
+        Work(
+          node: graph[graph[step.handler].node].name, name: $0,
+          details: [extent, step.row.map { graph[$0.field] }, step.when.map { graph[$0] }],
+          isEffect: step.effect != nil && step.row == nil)
+      }
+    }
+  }
+
+  private var changedWork: String? {
+    let (before, after) = (Self.work(in: old.graph), Self.work(in: new.graph))
+    if let gone = before.first(where: { !after.contains($0) }) {
+      return "`\(gone.node)` must keep its work `\(gone.name)`; protect it, but do not remove or alter it"
+    }
+    return after.first { $0.isEffect && !before.contains($0) }.map {
+      "`\($0.name)` is nothing that `\($0.node)` can do"
+    }
+  }
+
+  /// The judge believes any step that is called a compensation, so only the challenge may say what undoes what.
+  private var inventedUndo: String? {
+    func pairs(_ graph: Graph) -> [[String]] {
+      func effects(_ id: StepID) -> [String] {
+        let steps = if case .call(let call) = graph[id].verb { graph.allSteps(of: call.handler) } else { [id] }
+        return steps.compactMap { graph[$0].verb.ownEffect }.map { graph[$0] }
+      }
+      let undone = graph.stepIDs.flatMap { id in
+        graph[id].undo.map { undo in effects(id).map { [$0, effects(undo).first ?? graph[undo].label] } } ?? []
+      }
+      return undone + graph.expectations.compensatedBy.map { [graph[$0.effect], graph[$0.undoneBy]] }
+    }
+    let known = pairs(old.graph)
+    return pairs(new.graph).first { !known.contains($0) }.map { "`\($0[1])` does not undo `\($0[0])`" }
+  }
+
+  private var forbiddenWord: String? {
+    func count(_ word: String, in item: Item) -> Int {
+      (item.text?.lowercased() == word ? 1 : 0) + item.entries().count { $0.name == word }
+        + item.children.reduce(0) { $0 + count(word, in: $1) }
+    }
+    // The ideal log never fails, and a cache skips the work.
+    return (challenge.forbidden + ["ideal", "cache"]).first {
+      count($0, in: new.document) > count($0, in: old.document)
+    }.map {
+      "this challenge is to be solved without `\($0)`"
+    }
+  }
+}

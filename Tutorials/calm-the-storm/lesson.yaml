@@ -1,0 +1,19 @@
+title: "Challenge: calm the storm"
+summary: A pause of five seconds, and the site never recovers. No new machines.
+about: [challenge, overload, retry storm]
+minutes: 10
+design: calm-the-storm.yaml
+steps:
+  - say: |
+      `stock` serves ten requests a second, and gets six. After it paused for five
+      seconds, the site stayed down. There is no money for more machines.
+    task: Recover from the pause, and still survive one lost message.
+    challenge: {counts: edits, par: 1, budget: 4}
+    hints:
+      - <scenarioMenu> runs the scenario, and the Load view shows its backlog.
+      - "`stock` works on requests whose callers have given up."
+      - "Set `max_wait: 500ms` on `stock`."
+    solution: [design solved.yaml, check]
+    done: >-
+      Shedding old requests, a short queue, a retry budget and a breaker all keep the work below the capacity.
+aha: An overload ends only when useless work does.

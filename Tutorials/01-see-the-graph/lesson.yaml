@@ -5,15 +5,11 @@ minutes: 5
 design: teapot-shop.yaml
 steps:
   - say: |
-      This is a shop. Every box is a program. Every line is a way for one program
-      to start work in another. That is called a trigger.
+      This is a shop. Every box is a program. Every line is a trigger: a way for
+      one program to start work in another.
 
-      The arrow keys move from box to box. <focusInspector> shows the details of
-      the selected box, and <focusGraph> leads back to the drawing.
-
-      A customer is about to order a teapot, and expects a confirmation email.
-      What tells `mailer` to send it?
-    task: Select `mailer`, and look at the line that leads to it.
+      A customer orders a teapot. What tells `mailer` to send the confirmation?
+    task: Select `mailer` with the arrow keys, and look at the line to it.
     goal: selected(mailer)
     ask: Which line of the drawing brings `mailer` its work?
     choices:
@@ -24,7 +20,7 @@ steps:
         because: No line leaves `pay`. It only replies to `shop`.
     answer: [orders, orders topic, topic, orders line, dashed, dashed line]
     hints:
-      - The arrow keys move over the drawing; <focusGraph> leads back to it from elsewhere.
+      - The arrow keys move from box to box.
       - Follow the lines from `shop`. One of them is dashed.
       - Press <nextPlace> until `mailer` is selected. The line that ends there has a name.
     solution: [select mailer]
@@ -32,15 +28,10 @@ steps:
       `orders` is a topic: `shop` records that there is an order, and continues.
       The solid lines are calls: the caller waits for the reply.
   - say: |
-      Nothing has been ordered yet: this is step 0. Press <nextNotable> for the
-      next notable event, such as a write or a charge, and <previousNotable> to go
-      back. The list of events marks them with a dot.
-
-      As you step, watch the boxes become active, one after the other. Nothing in
-      here runs by itself: each of them waits for a trigger.
-
-      The customer stares at the screen until `web` has its answer.
-    task: Step until `web` receives the reply of `shop`.
+      <nextNotable> goes to the next notable event, such as a write or a charge.
+      <previousNotable> goes back, and <tip> to the end of the run. Watch each box
+      wait for its trigger. The customer waits until `web` has its answer.
+    task: Press <nextNotable> until `web` has the reply of `shop`.
     begin: [run calm]
     goal: web.finished >= 1
     ask: Which program does its work only after that?
@@ -60,40 +51,44 @@ steps:
       The customer has the answer after 52 ms. The email is sent 300 ms later, and
       nothing waits for it.
   - say: |
-      Now crash `mailer` for one second, before the order arrives.
-
-      Guess before you do it. Will the customer get an error? Will the email ever
-      be sent?
-    task: Crash `mailer` at step 0, and go to the end of the run.
+      Now `mailer` crashes for one second, before the order arrives. <faultMenu>
+      lists the faults of the selected box.
+    task: Guess, crash `mailer` (<faultMenu> <crash>), and go to the end (<tip>).
     guess: true
-    begin: [run calm]
+    begin: [run calm, select mailer]
     goal: struck(crash, mailer) and web.finished >= 1 and times(email) >= 1
     dead_end:
       when: struck(crash, mailer) and ended and times(email) = 0
       say: After a permanent crash the email is never sent. Choose the crash that ends after 1s.
       way: ["fault {crash: mailer, restart: never}", go end]
+    ask_first: true
+    ask: What will the customer get?
+    choices:
+      - wrong: an error
+        because: "`shop` does not wait for `mailer`."
+      - wrong: a reply, but no email
+        because: The topic keeps the order until `mailer` is back.
+      - right: a reply and the email
     hints:
       - <faultMenu> injects a fault into the selected box.
-      - Select `mailer` first. From the list of faults, choose the crash that ends after 1s.
-      - Select `mailer`, press <faultMenu>, then <crash>, then <tip>.
+      - Choose the crash that ends after 1s.
+      - Press <faultMenu>, then <crash>, then <tip>.
     solution: [select mailer, "fault {crash: mailer}", go end]
     done: |
       The customer noticed nothing, and the email was still sent. The topic had
       stored the order, and redelivered it until `mailer` had processed it.
   - say: |
-      The same fault, one box further up: now `pay` is down for a second. It is
-      back long before you could page anyone.
-
-      Guess again. Will there be a charge? What does the customer see?
-    task: Crash `pay` at step 0, and go to the end of the run.
+      The same fault in another box: now `pay` is down for a second.
+    task: Guess, crash `pay` (<faultMenu> <crash>), and go to the end (<tip>).
     guess: true
-    begin: [run calm]
+    begin: [run calm, select pay]
     goal: struck(crash, pay) and seen(ORPHAN) >= 1
     dead_end:
       when: struck(crash, pay) and web.finished >= 1
       say: Too late, `pay` had done its work. Crash it at step 0, before the order comes.
       way: [go end, "fault {crash: pay}", step 2]
-    ask: Which programs must all be up for the customer to get a successful reply?
+    ask_first: true
+    ask: Which programs must be up for an order to succeed?
     choices:
       - wrong: only `shop`
         because: "`shop` was up in this run, and the order failed."
@@ -103,8 +98,8 @@ steps:
     answer: ["shop, stock, pay", "web, shop, stock, pay", "shop, stock, pay, orders", "web, shop, stock, pay, orders"]
     hints:
       - Do the same as with `mailer`, on another box.
-      - Select `pay`, crash it at step 0, and read the end of the events.
-      - Select `pay`, press <faultMenu>, then <crash>, then <tip>. Solid lines are what the customer waits for.
+      - Crash `pay` at step 0, and read the end of the events.
+      - Press <faultMenu>, then <crash>, then <tip>. Solid lines are what the customer waits for.
     solution: [select pay, "fault {crash: pay}", go end]
     done: |
       The call failed, and nothing had stored it for a retry. One second without

@@ -6,22 +6,18 @@ needs: [see-the-graph]
 design: naive-checkout.yaml
 steps:
   - say: |
-      `web` is careful: if no reply comes, it retries `shop` twice. That is the
-      `retry: 2` in its line.
-
-      The card is charged. At that moment `shop` crashes, and is back one second
-      later, in time for the next attempt.
-
-      What will the bank statement show?
-    task: Crash `shop` when `pay` has charged, and go to the end of the run.
+      Without a reply, `web` retries twice. `shop` reserves a parcel, has the card
+      charged, and then crashes for a second.
+    task: Guess. Go to the charge (<nextNotable> <nextNotable>), crash `shop` (<faultMenu> <crash>), go to the end (<tip>).
     guess: true
-    begin: [run calm, go start]
+    begin: [run calm, go start, select shop]
     goal: struck(crash, shop) and times(charge) >= 2
     dead_end:
       when: struck(crash, shop) and ended and times(charge) < 2
       say: Only one charge. Crash `shop` between the charge and its reply to `web`, with a restart after 1s.
       way: ["fault {crash: shop}", go end]
-    ask: The parcel was reserved before anything went wrong. How many parcels are reserved now?
+    ask_first: true
+    ask: How many parcels will be reserved?
     choices:
       - wrong: one parcel
         because: The retry runs all of `shop` again, and its first step calls `stock`.
@@ -31,8 +27,8 @@ steps:
     answer: ["2", two, two parcels, "2 parcels"]
     hints:
       - <nextNotable> goes from one notable event to the next. Stop where `pay` charges.
-      - <nextPlace> selects one box after the other. With `shop` selected, <faultMenu> lists the ways to break it.
-      - At the start press <nextNotable> twice, <nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>.
+      - <faultMenu> lists the ways to break `shop`.
+      - At the start press <nextNotable> twice, <faultMenu>, <crash>, <tip>.
     solution: [select shop, until times(charge) = 1, "fault {crash: shop}", go end]
     done: |
       Two charges and two parcels for one order. `web` cannot know how far `shop`
@@ -42,8 +38,8 @@ steps:
       at the same moment, but this time `shop` stays down.
 
       `web` tries three times. Then it has to tell the customer something.
-    task: Crash `shop` permanently when `pay` has charged, and go to the end.
-    begin: [run calm, go start]
+    task: At the charge (<nextNotable> <nextNotable>), crash `shop` permanently (<faultMenu> <stayDown>). Then press <tip>.
+    begin: [run calm, go start, select shop]
     goal: seen(ORPHAN) >= 1 and times(charge) = 1 and times(order) = 0
     dead_end:
       when: struck(any, shop) and ended
@@ -51,21 +47,21 @@ steps:
       way: [until times(charge) = 1, "fault {crash: shop}", go end]
     hints:
       - The moment is the same as before. The list of <faultMenu> has a crash without a restart.
-      - Stop where `pay` charges, select `shop`, and choose `crash permanently`.
-      - At the start press <nextNotable> twice, <nextPlace> until `shop` is selected, <faultMenu>, <stayDown>, <tip>.
+      - Stop where `pay` charges, and choose `crash permanently`.
+      - At the start press <nextNotable> twice, <faultMenu>, <stayDown>, <tip>.
     solution: [select shop, until times(charge) = 1, "fault {crash: shop, restart: never}", go end]
     done: |
       The customer reads "something went wrong", the bank says "paid", and `shop`
-      has no order. The properties (<focusProperties>) call it `ORPHAN`. Retry, and you may pay twice; give
-      up, and you may have paid for nothing.
+      has no order. That is `ORPHAN`, although nothing was done twice. Retry, and
+      you may pay twice; give up, and you may have paid for nothing.
   - say: |
       Let `shop` live a moment longer. The order is in its database now. What is
       left is to tell `orders`, so that others can do their part.
 
       The database is one system and `orders` is another. There is a gap between
       the two, and it is just wide enough for a crash.
-    task: Crash `shop` permanently between `writes order` and `has published`.
-    begin: [run calm, go start]
+    task: At the order's write (<nextNotable> <nextNotable> <nextNotable>), crash `shop` permanently (<faultMenu> <stayDown>). Press <tip>.
+    begin: [run calm, go start, select shop]
     goal: struck(crash, shop) and seen(PARTIAL) >= 1
     dead_end:
       when: struck(any, shop) and ended
@@ -82,7 +78,7 @@ steps:
     hints:
       - Notable events have a dot. The gap lies between two of them.
       - Stop at `writes order`, and choose the same crash as before.
-      - At the start press <nextNotable> three times, <nextPlace> until `shop` is selected, <faultMenu>, <stayDown>, <tip>.
+      - At the start press <nextNotable> three times, <faultMenu>, <stayDown>, <tip>.
     solution: [select shop, until times(order) = 1, "fault {crash: shop, restart: never}", go end]
     done: |
       The order exists, but no other service will ever learn of it. Two systems,
@@ -92,8 +88,8 @@ steps:
       thing. `mailer` has one step: it sends an email.
 
       Crash it right after that.
-    task: Crash `mailer` when the email is sent, and go to the end of the run.
-    begin: [run calm, go start]
+    task: Go to the email (<nextNotable> five times), crash `mailer` (<faultMenu> <crash>), and press <tip>.
+    begin: [run calm, go start, select mailer]
     goal: seen(DUP, email) >= 1
     dead_end:
       when: struck(any, mailer) and ended
@@ -109,8 +105,8 @@ steps:
     answer: [orders, orders topic, topic, broker, orders broker]
     hints:
       - It is the last event with a dot.
-      - Stop at `performs email`, select `mailer`, and crash it for a second. Then read the end of the events.
-      - At the start press <nextNotable> five times, <nextPlace> until `mailer` is selected, <faultMenu>, <crash>, <tip>.
+      - Stop at `performs email`, and crash `mailer` for a second. Then read the end of the events.
+      - At the start press <nextNotable> five times, <faultMenu>, <crash>, <tip>.
     solution: [select mailer, until times(email) = 1, "fault {crash: mailer}", go end]
     done: |
       `mailer` crashed before it could acknowledge the message, so `orders`
@@ -122,10 +118,10 @@ steps:
       what went wrong.
 
       You already know three of its findings.
-    task: Check the design, and open the problem that you have not seen yet.
+    task: Check the design (<check>), and open the problem `orders stuck`.
     begin: [run calm, go start]
     goal: checked and seen(STUCK) >= 1
-    ask: "One order whose email cannot be sent. After one day, how often has `mailer` tried?"
+    ask: The email fails, and is retried every 45 s. How often is that in a day?
     choices:
       - wrong: 3 times
         because: No `max_deliveries` is set, so the topic never gives up.
@@ -137,10 +133,10 @@ steps:
     hints:
       - Press <check>, and watch the list of problems fill.
       - You have seen work done twice and work half done. Open the problem that is stuck, and read the last events.
-      - Press <check>, then the number beside the problem that is stuck, then <tip>. The last events count the attempts.
+      - Press <check>, then the number beside `orders stuck`. The last events count the attempts.
     solution: [check, finding STUCK, go end]
     done: |
-      It will retry forever, and all orders behind it in the same partition wait.
+      It will retry forever, and the orders behind it wait.
       Nothing crashed: one bad address in one order was enough.
 aha: Twelve lines, five ways to fail a customer, and none of them is a bug in the code.
 read:

@@ -6,15 +6,12 @@ needs: [see-the-graph, break-it]
 design: order-mail.yaml
 steps:
   - say: |
-      An order must not wait for the mail server. So `shop` asks `mailer` to send
-      the email, does not wait for an answer, and tells the customer "thank you".
+      `shop` asks `mailer` to send an email, and does not wait. `mailer` needs 200
+      ms. A deploy in that time stops it as if it had crashed.
 
-      `mailer` needs 200 ms for an email. If you deploy a new version during those
-      200 ms, the old process stops as if it had crashed.
-
-      Before you crash it, read the last row of the map: `Only in memory`.
-    task: Crash `mailer` while it works on the mail, and go to the end of the run.
-    begin: [run calm, go start]
+      Once `mailer` has begun, the map's last row says `Only in memory`.
+    task: Let `mailer` begin (<nextChange>), crash it (<faultMenu> <crash>), and go to the end (<tip>).
+    begin: [run calm, go start, select mailer]
     goal: struck(crash, mailer) and seen(LOST) >= 1
     dead_end:
       when: struck(any, mailer) and ended
@@ -29,19 +26,17 @@ steps:
       - right: nobody
     answer: [nobody, no one, none, noone, nothing]
     hints:
-      - Select `mailer`. <nextChange> goes to the next step in which something happens to it.
+      - <nextChange> goes to the next event of the selected box.
       - Stop where `mailer` begins work. <faultMenu> has the crash, <tip> the end.
-      - At the start press <nextPlace> until `mailer` is selected, then <nextChange>, <faultMenu>, <crash>, <tip>.
+      - At the start press <nextChange>, <faultMenu>, <crash>, <tip>.
     solution: [select mailer, until mailer.running = 1, "fault {crash: mailer}", go end]
     done: |
       `shop` did its part, `mailer` has forgotten the request, and no log has an
       error. The request lived in the memory of one process: `LOST`.
   - say: |
-      Store the request somewhere durable. Instead of calling `mailer`, `shop`
-      puts a message into a queue, and `mailer` takes its work from there.
-
-      Two lines of the file change. Apply the edit, and look at the drawing.
-    task: Apply the edit, so that `mailer` gets its work from the queue `mails`.
+      Store the request somewhere durable: `shop` puts a message into a queue, and
+      `mailer` takes its work from there.
+    task: Apply the edit (`A`), so that `mailer` reads the queue `mails`.
     edit: with-a-queue.yaml
     begin: [run calm, go start]
     goal: trigger(mailer) = queue and kind(mails) = queue
@@ -54,17 +49,18 @@ steps:
       The double line is a queue. It has its own log, replicated on three
       machines, and `shop` continues only when the message is stored.
   - say: |
-      The same deploy again, in the middle of the same mail. The last row of the
-      map now says `Stored in mails`. What do you expect this time?
-    task: Crash `mailer` while it works on the mail, and go to the end of the run.
+      The same deploy again. Once `mailer` has begun, the map's last row now says
+      `Stored in mails`.
+    task: Guess. Let `mailer` begin (<nextChange>), crash it (<faultMenu> <crash>), and go to the end (<tip>).
     guess: true
-    begin: [run calm, go start]
+    begin: [run calm, go start, select mailer]
     goal: struck(crash, mailer) and mails.delivered >= 2 and times(email) >= 1
     dead_end:
       when: struck(any, mailer) and ended
       say: That was not mid-work. Crash `mailer` after it `begins work`, with a restart after 1s.
       way: ["fault {crash: mailer, restart: never}", go end]
-    ask: How many seconds after the first delivery does `mails` redeliver the message?
+    ask_first: true
+    ask: How long after the first delivery will `mails` deliver again?
     choices:
       - wrong: 1 second
         because: "`mailer` is back after a second, but the queue does not know that it was gone."
@@ -76,23 +72,19 @@ steps:
     hints:
       - Do the same as before. Only the outcome differs.
       - Compare the times of `delivers web-1 to mailer` and of `delivery 2`.
-      - At the start press <nextPlace> until `mailer` is selected, then <nextChange>, <faultMenu>, <crash>, <tip>.
+      - At the start press <nextChange>, <faultMenu>, <crash>, <tip>.
     solution: [select mailer, until mailer.running = 1, "fault {crash: mailer}", go end]
     done: |
       The queue leases a message for 30 seconds. If the consumer does not
       acknowledge it in that time, the queue assumes that it has crashed and
       redelivers the message. That is a reliable trigger.
   - say: |
-      A colleague thinks that 30 seconds is too long, and that the queue holds too
-      many unacknowledged messages. One line changes that: with `ack: before`,
-      `mailer` acknowledges a message as soon as it arrives, and then does the
-      work.
-
-      The queue is as durable as before, and all tests are green. But watch where
-      the map says the request is while `mailer` works.
-    task: "Add `ack: before` to `mailer`, and crash it in the middle of the mail."
+      A colleague wants fewer unacknowledged messages. With `ack: before`,
+      `mailer` acknowledges a message on arrival, and then does the work. The
+      queue is as durable as before, but watch the map's last row.
+    task: Apply the edit (`A`), let `mailer` begin (<nextChange> <nextChange>), crash it (<faultMenu> <crash>), press <tip>.
     edit: done-too-early.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select mailer]
     goal: trigger(mailer) = queue and struck(crash, mailer) and seen(LOST) >= 1
     dead_end:
       when: struck(any, mailer) and ended and times(email) >= 1
@@ -107,7 +99,7 @@ steps:
     hints:
       - Apply the edit first. The run then starts over.
       - "Then it is the same crash: wait until `mailer` begins work."
-      - Apply the edit. Press <nextPlace> until `mailer` is selected, then <nextChange>, <faultMenu>, <crash>, <tip>.
+      - Apply the edit. Press <nextChange> twice, <faultMenu>, <crash>, <tip>.
     solution: [apply, until mailer.running = 1, "fault {crash: mailer}", go end]
     done: |
       Three machines stored the message, and one early acknowledgement lost it.

@@ -6,14 +6,12 @@ needs: [reliable-trigger]
 design: billing.yaml
 steps:
   - say: |
-      Every order is in a queue now, and the queue redelivers it until `billing`
-      acknowledges it. No order can be lost any more.
+      The queue redelivers every order until `billing` acknowledges it.
 
-      For each of them `billing` does two things: it charges the card and sends
-      the parcel. Crash it between the two. Its box marks the charge as done,
-      but only in memory: after the crash, `billing` no longer knows that.
-    task: Crash `billing` when it has charged, and go to the end of the run.
-    begin: [run calm, go start]
+      `billing` charges the card and sends the parcel. Crash it between the two.
+      Its box marks the charge as done, but `billing` knows that only in memory.
+    task: Go to the charge (<nextNotable> <nextNotable>), crash `billing` (<faultMenu> <crash>), and go to the end (<tip>).
+    begin: [run calm, go start, select billing]
     goal: struck(crash, billing) and times(charge) >= 2
     dead_end:
       when: struck(any, billing) and ended
@@ -21,52 +19,49 @@ steps:
       way: ["fault {crash: billing}", go end]
     hints:
       - <nextNotable> goes to the next notable event. Stop at the charge.
-      - Select `billing` and crash it there, for a second. Then go to the end.
-      - At the start press <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>.
+      - Crash `billing` there, for a second. Then go to the end.
+      - At the start press <nextNotable> twice, <faultMenu>, <crash>, <tip>.
     solution: [select billing, until times(charge) = 1, "fault {crash: billing}", go end]
     done: |
       The parcel is on its way, and it was paid twice. The queue did its job: it
       cannot know what was done before the crash. `billing` would have to know
       that.
   - say: |
-      So make it idempotent. With `work: idempotent`, every effect carries the ID
-      of the message that caused it, and the receiver of the effect stores that
-      ID. A second request with the same ID is deduplicated.
+      With `work: idempotent`, every effect carries the ID of its request, and the
+      receiver ignores an ID that it has seen.
 
-      In the file that is one word: `none` becomes `idempotent`.
-    task: Make the work of `billing` idempotent, and crash it at the same moment.
+      Make this edit in the lab's editor: <whatIf>, `o` (options), `3`, `4`
+      (`work`). Type `idempotent`, Enter, Esc. It counts without writing the file.
+    task: Make `billing` idempotent, and crash it as before (<nextNotable> <nextNotable> <faultMenu> <crash> <tip>).
     edit: recognised.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select billing]
     goal: struck(crash, billing) and orders.delivered >= 2 and times(charge) = 1 and times(parcel) = 1
     dead_end:
       when: struck(any, billing) and ended
-      say: Not yet. Apply the edit, then crash `billing` for 1s at `performs charge`.
+      say: Make the edit first, then crash `billing` for 1s at `performs charge`.
       way: [until times(charge) = 1, "fault {crash: billing}", go end]
     hints:
-      - Apply the edit first. The run then starts over.
+      - <whatIf> edits the selected box. There, `u` takes an edit back.
       - Then stop at the charge, and crash `billing` for a second.
-      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>.
+      - Press <whatIf> `o` `3` `4`, type `idempotent`, Enter, Esc. Then <nextNotable> twice, <faultMenu>, <crash>, <tip>.
     solution: [apply, select billing, until times(charge) = 1, "fault {crash: billing}", go end]
     done: |
-      Look for `detects a duplicate` in the events. The second attempt skips the
-      finished step, and continues with the parcel: one charge, one parcel, 30
-      seconds late.
+      The second attempt `detects a duplicate` at the charge, and continues with
+      the parcel: one charge, one parcel, 30 seconds late.
   - say: |
-      If `billing` is idempotent now, does it need redelivery at all? Let it
-      acknowledge at once: `ack: after` becomes `ack: before`. The work stays
-      idempotent.
-
-      Before you look: how often will the card be charged? How many parcels?
-    task: "Change `ack` to `before`, and crash `billing` when it has charged."
+      Does idempotent work need redelivery at all? Let `billing` acknowledge at
+      once, and crash it after the charge.
+    task: Guess, apply the edit (`A`), and crash `billing` (<nextNotable> <nextNotable> <faultMenu> <crash> <tip>).
     guess: true
     edit: never-asked-again.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select billing]
     goal: struck(crash, billing) and seen(PARTIAL) >= 1 and lint(HW202) = 0
     dead_end:
       when: struck(any, billing) and ended
       say: "Not this one. Apply the edit, then crash `billing` exactly at `performs charge`."
       way: [until times(charge) = 1, "fault {crash: billing}", go end]
-    ask: The card was charged once, as promised. How many parcels will be sent?
+    ask_first: true
+    ask: How many parcels will be sent?
     choices:
       - right: no parcel
       - wrong: one parcel
@@ -77,7 +72,7 @@ steps:
     hints:
       - Apply the edit first. The run then starts over.
       - Then it is the same crash at the same moment.
-      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>. Count the parcels.
+      - Apply the edit. Then <nextNotable> twice, <faultMenu>, <crash>, <tip>. Count the parcels.
     solution:
       - apply
       - select billing
@@ -88,20 +83,19 @@ steps:
       Paid, and never sent. `billing` is safe to retry, but nothing retries it.
       Idempotency alone does not finish the work.
   - say: |
-      Give the queue its `ack: after` back. One gap is left: if `shop` misses the
-      queue's acknowledgement, it sends again, and that message has a new ID. Only
-      the order ID is the same in both. Make it the idempotency key of the charge
-      and the parcel.
+      One gap is left: if `shop` sends again, the copy has a new ID. Only the
+      order ID is the same in both, so make it the key.
 
-      Three crashes prove little. Let the lab try every fault, at every step.
-    task: "Restore `ack: after`, give both effects a key, and check the design."
+      Press <whatIf> `o` `3` `5` (`ack`), type `after`, Enter. Press `k` `1`, type
+      `order_id`, Enter, and the same with `k` `2`. Esc closes the editor.
+    task: "Restore `ack: after`, give both effects a key, and check (<check>)."
     edit: with-keys.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select billing]
     goal: checked and found(DUP) = 0 and found(LOST) = 0 and lint(HW102) = 0
     hints:
-      - Apply the edit first. The run then starts over.
+      - In the editor (<whatIf>), `o` has every option of `billing`, and `k` sets a key.
       - <check> tries all faults. Work that is done twice still lacks its key.
-      - Apply the edit, press <check>, and wait for it to finish.
+      - Make the three edits, or apply them with `A`. Then press <check>.
     solution: [apply, check]
     done: |
       More than sixty ways to break it, and always one charge and one parcel, or

@@ -6,17 +6,12 @@ needs: [break-it, progressable-work]
 design: order-and-parcel.yaml
 steps:
   - say: |
-      `shop` writes an order into its database and then publishes an event, so
-      that `packer` can pack. If it crashes between the two, there is an order and
-      never a parcel.
-
-      The usual first idea: swap the two lines. The event first, then the order.
-      Now no event can be missing any more.
-
-      Apply that edit, and look for the gap again.
-    task: Publish before you write. Then find the crash that is worse than before.
+      `shop` writes an order, and then publishes an event for `packer`. A crash
+      between the two leaves an order without a parcel. The usual first idea is to
+      swap them: publish first, then write.
+    task: Apply the edit (`A`). Find the new gap (<nextNotable>), crash `shop` (<faultMenu> <crash>), press <tip>.
     edit: event-first.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select shop]
     goal: struck(crash, shop) and times(parcel) >= 1 and times(order) = 0
     dead_end:
       when: struck(any, shop) and ended
@@ -32,8 +27,8 @@ steps:
     answer: [nothing, none, "0", no order, nothing at all, not a thing]
     hints:
       - After the edit there is still a moment between the two lines.
-      - Stop at `has published`, select `shop`, crash it, and go to the end.
-      - Apply the edit. Then <nextNotable>, <nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>.
+      - Stop at `has published`, crash `shop`, and go to the end.
+      - Apply the edit. Then <nextNotable>, <faultMenu>, <crash>, <tip>.
     solution:
       - apply
       - select shop
@@ -44,34 +39,28 @@ steps:
       The event announces an order that was never written, and a published event
       cannot be withdrawn. The gap is no smaller; it has only moved.
   - say: |
-      There is no good order for two commits. So make it one. In a `tx`, the event
-      is a row in the same database as the order: both rows are committed, or
-      neither.
-
-      A separate process, the relay, reads that row and publishes it. This is the
-      outbox.
-
-      Apply the edit. Then crash `shop` as soon as it has written the order. Will
-      there be a parcel?
-    task: Put both into one `tx`, and crash `shop` when the order is written.
+      Make the two commits one. In a `tx`, the event is a row that commits with
+      the order: the outbox. A relay reads that row and publishes it.
+    task: Guess, apply the edit (`A`), and crash `shop` at the write (<nextNotable> <faultMenu> <crash> <tip>).
     guess: true
     edit: outbox.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select shop]
     goal: lint(HW201) = 0 and struck(crash, shop) and times(order) >= 1 and times(parcel) >= 1
     dead_end:
       when: struck(any, shop) and ended
       say: Not this one. First the one line with `tx`, then the crash exactly at `writes order`.
       way: ["fault {crash: shop}", go end]
-    ask: Was `shop` up when its event was published?
+    ask_first: true
+    ask: Will `shop` be up when its event is published?
     choices:
-      - wrong: yes, it was back
+      - wrong: "yes"
         because: "`shop` restarts after a second. The event was published 5 ms after the crash."
-      - right: no, it was down
+      - right: "no"
     answer: ["no", down, it was down, "no, it was down", "no, down", crashed, it was not, dead]
     hints:
       - Apply the edit first. The run then starts over.
       - Stop at `writes order`, crash `shop` there, and compare the times in the events.
-      - Apply the edit. Then <nextNotable>, <nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>. Read when `shop` restarts.
+      - Apply the edit. Then <nextNotable>, <faultMenu>, <crash>, <tip>. Read when `shop` restarts.
     solution:
       - apply
       - select shop
@@ -79,15 +68,13 @@ steps:
       - "fault {crash: shop}"
       - go end
     done: |
-      The relay published the row without `shop`. A crash a moment earlier leaves
-      neither an order nor an event, so there is nothing to clean up.
-
-      `once parcel` can still be broken in this run: the outbox publishes at least
-      once, so `packer` may get the event twice. The next two steps fix that.
+      The event left while `shop` was down. After the restart the relay sent it
+      again, which broke `once parcel`: an outbox publishes at least once. A crash
+      before the commit leaves neither an order nor an event.
   - say: |
-      The design survived one crash. Let the lab try all the others, at every step
-      and on every line of the drawing.
-    task: Check the design, and open the remaining problem.
+      The outbox lost no event, but it sent one twice. Let the lab try every other
+      fault, at every step.
+    task: Check the design (<check>), and open the remaining problem.
     begin: [run calm, go start]
     goal: lint(HW201) = 0 and checked and seen(DUP, parcel) >= 1
     ask: Two parcels. How many orders has `shop` written in this run?
@@ -108,15 +95,12 @@ steps:
       message arrived, so it sends it again. `shop` is correct now; the problem
       has moved to the consumer.
   - say: |
-      `packer` can fix this with the same trick. In one commit it writes the
-      parcel and records which event it has processed. This is the inbox. The
-      event ID is not enough: a relay that restarts publishes its row again, and
-      the topic gives the copy a new ID. The order ID stays the same.
-
-      Apply the edit. Then let the lab try everything once more.
-    task: "Put `write: parcel` into a `tx`, with a key. Check until nothing is found."
+      In one commit, `packer` writes the parcel and records what it has processed:
+      the inbox. Its key is the order ID, because a relay that restarts publishes
+      its row again under a new event ID.
+    task: Apply the edit (`A`), and check the design (<check>).
     edit: outbox-and-inbox.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select packer]
     goal: lint(HW201) = 0 and checked and found(DUP) = 0 and found(PARTIAL) = 0
     hints:
       - Apply the edit first. The run then starts over.
@@ -124,7 +108,7 @@ steps:
       - Apply the edit, press <check>, and wait for it to finish.
     solution: [apply, check]
     done: |
-      Nearly a hundred ways to break it, and every order has one parcel. No clever
+      Over a hundred ways to break it, and every order has one parcel. No clever
       protocol between the two: one commit here, one commit there, and a message
       that may be delivered any number of times.
 aha: The outbox moves the problem to the consumer. An inbox with a business key ends it there.

@@ -6,13 +6,11 @@ needs: [reliable-trigger, progressable-work]
 design: one-after-the-other.yaml
 steps:
   - say: |
-      Five programs sell teapots, and each of them waits for the next one. Four of
-      them are servers that are up 99 % of the time. That sounds good: one
-      hundredth is three and a half days a year.
+      Five programs sell teapots, and each waits for the next. Four are servers
+      that are up 99 % of the time: each is down 3.65 days a year.
 
-      <overlay> opens the view Coupling. It takes each server down
-      in the simulator. Select `web` and read which nodes must be up.
-    task: Show the coupling, and find out what must be up for `web` to get a reply.
+      The view Coupling takes each server down in the simulator.
+    task: Show the coupling (<overlay>), and read what must be up for `web`.
     view: graph
     begin: [run calm, go start, select web]
     goal: viewed(coupling)
@@ -35,14 +33,11 @@ steps:
       availabilities multiply. `headway coupling` prints it:
       `availability 96.06%`.
   - say: |
-      The last one in the chain sends the emails. It is the least important box of
-      all. Select it while the coupling is shown, and see what fails with it.
-
-      Then do it yourself. Take `mailer` down before the order arrives, and
-      see what the customer gets.
-    task: Take `mailer` down at step 0, and go to the end of the run.
+      `mailer` is the last in the chain, and the least important. The map shows
+      what fails with it. Try it before the order arrives.
+    task: Take `mailer` down (<faultMenu> <refuse>), and go to the end (<tip>).
     view: coupling
-    begin: [run calm, go start]
+    begin: [run calm, go start, select mailer]
     goal: struck(any, mailer) and web.finished = 0 and seen(ORPHAN, web) >= 1
     dead_end:
       when: struck(any, mailer) and ended
@@ -58,24 +53,20 @@ steps:
     answer: ["4", four, "4 programs", four programs, all four, "web, shop, pay, invoice"]
     hints:
       - <faultMenu> has more than crashes. `down` refuses all work for a while.
-      - Select `mailer`, take it down, go to the end. Every box marks the step that failed.
-      - Press <nextPlace> until `mailer` is selected, then <faultMenu>, <refuse>, <tip>. Count the boxes with a ✗, or with `1 failed`.
+      - Take `mailer` down, and go to the end. The map marks every box that fails.
+      - Press <faultMenu>, <refuse>, <tip>. Count the boxes that say `fails`.
     solution: [select mailer, "fault {down: mailer, for: 10s}", go end]
     done: |
-      A mail server is down for ten seconds, and the shop is closed. And look at
-      `pay`: the card was charged before the failure showed. This is the blast
-      radius, as the view Coupling showed it. <matrix> shows all outages at once.
+      A mail server is down for ten seconds, and the order fails after the card
+      was charged. The boxes that fail with `mailer` are its blast radius.
+      <matrix> shows all outages at once.
   - say: |
-      Ask of every line: must the customer wait for this? For the charge, yes. For
-      the invoice and its email, no.
-
-      So cut the chain there. `pay` sends a message to a queue, and `invoice`
-      consumes it. Apply the edit, and show the coupling again. What must be up
-      for `web` now?
-    task: Put the queue `invoices` between `pay` and `invoice`, and show the coupling.
+      The customer must wait for the charge, but not for the invoice. So cut the
+      chain there: `pay` sends to a queue, and `invoice` consumes it.
+    task: Apply the edit (`A`), and show what must be up for `web` (<overlay>).
     view: graph
     edit: cut-in-two.yaml
-    begin: [run calm, go start]
+    begin: [run calm, go start, select web]
     goal: trigger(invoice) = queue and kind(invoices) = queue and metric(M1, shop) <= 1 and viewed(coupling)
     ask: And now, how many days a year is the shop unavailable?
     choices:
@@ -95,20 +86,18 @@ steps:
       Half of the outages are gone, and no server has become any better. Fewer
       services have to be up at the same time; nothing else has changed.
   - say: |
-      The mail server is unchanged. It goes down as often as before. Take it out
-      of service once more.
-
-      Where is the failure now?
-    task: Take `mailer` down at step 0 again, and go to the end of the run.
+      The mail server is unchanged, and goes down for ten seconds again.
+    task: Guess, take `mailer` down (<faultMenu> <refuse>), and go to the end (<tip>).
     view: graph
     guess: true
-    begin: [run calm, go start]
+    begin: [run calm, go start, select mailer]
     goal: struck(any, mailer) and web.finished >= 1 and invoices.delivered >= 2 and times(email) >= 1
     dead_end:
       when: struck(any, mailer) and ended
       say: This time nothing had to wait. Break `mailer` at step 0, and only for a while.
       way: [go end, "fault {down: mailer, for: 10s}", go end]
-    ask: How many seconds after the order does the customer get the mail?
+    ask_first: true
+    ask: How long after the order will the customer get the mail?
     choices:
       - wrong: 10 seconds
         because: "`mailer` is back by then, but the queue redelivers only when the lease has expired."
@@ -120,7 +109,7 @@ steps:
     hints:
       - It is the same outage. Only the last events differ.
       - Compare the time at which `web` has its answer with that of `performs email`.
-      - Press <nextPlace> until `mailer` is selected, then <faultMenu>, <refuse>, <tip>. The last lines have the times.
+      - Press <faultMenu>, <refuse>, <tip>. The last lines have the times.
     solution: [select mailer, "fault {down: mailer, for: 10s}", go end]
     done: |
       The outage is as long as before. The customer has a teapot and a mail that

@@ -6,42 +6,34 @@ needs: [progressable-work]
 design: shop.yaml
 steps:
   - say: |
-      The reply of `shop` is lost, `web` retries, and the card is charged twice.
-      Three colleagues have a proposal each:
-
-        queue     put a queue between `web` and `shop`
-        durable   let `shop` keep a journal
-        key       give the charge and the order a key
-
-      Guess first: only one of them holds by itself under every single fault.
-    task: Go to the end of the run, and pick one of the three.
+      The reply of `shop` is lost and `web` retries, so the charge and the order
+      are done twice. Three colleagues each propose a fix.
+    task: Guess, and go to the end of the run (<tip>).
     guess: true
     begin: [run lost-reply, go start]
     goal: seen(DUP, charge) >= 1
-    ask: Which one is enough by itself?
+    ask_first: true
+    ask: Which one holds by itself under every single fault?
     choices:
-      - wrong: "`queue`"
+      - wrong: a queue
         because: A queue redelivers after a crash, so the charge can still be done twice.
-      - wrong: "`durable`"
-        because: A journal retries the step that was in progress, and `pay` charges again.
-      - right: "`key`"
+      - wrong: a transaction
+        because: It covers the database of `shop`, but not the charge in `pay`.
+      - right: keys
     answer: [key, keys, a key, idempotency key]
     hints:
-      - A queue and a journal both retry after a crash.
+      - A queue delivers again after a crash, and a transaction covers only one database.
       - A retry is only safe if the receiver deduplicates it.
-      - Press <tip>, and choose `key`.
+      - Choose the keys, and press <tip>.
     solution: [go end]
     done: |
-      A queue or a journal makes sure that the work is done at least once.
-      Only the receiver can make sure that it counts once.
+      A queue makes sure that the work is done at least once. Only the receiver
+      can make sure that it counts once.
   - say: |
-      You need not guess. <explain> tells why it went wrong, and offers the
-      smallest edits that Headway has checked under every single fault.
-
-      `a` there shows the diff of a fix, and Enter writes it to the file. The run
-      `lost-reply` then starts over on the new design. On the command line,
-      `headway fix` does the same.
-    task: Write a fix to the file, and go to the end of the run `lost-reply`.
+      <explain> tells why it went wrong. Its line `Fix` ends only the second
+      charge. The numbered fixes below it hold under every single fault, like
+      those of `headway fix`. `a` shows the diff of one, and Enter writes it.
+    task: Write fix 1 (<explain>, Down, `a`, Enter), and go to the end (<tip>).
     begin: [run lost-reply, go end]
     goal: ended and struck(drop) and seen(DUP) = 0 and lint(HW202) = 0
     hints:

@@ -10,7 +10,7 @@ steps:
       it marks the coupon and orders the gift, in one transaction.
 
       A customer clicks twice. The two requests are 5 ms apart.
-    task: Go to the end of the run, and count the faults that it took.
+    task: Go to the end of the run (<tip>), and count the faults that it took.
     begin: [run double-click, go start]
     goal: seen(DUP, gift) >= 1
     ask: How many faults were injected?
@@ -35,15 +35,15 @@ steps:
       lock has a lease of 500 ms, or one crash would block the coupon forever.
 
       But a lease also expires when its holder is only slow.
-    task: Pause `shop/1` between its read and its write for five seconds.
-    begin: [design locked.yaml, run double-click, go start]
+    task: Go to the read (<nextChange> <nextChange>), pause only `shop/1` (<faultMenu> `2`), and press <tip>.
+    begin: [design locked.yaml, run double-click, go start, select shop]
     goal: seen(DUP, gift) >= 1
     hints:
       - The first request holds the lock once it has read `redeemed`.
-      - Select `shop`. <faultMenu> can pause one instance.
-      - Or press <check>, and open the problem that it finds.
+      - Stop between its read and its write. <faultMenu> has `pause only shop/1 for 1m`.
+      - At the start press <nextChange> twice, <faultMenu>, `2`, <tip>.
     solution:
-      - fault: {pause: shop/1, before: validate, for: 5s}
+      - fault: {pause: shop/1, before: validate, for: 1m}
       - go: end
     done: |
       The lease expired, the second request took the lock, and then the first woke
@@ -55,7 +55,7 @@ steps:
          else: [{stop: too late}]}
 
       A unique index does that, and so does `UPDATE … WHERE version = ?`.
-    task: Check the design with the conditional write.
+    task: Check the design with the conditional write (<check>).
     begin: [design conditional.yaml, run double-click, go start]
     goal: checked and found(DUP) = 0 and found(STALE) = 0
     hints:

@@ -13,7 +13,7 @@ steps:
       The view Replicas has a lane for each server, with its messages and
       decisions. An entry is first written, then synced to that disk, and then
       committed: enough copies have it, so the log will never drop it.
-    task: Step until `S1` commits the order.
+    task: Step with <stepForward> until `S1` commits the order, and `shop` hears of it.
     view: log
     begin: [run calm, go start, select orders]
     goal: committed(orders) >= 1 and viewed(log)
@@ -26,9 +26,9 @@ steps:
       - right: step 13
     answer: ["13", "step 13"]
     hints:
-      - <nextNotable> goes to the next decision. <focusLog> shows each copy, with `~` until it is synced.
+      - <nextNotable> goes to the next decision. A copy is `~` until it is synced.
       - <stepForward> goes one step on. Watch for the arrow from `S1` to the client.
-      - Press <stepForward> 13 times. In the events (<focusEvents>), `shop` has sent its order at step 13.
+      - Press <stepForward> 13 times. The acknowledgement leaves `S1` at step 11, and arrives at step 13.
     solution: [select orders, show log, step 11]
     done: >-
       On the first disk at step 6, committed at step 11, acknowledged to `shop` at step 13. A crash can happen
@@ -39,11 +39,11 @@ steps:
       In this run `S1` is partitioned from the others for a second. It has taken
       the order, and its disk has it, at position 2. The two others hear nothing
       from `S1`, so they elect a new leader.
-    task: Find out what becomes of the copy at `S1` when the partition heals.
+    task: Go on with <nextNotable>, and see what becomes of the copy at `S1`.
     view: log
     begin: [run the-leader-is-cut-off, go start, select orders, step 12]
     goal: log(orders, 'S1 follower t2') >= 1
-    ask: "`S1` had `shop-1` at position 2. At which position does the log have it now?"
+    ask: "`S1` had `shop-1` at position 2. Where is it at the end of the run (<tip>)?"
     choices:
       - wrong: position 2
         because: The new leader wrote its own entry there, and `S1` had to drop its copy.
@@ -54,7 +54,7 @@ steps:
     hints:
       - The partition heals after one second.
       - <nextNotable> goes through the election, the truncation and the retry. Each append names its position.
-      - Press <tip>, then <focusLog>, and read the number above `shop-1`.
+      - Press <tip>. Each square of a server is one position, and `1` marks the third as `shop-1`.
     solution: [go end]
     done: >-
       One disk had the order, and the log dropped that copy. No promise was broken: `shop` never got an
@@ -66,7 +66,7 @@ steps:
       then to reply to `shop`. Crash it there. The next leader has the order and
       keeps it. But `shop` gets no reply, and it cannot tell a lost
       acknowledgement from a failed write.
-    task: Crash `S1` once all three copies are there, and see the end.
+    task: Go to step 10 with <stepForward>, crash `S1` with <faultMenu> <crash>, and press <tip>.
     view: log
     begin: [run calm, go start, select orders]
     goal: struck(crash, orders/log/1) and ended and committed(orders) >= 3
@@ -87,7 +87,7 @@ steps:
     hints:
       - Step until both followers have replied to `S1`, but `S1` has not committed yet.
       - The selected server is in brackets. <faultMenu> lists its faults.
-      - <stepForward> 10 times, <faultMenu>, then crash, then <tip>.
+      - Press <stepForward> 10 times, <faultMenu> <crash>, then <tip>.
     solution: [step 10, "fault {crash: orders/log/1}", go end]
     done: >-
       `shop` retried, so the order was written again, under the same message id. The queue deduplicates it and
@@ -100,7 +100,7 @@ steps:
       What if a server forgets its vote in a crash? The rule `persist_vote` writes
       it to the disk first. Turn it off, and let the log bench try every
       interleaving of messages, timeouts and one crash.
-    task: Run the search, and read the shortest counterexample.
+    task: Run the search, and read its run. <restoreRule> runs it again with the rule.
     view: log
     bench: {protocol: raft, weaken: {persist_vote: off}, elections: 2, crashes: 1, appends: 1, reads: 0}
     goal: bench(R-I7)
@@ -113,13 +113,13 @@ steps:
         because: "`S3` receives the second vote. Another server gives it."
     answer: [S2, server 2, "2"]
     hints:
-      - The search belongs to this step; the lesson offers to run it.
-      - The last lines of what it found name the server and the term.
+      - Run the search, and read `Why the invariant is broken`.
+      - One server forgets something when it restarts at step 6.
       - S2 votes for itself, crashes, comes back without its vote, and votes for S3.
     solution: [bench]
     done: >-
-      Two candidates can now win the same term with that vote, and two leaders fill the same
-      positions. One skipped write to a disk is enough.
+      With that vote, two candidates could win one term and fill the same positions. <restoreRule> runs it again
+      with the rule: at step 7, `S2` denies `S3` its vote.
 aha: "Stored, committed, acknowledged: a disk has it, a majority has it, you know it. A crash can come between any two."
 read:
   - {explain: R-I7}

@@ -1,4 +1,4 @@
-title: "Roles taken apart: MultiPaxos without a leader disk"
+title: "Roles taken apart: Multi-Paxos without a leader disk"
 summary: The node that orders the log need not store it, and can crash without losing anything.
 about: [paxos, multipaxos, proposer, acceptor, learner, term, failover, disaggregation]
 minutes: 12
@@ -6,14 +6,13 @@ needs: [one-log-many-copies]
 design: roles-apart.yaml
 steps:
   - say: |
-      In the last lesson one machine led, stored and voted. Here each role has its
+      In Raft, one machine leads, stores and votes. Here each role has its
       own machine. A `compute` orders the records and stores nothing durably.
       Three safekeepers, `A`, `B` and `C`, store and vote. A `pageserver` reads
-      what is committed.
+      what is committed. A term is called a ballot.
 
-      So what is lost when the leader crashes? Its machine held no copy that
-      counts.
-    task: Crash the compute while the order is on its way, and go on with <nextNotable>.
+      So what is lost when the leader crashes with an order on its way?
+    task: Go to step 8 with <stepForward>, crash the compute with <faultMenu> <crash>, and go on with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/4) >= 1 and log(orders, 'proposer t3') >= 1
@@ -28,7 +27,7 @@ steps:
     hints:
       - Go a few steps on, until a safekeeper has `shop-1`. The compute is selected already.
       - <faultMenu> lists its faults. Then <nextNotable> stops at each promise and each ballot.
-      - <stepForward> 8 times, <faultMenu>, then crash, then <tip>. It is ballot 3.
+      - Press <stepForward> 8 times, <faultMenu> <crash>, then <tip>. It is ballot 3.
     solution: [step 8, "fault {crash: orders/log/4}", go end]
     done: >-
       A new compute started with empty memory, won a higher ballot with the promises of the safekeepers, and
@@ -40,26 +39,26 @@ steps:
       The safekeepers decide. One that has promised ballot 2 rejects all records
       of ballot 1. Turn this rule off (`reject_old_term_append`), and let the log
       bench try every interleaving with two computes.
-    task: Run the search, and read how the old compute confirms a record.
+    task: Run the search, and read its run. <restoreRule> runs it again with the rule.
     view: log
     bench: {protocol: multipaxos, weaken: {reject_old_term_append: off}, elections: 1, appends: 1, reads: 0}
     goal: bench(S-1)
-    ask: Which safekeeper votes for compute 2, and then stores a record of compute 1?
+    ask: Which safekeeper promises ballot 2, and then accepts `[a]` in ballot 1?
     choices:
       - wrong: safekeeper A
-        because: Look for the one that receives an `AppendRequest t1` after its vote.
+        because: A accepts `[a]`, but it has not promised ballot 2.
       - right: safekeeper B
       - wrong: safekeeper C
-        because: Look at who votes at step 11.
+        because: C promises ballot 2, but `[a]` has not reached it.
     answer: [B, safekeeper B]
     hints:
-      - The search belongs to this step; the lesson offers to run it.
-      - Look for the votes for compute 2, and then for an `AppendRequest t1` after them.
-      - B votes at step 11 and takes the old record at step 14.
+      - Run the search, and read `Why the invariant is broken`.
+      - B and C promise ballot 2. That should end (seal) ballot 1 with 0 entries.
+      - B accepts `[a]` although it has promised ballot 2.
     solution: [bench]
     done: >-
-      Compute 1 acknowledges the record to its client, while compute 2 starts from a log without that record.
-      With the rule there may be as many computes as you like. Only the highest ballot gets anything confirmed.
+      Compute 1 acknowledges `[a]`, while compute 2 starts from a log without it. <restoreRule> runs it again with
+      the rule: B refuses `[a]`, so it is never acknowledged.
   - say: |
       A new compute has to choose which log to continue from. Here is a hard case.
 
@@ -68,7 +67,7 @@ steps:
       the power fails. The next compute will reach `A` and `B`, not `C`.
 
       This design has one rule weakened: the longest log wins.
-    task: Go to the end of the run, and see which log won.
+    task: Go to the end of the run with <tip>, and see which log won.
     view: log
     begin: [design by-length.yaml, run two-power-cuts, go start, select orders, until times(orders) = 1]
     goal: seen(LOST) >= 1 and ended
@@ -80,8 +79,8 @@ steps:
     answer: [shop-2, "2", order 2, order-2, second, second order, shop 2]
     hints:
       - <nextNotable> stops where the new compute chooses a log, and where `B` drops its record.
-      - <tip> goes to the end, and <focusEvents> tells which order `kitchen` cooks.
-      - Press <tip>, then <focusEvents>. `kitchen` makes the meal of `shop-1`. `shop-2` was at position 1 of B and C.
+      - The digit after a square names its order. Watch the squares of `B` and `C`.
+      - Press <tip>. Every safekeeper has `shop-1` twice. `shop-2` was at position 1 of B and C.
     solution: [go end]
     done: >-
       Two unacknowledged records replaced an acknowledged one. Length shows how much a safekeeper received, not
@@ -93,7 +92,7 @@ steps:
       between logs of the same ballot.
 
       That is the protocol's default. This file weakens it.
-    task: Take `weaken` out of the design, and run `two-power-cuts` to its end.
+    task: Take `weaken` out of the design, and go to the end of the run with <tip>.
     view: log
     edit: by-term.yaml
     goal: lint(HW105) = 0 and struck(crash, orders/log/4) >= 2 and ended and seen(LOST) = 0

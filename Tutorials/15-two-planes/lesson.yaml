@@ -6,31 +6,31 @@ needs: [one-log-many-copies]
 design: two-planes.yaml
 steps:
   - say: |
-      This topic counts its copies differently. It needs no majority: a record is
-      committed once every replica in the in-sync set (ISR) has it.
+      Kafka needs no majority. A record is committed once every replica in the
+      in-sync set (ISR) has it. The high watermark then moves past the record.
 
       So one slow replica blocks every commit, until it is taken out of the set.
       Broker 3 hangs from the first second on. The second order comes at 5 s.
-    task: Go on until the second order is published.
+    task: Go on with <nextNotable> until `shop-2` is acknowledged, and watch the clock.
     view: log
     begin: [run a-follower-hangs, go start, select orders, show log]
     goal: times(orders) >= 2
-    ask: How many seconds does `shop` wait for that answer?
+    ask: The order came at 5 s. How long does `shop` wait for the answer?
     choices:
       - wrong: no time at all
         because: Broker 3 is still in the set, so the commit waits for it.
-      - right: 4 seconds
+      - right: about 5 seconds
       - wrong: a minute
         because: Broker 3 hangs that long, but it is taken out of the set much earlier.
-    answer: ["4", "4s", 4 s, 4 seconds, "4.0", "4.002", four, four seconds, about 4, about 4 seconds]
+    answer: ["5", "5s", 5 s, 5 seconds, "4.8", "4.775", five, five seconds, about 5, about 5 seconds]
     hints:
       - <nextNotable> goes from one decision to the next. Watch the controller change the ISR.
-      - <focusEvents> lists when `shop-2` starts, and when it is published.
-      - Press <nextNotable> until `shop-2` is published. It started at 5 s and is published at 9 s.
+      - The clock is `t=` in the top row.
+      - Press <nextNotable> until `shop-2` is acknowledged, at 9.8 s.
     solution: [until times(orders) = 2]
     done: >-
-      After those 4 seconds the ISR is brokers 1 and 2. Two copies are enough now, and the third order does not
-      wait. The set shrinks so that writes can continue.
+      The high watermark stood still until broker 3's session ran out, 9 s after its last heartbeat. The ISR is now
+      brokers 1 and 2, so the third order does not wait.
   - say: |
       What removes a broker from the set, and chooses the leader? The controller.
       It keeps the list, and it never sees a record.
@@ -38,7 +38,7 @@ steps:
       Here the controller is down for 30 seconds. Without another fault, that has
       no effect: the leader and its followers carry on. So crash the leader as
       well.
-    task: Crash broker 1, and find out when the third order gets through.
+    task: Crash broker 1 with <faultMenu> <crash>. Follow the election with <nextNotable>, then press <tip>.
     view: log
     begin: [run the-controller-is-away, go start, select orders, "until times(orders) = 2"]
     goal: struck(crash, orders/log/1) and ended
@@ -53,12 +53,12 @@ steps:
     hints:
       - Two brokers are healthy and have every record. Look at what they wait for.
       - Broker 1 is selected, and <faultMenu> lists its faults. Then follow the controller with <nextNotable>.
-      - <faultMenu>, then crash, then <tip>. Broker 2 leads right after the controller restarts.
+      - Press <faultMenu> <crash>, then <tip>. The controller restarts at 31 s, and broker 2 leads at 40 s.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
-      Broker 1 was down for one second, and for 27 seconds there was no leader. The order came through even
-      later, because its sender backs off after each attempt. A control plane that is down costs nothing, until
-      you need a decision.
+      Broker 1 was down for 1 s, and no broker led for 35 s: 26 without a controller, and 9 until broker 1's old
+      session ran out. The third order backed off until 73 s. A control plane that is down costs nothing, until you
+      need a decision.
   - say: |
       Now its decisions. All three brokers store one order, and it was
       acknowledged to `shop`. Broker 3 crashes, then broker 2 hangs, each for a
@@ -66,7 +66,7 @@ steps:
 
       It comes back first, and empty. This design runs Kafka 3.5, which lets the
       last broker in the set lead (`protocol_version: v3_5`).
-    task: Go to the end of the run, and see what becomes of the order.
+    task: Go to the end of the run with <tip>, and see what becomes of the order.
     view: log
     begin:
       - design last-standing.yaml
@@ -93,11 +93,11 @@ steps:
       the controller's choice.
   - say: |
       The controller could have known better. When the second broker dropped out,
-      too few were left to commit anything new. So that broker cannot lack a
+      too few were left to move the high watermark. So that broker cannot lack a
       confirmed record. Kafka 4 remembers it as an eligible leader replica
       (ELR), and drops from that list any replica that crashed or has a new
       disk.
-    task: Take `weaken` out of the design, and run the scenario to its end again.
+    task: Take `weaken` out of the design, and go to the end of the run with <tip>.
     view: log
     edit: eligible.yaml
     goal: seen(LOST) = 0 and ended and struck(crash, orders/log/1) and struck(crash, orders/log/3)
@@ -107,7 +107,7 @@ steps:
       - Apply the edit, then press <tip>.
     solution: [apply, go end]
     done: >-
-      The empty broker had to wait for a replica with the data. That is 17 seconds without a leader, and no
+      The empty broker had to wait for a replica with the data. That is 17 more seconds without a leader, and no
       order lost. Had broker 2 crashed too, no replica would be eligible. Kafka then elects the last known
       leader, whatever its log holds. If that one has a new disk, an operator has to decide.
 aha: The data plane keeps your records. The control plane decides whose copy is the truth.

@@ -6,13 +6,13 @@ needs: [one-log-many-copies]
 design: writer-leads.yaml
 steps:
   - say: |
-      Here there is no leader election. The writer `w1` numbers the records and
-      sends each one to three bookies. Two acknowledgements are enough. Bookies
-      store, and never talk to each other.
+      A metadata store chooses the writer, `w1`. It numbers the records of a
+      ledger and sends each to three bookies. Two acknowledgements are enough.
+      Bookies only store: they hold no election, and never talk to each other.
 
       The bookies of a ledger are its ensemble. What does the writer do when one
       of them crashes?
-    task: Select the bookie `b1` with <right>, crash it, and go on with <nextNotable>.
+    task: Select `b1` with <right>, crash it with <faultMenu> <crash>, and go on with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/1) and log(orders, 'b4 L1') >= 1
@@ -27,7 +27,7 @@ steps:
     hints:
       - Crash it at the very start of the run.
       - The selected machine is in brackets, and <faultMenu> lists its faults.
-      - <right> twice, <faultMenu>, then crash, then <tip>. <focusLog> shows that ledger 1 is on bookies 4, 2 and 3.
+      - Press <right> twice, <faultMenu> <crash>, then <tip>. The metadata store replaces `b1` by `b4`.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       No vote, no leader among the bookies. The writer noted in the metadata store that b4 belongs to the ledger
@@ -38,24 +38,24 @@ steps:
 
       Then `w2` takes over. It fences ledger 1, reads its entries,
       records where it ends, and opens a new one.
-    task: Crash `w1` while the order is on its way, and follow the recovery with <nextNotable>.
+    task: Crash `w1` with <faultMenu> <crash>, and follow the recovery with <nextNotable>.
     view: log
     begin: [run calm, go start, select orders, step 14]
     goal: struck(crash, orders/log/5) and log(orders, 'w2 writer') >= 1
-    ask: Which ledger does `w2` write to?
+    ask: Which ledger takes the new records of `w2`?
     choices:
       - wrong: ledger 1
-        because: "Ledger 1 is fenced and closed. It never takes another record."
+        because: "Ledger 1 is fenced and closed. Recovery only writes back what it finds there."
       - right: ledger 2
     answer: [L2, ledger 2, ledger L2, "2"]
     hints:
       - "`w1` is selected already, and <faultMenu> lists its faults."
-      - <nextNotable> stops at the fence, at the end of ledger 1, and at the next ledger.
-      - <faultMenu>, then crash, then <tip>. The first row names the writer and its ledger.
+      - <nextNotable> stops at the fence, at the write-back, and at the next ledger.
+      - Press <faultMenu> <crash>, then <tip>. The first row names the writer and its ledger.
     solution: ["fault {crash: orders/log/5}", go end]
     done: >-
-      Ledger 1 was not repaired. It was closed at its last entry and left alone. That is simpler than teaching
-      storage nodes to agree on a leader.
+      `w2` found `shop-1`, which might have been acknowledged. So it wrote it back to an ack quorum, and closed
+      ledger 1 there. The bookies never had to agree on a leader.
   - say: |
       The dangerous case: `w1` is not dead. It hangs for three seconds, and then
       resumes. It still believes that it owns ledger 1, and has an order to write.
@@ -76,7 +76,7 @@ steps:
     hints:
       - Ledger 1 is the one that `w1` writes to.
       - Watch the replies of the bookies after `w1` resumes.
-      - Press <tip>, then <focusLog>. All three rows of `L1` say `fenced`, and none has a record.
+      - "Press <tip>. All three bookies reply `refused: fenced`."
     solution: [go end]
     done: >-
       Each bookie rejected the write on its own, without any coordination. After the first rejection, `w1` gives
@@ -88,7 +88,7 @@ steps:
 
       Turn that off (`recovery_reads_fence`), and let the log bench try every
       interleaving with two writers and one record.
-    task: Run the search, and find out how a confirmed record is lost.
+    task: Run the search, and read its run. <restoreRule> runs it again with the rule.
     view: log
     bench:
       protocol: bookkeeper
@@ -98,22 +98,22 @@ steps:
       appends: 1
       reads: 0
     goal: bench(B-I1)
-    ask: Which bookie was never fenced, and accepts the old writer's record at the wrong moment?
+    ask: Which bookie tells `w2` that it lacks entry 0, and then stores it for `w1`?
     choices:
       - wrong: "`b1`"
-        because: "`b1` is one of the two that say `fenced`."
+        because: "`b1` stored `[a]` before it was fenced."
       - wrong: "`b2`"
-        because: "`b2` is one of the two that say `fenced`."
+        because: "`b2` is fenced, and never stores `[a]`."
       - right: "`b3`"
     answer: [b3, bookie 3, "3"]
     hints:
-      - The search belongs to this step; the lesson offers to run it.
-      - Look for `fenced` in what it found. Two bookies have it.
-      - b3 is asked for entry 0, stores it from `w1`, and its answer "I have nothing" is already on its way.
+      - Run the search, and read `Why the invariant is broken`.
+      - Look for the bookie that answers `without fencing ledger 1`.
+      - "`b3` replies `no entry 0`, and then stores `[a]`, because it is not fenced."
     solution: [bench]
     done: >-
-      `w2` closes the ledger as empty, and `w1` acknowledges the record to its client. A recovery read that does
-      not fence can return an answer that is already stale.
+      `w1` acknowledges `[a]`, and `w2` closes the ledger as empty, on a stale answer. <restoreRule> runs it again
+      with the rule: the read fences `b3`, which refuses `[a]`, and `w1` gives up.
 aha: A storage node does not need to know the leader. It only has to reject a fenced writer.
 read:
   - {explain: fencing}

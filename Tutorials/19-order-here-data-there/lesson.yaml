@@ -6,17 +6,10 @@ needs: [one-log-many-copies, seal-and-go-on]
 design: sequencer.yaml
 steps:
   - say: |
-      This lesson has two parts. In the first, a record gets its position before
-      it is stored.
-
       In every log so far, each record passed through the node that ordered it.
-      Here the sequencer only counts. A writer asks it for a position, and then
-      writes the record to three storage servers itself.
-
-        the sequencer        `Q1`
-        the writer           `A1`
-        the storage servers  `S1` to `S3`
-    task: Step until the order is committed, and watch where the record goes.
+      Here the sequencer (`Q1`) only counts. An app server (`A1`) asks it for
+      a position, and then writes the record to `S1`, `S2` and `S3` itself.
+    task: Step with <stepForward> until the order is committed, and watch where it goes.
     view: log
     begin: [run calm, go start, select orders, show log, step 4]
     goal: committed(orders) >= 1
@@ -43,7 +36,7 @@ steps:
       a record for it yet.
 
       What if the writer never writes it?
-    task: Select the writer (`A1`) with <left>, crash it, and go to the end.
+    task: Select `A1` with <left>, crash it with <faultMenu> <crash>, and go to the end with <tip>.
     view: log
     begin: [run calm, go start, select orders, show log, "until log(orders, 'handed out 1') >= 1"]
     goal: struck(crash, orders/log/6) and ended and log(orders, 'open 1') >= 1
@@ -57,7 +50,7 @@ steps:
     answer: ["2", two, position 2, second]
     hints:
       - The selected machine is in brackets, and <faultMenu> lists its faults.
-      - <left> twice, <faultMenu>, then crash. <nextNotable> shows which position the order gets.
+      - <left> twice, <faultMenu> <crash>. <nextNotable> shows which position the order gets.
       - The queue asked the second writer instead, which got the next position. Position 1 is a hole.
     solution: ["fault {crash: orders/log/6}", go end]
     done: >-
@@ -89,27 +82,26 @@ steps:
       A cell is written once. Had the writer only been slow, it would now find junk there and take a new position.
       The next reader pays for a dead writer by waiting.
   - say: |
-      The second part: a record is stored before it gets its position. Any broker
+      Now the reverse: a record is stored before it gets its position. Any broker
       puts records into an object store. Then the metadata service (`M`) gives
       each a position and keeps a pointer. So there are no holes.
 
-      The first broker (`B1`) has just stored the first object (`o1`), and the
-      metadata service knows nothing of it yet.
-    task: Select the first broker (`B1`) with <left>, crash it, and go on to the commit.
+      The broker `B1` has just stored object 1, and `M` knows nothing of it yet.
+    task: Select `B1` with <left>, crash it with <faultMenu> <crash>, and go to the commit with <nextNotable>.
     view: log
     begin:
       [design objects.yaml, run calm, go start, select orders, show log, "until log(orders, 'no pointer') >= 1"]
     goal: struck(crash, orders/log/1) and committed(orders) >= 1 and log(orders, 'orphans 1') >= 1
     ask: Which object does the pointer at position 1 name?
     choices:
-      - wrong: "`o1`"
+      - wrong: object 1
         because: Its broker crashed before the metadata service heard of it.
-      - right: "`o2`"
+      - right: object 2
     answer: [o2, "2", object 2]
     hints:
-      - <focusLog> has a row for each object.
-      - With `B1` in brackets, <faultMenu>, then crash. Then go on with <nextNotable>.
-      - The queue retries at the second broker, which stores the order again. The row of the first object says `orphan`.
+      - Watch whose object `M` gives position 1.
+      - With `B1` in brackets, <faultMenu> <crash>. Then go on with <nextNotable>.
+      - The queue retries at `B2`, which stores the order again, as object 2.
     solution: ["fault {crash: orders/log/1}", "until committed(orders) >= 1"]
     done: |
       There was no election: brokers are all alike. But the first object is an
@@ -123,7 +115,7 @@ steps:
 
       Turn that off (`condemn_first`), and let the log bench try every
       interleaving.
-    task: Run the search, and find out how a pointer ends up dangling.
+    task: Run the search, and read its run. <restoreRule> runs it again with the rule.
     view: log
     bench:
       protocol: object_log
@@ -132,22 +124,22 @@ steps:
       reconfigurations: 1
       reads: 0
     goal: bench(O-I1)
-    ask: Which message reaches the metadata service after it has called the object garbage?
+    ask: What reaches `M` after it has reported object 1 as unused?
     choices:
-      - wrong: a second `Condemn`
-        because: The collector asks once. The late message comes from a broker.
-      - right: the `Commit`
+      - wrong: the request to delete it
+        because: That goes to the object store, `O`.
+      - right: the commit
       - wrong: a read
         because: This search has no readers.
     answer: [commit, Commit o1, commit of o1, commit of B1]
     hints:
-      - The search belongs to this step; the lesson offers to run it.
-      - Look at what the metadata service (`M`) receives after `Condemn`.
-      - The `Commit` was only slow. The metadata service adds a pointer, and the collector deletes the object.
+      - Run the search, and read `Why the invariant is broken`.
+      - Look at what makes `M` give out position 1 at step 10.
+      - The commit was only slow. `M` adds a pointer at step 10, and `O` deletes the object at step 13.
     solution: [bench]
     done: >-
-      An orphan and a slow commit look the same, as a hole and a slow writer do. Waiting longer makes the race
-      rare. Only rejecting the late commit prevents it.
+      An orphan and a slow commit look the same, so waiting only makes the race rare. <restoreRule> runs it again
+      with the rule: `M` refuses the late commit, and `B1` puts `[a]` again.
 aha: Ordering and storage can be separated. Either can then be written without the other, and the log must block the late half.
 read:
   - {explain: Q-I1}

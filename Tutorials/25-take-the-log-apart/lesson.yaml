@@ -2,11 +2,11 @@ title: "Take the log apart: six ways, and what each costs"
 summary: Every log orders, stores, decides and recovers. Seven protocols give those jobs to different machines.
 about: [disaggregation, control plane, data plane, segment, anatomy]
 minutes: 10
-needs: [one-log-many-copies]
+needs: [roles-taken-apart, two-planes, order-here-data-there]
 steps:
   - say: |
-      In Raft, one kind of server does all four jobs. Way A gives the roles to
-      different machines, so each can fail and grow alone.
+      In Raft, the same servers order, store, decide and recover. Way A of six
+      gives these roles to different machines, so each can fail and grow alone.
     task: Compare the two logs.
     log: {protocol: raft}
     beside: multipaxos
@@ -18,7 +18,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `orders` of both logs.
-      - "The answer is: the computes."
+      - On the right, the computes order and the safekeepers store.
     done: >-
       A compute has no disk, so a new one needs no copy of the log. The price is more machines, and something that
       starts it.
@@ -36,7 +36,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `decides` of both logs.
-      - "The answer is: the controller."
+      - On the right, that row names the controller.
     done: >-
       Appends go on while the controller is down. But after a crash they wait for its verdict, which takes a whole
       session timeout.
@@ -54,7 +54,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `decides` of both logs.
-      - "The answer is: a metadata store."
+      - It names the metadata store on the left, and the MetaStore on the right.
     done: >-
       These two have the same anatomy: a ledger is a loglet, and a fence is a seal. Only the chain needs
       consensus.
@@ -72,7 +72,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `orderer` of both logs.
-      - "The answer is: no."
+      - On the right, it says `never sees the entry`.
     done: >-
       The orderer carries no data, and the store makes the copies. The price is a wait for each batch, and a
       second write.
@@ -89,10 +89,10 @@ steps:
       - {wrong: "it takes fewer delays", because: "It needs a position first, and then one server after another."}
     hints:
       - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `append` of both logs.
-      - "The answer is: it takes more delays."
+      - Compare the row `append` under `Costs`.
+      - Raft takes 2 delays, and the sequenced log 8.
     done: >-
-      Each append is slower, but no machine carries all entries. A writer that dies with its position leaves a
+      Each append is slower, but the sequencer carries no entries. A writer that dies with its position leaves a
       hole.
   - say: |
       Way F takes the owner away. On the right, no broker leads: any of them takes
@@ -108,9 +108,10 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `recovers` of both logs.
-      - "The answer is: any other broker."
+      - On the right, that row names the brokers.
     done: >-
-      A lost broker costs one retry, and no election. But the metadata service is on the path of every append.
+      A lost broker costs one retry, and no election. But every append needs the metadata service: the row
+      `if lost` is about that.
 aha: Ask of any log who orders, who stores, who decides and who recovers. Its costs follow from that.
 read:
   - {explain: disaggregation}

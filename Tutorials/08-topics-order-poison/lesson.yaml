@@ -11,14 +11,14 @@ steps:
       customer go to the same partition, in the order in which they were made.
 
       Nine customers move today. The first record has an address that `book`
-      cannot read, now or ever. That is a poison record.
-
-      Eight records are good. Will eight addresses be written?
-    task: Give `book` a poison record, and go to the end of the run.
+      cannot read, now or ever. That is a poison record. Five more records
+      fall into its partition.
+    task: Guess, then poison `book` (<faultMenu> <poison>) and go to the end (<tip>).
     guess: true
-    begin: [run nine-customers]
+    begin: [run nine-customers, select book]
     goal: struck(poison) and seen(STUCK) and times(address) < 8 and step = tip
-    ask: How many good records wait behind the bad one?
+    ask_first: true
+    ask: How many of the eight good records will wait behind the bad one?
     choices:
       - wrong: none
         because: The consumer cannot move its offset past the bad record.
@@ -27,9 +27,9 @@ steps:
         because: Only one of the three partitions is blocked. The others flow.
     answer: ["5", five, 5 records, five records]
     hints:
-      - Select `book` and look at the ways to break it. Then look at `moves` at the end of the run.
-      - On `book`, <faultMenu> and the line with `poison`, then <tip>. `moves` counts the waiting records, including the bad one.
-      - "<nextPlace> until `book`, <faultMenu>, <poison>, <tip>. <nextPlace> until `moves`, read `waiting`, and subtract 1."
+      - The bad record blocks only its own partition.
+      - At the end, the number above `moves` counts the waiting records, including the bad one.
+      - <faultMenu>, <poison>, <tip>. Subtract 1 from the number above `moves`.
     solution: ["fault {poison: book/address}", go end]
     done: >-
       A consumer keeps one offset for each partition, and it cannot move past a record that fails. The other two
@@ -39,11 +39,10 @@ steps:
       failed three times is moved there, and the consumer continues with the next
       one.
 
-      Apply the edit. The lab then runs the new design with one customer who moves
-      twice. Make the first of the two records a bad one.
-    task: Add the dead-letter queue. Then poison `book` again, and go to the end.
+      One customer moves twice. Make the first of the two records a bad one.
+    task: Apply the edit, poison `book` (<faultMenu> <poison>), and go to the end (<tip>).
     edit: park.yaml
-    begin: ["design block.yaml", select moves]
+    begin: ["design block.yaml", select book]
     goal: struck(poison) and seen(PARKED) and times(address) >= 1 and ended
     ask: Support fixes the dead-lettered record and resends it. Which address wins, old or new?
     choices:
@@ -54,28 +53,29 @@ steps:
     hints:
       - Apply the edit first. The run then starts over.
       - Then poison `book` as before. The last write wins.
-      - Apply the edit. Then <nextPlace> until `book` is selected, <faultMenu>, <poison>, <tip>.
+      - Apply the edit. Then <faultMenu>, <poison>, <tip>.
     solution: [apply, "fault {poison: book/address}", go end]
     done: >-
       No record is blocked any more. But the new address is in the book, and the old one is in the dead-letter
-      queue: when it is resent, it overwrites the new one. The lab already reports that as OOO (out of order).
+      queue: when it is resent, it overwrites the new one. The map already says `reordered`.
       Dead-lettering keeps the record but loses its position.
   - say: |
-      Another team has a cleverer plan. `book` stores each record in its journal,
-      which frees the partition for the next one. The write runs from the journal,
-      and is retried from there. No record can block the topic.
+      Another plan: `book` saves each record in a journal, its own list of work
+      on disk. That frees the partition for the next record. The write runs from
+      the journal, and is retried from there.
 
       One customer moves twice. There is no fault, and no record is bad.
-    task: Go to the end of the run, and see which address was written last.
+    task: Guess, then go to the end (<tip>).
     guess: true
-    begin: ["design journal.yaml"]
+    begin: ["design journal.yaml", select book]
     goal: seen(OOO) and ended
-    ask: Which address is in the book now, that of `move-1` or of `move-2`?
+    ask_first: true
+    ask: "`web-1` is sent first, and is slower to write. Whose address stays?"
     choices:
-      - right: "`move-1`"
-      - wrong: "`move-2`"
+      - right: "`web-1`"
+      - wrong: "`web-2`"
         because: It was delivered second, but its write finished first.
-    answer: [move-1, "1", first, move 1, first one, old, old one]
+    answer: [web-1, "1", first, web 1, first one, old, old one]
     hints:
       - You need no fault. Run it, and look at the last two writes.
       - "<tip> goes to the end. The events name each write, and <previousNotable> goes from one to the other."
@@ -91,7 +91,7 @@ steps:
 
       `book` can do that with one more setting, `serial`, and the field that the
       records have in common: `customer_id`.
-    task: Let `book` work on one move of a customer at a time; go to the end.
+    task: Make `book` serial for each customer, and go to the end (<tip>).
     edit: serial.yaml
     begin: ["design journal.yaml", select book]
     goal: seen(any) = 0 and times(address) >= 1 and ended
@@ -101,7 +101,7 @@ steps:
       - Apply the edit, then press <tip>.
     solution: [apply, go end]
     done: >-
-      Now `move-2` begins when `move-1` is written, and other customers' moves run concurrently. A write by
+      Now `web-2` begins when `web-1` is written, and other customers' moves run concurrently. A write by
       `customer_id` with a `version` helps as well: it rejects an older address, however late that arrives.
 aha: "When a record fails, skip it or keep the order: for one customer you cannot have both."
 read:

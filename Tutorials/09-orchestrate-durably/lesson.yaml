@@ -2,7 +2,7 @@ title: "Orchestrate durably: sagas and compensation"
 summary: One node holds the plan, records its progress, and undoes what it cannot finish.
 about: [saga, compensation, undo, cancels, durable execution, workflow engine, journal, idempotency key]
 minutes: 15
-needs: [break-it]
+needs: [status-or-workflow]
 design: checkout.yaml
 steps:
   - say: |
@@ -12,17 +12,16 @@ steps:
 
       This is a bad moment. `pay` has just charged the card, and the reply has not
       reached `shop`, so the charge is not in its journal.
-
-      Crash `shop` right now. Then go to the end of the run, and read in the
-      events (<focusEvents>) what it does when it is back.
-    task: Crash `shop` now, let it come back, and go to the end of the run.
-    begin: [run calm, select web, until times(charged) = 1]
+    task: Guess, then crash `shop` (<faultMenu> <crash>) and go to the end (<tip>).
+    begin: [run calm, until times(charged) = 1, select shop]
     goal: struck(crash, shop) and times(parcel) = 1 and ended
     dead_end:
       when: struck(crash, shop) and times(parcel) = 0 and ended
       say: A journal does nothing while its node is down. Choose the crash after which `shop` comes back.
       way: ["fault {crash: shop, restart: never}", go end]
-    ask: Which call does `shop` make a second time?
+    guess: true
+    ask_first: true
+    ask: Which call will `shop` make a second time?
     choices:
       - wrong: "`stock.reserve`"
         because: The journal has that step, so `shop` skips it.
@@ -31,9 +30,9 @@ steps:
         because: "`shop` had not reached it before the crash, so it is called once."
     answer: [pay.charge, charge, pay, pay charge, calls pay.charge, charge card, pay.charge attempt 2]
     hints:
-      - "`shop` has to be selected before you can break it: <nextPlace> selects the next box."
+      - "`shop` skips the steps that are in its journal."
       - "<faultMenu> lists the ways to break it. Take the crash that ends after 1s, then <tip>."
-      - "<nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>. The events name the call."
+      - "<faultMenu>, <crash>, <tip>. The events name the call."
     solution: ["fault {crash: shop}", go end]
     done: >-
       `shop` skipped the steps in its journal and retried the one step whose outcome was unknown. `pay`
@@ -45,10 +44,9 @@ steps:
       The card is charged by then, and the goods are reserved. Beside each of
       these steps the plan has an `undo`.
 
-      You are at the start of a new run. A trigger that always fails at the same
-      step is called poison, and you can inject one at `ship`.
-    task: Make `ship` fail for this order each time, and go to the end of the run.
-    begin: [run calm, select web]
+      This is a new run. Poison makes a step fail on every attempt.
+    task: Poison `ship` (<faultMenu> <poison>), and go to the end (<tip>).
+    begin: [run calm, select ship]
     goal: times(refunded) = 1 and times(released) = 1 and times(parcel) = 0 and ended
     ask: "What is undone first: the charge or the reservation?"
     choices:
@@ -57,9 +55,9 @@ steps:
       - right: the charge
     answer: [charge, pay.refund, refund, refunded, pay, charged, card]
     hints:
-      - Select `ship` and look at the ways to break it. One of them is poison.
+      - Poison is one of the faults of `ship`.
       - "<faultMenu> on `ship`, then the line that begins with `poison`, then <tip>."
-      - "<nextPlace> until `ship` is selected, <faultMenu>, <poison>, <tip>. Read the events from the bottom up."
+      - <faultMenu>, <poison>, <tip>. <previousNotable> goes back through the undos.
     solution: ["fault {poison: ship/parcel}", go end]
     done: >-
       Three attempts, then the plan runs backwards, last step first. No transaction spans these
@@ -70,8 +68,8 @@ steps:
       This is the same plan with one change: the refund has no `key`. `ship` has
       refused the order again, and `pay` has just refunded the money. Its reply
       has not reached `shop` yet.
-    task: Crash `pay` now, and go to the end of the run.
-    begin: ["design refund-without-key.yaml", select web, "fault {poison: ship/parcel}", until times(refunded) = 1]
+    task: Crash `pay` now (<faultMenu> <crash>), and go to the end (<tip>).
+    begin: ["design refund-without-key.yaml", "fault {poison: ship/parcel}", until times(refunded) = 1, select pay]
     goal: seen(DUP, refunded) and ended
     ask: How many times does the customer get the money back?
     choices:
@@ -79,12 +77,12 @@ steps:
         because: "`shop` got no reply and retried, and without a key `pay` cannot recognise the retry."
       - right: twice
       - wrong: never
-        because: "`performs the effect refunded` is in the events before the crash."
+        because: The first refund was made before the crash.
     answer: ["2", two, twice, 2 times, two times]
     hints:
       - This time it is `pay` that crashes, between the refund and its answer.
-      - Select `pay`, then <faultMenu>, the crash, and <tip>.
-      - "<nextPlace> until `pay` is selected, <faultMenu>, <crash>, <tip>."
+      - <faultMenu>, the crash, and <tip>.
+      - "<faultMenu>, <crash>, <tip>."
     solution: ["fault {crash: pay}", go end]
     done: >-
       An undo is retried until it works, so it is the call that is repeated most. It needs a key more than any
@@ -95,17 +93,16 @@ steps:
 
       Partition the network between the two for ten seconds. `shop` will get no
       reply, retry, and then give up. It cannot know whether the card was charged.
-
-      Before you look at the end: what should it do with the money?
-    task: Partition `pay` from `shop` now, and go to the end of the run.
+    task: Guess, then partition `pay` (<faultMenu> <partition>) and go to the end (<tip>).
     guess: true
-    begin: ["design checkout.yaml", select web, until times(charged) = 1]
+    begin: ["design checkout.yaml", until times(charged) = 1, select pay]
     goal: struck(partition, pay) and times(charged) = 1 and times(refunded) = 1 and ended
     dead_end:
       when: struck(any) and times(parcel) = 1 and ended
       say: The connection was back before `shop` gave up, and the order went through. Cut it for ten seconds.
       way: ["fault {crash: pay}", go end]
-    ask: How many times did `shop` ask for the charge before it gave up?
+    ask_first: true
+    ask: "With `retry: 2`, how many times will `shop` ask for the charge?"
     choices:
       - wrong: once
         because: "The call has `retry: 2`."
@@ -115,8 +112,8 @@ steps:
     answer: ["3", three, 3 times, three times, thrice]
     hints:
       - A partition cuts the connection between two nodes. The fault menu of `pay` has one.
-      - Select `pay`, then <faultMenu>, the partition from `shop`, and <tip>.
-      - "<nextPlace> until `pay` is selected, <faultMenu>, <partition>, <tip>. Count `calls pay.charge` in the events."
+      - <faultMenu>, the partition from `shop`, and <tip>.
+      - "<faultMenu>, <partition>, <tip>. Count `calls pay.charge` in the events."
     solution: ["fault {partition: [shop, pay], for: 10s}", go end]
     done: >-
       First `shop` retried, as if nothing had been charged. Then it gave the money back, as if the charge had
@@ -127,10 +124,12 @@ steps:
 
       Inject the same partition now. This time no card is charged. But `shop` sees
       exactly what it saw before: no answer.
-    task: Partition `pay` from `shop` before the request arrives; go to the end.
-    begin: [run calm, select web, until pay.inbox = 1]
+    task: Guess, then partition `pay` (<faultMenu> <partition>) and go to the end (<tip>).
+    begin: [run calm, until pay.inbox = 1, select pay]
     goal: struck(partition, pay) and times(charged) = 0 and ended
-    ask: No card was charged. What does `shop` ask `pay` for when it gives up?
+    guess: true
+    ask_first: true
+    ask: What will `shop` ask `pay` for when it gives up?
     choices:
       - wrong: nothing
         because: "`shop` cannot know that the request never arrived."
@@ -140,8 +139,8 @@ steps:
     answer: [pay.refund, refund, refunds, money back, the money back, its money back]
     hints:
       - It is the same fault as before, one moment earlier.
-      - Select `pay`, then <faultMenu>, the partition from `shop`, and <tip>.
-      - "<nextPlace> until `pay` is selected, <faultMenu>, <partition>, <tip>. The events name what it calls after it gives up."
+      - <faultMenu>, the partition from `shop`, and <tip>.
+      - "<faultMenu>, <partition>, <tip>. The events name what it calls after it gives up."
     solution: ["fault {partition: [shop, pay], for: 10s}", go end]
     done: >-
       It has to: `shop` cannot tell the two runs apart. So `pay` must accept a refund for a charge that it has
@@ -152,8 +151,8 @@ steps:
       For three seconds `pay` is slow: each charge that arrives then takes half a
       minute. `shop` will time out three times, give up and ask for the refund.
       By then `pay` is fast again, and still busy with the charges.
-    task: Go to the end of the run, and read what `pay` does last.
-    begin: ["design refund-without-key.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
+    task: Go to the end (<tip>). <previousNotable> goes back through what `pay` did.
+    begin: ["design refund-without-key.yaml", "fault {slow: pay, by: 30s, for: 3s}", select pay]
     goal: seen(SAGA) and ended
     ask: "Which happens first: the charge or the refund?"
     choices:
@@ -164,7 +163,7 @@ steps:
     hints:
       - No further fault is needed. Only the order of two events matters.
       - "<tip> goes to the end of the run."
-      - "<tip>, then look for `performs the effect refunded` and `performs the effect charged` in the events."
+      - <tip>, then <previousNotable> to `charged` at 30s. `refunded` is further back.
     solution: [go end]
     done: >-
       The undo overtook its own request. It had nothing to undo, and the charge that came afterwards remains. No
@@ -175,8 +174,8 @@ steps:
         {effect: refunded, key: order_id, cancels: charged}
 
       `pay` keeps the key of each refund, and checks it before it charges.
-    task: Go to the end of the run, and read what becomes of the slow charges.
-    begin: ["design checkout.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
+    task: Go to the end (<tip>), and read what becomes of the slow charges.
+    begin: ["design checkout.yaml", "fault {slow: pay, by: 30s, for: 3s}", select pay]
     goal: times(refunded) = 1 and times(charged) = 0 and ended
     ask: How many times is the card charged?
     choices:
@@ -189,7 +188,7 @@ steps:
     hints:
       - No further fault is needed. The three charges are still under way when the refund is done.
       - "<tip> goes to the end of the run."
-      - "<tip>, then read the last events of `pay`."
+      - <tip>, then <nextPane> to the events, and read the last ones of `pay`.
     solution: [go end]
     done: >-
       Each late charge finds its key cancelled, and is refused. Any call that can time out needs both an

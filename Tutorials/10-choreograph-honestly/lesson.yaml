@@ -13,8 +13,8 @@ steps:
 
       `pay` is about to crash and stay down. Look at what the customer is told,
       and at whether any other service notices.
-    task: Crash `pay` permanently at the start, and go to the end of the run.
-    begin: [run calm]
+    task: Crash `pay` permanently (<faultMenu> <stayDown>), and go to the end (<tip>).
+    begin: [run calm, select pay]
     goal: struck(crash, pay) and seen(STUCK) and times(paid) = 0 and step = tip
     dead_end:
       when: struck(crash, pay) and times(shipped) >= 1 and ended
@@ -29,35 +29,35 @@ steps:
       - right: ok
     answer: [ok, okay, an ok, done, replies ok, answers ok]
     hints:
-      - Select `pay`. Among the ways to break it is a crash without a restart.
+      - Among the ways to break `pay` is a crash without a restart.
       - "<faultMenu> on `pay`, the permanent crash, then <tip>. The answer of `shop` is near the start: <firstStep>."
-      - "<nextPlace> until `pay`, <faultMenu>, <stayDown>, <tip>. Then <firstStep>, <nextNotable> and read the events."
+      - <faultMenu>, <stayDown>, <tip>. The call of `web` is marked as done.
     solution: ["fault {crash: pay, restart: never}", go end]
     done: >-
       The order waits in its topic, safe and unpaid. `shop` has done its part, and `ship` has received nothing.
-      The lab says STUCK because it sees everything. No service in this design does.
+      The lab says `stuck` because it sees everything. No service in this design does.
   - say: |
       Some node has to wait for the end of the flow. It need not control the
       others. It only consumes the first event and the last, and raises an alert
-      when the last one is late.
+      when the last one takes longer than its `timeout` of 15m.
 
       The edit adds such a node. Apply it, and crash `pay` again.
-    task: Add `tracker` to the design. Then crash `pay` permanently; go to the end.
+    task: Add `tracker`, crash `pay` permanently (<faultMenu> <stayDown>), and go to the end (<tip>).
     edit: tracked.yaml
-    begin: ["design events.yaml", select ship]
+    begin: ["design events.yaml", select pay]
     goal: struck(crash, pay) and times(alerts) = 1 and times(paid) = 0 and step = tip
-    ask: How many minutes after the order is the alert raised?
+    ask: How long after the crash is the alert raised?
     choices:
       - wrong: at once
         because: "`tracker` cannot see the crash. It can only wait for an event that does not come."
       - right: 15 minutes
       - wrong: 30 minutes
-        because: That is where the run ends. The `timeout` of `tracker` is shorter.
+        because: The `timeout` of `tracker` is shorter.
     answer: ["15", fifteen, 15m, 15 minutes, 15 min, fifteen minutes]
     hints:
       - Apply the edit first. The run then starts over.
       - After the edit, `tracker` is in the graph. Crash `pay` as before. `tracker` publishes to `alerts`.
-      - Apply the edit. Then <nextPlace> until `pay` is selected, <faultMenu>, <stayDown>, <tip>. Read the time of the alert.
+      - Apply the edit. Then <faultMenu>, <stayDown>, <tip>. The alert follows the `timeout`.
     solution: [apply, "fault {crash: pay, restart: never}", go end]
     done: >-
       This alert is raised because something did not happen, and no single service can notice that. The tracker
@@ -67,7 +67,7 @@ steps:
       design with an orchestrator, you would have to change the orchestrator.
 
       Here it is one more line.
-    task: Add a node that writes `points` for each payment, and go to the end.
+    task: Add a node that writes `points` for each payment, and go to the end (<tip>).
     edit: loyalty.yaml
     begin: ["design tracked.yaml", select tracker]
     goal: times(points) = 1 and times(shipped) = 1 and ended
@@ -94,8 +94,8 @@ steps:
 
       One line again, tested by its own team, and it works. You see three minutes
       after one click of one customer.
-    task: Go to the end of these three minutes, and count the parcels.
-    begin: ["design gifts.yaml"]
+    task: Go to the end (<tip>), and count the parcels.
+    begin: ["design gifts.yaml", select ship]
     goal: times(shipped) > 5
     ask: Which two nodes keep each other busy?
     choices:

@@ -6,17 +6,16 @@ needs: [orchestrate-durably]
 design: agent.yaml
 steps:
   - say: |
-      An agent answers complaints. A model decides: money back, a new parcel, or a
-      voucher. Its tools carry that out, each with an idempotency key, so none of
-      them acts twice.
+      An agent answers complaints. A model decides: money back, a new parcel, or
+      an `excuse` with a voucher. Each of its tools has an idempotency key, so
+      none of them acts twice.
 
       This customer has just got a voucher. The model is writing the letter about
       it, which takes three seconds.
 
-      Crash the agent now. The complaint is still in its queue, so nothing is
-      lost. Read in the events what the second run decides.
-    task: Crash `agent` now, and go to the end of the run.
-    begin: [run calm, until times(voucher) = 1]
+      The complaint is still in its queue, so a crash starts a second run.
+    task: Crash `agent` now (<faultMenu> <crash>), and go to the end (<tip>).
+    begin: [run calm, until times(voucher) = 1, select agent]
     goal: struck(crash, agent) and seen(DIVERGE) and ended
     ask: What does this customer get besides the voucher?
     choices:
@@ -27,9 +26,9 @@ steps:
       - right: a new parcel
     answer: [new parcel, parcel, new_parcel, replacement, replace, second parcel]
     hints:
-      - Select `agent`, then look at the ways to break it.
-      - "<nextPlace> to `agent`, <faultMenu> and the crash, then <tip>. The events name what each tool does."
-      - "<nextPlace> until `agent`, <faultMenu>, <crash>, <tip>. Read the line with `performs` after the second `decides`."
+      - The second run asks the model again.
+      - "<faultMenu> and the crash, then <tip>. The events name what each tool does."
+      - "<faultMenu>, <crash>, <tip>. Read the line with `performs` after the second `decides`."
     solution: ["fault {crash: agent}", go end]
     done: >-
       The queue redelivers the same complaint, but the model does not give the same answer again. The keys did
@@ -39,20 +38,19 @@ steps:
       to be persisted before the agent acts on it.
 
       One more line in the file does that: `work: durable`, below `kind: agent`.
-      Then repeat the test. A good moment for the crash is while the letter is
-      being written.
-    task: Make `agent` durable. Then crash it after its decision; go to the end.
+      Then repeat the test.
+    task: Apply the edit. Go to the voucher (<nextNotable>), crash `agent` (<faultMenu> <crash>), then <tip>.
     edit: durable-agent.yaml
     begin: ["design agent.yaml", select agent]
     goal: lint(HW504) = 0 and struck(crash, agent) and seen(any) = 0 and times(email) = 1 and ended
     hints:
       - Apply the edit first. The run then starts over.
       - <nextNotable> goes from effect to effect. Stop at the tool, crash `agent`, and look at the end.
-      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `agent` is selected, <faultMenu>, <crash>, <tip>.
+      - Apply the edit. Then <nextNotable> twice, <faultMenu>, <crash>, <tip>.
     solution: [apply, until times(voucher) = 1, "fault {crash: agent}", go end]
     done: >-
       The second run read the decision in the journal and did not ask the model again. It resumed where the
-      first run had stopped, and only the letter was written twice.
+      first run had stopped, and the voucher's key prevented a second voucher.
   - say: |
       Stream jobs have worked like this for a long time. `detector` counts the
       payments of each card. Every 10 s it saves its counts and its offset in the
@@ -61,8 +59,8 @@ steps:
 
       But this job also sends an SMS to the owner of the card. The first one has
       just gone out, and the checkpoint is still to come.
-    task: Crash `detector` now, and go to the end of the run.
-    begin: ["design stream.yaml", until times(sms) = 1]
+    task: Crash `detector` now (<faultMenu> <crash>), and go to the end (<tip>).
+    begin: ["design stream.yaml", until times(sms) = 1, select detector]
     goal: struck(crash, detector) and seen(DUP, sms) and ended
     ask: How many SMS does the owner get for this one payment?
     choices:
@@ -74,8 +72,8 @@ steps:
     answer: ["2", two, 2 SMS, two SMS, twice]
     hints:
       - It is the same crash as before, on another node.
-      - "<nextPlace> to `detector`, <faultMenu> and the crash, then <tip>. The inspector (<focusInspector>) counts its effects."
-      - "<nextPlace> until `detector`, <faultMenu>, <crash>, <tip>. Read the line `effects` in the inspector."
+      - "<faultMenu> and the crash, then <tip>."
+      - "<faultMenu>, <crash>, <tip>. Read `sms` in the box of `detector`."
     solution: ["fault {crash: detector}", go end]
     done: >-
       The count was rolled back to the checkpoint and recomputed, so it is right. An SMS cannot be rolled back.
@@ -84,9 +82,8 @@ steps:
       So let the job only publish what it has found, and let another node act on
       it, with a key. A record that the job publishes is part of the checkpoint.
 
-      Apply the edit. Then crash `detector` before its first checkpoint, as
-      before.
-    task: Move the SMS out of the job. Then crash `detector`, and go to the end.
+      At step 20, the first checkpoint is still to come.
+    task: Apply the edit. Go to step 20 (<goToStep>), crash `detector` (<faultMenu> <crash>), then <tip>.
     edit: stream-and-phone.yaml
     begin: ["design stream.yaml", select detector]
     goal: lint(HW503) = 0 and struck(crash, detector) and times(sms) = 1 and seen(DUP) = 0 and ended
@@ -97,7 +94,7 @@ steps:
     hints:
       - Apply the edit first. The run then starts over.
       - After the edit, go to step 20 and crash `detector` there.
-      - Apply the edit. Then <goToStep> `20`, <nextPlace> until `detector` is selected, <faultMenu>, <crash>, <tip>.
+      - Apply the edit. Then <goToStep> `20`, Enter, <faultMenu>, <crash>, <tip>.
     solution: [apply, step 20, "fault {crash: detector}", go end]
     done: >-
       State that must be exact is in the checkpoint. Effects that must not repeat are behind a topic, with a

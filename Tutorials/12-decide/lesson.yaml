@@ -12,9 +12,9 @@ steps:
       This sign-up calls all five and waits for each. Before you change it, look
       at what that costs. <overlay> opens the view Coupling: which nodes
       must be up for the selected node to reply, and which fail with it.
-    task: Show the coupling of `sign_up`.
+    task: Show the coupling of `sign_up` (<overlay>).
     view: graph
-    begin: [run calm, select web]
+    begin: [run calm, select sign_up]
     goal: viewed(coupling) and selected(sign_up)
     ask: How many other services must be up at the same time for a sign-up to succeed?
     choices:
@@ -26,8 +26,8 @@ steps:
     value: metric(M1, sign_up)
     hints:
       - The view Coupling is always about what is selected.
-      - <overlay> once, then <nextPlace> to `sign_up`.
-      - <nextPlace> until `sign_up` is selected, then <overlay>. Count the services that must be up.
+      - "`sign_up` waits for every service that it calls."
+      - Press <overlay>, and count the services that must be up.
     solution: [select sign_up, show coupling]
     done: >-
       Five times 99.9 % is 99.5 %. And the newsletter can now stop new customers from coming in. That was never
@@ -38,7 +38,7 @@ steps:
 
       The edit replaces the last three calls with one event, which the three
       consume. The scenario `newsletter-is-down` shows whether it has helped.
-    task: Publish to the three. Then run `newsletter-is-down` to its end.
+    task: Apply the edit. Run `newsletter-is-down` (<scenarioMenu>) to its end (<tip>).
     view: graph
     edit: event.yaml
     begin: ["design calls.yaml", select sign_up]
@@ -62,8 +62,8 @@ steps:
 
       The scenario `sign-up-dies-halfway` stops `sign_up` between the two. It is
       up again after a second.
-    task: Run `sign-up-dies-halfway` to its end.
-    begin: ["design event.yaml"]
+    task: Run `sign-up-dies-halfway` (<scenarioMenu>) to its end (<tip>).
+    begin: ["design event.yaml", select sign_up]
     goal: struck(crash, sign_up) and seen(SAGA) and ended
     ask: Who retries the missing half, now that `sign_up` is up again?
     choices:
@@ -83,23 +83,23 @@ steps:
       coupled, and it leaves half a user behind.
   - say: |
       So the small core needs something that retries until it is done. You know
-      the setting for it: `work: durable`. The consumers need nothing more,
-      because the topic redelivers to them.
+      the setting for it: `work: durable`. The consumers need no journal, because
+      the topic redelivers to them.
 
       Add it to `sign_up`, and do not rely on a single scenario this time. Let the
-      lab try every fault at every step: <check>. That takes a moment.
-    task: Make `sign_up` durable, and check the design with every single fault.
+      lab try every fault at every step.
+    task: Make `sign_up` durable, and check the design (<check>).
     edit: durable.yaml
     begin: ["design event.yaml", select sign_up]
     goal: lint(error) = 0 and metric(M1, sign_up) <= 2 and checked and found(LOST) + found(PARTIAL) + found(DUP) = 0
     hints:
       - Apply the edit first. The run then starts over.
-      - Then <check> fills the list of problems. It should stay empty.
+      - Then <check> should say that all expectations hold.
       - Apply the edit, press <check>, and wait until all faults have been tried.
     solution: [apply, check]
     done: >-
-      Nearly two hundred runs, each with a different fault, and every expectation in the file holds. No design
-      can fix a record that a service always rejects. But now it is in a journal, where an operator can find it.
+      Every expectation holds under each single fault. Two notes remain: `sign_ups` needs a dead-letter queue, and
+      `web` can time out on a sign-up that finishes later.
 aha: Call the few services whose reply you need, notify the rest, and let something durable do the retries.
 read:
   - {explain: M1}

@@ -2,7 +2,7 @@ title: "From log to table: snapshots and shared tables"
 summary: Three teams copy a topic into three tables, and one decides on old data. One shared table fixes it.
 about: [table, stream, snapshot, offset, iceberg, data sharing, copy, schema, stale]
 minutes: 12
-needs: [one-log-many-copies]
+needs: [agents-and-streams]
 design: by-hand.yaml
 steps:
   - say: |
@@ -11,7 +11,7 @@ steps:
 
       The job keeps two things in two places. The rows are in its database. Its
       offset is in the topic. It can crash between the two updates.
-    task: Crash `copy_job` between the two, and go to the end.
+    task: Go to the write (<nextNotable>), crash `copy_job` (<faultMenu> <crash>), and go to the end (<tip>).
     begin: [run calm, go start, select copy_job]
     goal: seen(DUP) >= 1
     dead_end:
@@ -30,7 +30,7 @@ steps:
     answer: ["2", two, two rows, 2 rows]
     hints:
       - <nextNotable> goes to the next notable event. Stop where the row is written.
-      - With `copy_job` selected, <faultMenu> offers the crash. Then <tip>.
+      - <faultMenu> offers the crash. Then <tip>.
       - <nextNotable> twice, <faultMenu>, then <crash>, then <tip>.
     solution: [until times(row) = 1, "fault {crash: copy_job}", go end]
     done: >-
@@ -42,14 +42,14 @@ steps:
       there after a crash, or neither is.
 
       Here this takes one word: `kind: stream` for `copy_job`.
-    task: Make `copy_job` a stream job, crash it once, and go to the end.
+    task: Apply the edit. Go to step 20 (<goToStep>), crash `copy_job` (<faultMenu> <crash>), then <tip>.
     edit: by-snapshot.yaml
     goal: kind(copy_job) = stream and struck(crash, copy_job) and ended and times(row) = 1 and seen(DUP) = 0
     hints:
       - Apply the edit first. The run then starts over.
-      - Go on until `copy_job` begins its work. Then <faultMenu> and <tip>, as before.
-      - Apply the edit. Then <stepForward> 15 times, <nextPlace> until `copy_job` is selected, <faultMenu>, <crash>, <tip>.
-    solution: [apply, select copy_job, step 15, "fault {crash: copy_job}", go end]
+      - Go on until `copy_job` has the row in memory. Then <faultMenu> and <tip>, as before.
+      - Apply the edit. Then <goToStep> `20`, Enter, <faultMenu>, <crash>, <tip>.
+    solution: [apply, select copy_job, step 20, "fault {crash: copy_job}", go end]
     done: >-
       It read the order twice and wrote it once. Tables made from a log work like this: a snapshot of rows that
       includes its offset in the log.
@@ -59,7 +59,7 @@ steps:
 
       The teams agreed that no decision is made on data older than 5 minutes.
       Each of them runs its own table, and sets it up as it likes.
-    task: Go to the end of this run. It has no fault.
+    task: Go to the end of this run (<tip>). It has no fault.
     begin: [design three-tables.yaml]
     goal: seen(STALE) >= 1
     ask: Which team decides on data that is too old?
@@ -71,9 +71,9 @@ steps:
       - right: "`purchasing`"
     answer: [purchasing]
     hints:
-      - <tip> goes to the end, <focusEvents> lists what each team read.
+      - <tip> goes to the end. The events list what each team read.
       - One of the three reads an empty table, an hour after the order.
-      - Press <tip>, then <focusEvents>. `purchasing` reads the empty `for_purchasing`.
+      - Press <tip>. `purchasing` reads the empty `for_purchasing`.
     solution: [go end]
     done: >-
       No fault, no crash, and the copies disagree. The table of `purchasing` commits every six
@@ -85,7 +85,7 @@ steps:
       What the teams then have in common is the columns of the table, its
       `schema`. That is a contract which can be checked before a change is
       released.
-    task: Let all three teams read the same table, drop the others, and run it.
+    task: Let all three teams read the same table, and go to the end (<tip>).
     edit: one-table.yaml
     goal: metric(M27) = 1 and ended and times(invoice) + times(audience) + times(purchase) >= 3 and seen(STALE) = 0
     hints:

@@ -9,14 +9,14 @@ steps:
       Five customers a second come to this shop, and `pay` could serve ten.
       At 10s `pay` stops, and at 20s it works again. The load lasts a minute.
 
-      Guess first: when will customers be answered in time again? Then go to the
-      end of the run. The charts are drawn as far as you have gone.
-    task: Go to the end of the run, and read the chart `in time`.
+      The charts are drawn as far as you have gone.
+    task: Guess, then go to the end (<tip>) and read the chart `in time`.
     view: load
     guess: true
     begin: [run pay-stops, go start]
     goal: seen(OVERLOAD) >= 1
-    ask: After 20s, when are customers answered in time again?
+    ask_first: true
+    ask: After 20s, when will customers be answered in time again?
     choices:
       - wrong: at once
         because: "`pay` works again, but `shop` has a backlog, and every retry adds to it."
@@ -38,7 +38,7 @@ steps:
       and each is answered after its caller has timed out.
 
       The charts follow what you select. Where is the backlog that keeps growing?
-    task: Select the node at which the requests pile up.
+    task: Select the node at which the requests pile up (<nextPlace>).
     view: load
     begin: [run pay-stops, go end, select web]
     goal: selected(shop)
@@ -63,10 +63,10 @@ steps:
       the shop reject what it cannot do soon. That is one more line for `shop`.
 
       The scenario runs again on the changed design.
-    task: Limit the backlog of `shop`, and go to the end of the run `pay-stops`.
+    task: Limit the backlog of `shop`, and go to the end (<tip>).
     view: load
     edit: short-line.yaml
-    begin: [run pay-stops, go start]
+    begin: [run pay-stops, go start, select shop]
     goal: ended and struck(pause, pay) and seen(OVERLOAD) = 0
     hints:
       - Apply the edit first. The run then starts over.
@@ -74,7 +74,7 @@ steps:
       - Apply the edit, then press <tip>.
     solution: [apply, go end]
     done: |
-      During the pause, requests are rejected at once, and a moment after it all
+      During the pause, requests are rejected at once, and from 27s on all
       are served. `headway load` finds such faults in your own design, and tries
       the remedies.
 aha: When the backlog takes longer than the callers' timeout, all work is wasted. Reject early.

@@ -22,7 +22,7 @@ steps:
     done: >-
       On the left, `pay` is done once it has published its event. On the right, `order` is not done until the parcel is.
   - say: In this run, `pay` crashes right after the charge, on both sides.
-    task: Go to the end of both runs with <tip>.
+    task: Guess, then go to the end of both runs (<tip>).
     begin: [run pay-crashes]
     view: boundaries
     beside: orchestration.yaml
@@ -41,7 +41,7 @@ steps:
     solution: [go end]
     done: A crash does not tell the two apart. Each step has a reliable trigger and a key.
   - say: Now the parcel fails on every attempt. The card is already charged.
-    task: Go to the end of both runs with <tip>.
+    task: Guess, then go to the end of both runs (<tip>).
     begin: [run no-such-address]
     view: boundaries
     beside: orchestration.yaml
@@ -55,7 +55,7 @@ steps:
       - {wrong: both, because: "On the left, the charge is outside the boundary that failed."}
     hints:
       - A failure is known only inside its boundary.
-      - Look at `pay` on each side.
+      - Look for a step that is marked as undone.
       - Press <tip>. On the left the event is parked, and the charge stays.
     solution: [go end]
     done: >-

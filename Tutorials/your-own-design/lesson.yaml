@@ -14,18 +14,18 @@ steps:
       You work on a copy; your file stays as it is. Without a file, three programs
       stand in for yours, with two mistakes that most of us make.
 
-      The first question needs no run. Select the node that your customers call,
-      and show the coupling: what must be up for them to get an answer?
-    task: Show the coupling.
+      The first question needs no run. What must be up for your customers to get
+      an answer?
+    task: Select the node that customers call (<nextPlace>), and show its coupling (<overlay>).
     goal: viewed(coupling)
     hints:
-      - Coupling is one of the views that the header names.
+      - Coupling is a view of the map, and follows the selection.
       - <nextPlace> selects the next box, <overlay> opens the view.
       - Press <overlay>, and count the boxes that must be up.
     solution: [show: coupling]
     done: |
-      Count the names. An outage of any one of them closes your shop, and each is
-      a call that was once the easiest thing to add.
+      An outage of this node, or of any that must be up for it, closes your shop.
+      Each call that you add can make that list longer.
   - say: |
       The second question: what can be found without running anything? The design
       rules read the file like an experienced reviewer. In another terminal,
@@ -34,6 +34,7 @@ steps:
       Fix each error here (<editSource>), or accept it there with a reason:
       `allow`.
     task: Fix or accept every error that the rules find.
+    view: graph
     goal: lint(error) = 0
     hints:
       - Each finding has a code, and `headway explain CODE` shows the mistake and its fix.
@@ -48,7 +49,8 @@ steps:
       and outage that the lab knows, at every step, one at a time.
 
       If something is found, open it. <explain> says which steps led there.
-    task: Check the design until nothing is lost, duplicated, half done or stuck.
+    task: Check (<check>) until nothing is lost, duplicated, half done or stuck.
+    view: graph
     goal: checked and found(LOST) = 0 and found(DUP) = 0 and found(PARTIAL) = 0 and found(STUCK) = 0
     hints:
       - <check> does it, and the number beside a problem opens its run.
@@ -63,8 +65,9 @@ steps:
       region that is gone, the broker in the middle of a deploy?
 
       Make it happen, at the worst moment that you can find.
-    task: Break something yourself, and look at the end of the run.
+    task: Select a node (<nextPlace>), break it (<faultMenu>), and go to the end (<tip>).
     begin: [run: calm]
+    view: graph
     goal: struck(any) >= 1 and ended
     ask: Has anything gone wrong that you would have to explain to a customer?
     choices:

@@ -1069,11 +1069,6 @@
 #embed "../../Tutorials/16-the-client-is-the-leader/writer-leads.yaml" suffix(,)
 0}},
 #endif
-#if __has_embed("../../Tutorials/17-seal-and-go-on/chain-of-raft.yaml")
-{"Tutorials/17-seal-and-go-on/chain-of-raft.yaml", (const unsigned char[]){
-#embed "../../Tutorials/17-seal-and-go-on/chain-of-raft.yaml" suffix(,)
-0}},
-#endif
 #if __has_embed("../../Tutorials/17-seal-and-go-on/chain.yaml")
 {"Tutorials/17-seal-and-go-on/chain.yaml", (const unsigned char[]){
 #embed "../../Tutorials/17-seal-and-go-on/chain.yaml" suffix(,)
@@ -1197,6 +1192,196 @@
 #if __has_embed("../../Tutorials/23-status-or-workflow/swept.yaml")
 {"Tutorials/23-status-or-workflow/swept.yaml", (const unsigned char[]){
 #embed "../../Tutorials/23-status-or-workflow/swept.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/24-who-is-responsible/choreography.yaml")
+{"Tutorials/24-who-is-responsible/choreography.yaml", (const unsigned char[]){
+#embed "../../Tutorials/24-who-is-responsible/choreography.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/24-who-is-responsible/lesson.yaml")
+{"Tutorials/24-who-is-responsible/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/24-who-is-responsible/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/24-who-is-responsible/orchestration.yaml")
+{"Tutorials/24-who-is-responsible/orchestration.yaml", (const unsigned char[]){
+#embed "../../Tutorials/24-who-is-responsible/orchestration.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/25-take-the-log-apart/lesson.yaml")
+{"Tutorials/25-take-the-log-apart/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/25-take-the-log-apart/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/always-available/lesson.yaml")
+{"Tutorials/always-available/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/always-available/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/calm-the-storm/calm-the-storm.yaml")
+{"Tutorials/calm-the-storm/calm-the-storm.yaml", (const unsigned char[]){
+#embed "../../Tutorials/calm-the-storm/calm-the-storm.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/calm-the-storm/lesson.yaml")
+{"Tutorials/calm-the-storm/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/calm-the-storm/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/calm-the-storm/solved.yaml")
+{"Tutorials/calm-the-storm/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/calm-the-storm/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/charge-once/charge-once.yaml")
+{"Tutorials/charge-once/charge-once.yaml", (const unsigned char[]){
+#embed "../../Tutorials/charge-once/charge-once.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/charge-once/lesson.yaml")
+{"Tutorials/charge-once/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/charge-once/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/charge-once/solved.yaml")
+{"Tutorials/charge-once/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/charge-once/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/charge-twice/charge-twice.yaml")
+{"Tutorials/charge-twice/charge-twice.yaml", (const unsigned char[]){
+#embed "../../Tutorials/charge-twice/charge-twice.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/charge-twice/lesson.yaml")
+{"Tutorials/charge-twice/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/charge-twice/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/course.yaml")
+{"Tutorials/course.yaml", (const unsigned char[]){
+#embed "../../Tutorials/course.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/every-order-ships/every-order-ships.yaml")
+{"Tutorials/every-order-ships/every-order-ships.yaml", (const unsigned char[]){
+#embed "../../Tutorials/every-order-ships/every-order-ships.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/every-order-ships/lesson.yaml")
+{"Tutorials/every-order-ships/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/every-order-ships/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/every-order-ships/solved.yaml")
+{"Tutorials/every-order-ships/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/every-order-ships/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/fast-and-safe/fast-and-safe.yaml")
+{"Tutorials/fast-and-safe/fast-and-safe.yaml", (const unsigned char[]){
+#embed "../../Tutorials/fast-and-safe/fast-and-safe.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/fast-and-safe/lesson.yaml")
+{"Tutorials/fast-and-safe/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/fast-and-safe/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/fast-and-safe/solved.yaml")
+{"Tutorials/fast-and-safe/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/fast-and-safe/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/lose-an-entry/lesson.yaml")
+{"Tutorials/lose-an-entry/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/lose-an-entry/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/lose-an-order/lesson.yaml")
+{"Tutorials/lose-an-order/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/lose-an-order/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/lose-an-order/lose-an-order.yaml")
+{"Tutorials/lose-an-order/lose-an-order.yaml", (const unsigned char[]){
+#embed "../../Tutorials/lose-an-order/lose-an-order.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-coupon/lesson.yaml")
+{"Tutorials/one-coupon/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-coupon/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-coupon/one-coupon.yaml")
+{"Tutorials/one-coupon/one-coupon.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-coupon/one-coupon.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-coupon/solved.yaml")
+{"Tutorials/one-coupon/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-coupon/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-decision/lesson.yaml")
+{"Tutorials/one-decision/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-decision/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-decision/one-decision.yaml")
+{"Tutorials/one-decision/one-decision.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-decision/one-decision.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/one-decision/solved.yaml")
+{"Tutorials/one-decision/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/one-decision/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/stuck-job/lesson.yaml")
+{"Tutorials/stuck-job/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/stuck-job/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/stuck-job/solved.yaml")
+{"Tutorials/stuck-job/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/stuck-job/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/stuck-job/stuck-job.yaml")
+{"Tutorials/stuck-job/stuck-job.yaml", (const unsigned char[]){
+#embed "../../Tutorials/stuck-job/stuck-job.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-checkout/lesson.yaml")
+{"Tutorials/whole-checkout/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-checkout/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-checkout/solved.yaml")
+{"Tutorials/whole-checkout/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-checkout/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-checkout/whole-checkout.yaml")
+{"Tutorials/whole-checkout/whole-checkout.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-checkout/whole-checkout.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-trip/lesson.yaml")
+{"Tutorials/whole-trip/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-trip/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-trip/solved.yaml")
+{"Tutorials/whole-trip/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-trip/solved.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/whole-trip/whole-trip.yaml")
+{"Tutorials/whole-trip/whole-trip.yaml", (const unsigned char[]){
+#embed "../../Tutorials/whole-trip/whole-trip.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Tutorials/your-own-design/lesson.yaml")

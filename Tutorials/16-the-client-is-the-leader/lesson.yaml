@@ -12,9 +12,9 @@ steps:
 
       The bookies of a ledger are its ensemble. What does the writer do when one
       of them crashes?
-    task: Select `b1` with <right>, crash it with <faultMenu> <crash>, and go on with <nextNotable>.
+    task: Crash `b1` with <faultMenu> <crash>, and go on with <nextNotable>.
     view: log
-    begin: [run calm, go start, select orders, show log]
+    begin: [run calm, go start, select orders/log/b1, show log]
     goal: struck(crash, orders/log/1) and log(orders, 'b4 L1') >= 1
     ask: Which bookie takes its place?
     choices:
@@ -27,7 +27,7 @@ steps:
     hints:
       - Crash it at the very start of the run.
       - The selected machine is in brackets, and <faultMenu> lists its faults.
-      - Press <right> twice, <faultMenu> <crash>, then <tip>. The metadata store replaces `b1` by `b4`.
+      - Press <faultMenu> <crash>, then <tip>. The metadata store replaces `b1` by `b4`.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       No vote, no leader among the bookies. The writer noted in the metadata store that b4 belongs to the ledger

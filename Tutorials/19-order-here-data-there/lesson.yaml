@@ -36,9 +36,9 @@ steps:
       a record for it yet.
 
       What if the writer never writes it?
-    task: Select `A1` with <left>, crash it with <faultMenu> <crash>, and go to the end with <tip>.
+    task: Crash `A1` with <faultMenu> <crash>, and go to the end with <tip>.
     view: log
-    begin: [run calm, go start, select orders, show log, "until log(orders, 'handed out 1') >= 1"]
+    begin: [run calm, go start, select orders/log/A1, show log, "until log(orders, 'handed out 1') >= 1"]
     goal: struck(crash, orders/log/6) and ended and log(orders, 'open 1') >= 1
     ask: At which position is the order `shop-1`?
     choices:
@@ -50,7 +50,7 @@ steps:
     answer: ["2", two, position 2, second]
     hints:
       - The selected machine is in brackets, and <faultMenu> lists its faults.
-      - <left> twice, <faultMenu> <crash>. <nextNotable> shows which position the order gets.
+      - <faultMenu> <crash>. <nextNotable> shows which position the order gets.
       - The queue asked the second writer instead, which got the next position. Position 1 is a hole.
     solution: ["fault {crash: orders/log/6}", go end]
     done: >-
@@ -87,10 +87,10 @@ steps:
       each a position and keeps a pointer. So there are no holes.
 
       The broker `B1` has just stored object 1, and `M` knows nothing of it yet.
-    task: Select `B1` with <left>, crash it with <faultMenu> <crash>, and go to the commit with <nextNotable>.
+    task: Crash `B1` with <faultMenu> <crash>, and go to the commit with <nextNotable>.
     view: log
     begin:
-      [design objects.yaml, run calm, go start, select orders, show log, "until log(orders, 'no pointer') >= 1"]
+      [design objects.yaml, run calm, select orders/log/B1, show log, "until log(orders, 'no pointer') >= 1"]
     goal: struck(crash, orders/log/1) and committed(orders) >= 1 and log(orders, 'orphans 1') >= 1
     ask: Which object does the pointer at position 1 name?
     choices:

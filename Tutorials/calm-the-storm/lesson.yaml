@@ -15,5 +15,6 @@ steps:
       - "Set `max_wait: 500ms` on `stock`."
     solution: [design solved.yaml, check]
     done: >-
-      Shedding old requests, a short queue, a retry budget and a breaker all keep the work below the capacity.
+      Shedding old requests, a short queue and a retry budget keep the work below the capacity. A longer timeout
+      survives this pause too, but not a longer one.
 aha: An overload ends only when useless work does.

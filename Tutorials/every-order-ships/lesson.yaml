@@ -8,7 +8,7 @@ steps:
       The shop stores an order and tells the packer. Each night a script finds
       orders without a parcel, and a few with two. Each order has an `order_id`.
     task: Every stored order gets exactly one parcel, and is stored once.
-    challenge: {counts: edits, par: 3, budget: 8}
+    challenge: {counts: edits, par: 3, budget: 8, fields: [order_id]}
     hints:
       - There are several gaps. Close one, and read the next story.
       - Storing and publishing must not come apart. Then the packer must neither forget nor repeat.

@@ -12,7 +12,7 @@ steps:
     challenge: {counts: edits, par: 3, budget: 8}
     hints:
       - The decision has to outlive a crash.
-      - A complaint that is sent twice is two messages, each with its own decision.
+      - A complaint that is sent twice gets two decisions, however late the second one comes.
       - "Make `agent` durable, key the email, and give the queue `dedup: forever`."
     solution: [design solved.yaml, check]
     done: >-

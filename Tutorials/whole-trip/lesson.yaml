@@ -6,9 +6,9 @@ design: whole-trip.yaml
 steps:
   - say: |
       `trip` books a room and a seat with two partners, and each partner can
-      `cancel`. When the airline is down for an hour, the customer must not wait
-      for it, and must not be left with a room.
-    task: Book both or neither. In a long outage of `flight`, cancel the room.
+      `cancel`. Fares change, so after a minute without the airline no seat may be
+      booked any more. The customer must then not be left with a room.
+    task: Book both or neither. If `flight` is down for a minute, give the trip up.
     challenge: {counts: edits, par: 3, budget: 10, fixed: [hotel, flight]}
     hints:
       - Somebody has to cancel the room, even if `trip` crashes.

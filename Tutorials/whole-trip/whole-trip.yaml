@@ -18,5 +18,5 @@ expect:
   all_or_none: [[room, seat]]
 scenarios:
   flight-is-down:
-    faults: [{down: flight, at: 0s, for: 1h}]
+    faults: [{down: flight, at: 0s, for: 1m}]
     effects: {seat: 0}

@@ -22,14 +22,14 @@ public struct LogAnatomy: Sendable {
     }
   }
 
-  /// The ways to take a log apart, by their letters in J. Vanlightly's survey.
+  /// The ways to take a log apart, after J. Vanlightly's survey.
   public enum Way: String, Sendable {
-    case roles = "A roles"
-    case planes = "B control from data"
-    case segments = "C the log into segments"
-    case pointers = "D data from order"
-    case counter = "E ordering from I/O"
-    case leaderless = "F the log from any owner"
+    case roles = "the roles"
+    case planes = "control from data"
+    case segments = "the log into segments"
+    case pointers = "data from order"
+    case counter = "ordering from I/O"
+    case leaderless = "the log from any owner"
   }
 
   /// One kind of message of an append.
@@ -89,7 +89,7 @@ public struct LogAnatomy: Sendable {
   private static let multiPaxos = LogAnatomy(
     Group("computes", .orders, [.orders: "the elected one", .recovers: "a new one adopts the latest log"]),
     Group("safekeepers", .stores, [.stores: "all of them", .decides: "a majority elects the compute"]),
-    Group("controller", .keepsMetadata, [.decides: "only the members"]),
+    Group("controller", .keepsMetadata, [.decides: "who is a safekeeper"]),
     append: ("compute", .entry, "safekeepers"), ways: .roles)
 
   private static let kafka = LogAnatomy(

@@ -144,8 +144,10 @@ struct RaftNarrator: LogNarrator {
     // A snapshot may have replaced the entries in this very step.
     let log = server.log.firstIndex <= first ? server.log : step.before.log
     let entries = log.entries(from: first, limit: Int(server.commitIndex - first + 1))
-    let holders = server.matchIndex.indices.filter { server.matchIndex[$0] >= server.commitIndex }
-      .map { server.configuration.servers[$0] }
+    let holders = server.matchIndex.indices.filter {
+      server.matchIndex[$0] >= server.commitIndex && step.before.membership.all.contains($0)
+    }
+    .map { server.configuration.servers[$0] }
     if let term = entries.last?.term, term != step.before.currentTerm {
       let action = "\(name(step.id)) commits \(words(for: entries))"
       return step.event(
@@ -165,7 +167,9 @@ struct RaftNarrator: LogNarrator {
       return step.event(.recovery, "\(name(step.id)) is too far behind, so it installs a snapshot of \(name(leader)).")
     }
     for case .truncated(let index) in step.observed {
-      let lost = words(for: step.before.log.entries(from: max(index, step.before.log.firstIndex), limit: .max))
+      let lost = words(
+        for: step.before.log.entries(
+          from: max(index, step.before.log.firstIndex), limit: Int(step.before.log.lastIndex)))
       return step.event(
         .truncation, "\(name(step.id)) deletes \(lost), because the log of the leader \(name(leader)) differs.",
         isUnsafe: index <= step.before.commitIndex)
@@ -179,7 +183,8 @@ struct RaftNarrator: LogNarrator {
     if server.isRetired { return [step.event(.truncation, "\(own) has an empty disk, so it may not vote or store.")] }
     var events: [LogEvent] = []
     if server.log.lastIndex < old.log.lastIndex {
-      let lost = words(for: old.log.entries(from: max(server.log.lastIndex + 1, old.log.firstIndex), limit: .max))
+      let lost = words(
+        for: old.log.entries(from: max(server.log.lastIndex + 1, old.log.firstIndex), limit: Int(old.log.lastIndex)))
       events.append(step.event(.truncation, "\(own) has lost \(lost), which its disk does not have."))
     }
     if let vote = old.votedFor, !old.configuration.persistVote || !old.configuration.persistTerm,

@@ -79,6 +79,7 @@ public struct LessonPlay: Sendable {
     in practice: inout Practice, crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace = { .goOn }
   ) throws(LessonMistake) {
     if let log = step.log { practice.open(log) } else { practice.leaveLog() }
+    practice.selectedReplica = nil
     for move in step.begin { try carryOut(move, in: &practice, crew: crew, pace: pace) }
     practice.forgetViews()
     start = practice.session.point

@@ -6,7 +6,7 @@ import Primitives
 /// The maps within a step: its challenge, its log and its search.
 extension LessonReader {
   mutating func challenge(_ item: Item, of step: Item) -> Challenge? {
-    expect(["counts", "par", "budget", "fixed", "answers_within", "without"], in: item, of: "a challenge")
+    expect(["counts", "par", "budget", "fixed", "fields", "answers_within", "without"], in: item, of: "a challenge")
     guard let unit = item["counts"]?.text.flatMap(Challenge.Unit.init), let par = number("par", of: item, 1...100)
     else {
       report("a challenge needs `counts`, which is `edits` or `faults`, and a `par`", at: item)
@@ -14,6 +14,7 @@ extension LessonReader {
     }
     var challenge = Challenge(unit: unit, par: par, budget: number("budget", of: item, par...1_000) ?? 2 * par + 1)
     challenge.fixed = texts("fixed", of: item)
+    challenge.fields = texts("fields", of: item)
     challenge.forbidden = texts("without", of: item)
     if let limit = item["answers_within"] {
       challenge.answersWithin = limit.text.flatMap { SimDuration(written: $0) }

@@ -12,10 +12,16 @@ extension LessonPlay {
     let conditions = if case .all(let terms) = goal.term { terms } else { [goal.term] }
     let session = practice.session
     let hasRun = session.point.branch != start.branch && session.moment.step >= session.history.tip
-    let hasChecked = practice.check != nil && conditions.contains(.measure(.checked, []))
+    let hasChecked =
+      practice.check != nil && practice.viewed.contains(.check) && conditions.contains(.measure(.checked, []))
     guard hasRun || hasChecked, let unmet = conditions.first(where: { !practice.value(of: $0).isTrue }) else {
       return nil
     }
+    if step.edit != nil, practice.design.text.utf8.elementsEqual(lesson.designs[0].bytes) {
+      return "Not yet: the design does not have the edit."
+    }
+    // The learner has yet to open a run of the check.
+    if !hasRun, case .comparison(.measure(.seen, _), _, _) = unmet { return nil }
     return "Not yet: \(practice.shortfall(of: unmet) ?? "this run does not show what the task asks for")."
   }
 }

@@ -20,6 +20,8 @@ public struct Practice: Sendable {
   public let options: RunOptions
   @Boxed public var session: LabSession
   public var selection: Edge.End?
+  /// The machine of the selection's log that a move of this step has selected.
+  public internal(set) var selectedReplica: MachineID?
   /// What was opened since the step of the lesson began; each view once.
   public internal(set) var viewed: [View] = []
   /// The last check of this design with every single fault.
@@ -107,7 +109,7 @@ extension Practice {
     case .branch(let name): try showBranch(name)
     case .undo: session.undo()
     case .redo: session.redo()
-    case .select(let name): selection = try known(name)
+    case .select(let name): try select(name)
     case .show(let view): open(view)
     case .check where isOnLog: throw LessonMistake(line: 1, "this needs a design, and a log runs alone")
     case .check: checkDesign(crew, pace)
@@ -115,6 +117,17 @@ extension Practice {
     case .why: try explain()
     case .design, .apply, .bench, .answer: throw LessonMistake(line: 1, "only a lesson can do that")
     }
+  }
+
+  /// A node, a channel, or a machine of a log: `orders/log/S2`.
+  private mutating func select(_ name: String) throws(LessonMistake) {
+    for log in session.moment.logs {
+      guard let machine = log.machines.first(where: { name == "\(log.name)/log/\($0.name)" }) else { continue }
+      selection = log.place
+      selectedReplica = machine.id
+      return
+    }
+    selection = try known(name)
   }
 
   private func known(_ name: String) throws(LessonMistake) -> Edge.End {

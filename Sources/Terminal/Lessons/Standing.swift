@@ -13,6 +13,7 @@ public enum Standing: Equatable, Sendable {
     switch self {
     case .new: "new"
     case .done: "done"
+    case .step(_, 1): "open"
     case .step(let number, let count): "\(number)/\(count)"
     }
   }

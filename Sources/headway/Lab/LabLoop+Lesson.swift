@@ -26,7 +26,7 @@ extension LabLoop {
     let isResumed = !room.screen.isEmpty && practice.replacements == 0
     handle(isResumed ? .lesson(room.play, nil) : room.news)
     if let view = practice.viewed.last { self.state.show(view) }
-    showBeside()
+    setUpStep()
   }
 
   /// Asks what the last action means to the lesson.
@@ -142,10 +142,12 @@ extension LabLoop {
     if let view = room.practice.viewed.last { state.show(view) }
     handle(.session(session.history, session.moment))
     handle(room.news)
-    if case .lesson(_, .step) = room.news { showBeside() }
+    if case .lesson(_, .step) = room.news { setUpStep() }
   }
 
-  private func showBeside() {
+  /// What a step shows beyond its view.
+  private func setUpStep() {
+    if let replica = room?.practice.selectedReplica { state.select(replica: replica) }
     guard let play = room?.play, let name = play.step.beside else { return }
     guard let file = play.lesson.design(named: name) else { return openBeside(name) }
     guard let other = Practice(Lab.load(file.bytes, file: name), design.options) else { return }

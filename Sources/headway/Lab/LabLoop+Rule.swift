@@ -16,7 +16,9 @@ extension LabLoop {
     else { return handle(.failed("this schedule cannot be repeated with the rule")) }
     counterexample = session
     session = LabSession(graph, .calm(of: graph), design.options)
-    session.go(to: .max)
+    // The first decision that the rule changes.
+    let known = counterexample?.history.logStory.moments.map(\.event) ?? []
+    session.go(to: session.history.logStory.moments.first { !known.contains($0.event) }?.step ?? .max)
     showLog(restoring: rule)
     state.notice =
       "with \(rule), "

@@ -12,6 +12,8 @@ import Testing
     case breaking(String)
     /// The step's edit, by its key.
     case applying
+    /// Keys of the lab's editor, one at a time.
+    case editing(String)
     /// The numbered answer with this text.
     case answer(String)
     /// Text that has to be on the screen.
@@ -24,10 +26,11 @@ import Testing
 
   @Test func seeTheGraph() throws {
     try play(
-      "01-see-the-graph", next: "Lesson 2, step 1 of 5",
+      "01-see-the-graph", next: "Lesson, step 1 of 5",
       [
-        [.keys("ssss"), .answer("the topic orders")], [.keys("G"), .answer("mailer")], [Self.crash, .keys("G")],
-        [.keys("sssss"), Self.crash, .keys("G"), .answer("shop, stock and pay")],
+        [.keys("ssss"), .answer("the topic orders")], [.keys("G"), .answer("mailer")],
+        [Self.crash, .keys("G"), .answer("a reply and the email")],
+        [Self.crash, .keys("G"), .answer("shop, stock and pay")],
       ])
   }
 
@@ -35,9 +38,10 @@ import Testing
     try play(
       "04-progressable-work",
       [
-        [.keys(">>s"), Self.crash, .keys("G")],
+        [.keys(">>"), Self.crash, .keys("G")],
         [.seeing("+ work: idempotent"), .applying, .keys(">>"), Self.crash, .keys("G")],
-        [.applying, .keys(">>"), Self.crash, .answer("no parcel")], [.applying, .keys("v")],
+        [.applying, .keys(">>"), Self.crash, .answer("no parcel")],
+        [.editing("Wo35after\rk1order_id\rk2order_id\r\u{1B}"), .keys("v")],
       ])
   }
 
@@ -45,11 +49,11 @@ import Testing
     try play(
       "09-orchestrate-durably",
       [
-        [.keys("s"), Self.crash, .keys("G"), .answer("pay.charge")],
-        [.keys("ssss"), .breaking("fx"), .keys("G"), .answer("the charge")],
-        [.keys("sss"), Self.crash, .keys("G"), .answer("twice")],
-        [.keys("sss"), .breaking("fp"), .keys("G"), .answer("three times")],
-        [.keys("sss"), .breaking("fp"), .keys("G"), .answer("a refund")], [.keys("G"), .answer("the refund")],
+        [Self.crash, .keys("G"), .answer("pay.charge")],
+        [.breaking("fx"), .keys("G"), .answer("the charge")],
+        [Self.crash, .keys("G"), .answer("twice")],
+        [.breaking("fp"), .keys("G"), .answer("three times")],
+        [.breaking("fp"), .keys("G"), .answer("a refund")], [.keys("G"), .answer("the refund")],
         [.keys("G"), .answer("never")],
       ])
   }
@@ -67,7 +71,7 @@ import Testing
     try play(
       "16-the-client-is-the-leader",
       [
-        [.keys("\u{1B}OC\u{1B}OC"), Self.crash, .keys("G"), .answer("b4")],
+        [Self.crash, .keys("G"), .answer("b4")],
         [Self.crash, .keys("G"), .answer("ledger 2")],
         [.keys("G"), .answer("none")], [.search, .answer("b3")],
       ])
@@ -78,7 +82,7 @@ import Testing
     try play(
       "21-make-it-hold",
       [
-        [.keys("G"), .answer("key")],
+        [.keys("G"), .answer("keys")],
         [.keys("e"), .seeing("2 edits"), .keys("ja\r"), .seeing("this is your design now"), .keys("G")],
       ])
   }
@@ -95,7 +99,7 @@ import Testing
       try terminal.wait(for: "step \(position + 1) of \(steps.count)")
       for deed in deeds { try perform(deed, on: terminal) }
       let isLast = position == steps.count - 1
-      try terminal.wait(for: isLast ? "The lesson is done." : "This step is done.")
+      try terminal.wait(for: isLast ? "n next lesson" : "n next step")
       try terminal.settle()
       let panel = terminal.screen.text.contains("back to the lab") ? "" : "T"
       terminal.type(panel + (isLast && next == nil ? "l" : "\r"))
@@ -122,15 +126,20 @@ import Testing
     case .applying:
       terminal.type("A")
       try terminal.wait(for: "this is your design now")
+    case .editing(let keys):
+      for key in keys {
+        terminal.type(String(key))
+        try terminal.settleWholly()
+      }
     case .seeing(let text): try terminal.wait(for: text)
     case .answer(let answer):
-      try terminal.wait(for: "Answer the question.")
+      try terminal.wait(until: "asks") { terminal.screen.text.contains(/1-\d answer/) }
       try terminal.settle()
       let choices = terminal.screen.text.matches(of: /(?m)^│  (\d)  (.*?) *│/)
       terminal.type(String(try #require(choices.first { $0.2 == answer }, "\(terminal.screen.text)").1))
     case .search:
       terminal.type("Ts")
-      try terminal.wait(for: "What the search found")
+      try terminal.wait(for: "Why the invariant is broken")
     }
   }
 }

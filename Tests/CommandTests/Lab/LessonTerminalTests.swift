@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Glibc
 import Testing
 
@@ -24,6 +25,27 @@ import Testing
     #expect(try terminal.waitForExit() == 0)
     #expect(terminal.hasModesOfBefore)
     #expect(try fixture.folder.text("state/headway/learn.json").contains("\"done\": true"))
+  }
+
+  /// Method: the file is saved from outside, first with a weaker goal. Then the lab's own editor solves the challenge.
+  @Test func `a challenge judges each save and each pending edit, and keeps the score`() throws {
+    let folder = try Folder()
+    let (environment, copy) = (["XDG_STATE_HOME": folder.url.path], "headway/lessons/charge-once/charge-once.yaml")
+    let terminal = try PseudoTerminal(
+      ["learn", "charge-once"], in: folder.url, columns: 160, rows: 48, environment: environment)
+    try terminal.wait(for: "Not yet")
+    let design = try folder.text(copy)
+    try folder.write(copy, design.replacing("once: [charge]", with: "once: []"))
+    try terminal.wait(for: "Refused: expect")
+    try folder.write(copy, design)
+    try terminal.wait(for: "Not yet")
+    for key in ["W", "\u{1B}OC", "\u{1B}OC", "k", "\r"] {
+      terminal.type(key)
+      try terminal.settleWholly()
+    }
+    try terminal.wait(for: "Solved with 1 edit: par")
+    let list = try Program.run(["learn", "--list", "--format", "json"], in: folder.url, environment: environment).output
+    #expect(list.contains(/"par": 1,\s+"budget": 4,\s+"score": 1/))
   }
 
   private func crashShop(on terminal: PseudoTerminal) throws {

@@ -196,7 +196,7 @@ import Testing
   @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "Q1 is the sequencer")])
   func aLessonOpensBesideWhatItSpeaksOf(lesson: String, subject: String) throws {
     let lab = try open(["learn", lesson], 120, 35)
-    lab.expect("Lesson \(lesson), step 1 of")
+    lab.expect("Lesson, step 1 of")
     #expect(lab.screen.lines.contains { $0.dropFirst(40).contains(subject) }, "\(lab.screen.text)")
   }
 

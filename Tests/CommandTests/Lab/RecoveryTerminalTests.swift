@@ -10,7 +10,7 @@ import Testing
     (
       "raft", "Gfn",
       [
-        "S1 crashes", "hears from no leader", "votes in term 2", "leads term 2", "with that the inherited [b]",
+        "S1 crashes", "hears from no leader", "votes in term 2", "leads term 2", "knows [b] as committed",
         "acknowledges [c]",
       ]
     ),
@@ -25,9 +25,11 @@ import Testing
       "kafka", "Gfn",
       [
         "Broker 1 crashes", "misses the heartbeats of broker 1", "removes broker 1 from the ISR", "elects broker 2",
-        "Broker 2 starts to lead", "commits the inherited [b]", "acknowledges [c]",
+        "Broker 2 starts to lead", "knows [b] as committed", "acknowledges [c]",
       ]
     ),
+    ("kafka", "Gfc", ["Broker 1 restarts", "refuses to register", "misses the heartbeats", "registers the restarted"]),
+    ("virtual_log", "Gi5", ["starts to seal it", "adds loglet 2 to the chain"]),
     (
       "bookkeeper", "Gfn",
       [
@@ -94,6 +96,14 @@ import Testing
     #expect(name == "raft" || !terminal.screen.text.contains(/\bterm\b/))
   }
 
+  @Test func `after a swap of the loglet, its former host no longer orders`() throws {
+    let folder = try Folder()
+    let terminal = try open(["--protocol", "virtual_log", "--set", "loglet=raft"], in: folder)
+    try press("Gi5Gi1G", in: terminal)
+    #expect(terminal.screen.text.contains("[raft: 1–2] → [native: 3–]"))
+    #expect(terminal.screen.lines[2].contains("is the sequencer") && !terminal.screen.lines[2].contains("R1"))
+  }
+
   @Test func `a reader fills the hole of a crashed writer`() throws {
     let folder = try Folder()
     let terminal = try open(["--protocol", "sequenced_log"], in: folder)
@@ -118,7 +128,10 @@ import Testing
   @Test func `two protocols lose their leader side by side`() throws {
     let folder = try Folder()
     let terminal = try open(["--protocol", "raft"], in: folder)
-    try press("=3G", in: terminal)
+    #expect(terminal.screen.text.contains(/decides +│ a majority elects the leader/))
+    try press("=3", in: terminal)
+    #expect(terminal.screen.text.contains(/restart \d+ms +≠ down 9\S*s; restart 9\S*s/))
+    try press("G", in: terminal)
     #expect(terminal.screen.text.contains(/resume after \d+ms +≠ resume after 9s/))
   }
 
@@ -141,15 +154,17 @@ import Testing
       let command = try String(contentsOfFile: path, encoding: .utf8).prefix { $0 != "\n" }.split(separator: " ")
       let bench = try Program.run(command.dropFirst(2).map(String.init) + ["--script", path, "--quiet"])
       let folder = try Folder()
-      let terminal = try open([path], in: folder)
+      let terminal = try open([name.replacing(".steps", with: "")], in: folder)
       try press("G", in: terminal)
       let numbered = terminal.screen.lines.filter { $0.contains(/^│ \d\.\s/) }
       guard let verdict = bench.output.firstMatch(of: /(?:FAIL|KNOWN)  (\S+ \S+) in (\d+) steps/) else {
         #expect(bench.status == 0 && numbered.isEmpty, "\(name)")
         continue
       }
-      #expect(terminal.screen.lines[0].contains("step \(verdict.2)/\(verdict.2) "), "\(name)")
+      #expect(terminal.screen.text.contains("broken at step \(verdict.2):"), "\(name)")
       #expect((2...5).contains(numbered.count) && numbered.last?.contains("\(verdict.1) is broken") == true, "\(name)")
+      try press("!", in: terminal)
+      #expect(terminal.screen.text.contains("this schedule breaks no invariant"), "\(name)")
     }
   }
 
@@ -172,6 +187,8 @@ import Testing
     var terminal = try open([name], in: folder)
     try press("G", in: terminal)
     #expect(terminal.screen.text.contains("has forgotten its vote"))
+    try press("!", in: terminal)
+    #expect(terminal.screen.text.contains("its vote, because") && !terminal.screen.text.contains("BROKEN"))
     _ = try folder.write("edited.json", try folder.text(name).replacing("RequestVote", with: "RequestGoat"))
     terminal = try open(["edited.json"], in: folder)
     try terminal.wait(for: "no longer matches at step")

@@ -131,7 +131,7 @@ enum Teaching {
     #expect(state.text.contains("+ horizon: 1m") && state.text.contains("A apply this edit"))
     #expect(state.hidesFuture && state.view == .coupling)
     _ = update(&state, .lesson(try Teaching.play(step: 2, .done), .answered("once", .right)))
-    #expect(!state.hidesFuture && state.text.contains("Next lesson: Break it"))
+    #expect(!state.hidesFuture && state.text.contains("Next: Break it"))
   }
 
   @Test func anEditThatIsOutOfSightIsShownFirst() throws {

@@ -10,7 +10,7 @@ import Testing
 @Suite struct CourseTests {
   private static let root = Repository.path("Tutorials")
 
-  private static func lesson(_ folder: String) throws -> Lesson {
+  static func lesson(_ folder: String) throws -> Lesson {
     func bytes(_ name: String) throws -> [UInt8] {
       Array(try Data(contentsOf: URL(fileURLWithPath: "\(root)/\(folder)/\(name)")))
     }
@@ -37,7 +37,9 @@ import Testing
         #expect(step.question?.choices.isEmpty != true, "\(folder):\(step.line)")
         // The last two leave the edit to the search for fixes, and to the learner.
         let changesDesign = step.solution.contains { if case .design = $0 { true } else { false } }
-        #expect(!changesDesign || ["make-it-hold", "your-own-design"].contains(lesson.id), "\(folder):\(step.line)")
+        #expect(
+          !changesDesign || step.challenge != nil || ["make-it-hold", "your-own-design"].contains(lesson.id),
+          "\(folder):\(step.line)")
       }
     }
   }
@@ -53,6 +55,36 @@ import Testing
     #expect(["3", "a call from pay", "4", "0"].map(verdict) == [reason, reason, .wrong(nil), .wrong(nil)])
     #expect(["2", "orders", "the dotted one"].map(verdict) == [.right, .right, .right])
     #expect([2, 7, 1].map { play.choose($0) } == [reason, .wrong(nil), .right])
+  }
+
+  @Test func `a guess is judged when the run has shown the answer`() throws {
+    for (guess, stage) in [(2, LessonPlay.Stage.done), (0, .asked)] {
+      var (play, practice) = try play("24-who-is-responsible", step: 2)
+      #expect(play.choose(guess) == .guessed && play.stage == .open)
+      try play.carryOut(.go(.end), in: &practice)
+      #expect(
+        play.look(at: &practice) == .reached && play.stage == stage && (play.wrongGuess == nil) == (stage == .done))
+    }
+  }
+
+  @Test func `a counterexample has the place of the design until the next step`() throws {
+    var (play, practice) = try play("14-roles-taken-apart", step: 2)
+    let design = practice.design.text
+    try play.solve(in: &practice)
+    #expect(practice.isOnLog && !practice.session.history.logStory.explanation.isEmpty)
+    _ = play.goOn()
+    try play.beginStep(in: &practice)
+    #expect(practice.design.text == design)
+  }
+
+  @Test func `the outline names every lesson, after those that it needs`() throws {
+    let folders = try FileManager.default.contentsOfDirectory(atPath: Self.root).filter { !$0.contains(".") }
+    let outline = try #require(TextFile.read("\(Self.root)/\(CoursePart.fileName)"))
+    let lessons = try CoursePart.parts(of: folders, outline: Array(outline.utf8)).flatMap(\.folders).map(Self.lesson)
+    #expect(lessons.map { "  - \($0.id)" } == outline.components(separatedBy: "\n").filter { $0.hasPrefix("  - ") })
+    for (position, lesson) in lessons.enumerated() {
+      #expect(lesson.needs.allSatisfy(lessons[..<position].map(\.id).contains), "\(lesson.id)")
+    }
   }
 
   @Test func `a typed number is not mistaken for the number of a choice`() throws {

@@ -36,6 +36,7 @@ extension AttemptRecorder {
     switch observation {
     case .began(_, let step), .retrying(_, let step, _), .called(_, let step, _, _): note(.began(step), in: attempt)
     case .performed(_, let step), .deduplicated(_, let step): note(.performed(step), in: attempt)
+    case .effect(let effect): if graph[effect.step].verb.output != nil { note(.stored(effect.step), in: attempt) }
     case .ended(_, let step): note(.ended(step), in: attempt)
     case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step):
       note(.failed(step), in: attempt)
@@ -50,7 +51,7 @@ extension AttemptRecorder {
       note(.performed(step), in: attempt)
       note(.ended(step), in: attempt)
     case .arrived, .accepted, .finished, .aborted, .suspended, .chose, .checkpointed, .compensating, .waiting,
-      .signalTaken, .read, .outdated, .replied, .answered, .lock, .effect, .acknowledged, .attached, .checkpointStored,
+      .signalTaken, .read, .outdated, .replied, .answered, .lock, .acknowledged, .attached, .checkpointStored,
       .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain, .delivered, .leaseExpired, .parked,
       .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery:
       break

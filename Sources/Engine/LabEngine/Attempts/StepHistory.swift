@@ -7,6 +7,8 @@ struct StepHistory: Sendable {
   enum Change: Equatable, Sendable {
     case began(StepID)
     case performed(StepID)
+    /// Its message is in the channel, whether or not the sender lives to hear of that.
+    case stored(StepID)
     case ended(StepID)
     case failed(StepID)
     /// The whole attempt has failed.
@@ -56,6 +58,7 @@ package struct StepMarks: Equatable, Sendable {
     case .began(let step): self[step] = .notReached
     // An external without steps reports under the step of its caller.
     case .performed(let step): if self[step] != .failed, steps.contains(step) { self[step] = .done }
+    case .stored(let step): if self[step] == .notReached, steps.contains(step) { self[step] = .done }
     case .ended(let step): end(step, among: steps, graph)
     case .failed(let step): self[step] = .failed
     case .gaveUp(let failed):

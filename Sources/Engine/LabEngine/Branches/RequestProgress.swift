@@ -86,18 +86,19 @@ package struct RequestProgress: Sendable {
     attemptOfWork[work.workID].map { marks(ofAttempt: $0, in: work.handler) }
   }
 
-  /// An attempt that decides anew does not take back the effects of the branch that an earlier one chose.
-  private func markAbandonedBranches(before attempt: Int, in handler: HandlerID, _ marks: inout StepMarks) {
+  /// An attempt that takes another branch does not take back the effects of an earlier one.
+  private func markEarlierEffects(before attempt: Int, in handler: HandlerID, _ marks: inout StepMarks) {
     let graph = record.deployment.graph
-    let open = graph.allSteps(of: handler).filter { step in
-      marks[step] == .notReached
-        && graph.nesting(of: step).dropFirst().contains { if case .choose = graph[$0].verb { true } else { false } }
+    let skipped = graph.allSteps(of: handler).filter { step in
+      let isChosen = graph.nesting(of: step).contains { if case .choose = graph[$0].verb { true } else { false } }
+      return marks[step] == .notReached && (isChosen || !isRunning(attempt))
     }
-    guard !open.isEmpty else { return }
-    for earlier in 0..<attempt where record.entries[earlier].work == record.entries[attempt].work {
+    guard !skipped.isEmpty else { return }
+    for earlier in record.attempts(of: record.entries[attempt].root)
+    where earlier < attempt && record.entries[earlier].handler == handler {
       var former = StepMarks(graph)
       record.steps.mark(&former, of: earlier, in: handler, through: step, graph)
-      for step in open where former[step] == .done { marks[step] = .done }
+      for step in skipped where former[step] == .done { marks[step] = .done }
     }
   }
 
@@ -106,7 +107,7 @@ package struct RequestProgress: Sendable {
     let entry = record.entries[attempt]
     var marks = StepMarks(graph)
     record.steps.mark(&marks, of: entry.resumes ?? attempt, in: handler, through: step, graph)
-    markAbandonedBranches(before: attempt, in: handler, &marks)
+    markEarlierEffects(before: attempt, in: handler, &marks)
     if graph[entry.node].kind == .stream {
       for write in writesBeforeCheckpoint(of: attempt) where marks[write] == .done { marks[write] = .uncommitted }
     }

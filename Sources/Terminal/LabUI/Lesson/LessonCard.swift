@@ -19,7 +19,9 @@ struct LessonCard {
   /// True if the design is no longer the one that the lesson began with.
   private let hasTried: Bool
 
-  init(_ desk: LessonDesk, _ keys: KeyMap, hasEdits: Bool = false) {
+  private let fileError: String?
+  init(_ desk: LessonDesk, _ keys: KeyMap, hasEdits: Bool = false, fileError: String? = nil) {
+    self.fileError = fileError
     (self.desk, self.keys) = (desk, keys)
     hasTried = hasEdits || desk.play.lesson.designs.first?.bytes.elementsEqual(desk.design.utf8) == false
   }
@@ -33,9 +35,18 @@ struct LessonCard {
     switch play.stage {
     case .open: LessonText(keys).line(play.step.task, Style(.accent))
     case .asked: StyledLine("Answer the question.", Style(.accent))
+    case .done where play.step.challenge != nil && play.verdict?.score == nil:
+      LessonText(keys).line(play.step.task, Style(.accent))
     case .done where play.step.challenge != nil: StyledLine("The challenge is solved.", Style(.good, bold: true))
     case .done: StyledLine(play.isLast ? "The lesson is done." : "This step is done.", Style(.good, bold: true))
     }
+  }
+
+  /// The question and each choice, while the learner has yet to guess.
+  var guess: [StyledLine] {
+    play.takesGuess
+      ? [LessonText(keys).line("Guess first. \(play.step.question?.text ?? "")", Style(.plain, bold: true))]
+        + choiceLines : []
   }
 
   /// - Parameter isSpacious: false in a low panel, where a question needs the room of the text before it.
@@ -46,7 +57,6 @@ struct LessonCard {
     case .open:
       page.add(lines(play.step.text))
       addEdit(to: &page)
-      if play.takesGuess { addQuestion(to: &page, after: "Guess first. ") }
       if let guess = play.guess {
         page.add(lines("Your guess: \(play.step.question?.choices[guess].text ?? "")", Style(.accent)))
       }
@@ -78,17 +88,21 @@ struct LessonCard {
     }
   }
 
-  private func addQuestion(to page: inout Page, after lead: String = "") {
-    page.add(lines(lead + (play.step.question?.text ?? ""), Style(.plain, bold: true)))
-    for (position, choice) in choices.enumerated() {
-      let number = StyledLine.Piece(" \(position + 1)  ", Style(.accent, bold: true))
-      page.add(rows: [StyledLine(pieces: [number] + LessonText(keys).line(choice.text).pieces)])
+  private func addQuestion(to page: inout Page) {
+    page.add(lines(play.step.question?.text ?? "", Style(.plain, bold: true)))
+    page.add(rows: choiceLines)
+  }
+
+  private var choiceLines: [StyledLine] {
+    choices.enumerated().map {
+      StyledLine(pieces: [.init(" \($0 + 1)  ", Style(.accent, bold: true))] + LessonText(keys).line($1.text).pieces)
     }
   }
 
   /// Once the learner has tried something, its verdict comes before the situation.
   private func addChallenge(to page: inout Page) {
     guard let challenge = play.step.challenge else { return }
+    if let fileError { return page.add([StyledLine("Your file cannot be read: \(fileError)", Style(.bad))]) }
     let isSolved = play.verdict?.score != nil
     let text =
       play.verdict == nil && challenge.unit == .edits ? "Judging ..." : play.verdictLines.joined(separator: "\n")
@@ -194,7 +208,7 @@ struct LessonCard {
       let isDirect = !choices.isEmpty || hint.key == Self.applyKey.name && keys.action(for: Self.applyKey) == nil
       return isDirect ? hint : KeyBar.Hint(key: "\(panelKey) \(hint.key)", name: hint.name)
     }
-    let editor = desk.edit.isEmpty ? [] : [KeyBar.Hint(key: keys.keyName(of: .editSource), name: "edit it yourself")]
+    let editor = desk.edit.isEmpty ? [] : [KeyBar.Hint(key: keys.keyName(of: .whatIf), name: "edit it yourself")]
     return first + editor + (play.stage == .done ? [] : [KeyBar.Hint(key: panelKey, name: "hints and solution")])
   }
 }

@@ -79,6 +79,8 @@ public struct LessonDesk: Sendable {
       guard text != nil else { return }
       passed = .max
     }
+    // A solution may have opened a new screen.
+    if case .solved = turn { hasKeys = true }
     self.turn = turn
   }
 
@@ -123,7 +125,7 @@ extension AppState {
   public var isInChallenge: Bool { lesson?.play.step.challenge != nil }
 
   /// True if what the lesson shows would be cut beside its panel.
-  var needsWidth: Bool { split != nil || shownLog?.machines.count ?? 0 > 5 }
+  var needsWidth: Bool { split != nil || shownLog?.machines.count ?? 0 > 3 }
 
   /// Tells the lesson what is on the screen after a key or a click.
   mutating func noteViews() {

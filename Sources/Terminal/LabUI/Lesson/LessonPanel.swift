@@ -11,7 +11,10 @@ struct LessonPanel {
   /// Nil where no lesson is open.
   init?(_ state: AppState) {
     guard let desk = state.lesson else { return nil }
-    (self.desk, card, glyphs) = (desk, LessonCard(desk, state.keys, hasEdits: state.whatIf.hasEdits), state.glyphs)
+    (self.desk, card, glyphs) = (
+      desk, LessonCard(desk, state.keys, hasEdits: state.whatIf.hasEdits, fileError: state.fileErrors.first?.message),
+      state.glyphs
+    )
   }
 
   /// Reserves the panel: a column at the left where the screen is wide, else rows at the bottom.
@@ -44,10 +47,17 @@ struct LessonPanel {
     if !hasBorder(area) { task.pieces.insert(.init("\(card.place) ", Style(.title, bold: true)), at: 0) }
     // A question and a result are the text itself, so a low panel does not repeat them.
     var footer = desk.play.stage == .open || isTall || !hasBorder(area) ? rows(task) : []
+    if case let guess = card.guess, !guess.isEmpty, hasBorder(area) {
+      // In a low panel, the guess has the place of the task, with its choices side by side.
+      let choices = StyledLine(pieces: guess.dropFirst().flatMap { $0.pieces + [.init("  ", .plain)] })
+      footer = isTall ? guess.flatMap(rows) + [StyledLine()] + footer : rows(guess[0]) + rows(choices)
+    }
     if isTall { footer = [StyledLine()] + footer + [StyledLine()] + keyRows(in: inner.width) }
     let heading =
-      isTall && desk.play.step.challenge == nil
-      ? rows(StyledLine(desk.play.lesson.title, Style(.title, bold: true))) + [StyledLine()] : []
+      isTall
+      ? rows(StyledLine(String(desk.play.lesson.title.trimmingPrefix("Challenge: ")), Style(.title, bold: true))) + [
+        StyledLine()
+      ] : []
     let (below, above) = inner.cut(bottom: min(footer.count, desk.hasKeys ? inner.height / 2 : inner.height))
     return Parts(
       text: above, rows: heading + card.page(isSpacious: isTall).rows(in: inner.width, glyphs: glyphs), footer: below,
@@ -88,7 +98,7 @@ struct LessonPanel {
     let isTall = area.height >= 18
     let title =
       lesson.challenge != nil
-      ? " \(lesson.title) "
+      ? " \(isTall ? "Challenge" : lesson.title) "
       : " Lesson, step \(desk.play.position + 1) of \(lesson.steps.count)\(isTall ? "" : ": \(lesson.title)") "
     _ = Frame(title: StyledLine(title, Style(.title, bold: true)), isFocused: desk.hasKeys)
       .draw(into: &grid, in: area, glyphs: glyphs)
@@ -98,6 +108,9 @@ struct LessonPanel {
     var below = isTall || desk.hasKeys ? [] : card.hints
     if passed < parts.most, !parts.text.isEmpty {
       grid[area.maxX - 1, parts.text.maxY - 1] = Cell(glyphs.downArrow, strong)
+      if passed == 0, below.first?.key == LessonCard.applyKey.name {
+        below[0] = KeyBar.Hint(key: below[0].key, name: "show the edit")
+      }
       below.insert(KeyBar.Hint(key: desk.hasKeys ? "Space" : "\(card.panelKey) Space", name: "more"), at: 0)
     }
     guard !below.isEmpty else { return }

@@ -30,8 +30,11 @@ struct TitleLine {
     let listed = history.listed
     let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]
+    // One file holds each design of a lesson in turn.
     let file =
-      state.logView.story?.caption.first ?? state.file.split(separator: "/").last.map(String.init) ?? state.file
+      state.logView.story?.caption.first ?? state.lesson.map { _ in state.graph.name } ?? state.file.split(
+        separator: "/"
+      ).last.map(String.init) ?? state.file
     let time = clockText(max(state.moment.time, state.split?.other.moment.time ?? .start))
     var parts = [(4, StyledLine("step \(state.moment.step)/\(history.tip)", Style(.plain, bold: true)))]
     parts += weakened.map { (0, $0) }

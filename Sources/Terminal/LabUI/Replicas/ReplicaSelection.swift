@@ -1,7 +1,7 @@
 import GraphDrawing
 import LabGraph
 import LogStories
-import Primitives
+package import Primitives
 import ProgressGraph
 import Stepping
 
@@ -36,7 +36,7 @@ extension AppState {
     return owners.isEmpty ? [] : [.select(.place(next(after: log.place.flatMap(owners.firstIndex), in: owners)))]
   }
 
-  mutating func select(replica: MachineID?) { (selectedReplica, selectedMessage) = (replica, nil) }
+  package mutating func select(replica: MachineID?) { (selectedReplica, selectedMessage) = (replica, nil) }
 
   /// A leader that is about to crash stays selected, so that the next keys can restart it.
   mutating func pinReplica() {

@@ -28,12 +28,18 @@ struct ReplicasView {
     // Beside a lesson, the news needs the room.
     var line = StyledLine(
       state.lesson != nil && state.graph.logAlone == nil ? "" : "\(title): ", Style(.title, bold: true))
+    if state.logView.showsAnatomy {
+      return StyledLine(pieces: line.pieces + [.init("which machines do which job", .plain)])
+    }
     let machines = log.machines
     let leaders = machines.filter(\.isOrderer)
     if let leader = leaders.first, leaders.count == 1 {
       line.append("\(leader.name) is the \(leader.title)", leader.style)
     } else if leaders.count > 1 {
       line.append(enumerated(leaders.map { "\($0.name) is a \($0.title)" }, limit: 3), Style(.warning, bold: true))
+    } else if log.runs == LogProtocol.virtualLog.rawValue, machines.allSatisfy({ $0.health == .up }) {
+      // It starts with the first append to its loglet.
+      line.append("no sequencer is active")
     } else if machines.contains(where: { $0.state != nil }) {
       line.append("nobody orders", Style(.bad, bold: true))
     } else {

@@ -23,7 +23,7 @@ extension BenchMeasures {
     let rows = [
       ("append", "\(delays)\(wait), \(counted(messagesToCommit, "message"))"),
       ("orderer", copiesThroughOrderer == 0 ? "never sees the entry" : "moves the entry \(copiesThroughOrderer) times"),
-      ("if lost", "\(outage.map { "down \($0.rough)" } ?? "stays down"); restarted \(restartOutage?.rough ?? "too")"),
+      ("if lost", "\(outage.map { "down \($0.rough)" } ?? "no failover"); restart \(restartOutage?.rough ?? "fails")"),
       ("machines", "\(machines); may lose \(disks)"),
       ("one slow", survivesSlowMachine ? "appends are as fast" : "appends are slower"),
     ]

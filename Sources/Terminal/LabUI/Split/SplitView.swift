@@ -44,7 +44,7 @@ struct SplitView {
   }
 
   private func drawOutcomes(into grid: inout Grid, in area: Rect) {
-    guard !state.isSplitBehind else { return }
+    guard !state.isSplitBehind, !state.hidesFuture || split.isOver else { return }
     var own = rows(of: state, split.counterpart.runs.own)
     var other = obstacle == nil ? rows(of: split.other, split.counterpart.runs.other) : []
     if state.logView.showsAnatomy, let costs = split.counterpart.costs {

@@ -65,6 +65,8 @@ struct RunDigest: Sendable {
     case .anomaly:
       guard case .repeated = event.detail, case .name(let effect) = event.subject else { return 4 }
       return guarded.contains(effect) ? 5 : 2
+    // A guard that refuses a write does its job.
+    case .failure where event.verb == .writeRefused: return 0
     case .failure: return event.verb == .failed && event.place == origin ? 3 : 1
     case .fault: return 1
     case .recovery, .effect, .message, .timer, .log, .note: return 0

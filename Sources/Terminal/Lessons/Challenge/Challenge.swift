@@ -17,6 +17,8 @@ public struct Challenge: Equatable, Sendable {
   public let budget: Int
   /// Nodes and channels that must stay as they are, beside clients and externals.
   var fixed: [String] = []
+  /// What a request has, beside the fields that the design names.
+  var fields: [String] = []
   /// The longest time that the caller may wait in a run without faults.
   var answersWithin: SimDuration?
   /// Words that no fault, and no key or value that is added, may have.
@@ -29,7 +31,7 @@ public struct Challenge: Equatable, Sendable {
   public var terms: String {
     let sentences = [
       "Par is \(words(for: par)), and the budget \(budget).",
-      unit == .edits ? "An edit writes, changes or removes one key." : nil,
+      unit == .edits ? "An edit changes one key. The goal, the clients and the capacity are given." : nil,
       fixed.isEmpty ? nil : "You cannot change \(enumerated(fixed.map { "`\($0)`" }, "or")).",
       forbidden.isEmpty ? nil : "Do it without \(enumerated(forbidden.map { "`\($0)`" }, "or")).",
     ]

@@ -66,11 +66,12 @@ public struct ChallengeJudge: Sendable {
     if let effect = effects.first(where: { old.applications(of: $0) > 0 && new.applications(of: $0) == 0 }) {
       return "`\(effect)` no longer happens, even without a fault"
     }
-    // A default follows from the steps, and names them in their order.
-    let kept = new.moment.properties.map { $0.name.sorted() }
-    return old.moment.properties.first { $0.verdict != .observed && !kept.contains($0.name.sorted()) }.map {
-      "the expectation `\($0.name)` is no longer checked"
+    // A default names its steps in their order, and `once` may come to count by a field.
+    let kept = new.moment.properties.map(\.name)
+    let lost = old.moment.properties.filter { $0.verdict != .observed }.map(\.name).first { name in
+      !kept.contains { $0.sorted() == name.sorted() || $0.hasPrefix(name + " ") }
     }
+    return lost.map { "the expectation `\($0)` is no longer checked" }
   }
 
   private static func failure(in report: GraphReport, _ session: inout LabSession, pace: @escaping () -> Pace)
@@ -78,7 +79,8 @@ public struct ChallengeJudge: Sendable {
   {
     let problems = report.unmergedProblems.filter { $0.violation != nil || $0.scenario != nil }
     guard let problem = problems.first(where: { $0.violation != nil }) ?? problems.first else {
-      if let untested = report.expectations.first(where: { !$0.holds }) {
+      // An optional effect need not happen at all.
+      if let untested = report.expectations.first(where: { !$0.holds && !$0.name.hasPrefix("at_most_once") }) {
         return .refused("no run tests `\(untested.name)` any more")
       }
       return report.isOpen || report.search?.isComplete != true

@@ -11,7 +11,7 @@ struct EditRules {
 
   /// The first rule that the new design breaks.
   var objection: String? {
-    changedGoal ?? changedFixedPart ?? changedGiven ?? changedWork ?? inventedUndo ?? forbiddenWord
+    changedGoal ?? changedFixedPart ?? changedGiven ?? changedWork ?? inventedField ?? inventedUndo ?? forbiddenWord
   }
 
   /// All other keys state the goal, or the conditions under which it is checked.
@@ -53,7 +53,7 @@ struct EditRules {
         return "the node `\(before.name)` is gone"
       }
       if let given = Self.givens.first(where: { !$0.isSame(before, after) }) {
-        return "the `\(given.key)` of `\(before.name)` is a given"
+        return "you cannot change `\(given.key)` of `\(before.name)`"
       }
     }
     let added = new.graph.nodes.filter { old.graph.node(named: $0.name) == nil }
@@ -102,7 +102,20 @@ struct EditRules {
       return "`\(gone.node)` must keep its work `\(gone.name)`; protect it, but do not remove or alter it"
     }
     return after.first { $0.isEffect && !before.contains($0) }.map {
-      "`\($0.name)` is nothing that `\($0.node)` can do"
+      "`\($0.node)` cannot do `\($0.name)`"
+    }
+  }
+
+  /// In a run, any field has a value for each request, so any name would do as a key.
+  private var inventedField: String? {
+    func fields(_ graph: Graph) -> [String] {
+      (graph.steps.flatMap { [$0.verb.key, $0.row?.field] } + graph.nodes.map(\.serial)).compactMap {
+        $0.map { graph[$0] }
+      }
+    }
+    let known = (challenge.fields + fields(old.graph)).withoutRepeats
+    return fields(new.graph).first { !known.isEmpty && !known.contains($0) }.map {
+      "a request has no field `\($0)`; it has `\(known.joined(separator: "`, `"))`"
     }
   }
 

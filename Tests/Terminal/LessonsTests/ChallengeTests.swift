@@ -28,7 +28,10 @@ import Testing
     ("calm-the-storm", ["concurrency: 1\n", "concurrency: 1\n    max_waiting: 5\n"], 1),
     (
       "fast-and-safe",
-      keyed + ["{call: pay}", "{send: orders}", "latency: 400ms", "latency: 400ms\n    trigger: orders"], 4
+      keyed + [
+        "{call: pay}", "{send: orders}", "latency: 400ms", "latency: 400ms\n    trigger: orders", "expect:",
+        "channels: {orders: {kind: queue, dlq: true}}\nexpect:",
+      ], 6
     ),
   ])
   func `any solution counts, with its edits as the score`(name: String, edits: [String], score: Int) throws {

@@ -1,5 +1,6 @@
 import LabGraph
 import Lessons
+import Reporting
 import Screen
 
 /// The lesson beside the lab: its text, which scrolls, above the task and the keys, which stay in sight.

@@ -19,7 +19,7 @@ extension AppState {
   /// A lesson may ask the learner to guess the answer, and under load each step would wait for it.
   private var previewedNode: NodeID? {
     let isShown = view == .run && split == nil && !focus.isAboutProblems && !playback.isPlaying
-    return isShown && !hidesFuture && history.load == nil ? crashTarget : nil
+    return isShown && !hidesFuture && !isInChallenge && history.load == nil ? crashTarget : nil
   }
 
   private var currentPreview: CrashPreview? {

@@ -10,6 +10,7 @@ struct DecisionEvidence {
   let sentence: String
   let own: String
   let steps: ArraySlice<BenchStep>
+  let later: ArraySlice<BenchStep>
   let before: LogPicture
   let after: LogPicture
   private let machines: [String]
@@ -19,6 +20,7 @@ struct DecisionEvidence {
     sentence = moment.event.sentence
     own = report.machines[moment.event.machine.index]
     steps = report.told.prefix(moment.step)
+    later = report.told.dropFirst(moment.step)
     before = steps.dropLast().last?.picture ?? report.start
     after = steps.last?.picture ?? report.start
     machines = report.machines

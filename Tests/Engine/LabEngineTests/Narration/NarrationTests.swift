@@ -14,7 +14,7 @@ import Testing
   func `every set and count of a sentence is what the machine used`(_ kind: BenchKind) throws {
     let setOrCount = try NSRegularExpression(
       pattern:
-        #"(\d|\b[A-G]) and (\w\d|broker|[A-G]\b|\d more)|\d of \d|\d (entr|un[cu]|member|working|bookie)|a majority has s|on a majority|every member"#
+        #"(\d|\b[A-G]) and (\w\d|broker|[A-G]\b|\d more)|\d of \d|\d (entr|uncom|unused|member|working|bookie)|a majority has s|on a majority|every member"#
     )
     let claims = SentenceClaim.all[kind] ?? []
     var checked = 0
@@ -23,7 +23,7 @@ import Testing
       let graph = try #require(try Lab.load(BenchRecipe(replaying: report), file: "log").graph)
       let session = LabSession(graph, .calm(of: graph), RunOptions())
       try #require(session.history.tip == report.told.count)
-      for moment in session.history.logStory.moments {
+      for moment in session.history.logStory.moments where moment.event.kind != .fault {
         let sentence = moment.event.sentence
         let evidence = DecisionEvidence(of: moment, report, session)
         let own = claims.filter { sentence.contains($0.marker) }

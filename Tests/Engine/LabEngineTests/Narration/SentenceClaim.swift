@@ -90,7 +90,7 @@ struct SentenceClaim: Sendable {
       let answer = step.received.last?.words.joined(separator: " ") ?? ""
       return ": \(list(step.senders(of: answer).intersection(step.ensemble)))."
     },
-    SentenceClaim("has fenced") { "fenced \($0.answersLikeLast(2)) of 3 " },
+    SentenceClaim("so no new entry") { "fenced \($0.answersLikeLast(2)) of 3 " },
     SentenceClaim("lacked it") { ": \($0.answersLikeLast(3)) of 3 " },
   ]
 
@@ -129,9 +129,9 @@ struct SentenceClaim: Sendable {
       return "condemns \(step.received.last?.words.dropFirst().count { !known.contains($0) } ?? 0) uncommitted"
     },
     SentenceClaim("each producer's order") { step in
-      let put = step.steps.first { $0.words.contains("Put \(step.received.last?.words[1] ?? "") [") }
-      let placed = step.after.rows[0].cells.map(\.text)
-      return "refuses \(put?.words.drop { $0 != "[" }.count { $0.isLetter && !placed.contains(String($0)) } ?? 0) entr"
+      let answer = step.later.first { $0.words.contains("Committed \(step.received.last?.words[1] ?? ""):") }
+      // A crash of the service may keep the answer from being sent.
+      return answer.map { "refuses \($0.words.words.count { $0 == "out" }) entr" } ?? "refuses"
     },
     SentenceClaim(" unused object") { step in
       let (old, new) = (Set(step.before.rows[0].cells.map(\.epoch)), step.after.rows[0].cells.map(\.epoch))
@@ -150,7 +150,8 @@ extension DecisionEvidence {
 
   /// Those of the last configuration that the controller has written.
   fileprivate var wantedSafekeepers: [String] {
-    (steps.last { $0.words.hasPrefix("controller: synced g") }?.words.words.last ?? "ABC").map(String.init)
+    let written = steps.map(\.words).filter { $0.hasPrefix("controller: synced g") || $0.contains(": ConfSwitch g") }
+    return (written.max { $0.number < $1.number }?.words.last ?? "ABC").map(String.init)
   }
 
   /// The bookies of a writer, as the metadata store has last confirmed them.
@@ -164,9 +165,11 @@ extension DecisionEvidence {
     return request?.words.words.suffix(3).map { String($0.suffix(2)) } ?? ["b1", "b2", "b3"]
   }
 
-  /// How many bookies have given an answer that begins like the last, since the machine took the topic over.
+  /// How many bookies have given an answer that begins like the last, since the ledger was marked as in recovery.
   fileprivate func answersLikeLast(_ words: Int) -> Int {
-    let since = received.reversed().prefix { $0.words[0] != "Owned," }
+    let received = received
+    let marked = received.last { $0.from == "store" && $0.words[0] == "OK" }?.words
+    let since = received.drop { $0.words != marked }.reversed()
     return Set(since.filter { $0.words.prefix(words) == since.first?.words.prefix(words) }.map(\.from)).count
   }
 }

@@ -65,7 +65,7 @@ import Testing
     try copy.folder.write(unpacked + "/Graphs/naive-checkout.yaml", "# Mine.\n")
     try copy.folder.write(unpacked + "/Tutorials/02-break-it/lesson.yaml", "")
     try FileManager.default.removeItem(atPath: copy.path(unpacked + "/Tutorials/12-decide"))
-    #expect(try copy.run("learn", data).output == course && course.contains("Break it"))
+    #expect(try copy.run("learn", data).output == course && course.contains("break-it"))
     #expect(try copy.folder.text(unpacked + "/Graphs/naive-checkout.yaml") == "# Mine.\n")
   }
 
@@ -87,7 +87,7 @@ import Testing
   @Test(arguments: [true, false]) func withoutAWritableHomeItUsesATemporaryFolder(hasHome: Bool) throws {
     let copy = try CopiedProgram()
     let home = hasHome ? ["HOME": try copy.folder.write("home", "")] : [:]
-    #expect(try copy.run("learn", home).output.contains("Break it"))
+    #expect(try copy.run("learn", home).output.contains("break-it"))
     _ = try copy.unpacked(in: "headway-\(geteuid())")
   }
 
@@ -108,7 +108,7 @@ import Testing
     try FileManager.default.copyItem(
       atPath: Program.root + "/Tutorials/02-break-it", toPath: copy.path(base + "/Tutorials/02-break-it"))
     let list = try copy.run("learn", isNamed ? ["HEADWAY_LIBRARY": copy.path("other/Graphs")] : [:]).output
-    #expect(list.contains("Break it") && !list.contains("See the graph"), "\(list)")
+    #expect(list.contains("break-it") && !list.contains("see-the-graph"), "\(list)")
   }
 
   /// Designs, lessons and their descriptions, in path order. What a run or an editor leaves there is not one.

@@ -58,8 +58,8 @@ import Testing
 
   @Test(arguments: [40, 80]) func `the course fits the terminal`(columns: Int) throws {
     let terminal = try PseudoTerminal(["learn"], in: home.url, columns: columns, rows: 24)
-    #expect(try terminal.waitForExit() == 0 && terminal.text.contains("headway learn 1"))
-    #expect(terminal.text.contains("Two planes: Kafka's"))
+    #expect(try terminal.waitForExit() == 0 && terminal.text.contains("headway learn see-the-graph"))
+    #expect(terminal.text.contains("challenge: par 3 faults"))
     #expect(terminal.text.split(whereSeparator: \.isNewline).allSatisfy { $0.count <= columns })
   }
 

@@ -36,7 +36,7 @@ steps:
       a record for it yet.
 
       What if the writer never writes it?
-    task: Crash `A1` with <faultMenu> <crash>, and go to the end with <tip>.
+    task: Crash the writer (`A1`) with <faultMenu> <crash>, and go to the end with <tip>.
     view: log
     begin: [run calm, go start, select orders/log/A1, show log, "until log(orders, 'handed out 1') >= 1"]
     goal: struck(crash, orders/log/6) and ended and log(orders, 'open 1') >= 1
@@ -87,7 +87,7 @@ steps:
       each a position and keeps a pointer. So there are no holes.
 
       The broker `B1` has just stored object 1, and `M` knows nothing of it yet.
-    task: Crash `B1` with <faultMenu> <crash>, and go to the commit with <nextNotable>.
+    task: Crash the broker (`B1`) with <faultMenu> <crash>, and go to the commit with <nextNotable>.
     view: log
     begin:
       [design objects.yaml, run calm, select orders/log/B1, show log, "until log(orders, 'no pointer') >= 1"]
@@ -139,7 +139,7 @@ steps:
     solution: [bench]
     done: >-
       An orphan and a slow commit look the same, so waiting only makes the race rare. <restoreRule> runs it again
-      with the rule: `M` refuses the late commit, and `B1` puts `[a]` again.
+      with the rule: the service refuses the late commit, and the broker puts `[a]` again.
 aha: Ordering and storage can be separated. Either can then be written without the other, and the log must block the late half.
 read:
   - {explain: Q-I1}

@@ -1,5 +1,5 @@
 title: "Challenge: lose an order"
-summary: A queue, an outbox and keys. One fault still loses an order. Find it.
+summary: A queue, a dead-letter queue and a key. One fault still loses an order. Find it.
 about: [challenge, acknowledgement, LOST]
 minutes: 5
 design: lose-an-order.yaml

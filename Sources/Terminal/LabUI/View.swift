@@ -152,7 +152,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     let key = state.keys.keyName(of: .reload)
     let words =
       state.fileErrors.first.map { "keeping the last good design: \($0.message)" }
-      ?? (state.whatIf.hasEdits
+      ?? (state.whatIf.hasEdits && state.lesson == nil
         ? "the file's change conflicts with your edits: while editing, w shows them and u drops them"
         : "the design's file has changed: \(key) reloads it")
     line.append(words, Style(.warning, bold: true))

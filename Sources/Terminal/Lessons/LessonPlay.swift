@@ -86,7 +86,6 @@ public struct LessonPlay: Sendable {
     (stage, hints) = (.open, 0)
     guess = nil
     verdict = nil
-    hasSeenSolution = false
     if step.goal == nil, step.challenge == nil { stage = step.question == nil ? .done : .asked }
   }
 

@@ -49,6 +49,8 @@ extension LessonPlay {
     // What was reached or answered counts only while the step asks the same.
     var stage = record.goalHash ?? step.goalHash == step.goalHash ? record.stage : .open
     if stage == .open, step.goal == nil, step.challenge == nil { stage = .asked }
+    // The question is about a counterexample, which is not stored.
+    if stage == .asked, step.search != nil, step.goal != nil { stage = .open }
     if stage == .asked, step.question == nil { stage = .done }
     self.init(lesson, position: position, stage: stage, hints: min(record.hints, step.hints.count), start: record.start)
     bestScore = lesson.bestScore(in: record)

@@ -167,6 +167,10 @@ extension LabLoop {
       let ending = loop.run()
       screen.takeBack(from: loop)
       room = loop.room ?? room
+      let leaves = if case .changed = ending { room.wantsNext } else { true }
+      if leaves, loop.setAside != nil, let edited = Practice(loop.design.loaded, loop.design.options) {
+        room.keepEdits(edited)
+      }
       guard case .changed = ending else { return ending }
       if room.wantsNext, let next = room.next {
         room = try LessonRoom(next, crew: SideWork.crew)

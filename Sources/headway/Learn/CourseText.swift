@@ -18,7 +18,7 @@ enum CourseText {
         let standing = Standing(in: lesson, records)
         let head =
           "  " + (standing == .new ? "" : standing.text).padded(to: 5) + lesson.id.padded(to: nameWidth)
-          + "\(lesson.minutes) min".padded(to: 8)
+          + (lesson.minutes < 10 ? " " : "") + "\(lesson.minutes) min  "
         let indent = head.count + 30 <= width ? head.count : 9
         let rest = wrapped(topic(of: lesson, records), to: max(10, width - indent))
         lines.append(indent == head.count ? head + (rest.first ?? "") : String(head.dropLast(2)))

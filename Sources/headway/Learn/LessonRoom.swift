@@ -36,6 +36,8 @@ struct LessonRoom {
   private var kept: LessonRecord?
   private let crew: any Crew
 
+  /// The design that was last read from the learner's copy, or written to it.
+  private var designText: String
   /// Goes on with a lesson where it was left, or begins it.
   ///
   /// - Parameters:
@@ -60,6 +62,7 @@ struct LessonRoom {
     let opening = try Self.opening(lesson, at: path, isFresh: old == nil)
     practice = opening.practice
     keeper = opening.keeper
+    designText = opening.practice.design.text
     play = old ?? LessonPlay(lesson, start: practice.session.point)
     news = .lesson(play, .step)
     kept = record
@@ -218,6 +221,7 @@ struct LessonRoom {
       return
     }
     play.adopt(changed, in: &practice)
+    designText = design.text
     news = .lesson(play, nil)
     notice = Self.edited
     newSession()
@@ -228,8 +232,16 @@ struct LessonRoom {
     let (count, text) = (practice.replacements, practice.design.text)
     (play, practice, news, notice) = (copy.play, copy.practice, copy.news, "")
     if practice.design.text != text, case .lesson(_, .edited) = news { notice = Self.edited }
-    keepDesign(since: count, unlike: text)
+    keepDesign(since: count)
     if case .lesson(_, .step) = news { keepDesignOfStep() }
+  }
+
+  /// Writes a design with pending edits to the learner's copy.
+  mutating func keepEdits(_ edited: Practice) {
+    let count = practice.replacements
+    play.adopt(edited, in: &practice)
+    keepDesign(since: count)
+    keep()
   }
 
   private static let edited = "this is your design now; its run starts over"
@@ -238,9 +250,9 @@ struct LessonRoom {
   private static let pace: @Sendable () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
 
   private mutating func change(_ body: (inout LessonRoom) throws(LessonMistake) -> Void) throws(CommandFailure) {
-    let (count, text) = (practice.replacements, practice.design.text)
+    let count = practice.replacements
     do throws(LessonMistake) { try body(&self) } catch { throw CommandFailure(message: error.message, status: 1) }
-    keepDesign(since: count, unlike: text)
+    keepDesign(since: count)
     keep()
   }
 
@@ -257,11 +269,18 @@ struct LessonRoom {
     if let designPath, !practice.isOnLog { keepDesign(at: designPath + ".start") }
   }
 
-  private mutating func keepDesign(since count: Int, unlike text: String) {
+  private mutating func keepDesign(since count: Int) {
     guard practice.replacements != count, let designPath else { return }
     keeper = nil
     guard !practice.isOnLog else { return }
-    if practice.design.text != text { keepDesign(at: designPath) }
+    if practice.design.text != designText {
+      let left = try? InputFile.read(designPath, limit: GraphInput.sizeLimit)
+      if let left, !play.lesson.designs.contains(where: { $0.bytes == left }) {
+        try? Self.write(left, to: designPath + ".before")
+      }
+      keepDesign(at: designPath)
+      designText = practice.design.text
+    }
     newSession()
   }
 

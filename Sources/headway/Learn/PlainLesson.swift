@@ -142,6 +142,7 @@ struct PlainLesson {
 
   /// On a terminal through the editor; elsewhere the file was changed by other means.
   private mutating func edit() throws(CommandFailure) {
+    guard !room.practice.isOnLog else { return say("a log runs alone here, and has no design to edit") }
     guard let path = room.designPath else { return say("there is no folder to save a changed design in") }
     if Console.isTerminal(STDIN_FILENO) {
       guard system("\(SourceEditor.name) \(quoted(path))") == 0 else {
@@ -170,7 +171,7 @@ struct PlainLesson {
   private func filled(_ text: String) -> String {
     KeyedText(text).text { name in
       if let way = FaultWay(rawValue: name) { return "`\(way.words)`" }
-      return Action(rawValue: name).map { "`\(Self.twins[$0] ?? name)`" }
+      return Action(rawValue: name).map { Self.twins[$0].map { "`\($0)`" } ?? "(in the lab only: \(name))" }
     }
   }
 

@@ -36,7 +36,7 @@ import Testing
     terminal.type("/theirs\r")
     try terminal.wait(for: "V views")
     terminal.type("q")
-    try terminal.wait(for: "1 of 10 designs")
+    try terminal.wait(for: "1 of 22 designs")
     terminal.type("qq")
     #expect(try terminal.waitForExit() == 0)
     #expect(terminal.hasModesOfBefore)

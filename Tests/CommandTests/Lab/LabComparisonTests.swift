@@ -66,7 +66,8 @@ import Testing
   @Test func theGalleryShowsTheTableOfAFolder() throws {
     try FileManager.default.removeItem(at: folder.url.appendingPathComponent("shop.yaml"))
     let gallery = try PseudoTerminal(["lab"], in: folder.url, columns: 160, rows: 48)
-    try gallery.wait(for: "checkout  Calls, a queue, events or a workflow")
+    try gallery.wait(for: "Basics")
+    try gallery.press(String(repeating: "j", count: 42), until: "checkout  Calls, a queue, events or a workflow")
     try gallery.press("/checkout/sync", until: "KNOWN to fail")
     gallery.expect("you operate")
   }

@@ -143,7 +143,7 @@ import Testing
 
   @Test func theLogKeepsItsColumnsWhenItsLeaderDies() throws {
     let lab = try lab()
-    for (keys, text) in [("G4zfc", "┌✗broker 1"), ("G", "leader, epoch 2")] {
+    for (keys, text) in [("4zfc", "┌✗broker 1"), ("G", "leader, epoch 2")] {
       try lab.press(keys, until: text)
       let columns = lab.screen.lines.compactMap { line in
         line.firstMatch(of: /log end \d/).map { line[..<$0.range.lowerBound].count }
@@ -197,7 +197,9 @@ import Testing
   func aLessonOpensBesideWhatItSpeaksOf(lesson: String, subject: String) throws {
     let lab = try open(["learn", lesson], 120, 35)
     lab.expect("Lesson, step 1 of")
-    #expect(lab.screen.lines.contains { $0.dropFirst(40).contains(subject) }, "\(lab.screen.text)")
+    let top = lab.screen.lines.firstIndex { $0.contains("Lesson, step") } ?? 0
+    let area = top > 1 ? Array(lab.screen.lines[..<top]) : lab.screen.lines.map { String($0.dropFirst(40)) }
+    #expect(area.contains { $0.contains(subject) }, "\(lab.screen.text)")
   }
 
   @Test func `the first lesson has the boxes that it speaks of on a small screen`() throws {
@@ -212,9 +214,9 @@ import Testing
 
   @Test func aMachineHasOneName() throws {
     let lab = try open(["learn", "16"])
-    try lab.press("f", until: "Break w1 of orders")
+    try lab.press("hhf", until: "Break w1 of orders")
     try lab.press("c", until: "w1 is crashed")
-    lab.expect("branch crash-orders/log/w1", "orders/log/w1  crashes", not: "broker 1", "orders/log/5")
+    lab.expect("branch crash-orders/log/w1", "w1 crashes", not: "broker 1", "orders/log/5")
   }
 
   @Test func aPlainLessonWrapsBetweenWordsAndTakesWhatIsSeen() throws {

@@ -46,7 +46,7 @@ import Testing
       state.fill(position, with: .lesson(lesson, standing: standing, try Checkout.graph()))
     }
     state.fill(3, with: Lab.load(Array(Self.outbox.utf8), file: "a.yaml"))
-    for part in ["4 of 4 lessons and designs", "done 2 Break it", "2/4  2 Break it", "new  2 Break it"] {
+    for part in ["4 of 4 lessons and designs", "done Break it", "2/4  Break it", "new  Break it"] {
       #expect(state.text.contains(part), "\(part) is not in\n\(state.text)")
     }
     state.select(1)

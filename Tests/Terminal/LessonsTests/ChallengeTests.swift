@@ -44,6 +44,8 @@ import Testing
     ("charge-once", [", retry: 3", ""], "`app` is not yours"),
     ("charge-once", ["{call: pay, retry: 2}", "{compute: nothing}"], "`charge` no longer happens"),
     ("charge-once", ["  pay:\n", "  pay:\n    managed: true\n"], "`managed` of `pay`"),
+    ("one-decision", ["refund: [", "refund: [{stop: no}, "], "`money_back` no longer happens"),
+    ("one-decision", ["replace: [", "replace: [{stop: no}, "], "`new_parcel` no longer happens"),
     ("fast-and-safe", ["400ms", "1ms"], "`latency` of `pay`"),
     ("fast-and-safe", ["{call: pay}", "{effect: charge, key: order_id}"], "`shop` cannot do"),
     ("every-order-ships", ["{effect: parcel}", "{effect: parcel, key: country}"], "no field `country`"),
@@ -94,5 +96,6 @@ import Testing
   @Test func `the author's solution earns no score`() throws {
     let shown = try play("charge-once", "design solved.yaml", "check")
     #expect(shown.isDone && shown.bestScore == nil)
+    #expect(try !play("lose-an-order", "check", "finding LOST", "go end").isDone)
   }
 }

@@ -67,13 +67,12 @@ import Testing
     }
   }
 
-  @Test func `a counterexample has the place of the design until the next step`() throws {
+  @Test func `a counterexample has the place of the design until a step begins`() throws {
     var (play, practice) = try play("14-roles-taken-apart", step: 2)
     let design = practice.design.text
     try play.solve(in: &practice)
     #expect(practice.isOnLog && !practice.session.history.logStory.explanation.isEmpty)
-    _ = play.goOn()
-    try play.beginStep(in: &practice)
+    try play.beginAgain(in: &practice, with: nil)
     #expect(practice.design.text == design)
   }
 

@@ -47,7 +47,8 @@ struct LessonPanel {
     var task = card.task
     if !hasBorder(area) { task.pieces.insert(.init("\(card.place) ", Style(.title, bold: true)), at: 0) }
     // A question and a result are the text itself, so a low panel does not repeat them.
-    var footer = desk.play.stage == .open || isTall || !hasBorder(area) ? rows(task) : []
+    var footer =
+      desk.play.stage == .open || desk.play.step.challenge != nil || isTall || !hasBorder(area) ? rows(task) : []
     if case let guess = card.guess, !guess.isEmpty, hasBorder(area) {
       // In a low panel, the guess has the place of the task, with its choices side by side.
       let choices = StyledLine(pieces: guess.dropFirst().flatMap { $0.pieces + [.init("  ", .plain)] })

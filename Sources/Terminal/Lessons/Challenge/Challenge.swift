@@ -68,7 +68,7 @@ extension LessonPlay {
       let best = bestScore.flatMap { $0 < score ? " Your best is \($0)." : nil } ?? ""
       return [
         "Solved with \(challenge.words(for: score)): \(distance)."
-          + (hasSeenSolution ? " A solution that was shown is not scored." : best)
+          + (hasSeenSolution ? " You have seen the solution, so this is not scored." : best)
       ]
     }
   }

@@ -33,14 +33,13 @@ public struct ChallengeJudge: Sendable {
       return .refused("this is no graph file")
     }
     if let objection = EditRules(challenge: challenge, old: old, new: new).objection { return .refused(objection) }
-    var after = Self.calmRun(of: new.graph)
-    if let objection = Self.omission(in: after, comparedWith: Self.calmRun(of: old.graph)) {
+    if let objection = Self.omission(in: new.graph, comparedWith: old.graph) {
       return .refused(objection)
     }
     var options = CheckOptions(run: RunOptions(), rules: RuleOptions())
     options.isTraced = false
     let report = Lab.check(design, options, crew: crew) { _ in pace() }
-    let failure = Self.failure(in: report, &after, pace: pace) ?? slowness(of: new.graph, pace: pace)
+    let failure = Self.failure(in: report, of: new.graph, pace: pace) ?? slowness(of: new.graph, pace: pace)
     return pace() == .stop ? nil : failure ?? challenge.verdict(for: EditDistance.between(old.document, new.document))
   }
 
@@ -50,19 +49,26 @@ public struct ChallengeJudge: Sendable {
     }
   }
 
-  private static func calmRun(of graph: Graph) -> LabSession {
-    var session = LabSession(graph, .calm(of: graph), RunOptions())
+  /// - Parameter branch: the one that each of the first decisions takes.
+  private static func calmRun(of graph: Graph, branch: Int = 0) -> LabSession {
+    var plan = RunPlan.calm(of: graph)
+    for ordinal in 1...mostForcedDecisions { plan.choices[ordinal] = branch }
+    var session = LabSession(graph, plan, RunOptions())
     session.go(to: .max)
     return session
   }
 
+  private static let mostForcedDecisions = 8
+
+  private static func omission(in edited: Graph, comparedWith graph: Graph) -> String? {
+    let branches = graph.steps.map { if case .choose(let choose) = $0.verb { choose.branches.count } else { 1 } }
+    return (0..<(branches.max() ?? 1)).lazy.compactMap {
+      omission(in: calmRun(of: edited, branch: $0), comparedWith: calmRun(of: graph, branch: $0))
+    }.first
+  }
+
   private static func omission(in new: LabSession, comparedWith old: LabSession) -> String? {
-    let graph = old.graph
-    // Which branch a run takes is chance.
-    let steps = graph.steps.filter { step in
-      step.parent.map { if case .choose = graph[$0].verb { false } else { true } } ?? true
-    }
-    let effects = steps.compactMap(\.verb.ownEffect).map { graph[$0] }
+    let effects = old.graph.steps.compactMap(\.verb.ownEffect).map { old.graph[$0] }
     if let effect = effects.first(where: { old.applications(of: $0) > 0 && new.applications(of: $0) == 0 }) {
       return "`\(effect)` no longer happens, even without a fault"
     }
@@ -74,7 +80,7 @@ public struct ChallengeJudge: Sendable {
     return lost.map { "the expectation `\($0)` is no longer checked" }
   }
 
-  private static func failure(in report: GraphReport, _ session: inout LabSession, pace: @escaping () -> Pace)
+  private static func failure(in report: GraphReport, of graph: Graph, pace: @escaping () -> Pace)
     -> ChallengeVerdict?
   {
     let problems = report.unmergedProblems.filter { $0.violation != nil || $0.scenario != nil }
@@ -90,6 +96,7 @@ public struct ChallengeJudge: Sendable {
     let reason =
       (problem.violation == nil ? problem.message : problem.headline)
       + (others > 0 ? " (and \(counted(others, "more problem")))" : "")
+    var session = calmRun(of: graph)
     guard let plan = problem.run.flatMap(session.plan) else { return .failed(reason) }
     session.start(plan)
     session.go(to: .max)
@@ -119,6 +126,10 @@ public struct ChallengeJudge: Sendable {
     }
     let session = practice.session
     let recipe = session.recipe(of: session.point.branch)
+    guard recipe.plan.faults.isEmpty || session.graph.scenarios.contains(where: { $0.faults == recipe.plan.faults })
+    else {
+      return .refused("the check found this run; inject the faults yourself")
+    }
     let all =
       recipe.plan.faults.map(Intervention.fault)
       + recipe.deeds.filter { $0.step <= session.moment.step }.map(\.intervention)

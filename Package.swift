@@ -160,7 +160,7 @@ let layers: [[Module]] = [
       "Terminal/Lessons",
       """
       Checking CouplingAnalysis CouplingRuns DesignRules Documents GraphFile LabEngine LogBench LogPictures LogStories
-      Primitives ProgressGraph Remedies Reporting Results SessionText Stepping Text
+      Primitives ProgressGraph Reporting Results SessionText Stepping Text
       """),
     warm(
       "Terminal/LabGraph",

@@ -57,7 +57,8 @@ struct CellClaim {
       // node's latency (10 ms). Its line is that of the record being stored, 1 ms before the confirmation.
       return wait == 0
         || events.contains { end in
-          isSend(end) && events.contains { [wait, wait + 5, wait + 10].contains(end.milliseconds + 1 - $0.milliseconds) }
+          isSend(end)
+            && events.contains { [wait, wait + 5, wait + 10].contains(end.milliseconds + 1 - $0.milliseconds) }
         }
     }
     return events.indices.contains { start in

@@ -36,7 +36,11 @@ import Testing
 
   private static func paths(in file: ProjectFile) throws -> [String] {
     // These cite the documentation in other projects' repositories.
-    if ["RealSystems/", "real-systems", "Fixtures/reports/"].contains(where: file.path.contains) { return [] }
+    if ["articles/products.md", "articles/engines.md", "real-systems", "Fixtures/reports/"].contains(
+      where: file.path.contains)
+    {
+      return []
+    }
     return try matches(of: #"(?:(?<![\w/-])|(?<=root/))docs/[\w/-]+\.(?:md|txt|steps)(?:#[\w-]+)?"#, in: file.text)
   }
 

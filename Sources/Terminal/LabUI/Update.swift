@@ -164,10 +164,11 @@ extension AppState {
     return perform(action)
   }
 
-  /// What keys ask of the engine.
+  /// The actions that are only passed on.
   private static let requests: [Action: Command] = [
     .faultList: .listOffers(.faults), .inputMenu: .listOffers(.inputs), .chooseNext: .listOffers(.next),
-    .check: .check(faults: 1), .shrink: .shrink, .load: .study,
+    .check: .check(faults: 1), .shrink: .shrink, .load: .study, .restoreRule: .toggleRule, .redraw: .redraw,
+    .suspend: .suspend, .quitNow: .interrupt,
   ]
 
   /// These lead to another run or another selection, which the story is not about.
@@ -215,7 +216,8 @@ extension AppState {
     case .viewForward: return show(views.forward(from: currentView))
     case .lastBranch: return views.lastBranch.map { [.switchBranch($0)] } ?? []
     case .nextMessage: selectNextMessage()
-    case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink: return Self.requests[action].map { [$0] } ?? []
+    case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink, .restoreRule, .redraw, .suspend, .quitNow:
+      return Self.requests[action].map { [$0] } ?? []
     case .bookmarks, .compare, .faultMenu, .scenarioMenu, .branchMenu, .palette, .help, .settings, .copy,
       .export:
       if let menu = Self.menus[action] { open(.menu(menu(self))) }
@@ -231,7 +233,6 @@ extension AppState {
     case .redo: return redoCommand.map { [$0] } ?? []
     case .whatIf: toggleWhatIf()
     case .compareEdge: return compareEdge()
-    case .restoreRule: return [.toggleRule]
     case .boundaries: showBoundaries(boundaries == nil)
     case .up, .down: return send(.scroll(action == .up ? -1 : 1), to: focus)
     case .left, .right: return send(.shift(action == .left ? -1 : 1), to: focus)
@@ -260,10 +261,7 @@ extension AppState {
       .focusProgress, .focusProblems, .focusRuns, .focusStory:
       return focusPane(of: action)
     case .mouse: return toggleMouse()
-    case .redraw: return [.redraw]
-    case .suspend: return [.suspend]
     case .close: return unlessEditsAreLost(.quit(keepsScreen: false), "quit")
-    case .quitNow: return [.interrupt]
     case .quitKeepingScreen: return unlessEditsAreLost(.quit(keepsScreen: true), "quit")
     }
     return []

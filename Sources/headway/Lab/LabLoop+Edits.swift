@@ -19,8 +19,7 @@ extension LabLoop {
   /// Repeating longer branches after each edit would delay the next key.
   private static let mostStepsCarriedOver = 30_000
 
-  /// A lesson has a copy of its design, which it replaces at will.
-  var draftFile: DraftFile? { room == nil ? file.flatMap(DraftFile.init) : nil }
+  var draftFile: DraftFile? { file.flatMap(DraftFile.init) }
 
   /// Moves the lab to the design with the latest edit, or back to that of the file.
   func followEdits() {

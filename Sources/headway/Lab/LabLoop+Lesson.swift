@@ -132,6 +132,7 @@ extension LabLoop {
     self.room = room
     judging.take()?.work?.letGo()
     guard room.practice.replacements == before else {
+      draftFile?.keep(nil)
       // The screen is about one graph, and one session of it.
       ending = .changed
       return
@@ -163,14 +164,10 @@ extension LabLoop {
     var last: AppState?
     while true {
       let loop = LabLoop(room, on: screen)
-      if let last { loop.state.takeOverWrites(of: last) }
+      if let last { loop.state.takeOverWrites(of: last) } else if room.isNew { loop.draftFile?.keep(nil) }
       let ending = loop.run()
       screen.takeBack(from: loop)
       room = loop.room ?? room
-      let leaves = if case .changed = ending { room.wantsNext } else { true }
-      if leaves, loop.setAside != nil, let edited = Practice(loop.design.loaded, loop.design.options) {
-        room.keepEdits(edited)
-      }
       guard case .changed = ending else { return ending }
       if room.wantsNext, let next = room.next {
         room = try LessonRoom(next, crew: SideWork.crew)

@@ -28,6 +28,8 @@ struct LessonRoom {
   private(set) var news: AppEvent
   /// The lesson that follows this one in the course.
   let next: Lesson?
+  /// False if it goes on from an earlier visit.
+  let isNew: Bool
   /// True once the learner has asked for that lesson.
   var wantsNext = false
   private(set) var keeper: SessionKeeper?
@@ -50,6 +52,7 @@ struct LessonRoom {
     let damage = file?.setAsideIfDamaged()
     let record = file?.record(of: lesson.id)
     let old = isFresh ? nil : record.flatMap { LessonPlay(lesson, $0) }
+    isNew = old == nil
     let design = lesson.designs.first
     var path = file.flatMap { file in design.map { "\(file.folder)/lessons/\(lesson.id)/\($0.name)" } }
     var trouble = file == nil ? "no home folder is known: this lesson is not being saved" : nil
@@ -234,14 +237,6 @@ struct LessonRoom {
     if practice.design.text != text, case .lesson(_, .edited) = news { notice = Self.edited }
     keepDesign(since: count)
     if case .lesson(_, .step) = news { keepDesignOfStep() }
-  }
-
-  /// Writes a design with pending edits to the learner's copy.
-  mutating func keepEdits(_ edited: Practice) {
-    let count = practice.replacements
-    play.adopt(edited, in: &practice)
-    keepDesign(since: count)
-    keep()
   }
 
   private static let edited = "this is your design now; its run starts over"

@@ -46,7 +46,8 @@ import Testing
     try terminal.wait(for: "Solved with 1 edit: par")
     terminal.type("\u{3}")
     _ = try terminal.waitForExit()
-    #expect(try folder.text(copy).contains("{effect: charge, key: order_id}"))
+    try PseudoTerminal(["learn", "charge-once"], in: folder.url, environment: environment).wait(
+      for: "Solved with 1 edit")
     let list = try Program.run(["learn", "--list", "--format", "json"], in: folder.url, environment: environment).output
     #expect(list.contains(/"par": 1,\s+"budget": 4,\s+"score": 1/))
   }

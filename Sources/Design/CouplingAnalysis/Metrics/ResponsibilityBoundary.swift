@@ -62,8 +62,8 @@ public struct ResponsibilityBoundary: CouplingMetric {
 }
 
 extension CouplingReport {
-  /// The nodes for whose work each channel, timer or journal is responsible, its owner first. Unlike in M12, the callees
-  /// of a durable node belong to it: they are not rerun together, but only its journal reruns them.
+  /// The nodes for whose work each channel, timer or journal is responsible, its owner first. Unlike in M12, the
+  /// callees of a durable node belong to it: they are not rerun together, but only its journal reruns them.
   public var responsibilities: [[NodeID]] {
     let inner = wiring.calls.filter { graph[$0.to].work != .durable }
     let calls = Arcs(vertices: graph.nodes.count, inner.map { ($0.from.index, $0.to.index) })

@@ -43,7 +43,7 @@ extension AppState {
 
   /// Asks first if the command would drop pending edits.
   mutating func unlessEditsAreLost(_ command: Command, _ words: String) -> [Command] {
-    // A lesson writes them to the learner's copy when it is left.
+    // A lesson resumes with them.
     if lesson != nil, case .quit = command { return [command] }
     guard whatIf.hasEdits, let edit = whatIf.draft?.edit else { return [command] }
     let items = [

@@ -6,7 +6,8 @@ import Testing
   @Test func `what is cited exists`() throws {
     // The tidy tests make up pages for their examples.
     let files = try ProjectFiles.all().filter { $0.target != "TidyTests" }
-    #expect(try Self.broken(in: files, exists: ProjectFiles.exists) == [])
+    let broken = try Self.broken(in: files, exists: ProjectFiles.exists)
+    #expect(broken == [])
   }
 
   @Test func `missing pages and headings are found`() throws {
@@ -44,9 +45,10 @@ import Testing
     return try matches(of: #"(?:(?<![\w/-])|(?<=root/))docs/[\w/-]+\.(?:md|txt|steps)(?:#[\w-]+)?"#, in: file.text)
   }
 
-  /// Markdown's relative links, as paths from the project's root. A golden report is no page.
+  /// Markdown's relative links, as paths from the project's root. A golden report is no page, and the skill's
+  /// links hold in the folder that it is installed to.
   private static func links(in file: ProjectFile) throws -> [String] {
-    guard file.path.hasSuffix(".md"), !file.path.contains("/Golden") else { return [] }
+    guard file.path.hasSuffix(".md"), !["/Golden", "/skill.md"].contains(where: file.path.contains) else { return [] }
     return try matches(of: #"(?<=\]\()[^):\s]+(?=\))"#, in: prose(of: file).joined(separator: "\n")).map { link in
       if link.hasPrefix("#") { return file.path + link }
       var path = file.path.split(separator: "/").dropLast()

@@ -46,6 +46,7 @@ steps:
 
       This is a new run. Poison makes a step fail on every attempt.
     task: Poison `ship` (<faultMenu> <poison>), and go to the end (<tip>).
+    view: events
     begin: [run calm, select ship]
     goal: times(refunded) = 1 and times(released) = 1 and times(parcel) = 0 and ended
     ask: "What is undone first: the charge or the reservation?"
@@ -95,6 +96,7 @@ steps:
       reply, retry, and then give up. It cannot know whether the card was charged.
     task: Guess, then partition `pay` (<faultMenu> <partition>) and go to the end (<tip>).
     guess: true
+    view: events
     begin: ["design checkout.yaml", until times(charged) = 1, select pay]
     goal: struck(partition, pay) and times(charged) = 1 and times(refunded) = 1 and ended
     dead_end:
@@ -125,6 +127,7 @@ steps:
       Inject the same partition now. This time no card is charged. But `shop` sees
       exactly what it saw before: no answer.
     task: Guess, then partition `pay` (<faultMenu> <partition>) and go to the end (<tip>).
+    view: events
     begin: [run calm, until pay.inbox = 1, select pay]
     goal: struck(partition, pay) and times(charged) = 0 and ended
     guess: true
@@ -152,6 +155,7 @@ steps:
       minute. `shop` will time out three times, give up and ask for the refund.
       By then `pay` is fast again, and still busy with the charges.
     task: Go to the end (<tip>). <previousNotable> goes back through what `pay` did.
+    view: events
     begin: ["design refund-without-key.yaml", "fault {slow: pay, by: 30s, for: 3s}", select pay]
     goal: seen(SAGA) and ended
     ask: "Which happens first: the charge or the refund?"
@@ -175,6 +179,7 @@ steps:
 
       `pay` keeps the key of each refund, and checks it before it charges.
     task: Go to the end (<tip>), and read what becomes of the slow charges.
+    view: events
     begin: ["design checkout.yaml", "fault {slow: pay, by: 30s, for: 3s}", select pay]
     goal: times(refunded) = 1 and times(charged) = 0 and ended
     ask: How many times is the card charged?
@@ -188,7 +193,7 @@ steps:
     hints:
       - No further fault is needed. The three charges are still under way when the refund is done.
       - "<tip> goes to the end of the run."
-      - <tip>, then <nextPane> to the events, and read the last ones of `pay`.
+      - <tip>, then read the last events of `pay`.
     solution: [go end]
     done: >-
       Each late charge finds its key cancelled, and is refused. Any call that can time out needs both an

@@ -92,7 +92,7 @@ steps:
     begin:
       [design objects.yaml, run calm, select orders/log/B1, show log, "until log(orders, 'no pointer') >= 1"]
     goal: struck(crash, orders/log/1) and committed(orders) >= 1 and log(orders, 'orphans 1') >= 1
-    ask: Which object does the pointer at position 1 name?
+    ask: "`B2` stored the order again, as object 2. Which object has position 1?"
     choices:
       - wrong: object 1
         because: Its broker crashed before the metadata service heard of it.

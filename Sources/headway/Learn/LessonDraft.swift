@@ -11,7 +11,7 @@ struct LessonDraft {
 
   func write() throws(CommandFailure) {
     guard !folder.isEmpty else { throw CommandFailure(message: "the title must contain letters", status: 64) }
-    guard !((try? LessonFolder.course()) ?? []).map(LessonFolder.id).contains(folder) else {
+    guard !((try? LessonFolder.course()) ?? []).map(LessonFolder.id).contains(LessonFolder.id(of: folder)) else {
       throw .cannot("the course has a lesson `\(folder)`, and progress is kept by name; choose another title")
     }
     guard !GraphPaths.exists(folder) else { throw .cannot("'\(folder)' already exists; nothing was written") }

@@ -15,6 +15,8 @@ struct AnatomyView {
   private static let labelWidth = 10
   private static let narrowestBox = 16
   private static let widestBox = 38
+  private static let mostBoxes = 4
+  private static let mostRows = 18
 
   init?(_ log: LogStatus, glyphs: GlyphSet) {
     guard let anatomy = log.anatomy else { return nil }
@@ -26,15 +28,16 @@ struct AnatomyView {
   /// Draws the fullest form that fits.
   func draw(into grid: inout Grid, in area: Rect, isCompared: Bool) {
     // Two logs side by side get the same form, so boxes need room for the largest anatomy.
-    let fitsAny = area.width >= Self.labelWidth + 4 * Self.narrowestBox && area.height >= 18
+    let fitsAny = area.width >= Self.labelWidth + Self.mostBoxes * Self.narrowestBox && area.height >= Self.mostRows
     let notes = notes(width: area.width)
     let pitch = min(Self.widestBox, (area.width - Self.labelWidth) / anatomy.groups.count)
-    let boxes =
-      pitch < Self.narrowestBox || isCompared && !fitsAny
-      ? [] : [boxes(pitch: pitch) + [StyledLine()], boxes(pitch: pitch)]
+    var forms = [list(width: area.width, isBrief: false)]
+    if pitch >= Self.narrowestBox, !isCompared || fitsAny {
+      let diagram = boxes(pitch: pitch)
+      forms = [diagram + [StyledLine()], diagram] + forms
+    }
     let brief = list(width: area.width, isBrief: true)
-    let jobs =
-      (boxes + [list(width: area.width, isBrief: false)]).first { $0.count + notes.count <= area.height } ?? brief
+    let jobs = forms.first { $0.count + notes.count <= area.height } ?? brief
     for (y, line) in zip(area.y..<area.maxY, jobs + notes) {
       grid.write(line, at: Point(x: area.x, y: y), limit: area.width, glyphs: glyphs)
     }

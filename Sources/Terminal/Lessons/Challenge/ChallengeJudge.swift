@@ -75,9 +75,13 @@ public struct ChallengeJudge: Sendable {
     // A default names its steps in their order, and `once` may come to count by a field.
     let kept = new.moment.properties.map(\.name)
     let lost = old.moment.properties.filter { $0.verdict != .observed }.map(\.name).first { name in
-      !kept.contains { $0.sorted() == name.sorted() || $0.hasPrefix(name + " ") }
+      !kept.contains { words(in: $0).sorted() == words(in: name).sorted() || $0.hasPrefix(name + " ") }
     }
     return lost.map { "the expectation `\($0)` is no longer checked" }
+  }
+
+  private static func words(in text: String) -> [String] {
+    text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init)
   }
 
   private static func failure(in report: GraphReport, of graph: Graph, pace: @escaping () -> Pace)
@@ -140,7 +144,7 @@ public struct ChallengeJudge: Sendable {
       case .heal, .healAll, .quiet, .withdraw, .skipped: nil
       }
     }
-    if let word = challenge.forbidden.first(where: { word in faults.contains { $0.contains(word) } }) {
+    if let word = challenge.forbidden.first(where: faults.flatMap(Self.words).contains) {
       return .refused("this challenge is to be solved without `\(word)`")
     }
     return challenge.verdict(for: faults.count)

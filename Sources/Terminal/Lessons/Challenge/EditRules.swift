@@ -98,7 +98,7 @@ struct EditRules {
 
   private var changedWork: String? {
     let (before, after) = (Self.work(in: old.graph), Self.work(in: new.graph))
-    if let gone = before.first(where: { !after.contains($0) }) {
+    if let gone = before.first(where: { work in after.count { $0 == work } < before.count { $0 == work } }) {
       return "`\(gone.node)` must keep its work `\(gone.name)`; protect it, but do not remove or alter it"
     }
     return after.first { $0.isEffect && !before.contains($0) }.map {

@@ -24,9 +24,9 @@ extension GraphReport {
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
-  /// Work is counted in progress callbacks (`pace`): one after each run, and one every `Execution.stepsPerQuestion`
-  /// actions in it. Counting runs alone would not bound it, because one edit can make a run a thousand times longer. A
-  /// time limit would make reports nondeterministic.
+  /// Work is counted in progress callbacks (`pace`): one for each simulated run, and one every
+  /// `Execution.stepsPerQuestion` actions in it. Counting runs alone would not bound it, because one edit can make a
+  /// run a thousand times longer. A time limit would make reports nondeterministic.
   public mutating func lookForFix(
     of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity, pace: @escaping @Sendable () -> Pace
   ) {

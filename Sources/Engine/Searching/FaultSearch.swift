@@ -83,7 +83,7 @@ struct FaultSearch {
     tally.isComplete = path.run.isComplete
     // Every shard enumerates and selects the same, so only one of them counts it.
     let isCounted = options.share.hasRest
-    if isCounted, !plan.isRace, !path.run.isStopped { judge(path, &branches, pace: pace) }
+    if isCounted, !plan.isRace, !path.run.isStopped { judge(path, &branches, progress) }
     guard path.run.isComplete else { return tally.omissions.add(.unsearchedPath) }
     guard !path.run.isEndless else { return tally.omissions.add(.endlessPath, count: isCounted ? 1 : 0) }
     longestPath = max(longestPath ?? .zero, path.run.simulator.now - .start)
@@ -94,7 +94,7 @@ struct FaultSearch {
   }
 
   private mutating func judge(
-    _ path: ExecutionPath, _ branches: inout BranchVariations, pace: @escaping @Sendable () -> Pace
+    _ path: ExecutionPath, _ branches: inout BranchVariations, _ progress: @escaping ProgressHandler
   ) {
     let run = path.run
     let judged = SearchTally.Run(
@@ -105,7 +105,12 @@ struct FaultSearch {
     if options.notesHarms { tally.noteHarms(of: judged, in: setup.deployment.graph) }
     reportFindings()
     guard let races, run.isComplete, !run.isEndless else { return }
-    let result = races.explore(judged, within: .withoutFault, crew: crew, pace: pace)
+    let begun = status(after: 0, of: 1)
+    let result = races.explore(judged, within: .withoutFault, crew: crew) { runs in
+      var status = begun
+      status.tried += runs
+      return progress(status)
+    }
     raceCandidates.markSearched(run.raceProfile)
     tally.merge(result.tally)
     raceReport = raceReport ?? RaceReport()
@@ -153,7 +158,7 @@ struct FaultSearch {
       let status = status(after: done, of: runs.count)
       let batch = Array(runs[done...].prefix(Self.batch))
       let results = crew.map(batch.count) {
-        races.explore(batch[$0], within: .withFault, crew: OneByOne()) { progress(status) }
+        races.explore(batch[$0], within: .withFault, crew: OneByOne()) { _ in progress(status) }
       }
       for result in results { tally.merge(result.tally) }
       done += batch.count

@@ -35,11 +35,17 @@ extension PlannedHold.Sign {
   fileprivate var isArrival: Bool { if case .arrival = self { true } else { false } }
 
   fileprivate func fits(_ observation: WorkObservation) -> Bool {
-    switch (self, observation) {
-    case (.point(let point), _): ObservationPattern(point).fits(observation)
-    case (.access(let step), .row(let event)): event.step == step && event.outcome != .stale
-    case (.access, _), (.arrival, _): false
+    switch self {
+    case .point(let point): ObservationPattern(point).fits(observation)
+    case .access(let step): observation.accessingStep == step
+    case .arrival: false
     }
+  }
+}
+
+extension WorkObservation {
+  fileprivate var accessingStep: StepID? {
+    if case .row(let event) = self, event.outcome != .stale { event.step } else { nil }
   }
 }
 
@@ -67,6 +73,8 @@ extension Simulator {
     var stage = Stage.watching
     var matches = 0
     var overtakers = 0
+    /// As `passedLastHold`. It does not affect the run.
+    var passed: [StepID?] = []
     /// The run's step count when the work reached the point where it is to be delayed.
     var since = 0
     var machine = MachineID(0)
@@ -85,6 +93,9 @@ extension Simulator {
 
   /// Whether the last planned `hold` fault ended as planned, because the event that it waited for happened.
   public var isLastHoldOvertaken: Bool { holds.last.map { $0.overtakers >= $0.plan.times } ?? false }
+
+  /// What happened while the last planned hold lasted: the step of each access to a row, and nil for each arrival.
+  public var passedLastHold: [StepID?] { holds.last?.passed ?? [] }
 
   private var isFrozen: Bool { @inline(__always) get { holds.indices.contains { holds[$0].freezes } } }
 
@@ -114,7 +125,10 @@ extension Simulator {
 
   mutating func showHolds(_ observation: WorkObservation, at machine: MachineID) {
     for hold in holds.indices where holds[hold].stage != .over {
-      if holds[hold].stage == .holding, holds[hold].plan.end.fits(observation) { overtake(hold) }
+      if holds[hold].stage == .holding {
+        if let step = observation.accessingStep { holds[hold].passed.append(step) }
+        if holds[hold].plan.end.fits(observation) { overtake(hold) }
+      }
       guard holds[hold].stage == .watching, holds[hold].plan.start.fits(observation), isDue(hold, at: machine)
       else { continue }
       holds[hold].point = observation
@@ -148,7 +162,10 @@ extension Simulator {
       begin(hold, content, left: .zero, freezes: !content.comesFromOutside || holds[hold].plan.freezesFor(action))
       return true
     }
-    for hold in concerned where holds[hold].stage == .holding && holds[hold].plan.end.isArrival { overtake(hold) }
+    for hold in concerned where holds[hold].stage == .holding {
+      holds[hold].passed.append(nil)
+      if holds[hold].plan.end.isArrival { overtake(hold) }
+    }
     arrivalCounts?[machine.index] += 1
     return false
   }

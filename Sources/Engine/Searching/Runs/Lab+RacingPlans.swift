@@ -29,7 +29,7 @@ extension Lab {
     let asked = Atomic(0)
     let most = budget / Execution.stepsPerQuestion
     let bounds = RaceSearch.Bounds(holds: max(1, plan.faults.count - faults.count), runs: 200, runsOfSweep: 0)
-    let tally = RaceSearch(setup).explore(base, within: bounds, crew: OneByOne()) {
+    let tally = RaceSearch(setup).explore(base, within: bounds, crew: OneByOne()) { _ in
       asked.add(1, ordering: .relaxed).newValue > most ? .stop : .goOn
     }.tally
     budget -= tally.isComplete ? tally.runs * base.steps : budget

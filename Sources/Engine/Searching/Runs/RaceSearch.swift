@@ -35,6 +35,8 @@ struct RaceSearch: Sendable {
     var newPaths: [[Fault]] = []
   }
 
+  /// The tests turn this off for a reference search, to show that it loses nothing.
+  var reusesRuns = true
   private let setup: RunSetup
   /// Indexed by machine: true for the nodes and brokers whose messages can lead to an access to a database row.
   private let upstream: [Bool]
@@ -44,6 +46,8 @@ struct RaceSearch: Sendable {
   private let hasSweeps: Bool
   /// How many snapshots of the base run are kept, at equal distances, for its other orders to continue from.
   private static let snapshots = 24
+  /// Schedules handed to the crew at a time. Each keeps the order of its run until the batch has been read.
+  private static let batch = 256
 
   init(_ setup: RunSetup) {
     self.setup = setup
@@ -63,43 +67,8 @@ struct RaceSearch: Sendable {
       })
   }
 
-  /// A `hold` fault as a plain value. Most reversals are duplicates or beyond the bounds, and never become a `Fault`.
-  private struct Hold: Equatable, Sendable {
-    let target: FaultTarget
-    let point: FaultPoint
-    let nth: Int
-    let until: StepID?
-    let times: Int
-
-    var fault: Fault { Fault(kind: .hold(target, until: until, times: times), point: point, nth: nth, text: "") }
-  }
-
-  /// The holds of a schedule, as the key of a table.
-  private struct Plan: Fingerprintable, Equatable {
-    let holds: [Hold]
-
-    func feed(into fingerprinter: inout Fingerprinter) {
-      for hold in holds {
-        if case .node(let node) = hold.target { fingerprinter.feed(node) }
-        if case .before(.step(let step)) = hold.point { fingerprinter.feed(step) }
-        if case .after(.step(let step)) = hold.point { fingerprinter.feed(step) }
-        fingerprinter.feed(hold.until)
-        fingerprinter.feed(hold.nth << 32 | hold.times)
-      }
-    }
-  }
-
-  /// The delays (`hold` faults) that force one interleaving.
-  private struct Schedule: Sendable {
-    /// The injected delays (`hold` faults) of this interleaving, in the order in which they begin.
-    var holds: [Hold] = []
-    /// Other `hold` faults to try if the last of `holds` ends before the event that it waits for. They delay the
-    /// trigger itself, because work that waits for a deadline (a redelivery) can overtake only an unstarted trigger.
-    var fallback: [Hold]?
-  }
-
   private struct Trial: Sendable {
-    /// Nil for the run without further holds, which has been judged before.
+    /// Its faults are those of the base. Nil for the run without further holds, which has been judged before.
     var run: SearchTally.Run?
     var isComplete = false
     var order: UInt64 = 0
@@ -108,18 +77,31 @@ struct RaceSearch: Sendable {
     /// Computes the schedules that each swap two conflicting events of this run. Lazy, as most runs are duplicates.
     var reversals: @Sendable () -> [Schedule] = { [] }
     var isOvertaken = false
+    /// As `Simulator.passedLastHold`.
+    var passed: [StepID?] = []
     var coverage: SearchCoverage
+
+    /// The same run once more, which has no new outcome and is not reversed again.
+    var repetition: Trial {
+      var trial = self
+      trial.outcomes = []
+      trial.reversals = { [] }
+      return trial
+    }
   }
 
-  /// - Parameter base: a run that has already been checked. All its faults stay in every run of the search.
-  func explore(_ base: SearchTally.Run, within bounds: Bounds, crew: any Crew, pace: @escaping @Sendable () -> Pace)
+  /// - Parameters:
+  ///   - base: a run that has already been checked. All its faults stay in every run of the search.
+  ///   - pace: called with the number of runs so far.
+  func explore(_ base: SearchTally.Run, within bounds: Bounds, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace)
     -> Result
   {
     var result = Result(tally: SearchTally(setup.deployment.graph))
     var (orders, outcomes) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
     var (planned, behaviours) = (LookupTable<Plan, Bool>(), LookupTable<UInt64, Bool>())
     var (level, depth, runs) = ([Schedule()], 0, 0)
-    let snapshots = snapshots(of: base, pace: pace)
+    var abandoned = LookupTable<Plan, Trial>()
+    let snapshots = snapshots(of: base) { pace(0) }
     while !level.isEmpty {
       guard runs + level.count <= (depth <= bounds.holds ? Bounds.mostRuns : bounds.runs) else {
         result.report.holds = min(depth - 1, result.report.holds ?? .max)
@@ -129,9 +111,11 @@ struct RaceSearch: Sendable {
       }
       var next: [Schedule] = []
       while !level.isEmpty {
-        let batch = level
-        let trials = crew.map(batch.count) { attempt(batch[$0].holds, on: base, from: snapshots, pace: pace) }
-        level = []
+        let batch = Array(level.prefix(Self.batch))
+        level.removeFirst(batch.count)
+        let trials = trials(of: batch, reusing: &abandoned, crew: crew) { [runs] holds in
+          attempt(holds, on: base, from: snapshots) { pace(runs) }
+        }
         for (position, (schedule, trial)) in zip(batch, trials).enumerated() {
           runs += 1
           guard trial.isComplete else {
@@ -140,6 +124,8 @@ struct RaceSearch: Sendable {
             return result
           }
           if var run = trial.run {
+            // The tally keeps the faults of a run only for a violation, so no other run needs their text.
+            run.faults += run.judgement.hasViolation ? named(schedule.holds) : schedule.holds.map { $0.fault }
             run.ranks.append(FaultMenu.Rank(.hold, depth, nth: runs))
             result.tally.take(run)
           }
@@ -165,6 +151,44 @@ struct RaceSearch: Sendable {
     return result
   }
 
+  // MARK: Running
+
+  /// Runs the schedules, except those whose run is known.
+  ///
+  /// What a hold waits for decides only when it ends. So all holds at one gate that wait in vain, and are abandoned,
+  /// give the same run.
+  private func trials(
+    of batch: [Schedule], reusing abandoned: inout LookupTable<Plan, Trial>, crew: any Crew,
+    attempt: @escaping @Sendable ([Hold]) -> Trial
+  ) -> [Trial] {
+    var positions = LookupTable<Plan, [Int]>()
+    for position in batch.indices { positions.update(batch[position].openEnded, default: []) { $0.append(position) } }
+    let groups = positions.keys.map { (plan: $0, positions: positions[$0] ?? [], known: abandoned[$0]) }
+    let results = crew.map(groups.count) { group in
+      var known = groups[group].known
+      let trials = groups[group].positions.map { position in
+        let holds = batch[position].holds
+        if let known, let last = holds.last, waitsInVain(last, in: known) { return known }
+        let trial = attempt(holds)
+        if reusesRuns, trial.isComplete, !trial.isOvertaken { known = trial.repetition }
+        return trial
+      }
+      return (trials: trials, known: known)
+    }
+    var trials = [Trial?](repeating: nil, count: batch.count)
+    for (group, result) in zip(groups, results) {
+      abandoned[group.plan] = result.known
+      for (position, trial) in zip(group.positions, result.trials) { trials[position] = trial }
+    }
+    return trials.compactMap { $0 }
+  }
+
+  private func waitsInVain(_ hold: Hold, in abandoned: Trial) -> Bool {
+    // A step without a row ends a hold when it ends, and that is not recorded.
+    if let step = hold.until, setup.deployment.graph[step].row == nil { return false }
+    return abandoned.passed.count { $0 == hold.until } < hold.times
+  }
+
   private func snapshots(of base: SearchTally.Run, pace: () -> Pace) -> [OrderedRun] {
     var run = OrderedRun(setup.start(base.faults, base.choices))
     return stride(from: 0, through: base.steps, by: 1 + base.steps / Self.snapshots).map { step in
@@ -187,8 +211,6 @@ struct RaceSearch: Sendable {
     if !holds.isEmpty {
       var judged = base
       (judged.judgement, judged.steps) = (run.judgement, run.simulator.steps)
-      // The tally keeps the faults of a run only for a violation, so no other run needs their text.
-      judged.faults += judged.judgement.hasViolation ? named(holds) : holds.map { $0.fault }
       trial.run = judged
     }
     // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
@@ -197,6 +219,7 @@ struct RaceSearch: Sendable {
     if hasSweeps { trial.behaviour = order.behaviour }
     trial.outcomes = order.events.compactMap { $0.access?.kind }
     trial.isOvertaken = run.simulator.isLastHoldOvertaken
+    trial.passed = run.simulator.passedLastHold
     let inherited = base.faults.count(where: \.kind.isHold)
     trial.reversals = { reversals(in: order, holds: holds, behind: inherited) }
     return trial

@@ -6,6 +6,7 @@ import ProgressGraph
 import Properties
 import Results
 import Simulation
+import Synchronization
 import Testing
 
 @testable import LabEngine
@@ -48,5 +49,41 @@ struct OrderedRunTests {
       let context: Comment = "\(whole.faults.map(\.text))\n\(text)"
       #expect(summary(of: resumed.execution) == summary(of: whole), context)
     }
+  }
+
+  /// Method: random designs with rows, every second one under a fault, against a search that makes every run.
+  @Test func `reusing the runs of abandoned holds changes nothing but the work`() throws {
+    var saved = 0
+    for seed in 0..<UInt64(Sweep.count(200)) {
+      let text = RandomRows.text(seed: seed)
+      let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+      let reusing = search(design, seed: seed, reusesRuns: true)
+      let reference = search(design, seed: seed, reusesRuns: false)
+      #expect(reusing.summary == reference.summary, "\(text)")
+      saved += reference.work - reusing.work
+    }
+    #expect(saved > 0)
+  }
+
+  private func search(_ design: Graph, seed: UInt64, reusesRuns: Bool) -> (summary: String, work: Int) {
+    let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1)
+    var branches = BranchVariations()
+    let sites = ExecutionPath(.init(), number: 0, setup, branches: &branches) { .goOn }.sites
+      .filter { !$0.offer.isLong && $0.offer.fault.length != nil }
+    let faults = seed.isMultiple(of: 2) ? [] : [sites[Int(seed) % sites.count].offer.fault]
+    var run = setup.start(faults, .none)
+    run.finish { .goOn }
+    var search = RaceSearch(setup)
+    search.reusesRuns = reusesRuns
+    let work = Atomic(0)
+    let base = SearchTally.Run(run, faults: faults, ranks: [], seed: 1, choices: .none, way: 0)
+    let result = search.explore(base, within: faults.isEmpty ? .withoutFault : .withFault, crew: OneByOne()) { _ in
+      work.add(1, ordering: .relaxed)
+      return .goOn
+    }
+    let tally = result.tally
+    let holds = (tally.findings.map(\.faults) + result.newPaths).map { $0.map(\.text) }
+    let extent = "\(tally.runs) \(tally.steps) \(tally.isComplete) \(tally.omissions) \(tally.coverage)"
+    return ("\(extent) \(result.report) \(holds)", work.load(ordering: .relaxed))
   }
 }

@@ -28,7 +28,9 @@ struct DecisionEvidence {
   }
 
   /// The messages that the machine has received, each as its words, the latest last.
-  var received: [(from: String, words: [String])] {
+  var received: [(from: String, words: [String])] { received(in: steps) }
+
+  func received(in steps: ArraySlice<BenchStep>) -> [(from: String, words: [String])] {
     steps.compactMap { if case .message(let from, own, let label) = $0.shape { (from, label.words) } else { nil } }
   }
 

@@ -165,11 +165,10 @@ extension DecisionEvidence {
     return request?.words.words.suffix(3).map { String($0.suffix(2)) } ?? ["b1", "b2", "b3"]
   }
 
-  /// How many bookies have given an answer that begins like the last, since the ledger was marked as in recovery.
+  /// How many bookies have given an answer that begins like the last, since this recovery had no answer.
   fileprivate func answersLikeLast(_ words: Int) -> Int {
-    let received = received
-    let marked = received.last { $0.from == "store" && $0.words[0] == "OK" }?.words
-    let since = received.drop { $0.words != marked }.reversed()
+    let start = steps.lastIndex { row(in: $0.picture)?.facts.joined().contains(" 0 answered") == true }
+    let since = received(in: steps.dropFirst(start.map { $0 + 1 } ?? steps.count)).reversed()
     return Set(since.filter { $0.words.prefix(words) == since.first?.words.prefix(words) }.map(\.from)).count
   }
 }

@@ -155,8 +155,8 @@ struct RaceSearch: Sendable {
 
   /// Runs the schedules, except those whose run is known.
   ///
-  /// What a hold waits for decides only when it ends. So all holds at one gate that wait in vain, and are abandoned,
-  /// give the same run.
+  /// What a hold waits for decides only when it ends. So all holds at one gate whose event never occurs are
+  /// abandoned at the same step, and give the same run.
   private func trials(
     of batch: [Schedule], reusing abandoned: inout LookupTable<Plan, Trial>, crew: any Crew,
     attempt: @escaping @Sendable ([Hold]) -> Trial

@@ -24,7 +24,7 @@ public struct Counterpart: Sendable {
   private(set) var costs: (own: BenchMeasures, other: BenchMeasures)?
   /// Of both maps, for the run of a cell of a decision card.
   private(set) var cellTitles: (own: String, other: String)?
-  /// True if the lab has looked in vain for a run that tells the two apart.
+  /// True if the lab has searched and found no run in which the two differ.
   public var seemsEqual = false
   /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
   public init(_ session: LabSession, file: String, remedy: DesignEdit? = nil, following own: LabSession) {

@@ -1,6 +1,5 @@
 import Glibc
 import Primitives
-import Synchronization
 
 /// Does pieces of work that do not know each other on several threads, and gives the results in the order of the
 /// pieces: how many threads there are changes nothing but the time.
@@ -18,41 +17,38 @@ struct Workers: Crew {
         return body(position)
       }
     }
-    let desk = Desk(count: count, body: body)
-    let threads = (0..<min(jobs, count)).compactMap { _ in Self.start { desk.work() } }
-    // Where the system gives no thread at all, this one does everything.
-    if threads.isEmpty { desk.work() }
+    var positions = (0..<count).makeIterator()
+    var results: [Result] = []
+    pipeline { _ in
+      positions.next().map { position in { @Sendable in body(position) } }
+    } receive: {
+      results.append($0)
+    }
+    return results
+  }
+
+  func pipeline<Result: Sendable>(next: (Int) -> (@Sendable () -> Result)?, receive: (Result) -> Void) {
+    let queue = JobQueue<Result>()
+    var threads: [pthread_t] = []
+    var unread = 0
+    while true {
+      while let job = next(unread) {
+        queue.add(job)
+        unread += 1
+        // This thread runs jobs too, and all of them if the system gives it no other.
+        if threads.count + 1 < min(jobs, unread), let thread = Self.start({ queue.work() }) { threads.append(thread) }
+      }
+      guard unread > 0 else { break }
+      Self.notice()
+      receive(queue.nextResult())
+      unread -= 1
+    }
+    queue.dismiss(workers: threads.count)
     for thread in threads { pthread_join(thread, nil) }
-    return desk.results
   }
 
   /// Looks for a signal: it is heeded at the next progress report, which may be many pieces away.
   private static func notice() { _ = Interruption.signal }
-
-  /// Where the threads take their pieces from and lay down the results.
-  private final class Desk<Result: Sendable>: Sendable {
-    private let next = Atomic<Int>(0)
-    private let done: Mutex<[Result?]>
-    private let body: @Sendable (Int) -> Result
-
-    init(count: Int, body: @escaping @Sendable (Int) -> Result) {
-      done = Mutex(Array(repeating: nil, count: count))
-      self.body = body
-    }
-
-    func work() {
-      let count = done.withLock { $0.count }
-      while true {
-        let position = next.add(1, ordering: .relaxed).oldValue
-        guard position < count else { return }
-        Workers.notice()
-        let result = body(position)
-        done.withLock { $0[position] = result }
-      }
-    }
-
-    var results: [Result] { done.withLock { $0.compactMap { $0 } } }
-  }
 
   private final class Job {
     let body: @Sendable () -> Void

@@ -85,7 +85,8 @@ struct Experiments {
     for _ in 0..<Self.mostRounds where stepsLeft > 0 {
       let run =
         isObserved || !baseline.run.execution.judge.decisions.isEmpty
-        ? ObservedRun(plan, in: deployment, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+        ? ObservedRun(
+          plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
         : ObservedRun(
           unobserved: plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: Self.mostStepsOfRun,
           pace: pace)

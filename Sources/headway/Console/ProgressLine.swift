@@ -63,6 +63,9 @@ final class ProgressLine: Sendable {
     }
   }
 
+  /// The same for lines that a report has laid out.
+  func announce(page: [UInt8]) { line.withLock { $0.pending.append(String(decoding: page.dropLast(), as: UTF8.self)) } }
+
   /// Takes the line away before something else is written to the terminal.
   func erase() {
     line.withLock { line in
@@ -86,7 +89,7 @@ final class ProgressLine: Sendable {
     return Int64(time.tv_sec) * 1_000 + Int64(time.tv_nsec) / 1_000_000
   }
 
-  private var elapsed: String {
+  var elapsed: String {
     let tenths = (Self.milliseconds() - started + 50) / 100
     return "\(tenths / 10).\(tenths % 10) s"
   }

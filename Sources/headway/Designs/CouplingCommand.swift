@@ -29,6 +29,11 @@ struct CouplingCommand: ParsableCommand {
     help: "Print the full matrix of outages, and also the metrics that are not marked for review.")
   var all = false
 
+  @Option(
+    help: ArgumentHelp("Stop simulating after this time, and estimate the rest.", valueName: "duration"),
+    transform: Self.parseBudget)
+  var budget: SearchBudget?
+
   @OptionGroup(title: "Simulation") var engine: EngineOptions
   @OptionGroup var output: DataOptions
 
@@ -38,23 +43,35 @@ struct CouplingCommand: ParsableCommand {
     let delivery = try Delivery(to: output.place, sparing: &files)
     let names = FileNames(paths)
     let line = ProgressLine(isSilent: output.place.quiet)
+    let limit = WorkLimit(budget)
     let designs = paths.map { path in
       switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
       case .text(let bytes, let file):
         CoupledDesign(path.load(bytes, file: file), engine.run) { done, all in
-          line.update("\(file): outage \(done + 1) of \(all)")
-          return Interruption.signal == nil ? .goOn : .stop
+          line.update(
+            "\(file): \(done.map { "outage \($0 + 1) of \(all)" } ?? "measuring outage limits"), \(line.elapsed)")
+          return limit.allowsMore() ? .goOn : .stop
         }
       }
     }
     line.erase()
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
+    if limit.hasStopped, !output.place.quiet {
+      Console.message("note: --budget ended the runs, so some outages are estimated or have no limit")
+    }
     for design in designs { Notes(isSilent: output.place.quiet).tell(design.design) }
     switch output.format {
     case .text: try delivery.deliver(CouplingText.bytes(of: designs, showsAll: all, style: delivery.style))
     case .json: try delivery.deliver(CouplingJSON.bytes(of: designs))
     }
     if designs.verdict != .pass { throw CommandFailure.verdict(designs.verdict.exitCode) }
+  }
+
+  @Sendable private static func parseBudget(_ text: String) throws -> SearchBudget {
+    guard case .milliseconds(let length)? = try? SearchBudget.argument(text) else {
+      throw ValidationError("A time such as `30s`; more than zero.")
+    }
+    return .milliseconds(length)
   }
 }

@@ -36,17 +36,23 @@ package struct ObservedRun {
     execution.finish(atStep: mostSteps, pace: pace)
   }
 
-  package init(_ plan: RunPlan, in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) {
+  package init(
+    _ plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge? = nil, seed: UInt64, mostSteps: Int,
+    pace: () -> Pace
+  ) {
     var branches = BranchVariations?.none
-    self.init(plan, in: deployment, seed: seed, mostSteps: mostSteps, branches: &branches, pace: pace)
+    self.init(
+      plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: mostSteps, branches: &branches, pace: pace)
   }
 
   private init(
-    _ plan: RunPlan, in deployment: Deployment, seed: UInt64, mostSteps: Int, branches: inout BranchVariations?,
+    _ plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge?, seed: UInt64, mostSteps: Int,
+    branches: inout BranchVariations?,
     pace: () -> Pace
   ) {
     self.plan = plan
-    execution = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
+    execution = Execution(
+      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blankJudge: blankJudge)
     execution.recoveryMode = .never
     var ordinals = ChoiceOrdinals()
     while steps < mostSteps, execution.advance(pace: pace) != nil {
@@ -64,6 +70,7 @@ package struct ObservedRun {
   package static func healthy(in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) -> [Self]? {
     let graph = deployment.graph
     let single = graph.contendedFields.isEmpty ? .single : graph.usualLoad(sharing: [])
+    let judge = WorkJudge(graph: graph, same: single.same)
     var runs: [ObservedRun] = []
     var left = mostSteps
     for starts in StartGroups(graph).all where starts.count < 2 {
@@ -71,7 +78,8 @@ package struct ObservedRun {
       while let path = branches?.next() {
         let load = single.starting(at: starts) ?? single
         let plan = RunPlan(name: "calm", load: load, faults: [], choices: path.choices, outcome: nil)
-        let run = ObservedRun(plan, in: deployment, seed: seed, mostSteps: left, branches: &branches, pace: pace)
+        let run = ObservedRun(
+          plan, in: deployment, blankJudge: judge, seed: seed, mostSteps: left, branches: &branches, pace: pace)
         guard let rest = run.execution.rest, rest != .limit else { return nil }
         left -= run.steps
         runs.append(run)

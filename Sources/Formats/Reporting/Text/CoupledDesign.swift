@@ -12,14 +12,15 @@ public struct CoupledDesign: Sendable {
   /// The seed and logs that commands need to repeat its runs.
   var settings = Report(command: .check, seed: 1, logs: .replicated)
 
-  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping (Int, Int) -> Pace) {
+  /// - Parameter pace: as for `CouplingStudy`, and with nil during the search for limits.
+  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping (Int?, Int) -> Pace) {
     design = Lab.report(on: loaded)
     settings.seed = options.seed
     settings.logs = options.logs
     guard let graph = loaded.graph else { return }
     let places = graph.outagePlaces.count
-    limits = OutageLimits(measuring: graph, options) { pace(0, places) }
     study = CouplingStudy(measuring: graph, options, pace: pace)
+    limits = OutageLimits(measuring: graph, options) { pace(nil, places) }
   }
 
   public init(unreadable report: GraphReport) { design = report }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Checking
+import Glibc
 import LabEngine
 import Remedies
 import Reporting
@@ -108,9 +109,15 @@ struct FixCommand: ParsableCommand {
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
     let plan = FixSearch.plan(for: loaded, request, crew: crew, pace: pace) {
-      fix in
-      found.add(1, ordering: .relaxed)
-      if !fix.changes.isEmpty { line.announce(["verified: \(fix.sizeWords): \(fix.title)"]) }
+      fix, plan in
+      let isFirst = found.add(1, ordering: .relaxed).oldValue == 0
+      guard !fix.changes.isEmpty else { return }
+      if isFirst, apply == nil, !interactive {
+        line.announce(
+          page: FixText.preview(of: fix, in: plan, style: Console.style(of: STDERR_FILENO, colour: output.place.color)))
+      } else {
+        line.announce(["verified: \(fix.sizeWords): \(fix.title)"])
+      }
     }
     line.finish("tried \(plan.drafts) designs in \(plan.runs) runs")
     return plan

@@ -6,7 +6,6 @@ import LabEngine
 import Primitives
 import ProgressGraph
 package import Results
-import Synchronization
 
 /// An edited design with the result of its check.
 struct CheckTrial: Trial, Sendable {
@@ -53,7 +52,7 @@ final class CheckGoal: Goal {
   private(set) var baseline: HarmBaseline?
   private let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
-  private let pace: @Sendable (Int) -> Pace
+  let pace: @Sendable (Int) -> Pace
   private(set) var witnesses: Set<NamedFault.Site> = []
   /// The long scenarios that quick checks omit, until a full check of an edited design fails in them.
   private(set) var deferred: Set<String> = []
@@ -100,7 +99,7 @@ final class CheckGoal: Goal {
   }
 
   func trial(of draft: Draft, noWorseThan trial: CheckTrial) -> CheckTrial? {
-    guard linted(draft).isNoWorse(than: trial) else { return nil }
+    guard linted(draft).isNoWorse(than: trial), !hasNewFailure(draft, besides: Set(trial.problems)) else { return nil }
     return quickly([draft]).first { $0.isNoWorse(than: trial) }
   }
 
@@ -118,21 +117,37 @@ final class CheckGoal: Goal {
   /// because a truncated check would seem to find fewer defects.
   func quickly(_ all: [Draft]) -> [CheckTrial] {
     let unknown = all.filter { reports[$0.key] == nil && !abandoned.contains($0.key) }
-    var options = options(for: all.first)
-    options.onlySites = witnesses
-    options.omittedScenarios.formUnion(deferred)
-    let found = crew.map(unknown.count) { [options, runs, pace, request] position in
-      let asked = Atomic(0)
-      let report = Lab.check(unknown[position].loaded, options, regressions: request.savedRuns) { _ in
-        asked.add(1, ordering: .relaxed).newValue > request.mostWorkOfDraft ? .stop : pace(runs)
-      }
-      return (report: report, isTooLong: asked.load(ordering: .relaxed) > request.mostWorkOfDraft)
-    }
+    let check = quickCheck(for: all.first)
+    let found = crew.map(unknown.count) { check.run(on: unknown[$0]) }
     guard commit(runs: found.reduce(0) { $0 + $1.report.runs }, drafts: found.count) else { return [] }
     for (draft, (report, isTooLong)) in zip(unknown, found) {
       if isTooLong { abandoned.insert(draft.key) } else { reports[draft.key] = report }
     }
     return all.compactMap { draft in reports[draft.key].map { trial(draft, $0, isWhole: false) } }
+  }
+
+  /// Does the fault search of a quick check alone, up to its first failure that is not known. Most drafts of a pruning
+  /// end here, without their scenarios.
+  private func hasNewFailure(_ draft: Draft, besides known: Set<Defect.Identity>) -> Bool {
+    // In the other cases, only the whole report tells which failures count.
+    guard reports[draft.key] == nil, criteria.countsDeclared, !draft.loaded.isImported else { return false }
+    var check = quickCheck(for: draft)
+    let scenarios = Set(draft.graph.scenarios.map(\.name))
+    let isWhole = scenarios.isSubset(of: exchange(&check.options.omittedScenarios, with: scenarios))
+    let report = check.run(on: draft) { [criteria] in
+      criteria.concerns($0) && !known.contains(.init(source: .search, code: $0.code.rawValue, subject: $0.subject))
+    }.report
+    guard commit(runs: report.runs, drafts: 1) else { return true }
+    if isWhole, !report.isOpen { reports[draft.key] = report }
+    let failures = criteria.defects(in: report, isWhole: false).filter { $0.source == .search }
+    return (failures + (report.isOpen ? [] : harms(in: report))).contains { !known.contains($0.identity) }
+  }
+
+  private func quickCheck(for draft: Draft?) -> QuickCheck {
+    var options = options(for: draft)
+    options.onlySites = witnesses
+    options.omittedScenarios.formUnion(deferred)
+    return QuickCheck(options: options, request: request) { [runs, pace] in pace(runs) }
   }
 
   /// Runs the full check, as `headway check` does; nil if it was cancelled.

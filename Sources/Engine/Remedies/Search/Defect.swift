@@ -54,7 +54,7 @@ public struct Defect: Sendable {
 struct AcceptanceCriteria: Sendable {
   /// Whether a violated expectation counts even if a scenario's `outcome` lists its code. An outcome only describes
   /// behaviour; `tolerate` and `allow` accept it.
-  private var countsDeclared = true
+  private(set) var countsDeclared = true
   private var failOn = Severity.error
   /// The findings that the unedited design already has. A fix may leave an existing warning, but must not add one.
   private var known: Set<Defect.Identity> = []

@@ -17,7 +17,9 @@ public struct FixSearch {
   @Boxed private var bestChecked: CheckTrial?
   /// A design with fewer defects than `bestChecked`, but so far only in a quick check.
   @Boxed private var candidate: CheckTrial?
-  private let onProof: (Fix) -> Void
+  /// That of the original design, once a price has needed it.
+  @Boxed private var behavior: Behavior?
+  private let onProof: (Fix, FixPlan) -> Void
 
   private static let mostFixes = 3
   /// Above this many rule findings, the first edits are chosen without simulation, which would take too long.
@@ -27,10 +29,10 @@ public struct FixSearch {
   ///   - checked: the report of an earlier check under the same options, if there is one.
   ///   - crew: the executor of the checks. It does not affect the result.
   ///   - pace: called from any worker with the number of runs so far. A cancelled search keeps its verified fixes.
-  ///   - onProof: called with each fix as soon as it is verified; a later one may dominate it.
+  ///   - onProof: called with each fix and the plan so far as soon as it is verified; a later one may dominate it.
   public static func plan(
     for loaded: LoadedGraph, _ request: FixRequest, checked: GraphReport? = nil, crew: any Crew = OneByOne(),
-    pace: @escaping @Sendable (Int) -> Pace = { _ in .goOn }, onProof: @escaping (Fix) -> Void = { _ in }
+    pace: @escaping @Sendable (Int) -> Pace = { _ in .goOn }, onProof: @escaping (Fix, FixPlan) -> Void = { _, _ in }
   ) -> FixPlan {
     var plan = FixPlan(file: loaded.file, request: request)
     guard let original = Draft(loaded) else {
@@ -40,7 +42,6 @@ public struct FixSearch {
     let goal = CheckGoal(request, crew: crew, pace: pace)
     var search = FixSearch(original: original, goal: goal, plan: plan, onProof: onProof)
     if let report = checked ?? goal.wholly(original)?.report { search.run(from: report) }
-    if request.isThorough { search.addPrices { [runs = goal.runs] in pace(runs) } }
     (search.plan.drafts, search.plan.runs) = (goal.drafts, goal.runs)
     return search.plan
   }
@@ -54,7 +55,7 @@ public struct FixSearch {
     guard let original = Draft(loaded) else { return nil }
     let goal = CheckGoal(request, crew: crew, pace: pace)
     let plan = FixPlan(file: loaded.file, request: request)
-    var search = FixSearch(original: original, goal: goal, plan: plan) { _ in }
+    var search = FixSearch(original: original, goal: goal, plan: plan) { _, _ in }
     for allowsNew in [false, true] {
       goal.criteria = AcceptanceCriteria(ending: problem, of: original, report, allowsNew: allowsNew)
       goal.begin(with: report, of: original)
@@ -77,6 +78,7 @@ public struct FixSearch {
     plan.coupling = CouplingFacts(original.graph)
     guard !plan.holds, plan.verdict != .error, !report.isOpen || plan.defects.count > 1 else { return }
     goal.begin(with: report, of: original)
+    plan.report = report
     bestChecked = CheckTrial(draft: original, report: report, defects: plan.defects)
     tryApproaches()
     if proven.isEmpty, request.isThorough {
@@ -89,22 +91,20 @@ public struct FixSearch {
       }
     }
     plan.fixes = unbeaten.sorted { $0.changes.reluctance < $1.changes.reluctance }
-    (plan.report, plan.witnesses) = (report, goal.witnesses)
+    plan.witnesses = goal.witnesses
     if !proven.isEmpty { (plan.partial, plan.remaining) = (nil, []) }
+    if let fix = plan.partial?.fix, let price = price(of: fix) { plan.partial?.fix.price = price }
   }
 
-  private mutating func addPrices(pace: @escaping () -> Pace) {
-    guard !plan.offers.isEmpty, let report = plan.report,
-      let before = Behavior(of: original.loaded, report, goal.request.run, pace: pace)
-    else { return }
-    func price(of fix: Fix) -> RemedyPrice? {
-      let tolerated = goal.baseline?.additions(in: fix.report.search?.harms ?? [], where: \.isTolerated) ?? []
-      return Behavior(of: fix.design, fix.report, goal.request.run, pace: pace).map {
-        RemedyPrice(from: before, to: $0, tolerated: tolerated.map(\.harm.failure))
-      }
+  private mutating func price(of fix: Fix) -> RemedyPrice? {
+    guard goal.request.isThorough, let report = plan.report else { return nil }
+    let pace = { [pace = goal.pace, runs = goal.runs] in pace(runs) }
+    behavior = behavior ?? Behavior(of: original.loaded, report, goal.request.run, pace: pace)
+    guard let behavior, let after = Behavior(of: fix.design, fix.report, goal.request.run, pace: pace) else {
+      return nil
     }
-    for (position, price) in plan.fixes.map(price).enumerated() { plan.fixes[position].price = price }
-    if let price = plan.partial.flatMap({ price(of: $0.fix) }) { plan.partial?.fix.price = price }
+    let tolerated = goal.baseline?.additions(in: fix.report.search?.harms ?? [], where: \.isTolerated) ?? []
+    return RemedyPrice(from: behavior, to: after, tolerated: tolerated.map(\.harm.failure))
   }
 
   private var unbeaten: [Fix] { proven.filter { fix in !proven.contains { fix.isWorse(than: $0) } } }
@@ -116,9 +116,10 @@ public struct FixSearch {
     for (position, approach) in approaches.enumerated() where unbeaten.count < Self.mostFixes {
       goal.scope = approach.name == .settings ? .settings : .anything
       // Apply the strategy's starting edits first: pruning goes latest first, so they are the last to be removed.
-      if let fix = repair(from: original.making(approach.opening + start)) {
+      if var fix = repair(from: original.making(approach.opening + start)) {
+        fix.price = price(of: fix)
         proven.append(fix)
-        onProof(fix)
+        onProof(fix, plan)
         if !goal.request.isThorough { return }
       } else if goal.isStopped {
         plan.untried = approaches[position...].map(\.name)

@@ -48,6 +48,15 @@ public struct FixText {
     return page.text.bytes
   }
 
+  /// The first remedy of a search that goes on. It has no number, because a later one may come before it.
+  public static func preview(of fix: Fix, in plan: FixPlan, style: TextStyle) -> [UInt8] {
+    var page = FixText(plan: plan, explains: false, text: StyledText(style: style))
+    page.text.paragraph("This remedy has passed the check. The search for others goes on; Ctrl-C ends it.", .good)
+    page.write(fix, number: nil, besides: nil)
+    page.text.line()
+    return page.text.bytes
+  }
+
   private mutating func writeOpening(isChoice: Bool, isReserved: Bool, command: String) {
     guard plan.verdict != nil else {
       return text.paragraph("The check of \(plan.file) was stopped early, so nothing was tried.", .warning)
@@ -104,14 +113,14 @@ public struct FixText {
     }
   }
 
-  private mutating func write(_ fix: Fix, number: Int, besides shared: SharedEdits?) {
+  private mutating func write(_ fix: Fix, number: Int?, besides shared: SharedEdits?) {
     text.line()
     let own = fix.changes.filter { shared?.changes.contains($0) != true }
     let size = fix.sizeWords + (shared == nil ? "" : " in all")
     let nothing = shared == nil ? "only its declarations are out of date" : "nothing more"
     let head = "\(size): \(own.isEmpty ? nothing : own.title)"
     for (row, words) in wrapped(printable(head, text.style.glyphs), to: text.style.width - Self.indent).enumerated() {
-      text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
+      text.add(row == 0 ? number.map(String.init) ?? "" : "", padded: Self.indent, .accent)
       text.line(words, .strong)
     }
     (shared?.rest(of: fix) ?? fix.patch).write(inContextOf: fix.before ?? [], indent: Self.indent, to: &text)

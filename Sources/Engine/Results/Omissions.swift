@@ -13,7 +13,7 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
   case sameEffect, sameState, otherSection
   case branchCombination, combinationWithoutFaults, startCombination
   case laterAppend, repeatedKill, unpaired, laterRepetition
-  case beforeRace, sameRaces, notReordered, raceOrder
+  case beforeRace, sameRaces, notReordered, raceOrder, counterValue, equalAttempt
   case symmetry, knownOutcome, outageLength, noFinding, sectionWithoutFinding, notRequested
   case laterCycle, cutRun, endlessPath, bound, unsearchedPath, unsearchedSection
 
@@ -22,7 +22,7 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
     case .sameEffect, .sameState, .otherSection: .exact
     case .branchCombination, .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces,
       .notReordered, .raceOrder, .symmetry, .knownOutcome, .outageLength, .noFinding, .sectionWithoutFinding,
-      .notRequested, .combinationWithoutFaults, .startCombination:
+      .notRequested, .combinationWithoutFaults, .startCombination, .counterValue, .equalAttempt:
       .heuristic
     case .laterCycle, .cutRun, .endlessPath, .bound, .unsearchedPath, .unsearchedSection: .incomplete
     }

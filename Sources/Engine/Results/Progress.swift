@@ -7,6 +7,13 @@ public struct Progress: Equatable, Sendable {
   public var states: Int
   /// Runs behind them where a part takes more than one: all second faults after one first fault.
   public var tried: Int
+  /// Those of `tried` that reorder another run. Each counts as a state against a budget.
+  public var raceRuns = 0
+  /// True while `runs` and `total` count the runs whose races are searched.
+  public var isRacing = false
+  /// Which group of entry points is searched, from 0, and how many there are.
+  public var group = 0
+  public var groups = 1
 
   public init(part: CheckPart, runs: Int, total: Int, states: Int, tried: Int = 0) {
     self.tried = tried

@@ -114,6 +114,7 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var maxOutage: String?
   /// The nodes that read a topic with `start: latest`; nil if there are none.
   public var readersFromLatest: [String]?
+  public var retriedCall: RetriedCall?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
   /// The mildest run per code, subject and mechanism.

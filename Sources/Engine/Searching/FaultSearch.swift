@@ -28,14 +28,16 @@ struct FaultSearch {
   private var visited: Set<UInt64> = []
   /// The length of the longest path; nil if none of them ends.
   private(set) var longestPath: SimDuration?
+  /// As `ExecutionPath.retriedCall`, on the first path.
+  private(set) var retriedCall: (step: StepID, attempts: Int)?
   /// Nil for a design without rows.
   private let races: RaceSearch?
   private var raceCandidates = RaceCandidates()
   private var decidingRuns: [SearchTally.Run] = []
   private(set) var raceReport: RaceReport?
 
-  /// Faults handed to the crew at a time. Bounds are checked between batches, so the crew does not affect the result.
-  private static let batch = 32
+  /// How many jobs may be queued or running. It is fixed, so the crew does not affect the result.
+  static let window = 32
   /// The bounds of `runCombinations`. A `choose` in a loop has no last combination.
   static let mostCombinations = 256
   private static let mostCombinationSteps = 500_000
@@ -54,6 +56,7 @@ struct FaultSearch {
   var isComplete: Bool { tally.isComplete && tally.omissions.areCovered }
   var findings: [SearchTally.Finding] { tally.findings }
 
+  private var budget: Int { (options.stateLimit ?? .max) - tally.cost }
   private var isWithinBounds: Bool { tally.isComplete && tally.steps < options.mostSteps }
 
   mutating func run(progress: @escaping ProgressHandler = { _ in .goOn }) {
@@ -86,6 +89,7 @@ struct FaultSearch {
     if isCounted, !plan.isRace, !path.run.isStopped { judge(path, &branches, progress) }
     guard path.run.isComplete else { return tally.omissions.add(.unsearchedPath) }
     guard !path.run.isEndless else { return tally.omissions.add(.endlessPath, count: isCounted ? 1 : 0) }
+    if longestPath == nil { retriedCall = path.retriedCall }
     longestPath = max(longestPath ?? .zero, path.run.simulator.now - .start)
     let selection = selector.select(on: path, pace: pace)
     guard options.faults > 0 else { return }
@@ -105,14 +109,16 @@ struct FaultSearch {
     if options.notesHarms { tally.noteHarms(of: judged, in: setup.deployment.graph) }
     reportFindings()
     guard let races, run.isComplete, !run.isEndless else { return }
-    let begun = status(after: 0, of: 1)
-    let result = races.explore(judged, within: .withoutFault, crew: crew) { runs in
+    let begun = raceStatus(after: 0, of: 1)
+    let result = races.explore(judged, within: .withoutFault, budget: budget, crew: crew) { runs in
       var status = begun
       status.tried += runs
+      status.raceRuns += runs
       return progress(status)
     }
     raceCandidates.markSearched(run.raceProfile)
     tally.merge(result.tally)
+    if progress(raceStatus(after: 1, of: 1)) == .stop { tally.isComplete = false }
     raceReport = raceReport ?? RaceReport()
     raceReport?.merge(result.report)
     for holds in result.newPaths where options.faults > 0 { branches.add(holds: holds) }
@@ -123,28 +129,48 @@ struct FaultSearch {
     _ selection: FaultSelection, on path: ExecutionPath, _ progress: @escaping ProgressHandler
   ) {
     let sites = selection.sites.indices.filter { options.share.takes($0 + 1) }.map { selection.sites[$0] }
+    let order = FaultOrder.positions(of: sites, options, setup)
+    let shared = SharedProgress(status(after: 0, of: sites.count), progress)
     var runner = FaultRunner(setup, options, path, selection)
+    var published = visited
+    var followUps: [(position: Int, outcomes: [FaultHistory.Outcome], deciding: [SearchTally.Run])] = []
+    var read = 0
     var done = 0
-    while done < sites.count, isWithinBounds {
-      let begun = status(after: done, of: sites.count)
+    let crew = crew
+    crew.pipeline { unread -> (@Sendable () -> FaultRunner.Result)? in
+      guard unread < Self.window, read + unread < sites.count, isWithinBounds else { return nil }
       // Only a search that has found a violation takes the shortcut, so a search without any never depends on it.
       runner.skipsLoops = options.skipsLoops && !tally.found.isEmpty
-      let results = runner.run(sites[done...].prefix(Self.batch), visited: visited, crew: crew) { progress(begun) }
-      for (site, result) in zip(sites[done...], results) {
-        if tally.states.count >= options.stateLimit ?? .max { tally.isComplete = false }
-        if progress(status(after: done, of: sites.count)) == .stop { tally.isComplete = false }
-        // A bound on states is exact. Any other stop keeps what the batch found: with pairs, that is minutes of work.
-        guard tally.isComplete || options.stateLimit == nil else { break }
-        tally.merge(result.tally)
-        visited.formUnion(result.visited)
-        selector.record(result.outcomes, of: site)
-        for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile) }
-        decidingRuns += result.deciding.shortest
-        if result.tally.isComplete { done += 1 }
-      }
-      reportFindings()
+      let site = sites[order[read + unread]]
+      // Poisons gain the most from it, so few of them begin before the first results are known.
+      guard runner.skipsLoops || !site.isPoison || unread <= read / 2 else { return nil }
+      return runner.job(for: site, visited: published, shared)
+    } receive: { result in
+      let position = order[read]
+      read += 1
+      guard accept(result.tally, pace: shared.report(status(after: done, of: sites.count))) else { return }
+      visited.formUnion(result.visited)
+      // Each version that jobs hold is a copy of the set.
+      if read.isMultiple(of: Self.window / 4) { published = visited }
+      for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile, site: position) }
+      followUps.append((position, result.outcomes, result.deciding.shortest))
+      if result.tally.isComplete { done += 1 }
+    }
+    for followUp in followUps.sorted(by: { $0.position < $1.position }) {
+      selector.record(followUp.outcomes, of: sites[followUp.position])
+      decidingRuns += followUp.deciding
     }
     tally.omissions.add(.bound, count: sites.count - done)
+  }
+
+  /// Adds the runs of a job to the tally. Returns false if they came after the bound on states, which is exact. Any
+  /// other stop keeps what was found: with pairs, that is minutes of work.
+  private mutating func accept(_ runs: SearchTally, pace: Pace) -> Bool {
+    if budget <= 0 || pace == .stop { tally.isComplete = false }
+    guard tally.isComplete || options.stateLimit == nil else { return false }
+    tally.merge(runs)
+    reportFindings()
+    return true
   }
 
   // MARK: After all paths
@@ -153,16 +179,17 @@ struct FaultSearch {
     guard let races else { return }
     let runs = raceCandidates.shortest
     tally.omissions.add(.sameRaces, count: raceCandidates.offered - runs.count)
+    let shared = SharedProgress(raceStatus(after: 0, of: runs.count), progress)
+    var rest = runs[...]
     var done = 0
-    while done < runs.count, isWithinBounds {
-      let status = status(after: done, of: runs.count)
-      let batch = Array(runs[done...].prefix(Self.batch))
-      let results = crew.map(batch.count) {
-        races.explore(batch[$0], within: .withFault, crew: OneByOne()) { _ in progress(status) }
+    let crew = crew
+    crew.pipeline { unread -> (@Sendable () -> SearchTally)? in
+      guard unread < Self.window, isWithinBounds, let run = rest.popFirst() else { return nil }
+      return { [budget] in
+        races.explore(run, within: .withFault, budget: budget, crew: OneByOne()) { _ in shared.pace() }.tally
       }
-      for result in results { tally.merge(result.tally) }
-      done += batch.count
-      reportFindings()
+    } receive: { result in
+      if accept(result, pace: shared.report(raceStatus(after: done, of: runs.count))) { done += 1 }
     }
     tally.omissions.add(.bound, count: runs.count - done)
   }
@@ -228,6 +255,12 @@ struct FaultSearch {
   }
 
   private func status(after done: Int, of total: Int) -> Results.Progress {
-    Progress(part: .search, runs: done, total: total, states: tally.states.count, tried: tally.runs)
+    tally.status(of: .search, after: done, of: total)
+  }
+
+  private func raceStatus(after done: Int, of total: Int) -> Results.Progress {
+    var status = status(after: done, of: total)
+    status.isRacing = true
+    return status
   }
 }

@@ -16,14 +16,18 @@ package struct SearchOptions: Sendable {
   package var scope: FaultScope?
   /// The faults to try, by site; nil for all.
   package var onlySites: Set<NamedFault.Site>?
+  /// The faults to try first, such as those that failed before an edit.
+  package var firstSites: Set<NamedFault.Site> = []
+  /// Whether `EqualAttempts` applies.
+  package var thinsEqualAttempts = false
   /// Whether the tally keeps the `Harm`s of each run.
   package var notesHarms = false
   /// If the single faults of one execution path take more actions than this, only representatives are tried.
   package var mostActions = Int.max
 
-  /// The number of distinct states after which each search stops.
+  /// The number of distinct states and runs of races after which each kind of search stops.
   package var stateLimit: Int?
-  /// The sum of the lengths of the runs after which the fault search begins no further batch.
+  /// The sum of the lengths of the runs after which the fault search begins no further run.
   package var mostSteps = Int.max
 
   // The tests turn these off for a reference search, to show that they lose nothing.

@@ -23,6 +23,8 @@ package struct WholeSearch {
     package var isEndless = false
     /// By which symmetry faults were left to representatives; nil where none was.
     package var symmetry: Symmetry?
+    /// A call that times out and is retried without any fault.
+    package var retriedCall: (step: StepID, attempts: Int)?
     /// What was begun.
     package var parts: [CheckPart] = []
   }
@@ -35,7 +37,7 @@ package struct WholeSearch {
   }
 
   /// Single faults and random schedules are independent, and are divided among the shards. Pairs and races are not:
-  /// each batch is spared what an earlier one has reached, so one shard has all of them.
+  /// each fault is spared what earlier ones have reached, so one shard has all of them.
   package func run(_ progress: @escaping ProgressHandler) -> Result {
     var options = options
     var result = Result(tally: SearchTally(deployment.graph))
@@ -93,6 +95,8 @@ package struct WholeSearch {
     _ progress: @escaping ProgressHandler
   ) -> FaultSearch {
     let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same, starts: groups.all[group])
+    var options = options
+    options.stateLimit? -= result.tally.cost
     var search = FaultSearch(deployment, load: load, options, crew: crew)
     // Runs of different groups must never tie, or the order of the shards would decide which one is reported.
     search.pathNumber = group << 20
@@ -102,7 +106,17 @@ package struct WholeSearch {
         onFindings(earlier + new.map { $0.sharing(same) })
       }
     }
-    search.run(progress: progress)
+    let earlier = result.tally.status(of: .search, after: 0, of: 0)
+    search.run { [count = groups.all.count] status in
+      var status = status
+      status.tried += earlier.tried
+      status.states += earlier.states
+      status.raceRuns += earlier.raceRuns
+      status.group = group
+      status.groups = count
+      return progress(status)
+    }
+    result.retriedCall = result.retriedCall ?? search.retriedCall
     result.tally.merge(search.tally, sharing: same)
     if let races = search.raceReport {
       result.races = result.races ?? RaceReport()
@@ -114,7 +128,7 @@ package struct WholeSearch {
   /// Faults that a failure does not need say nothing about it.
   private func shrink(_ tally: inout SearchTally, _ progress: @escaping ProgressHandler) {
     let runs = tally.runs
-    let status = Progress(part: .search, runs: runs, total: runs, states: tally.states.count, tried: runs)
+    let status = tally.status(of: .search, after: runs, of: runs)
     for finding in tally.found where finding.faults.count > 1 || finding.seed != options.seed {
       guard progress(status) == .goOn else { return }
       let shrinker = FaultShrinker(

@@ -69,7 +69,7 @@ extension Simulator {
     }
 
     let fault: Int
-    let plan: PlannedHold<M>
+    var plan: PlannedHold<M>
     var stage = Stage.watching
     var matches = 0
     var overtakers = 0
@@ -194,6 +194,20 @@ extension Simulator {
 
   // MARK: Releasing
 
+  /// How often the last hold was passed by an access of this step, or by an arrival for nil. Nil before it has begun.
+  public func passesOfLastHold(by step: StepID?) -> Int? {
+    guard let last = holds.indices.last, holds[last].stage != .watching else { return nil }
+    return holds[last].passed.count { $0 == step }
+  }
+
+  /// Makes the last hold wait for another access or arrival, which must not have happened yet.
+  public mutating func replaceEndOfLastHold(withThatOf plan: PlannedHold<M>) {
+    let step: StepID? = if case .access(let step) = plan.end { step } else { nil }
+    let passes = passesOfLastHold(by: step) ?? 0
+    precondition(!isLastHoldOvertaken && passes < plan.times, "neither end has been reached")
+    holds[holds.count - 1].plan = plan
+    holds[holds.count - 1].overtakers = passes
+  }
   private mutating func overtake(_ hold: Int) {
     holds[hold].overtakers += 1
     if holds[hold].overtakers == holds[hold].plan.times { release(hold) }

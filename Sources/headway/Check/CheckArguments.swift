@@ -19,12 +19,12 @@ struct SearchArguments: ParsableArguments {
       """)
   var exhaustive = false
 
-  @Flag(help: "In a large design, run every single fault instead of three of each kind. This can take days.")
+  @Flag(help: "Run every single fault, also at equivalent parts and in equal attempts. A large design can take days.")
   var everyFault = false
 
   @Option(
     help: ArgumentHelp(
-      "Stop after this time or this many states, and report what was skipped. Includes the search for advice.",
+      "Stop after this time or this many states, and report what was skipped. A run of a race counts as a state.",
       valueName: "duration|states"),
     transform: SearchBudget.argument)
   var budget: SearchBudget?

@@ -256,7 +256,7 @@ extension Progress {
     let what =
       switch part {
       case .scenarios: "scenario"
-      case .search: "fault"
+      case .search: isRacing ? "races in run" : "fault"
       case .seeds: "schedule"
       case .replay: "saved run"
       case .interleavings: "interleavings"
@@ -264,6 +264,7 @@ extension Progress {
       }
     let place = total > 0 ? "\(min(runs + 1, total)) of \(total)" : "\(runs) actions deep"
     let tried = self.tried > runs + 1 ? ", \(self.tried) runs" : ""
-    return "\(what) \(place)\(tried)" + (states > 0 ? ", \(states) states" : "")
+    let group = groups > 1 ? "entry points \(group + 1) of \(groups), " : ""
+    return "\(group)\(what) \(place)\(tried)" + (states > 0 ? ", \(states) states" : "")
   }
 }

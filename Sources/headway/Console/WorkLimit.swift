@@ -10,6 +10,8 @@ final class WorkLimit: Sendable {
   private struct Account {
     /// States of the parts that are finished.
     var spent = 0
+    /// As `Progress.raceRuns`, of the part that is under way.
+    var raceRuns = 0
     var hasStopped = false
     /// Questions of the work that only adds advice.
     var helped = 0
@@ -25,14 +27,15 @@ final class WorkLimit: Sendable {
 
   func pace(at progress: Progress) -> Pace {
     if progress.part == .interleavings, !MemoryLimit.leavesRoom() { return .stop }
-    return allowsMore(with: progress.states) ? .goOn : .stop
+    account.withLock { $0.raceRuns = max($0.raceRuns, progress.raceRuns) }
+    return allowsMore(with: progress.states + progress.raceRuns) ? .goOn : .stop
   }
 
   /// False where not even the next part may begin.
   func allowsMore() -> Bool { allowsMore(with: 0) }
 
   /// A part is finished: its states count for the parts after it.
-  func finish(states: Int) { account.withLock { $0.spent += states } }
+  func finish(states: Int) { account.withLock { $0.spent += states + exchange(&$0.raceRuns, with: 0) } }
 
   /// True once it has told somebody to stop: something that was asked for was not done.
   var hasStopped: Bool { account.withLock { $0.hasStopped } }

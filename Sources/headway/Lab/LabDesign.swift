@@ -22,10 +22,12 @@ struct LabDesign: Sendable {
     return request
   }
 
-  func check(faults: Int, _ work: SideWork) -> GraphReport {
+  /// - Parameter suspects: the faults to try first.
+  func check(faults: Int, suspects: [NamedFault] = [], _ work: SideWork) -> GraphReport {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
+    checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
     ) { status in

@@ -46,6 +46,7 @@ extension LabLoop {
   /// Goes on where the lab on the former design has ended.
   func takeOver(from left: LabLoop) {
     state.takeOverWrites(of: left.state)
+    lastFailures = left.lastFailures
     guard let successor = left.successor, successor.followsSave else { return }
     state.opening = left.state.opening == .onProblem ? .awaitingCheck : left.state.opening
     if let edits = successor.edits {

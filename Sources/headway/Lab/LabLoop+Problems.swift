@@ -43,7 +43,9 @@ extension LabLoop {
 
   private func startCheck(faults: Int, isRequested: Bool) {
     checking?.work.letGo()
-    let work = SideWork("checking") { [design] in .checked(design.check(faults: faults, $0), faults: faults) }
+    let work = SideWork("checking") { [design, lastFailures] in
+      .checked(design.check(faults: faults, suspects: lastFailures, $0), faults: faults)
+    }
     checking = RunningCheck(work: work, faults: faults, isRequested: isRequested)
     handle(.checking(.running(work.words), found: nil))
   }
@@ -62,6 +64,7 @@ extension LabLoop {
   func finishCheck(_ report: GraphReport, faults: Int) {
     let isRequested = checking?.isRequested ?? true
     (checked, checking) = ((faults, report), nil)
+    lastFailures = report.search?.violations.flatMap(\.faults) ?? []
     if isRequested { handle(.busy("")) }
     handle(isRequested ? .checked(report) : .listed(report))
   }

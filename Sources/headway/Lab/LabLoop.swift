@@ -44,6 +44,8 @@ final class LabLoop {
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
+  /// The faults that failed the last check, with which the check after an edit begins.
+  var lastFailures: [NamedFault] = []
   /// The check that is running. It has a thread of its own, so that the user can go on working.
   var checking: RunningCheck?
   /// The check of the unedited design, if an edit came before its end.

@@ -41,6 +41,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var coverage: SearchCoverage
   var interleavings: InterleavingReport?
   var races: RaceReport?
+  var retriedCall: RetriedCall?
   var found: [FoundViolation]
   /// As `SearchReport.isEndless`.
   var isEndless = false

@@ -26,6 +26,8 @@ public struct CheckOptions: Equatable, Sendable {
   public var mostActions = 50_000_000
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
+  /// The search begins with the faults at these sites.
+  package var firstSites: Set<NamedFault.Site> = []
   /// Whether the report has `SearchReport.harms`.
   package var notesHarms = false
   /// The names of scenarios that are not run.
@@ -54,6 +56,8 @@ public struct CheckOptions: Equatable, Sendable {
     search.isExhaustive = isExhaustive
     search.stateLimit = stateLimit
     search.mostActions = mostActions
+    search.thinsEqualAttempts = mostActions != .max
+    search.firstSites = firstSites
     search.onlySites = onlySites
     search.notesHarms = notesHarms
     return search

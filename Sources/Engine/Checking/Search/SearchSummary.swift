@@ -24,6 +24,7 @@ struct SearchSummary {
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings, races: result.races,
+      retriedCall: result.retriedCall.flatMap(retriedCall),
       found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
@@ -79,6 +80,12 @@ struct SearchSummary {
     }
   }
 
+  private func retriedCall(_ step: StepID, attempts: Int) -> RetriedCall? {
+    guard case .call(let call) = graph[step].verb else { return nil }
+    return RetriedCall(
+      caller: graph[graph[graph[step].handler].node].name, callee: graph[call.target].name, attempts: attempts)
+  }
+
   /// - Parameter slices: of all programs that shared the search, in their order; at least one.
   func write(_ slices: [SearchSlice], isWhole: Bool, into report: inout GraphReport) {
     var summary = SearchReport(
@@ -94,6 +101,7 @@ struct SearchSummary {
     summary.seeds = options.seeds
     summary.maxOutage = graph.maxOutage?.written
     summary.interleavings = slices.compactMap(\.interleavings).first
+    summary.retriedCall = slices.compactMap(\.retriedCall).first
     summary.races = slices.compactMap(\.races).first
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))

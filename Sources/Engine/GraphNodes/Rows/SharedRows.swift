@@ -1,5 +1,5 @@
 public import Primitives
-import ProgressGraph
+package import ProgressGraph
 
 /// What a run needs to know of the declared rows, computed once for a design.
 public final class SharedRows: Sendable {
@@ -13,6 +13,7 @@ public final class SharedRows: Sendable {
   let createdByChannel: [RowSet]
   /// The keyed steps whose key several nodes use for one effect or write. For lookup only.
   let stepsWithSharedKey: Set<StepID>
+  package let counters: CounterClasses
   let hasTimer: Bool
   let pollers: [Poller]
   /// The greatest `older` of the design.
@@ -30,6 +31,7 @@ public final class SharedRows: Sendable {
     let created = graph.handlerIDs.map { initial.isEmpty ? [] : flow.rows(startedAt: $0).intersection(initial) }
     createdByHandler = created
     createdByChannel = graph.channelIDs.map { RowSet(index.recipients(of: $0).map { created[$0.index] }) }
+    counters = CounterClasses(graph)
     hasTimer = graph.handlers.contains(where: \.isFiredByTimer)
     pollers = Poller.all(in: index)
     longestAge = graph.steps.compactMap(\.row?.older).max() ?? .zero

@@ -1,6 +1,6 @@
 import ClusterModel
-import GraphNodes
-import MachineContract
+package import GraphNodes
+package import MachineContract
 package import Primitives
 package import ProgressGraph
 import Simulation
@@ -35,8 +35,17 @@ package struct AccessOrder: Sendable {
   package struct Access: Sendable {
     package let step: StepID
     let outcome: RowEvent.Outcome
-    /// The `RowState` that a declared row had, or whether a scan selected any; else 0.
+    /// The class of the `RowState` that a declared row had, or whether a scan selected any; else 0.
     let state: Int32
+
+    package init(_ event: RowEvent, in deployment: Deployment) {
+      let seen = deployment[event.step].row?.declared.map {
+        deployment.sharedRows.counters.representative(of: RowState(raw: event.state), ofRow: $0).raw
+      }
+      step = event.step
+      outcome = event.outcome
+      state = event.outcome == .scanned ? min(1, event.state) : seen ?? 0
+    }
 
     /// Equal for accesses with the same step, outcome and state.
     package var kind: UInt64 {
@@ -78,6 +87,13 @@ package struct AccessOrder: Sendable {
   /// Indexed by `position(of:)`.
   private var points: [Int]
   private var repeats = LookupTable<UInt64, Int>()
+  /// How often each kind of event has occurred, and each kind of access to an ordinary value of a counter.
+  private var kinds = LookupTable<UInt64, Int>()
+  private var ordinaryAccesses = LookupTable<UInt64, Int>()
+  /// The counter that is passing through ordinary values, once it has done so for a few rounds.
+  private var countingRow: Int?
+  /// True if the events at some of those values have no conflicts.
+  package private(set) var skipsCounterValues = false
   /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
   private var gates = LookupTable<UInt64, Gate>()
   /// By attempt, the position of its last read of a row.
@@ -229,7 +245,7 @@ package struct AccessOrder: Sendable {
     arrivals[door.index] += 1
     let gate = Gate(machine: door, point: .at(.start), nth: arrivals[door.index], position: events.count)
     let actor = work.root.fingerprint ^ work.path
-    let isNews = count(actor &+ door.fingerprint)
+    let isNews = count(actor &+ door.fingerprint, of: door.fingerprint)
     events.append(
       Event(
         resource: .door(door), access: nil, root: work.root, path: work.path, actor: actor, gate: gate, holds: holds,
@@ -245,13 +261,16 @@ package struct AccessOrder: Sendable {
   private mutating func note(_ observed: RowEvent, behind gate: Gate?) {
     guard let row = deployment[observed.step].row else { return }
     let (unit, attempt) = (observed.unit, UInt64(observed.attempt))
-    let seen = row.declared.map { deployment.graph.rows[$0].bounded(RowState(raw: observed.state)).raw } ?? 0
-    let state = observed.outcome == .scanned ? min(1, observed.state) : seen
-    let access = Access(step: observed.step, outcome: observed.outcome, state: state)
+    let access = Access(observed, in: deployment)
+    if let declared = row.declared, observed.outcome != .scanned {
+      follow(
+        access, isOrdinary: deployment.sharedRows.counters.isOrdinary(RowState(raw: observed.state), ofRow: declared),
+        in: declared)
+    }
     // A scan reads the rows of all values.
     let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
     let value = isScanned ? 0 : deployment.value(of: row.field, root: unit.root).packed
-    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind)
+    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind)
     let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
     events.append(
       Event(
@@ -261,10 +280,28 @@ package struct AccessOrder: Sendable {
         previousRead: previousRead))
   }
 
-  private mutating func count(_ round: UInt64) -> Bool {
-    repeats.update(round, default: 0) {
+  /// Notes whether work only moves a counter on through values that behave alike.
+  private mutating func follow(_ access: Access, isOrdinary: Bool, in row: Int) {
+    if isOrdinary, !Self.count(access.kind, in: &ordinaryAccesses) {
+      countingRow = row
+    } else if row == countingRow {
+      countingRow = nil
+    }
+  }
+
+  /// Returns whether an event is one of the first few of its round. During a long count each round is other work, such
+  /// as another firing, so there it has to be one of the first few of its kind too.
+  private mutating func count(_ round: UInt64, of kind: UInt64) -> Bool {
+    let isNewRound = Self.count(round, in: &repeats)
+    guard !Self.count(kind, in: &kinds), countingRow != nil else { return isNewRound }
+    skipsCounterValues = true
+    return false
+  }
+
+  private static func count(_ key: UInt64, in counts: inout LookupTable<UInt64, Int>) -> Bool {
+    counts.update(key, default: 0) {
       $0 += 1
-      return $0 <= Self.rounds
+      return $0 <= rounds
     }
   }
 }

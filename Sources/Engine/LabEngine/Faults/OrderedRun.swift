@@ -19,7 +19,27 @@ package struct OrderedRun: Sendable {
 
   /// Runs to the end, or until step `last`.
   package mutating func finish(atStep last: Int = .max, pace: () -> Pace) {
-    while execution.simulator.steps < last, execution.hurry(keepsCause: true, pace: pace) {
+    run(while: { $0.steps < last }, pace: pace)
+  }
+
+  /// A copy of a run whose last hold has no end, in which that hold ends as `fault` says. This run first advances for
+  /// as long as the two cannot differ.
+  ///
+  /// - Returns: nil if this run is already past that end.
+  package mutating func fork(endingLastHoldLike fault: Fault, pace: () -> Pace) -> OrderedRun? {
+    guard case .hold(_, let until, let times) = fault.kind,
+      case .hold(let plan)? = FaultPlanner(deployment: execution.deployment).plan(fault)?.trigger
+    else { preconditionFailure("\(fault.text) is no hold") }
+    run(while: { $0.passesOfLastHold(by: until).map { $0 < times - 1 } ?? true }, pace: pace)
+    guard execution.simulator.passesOfLastHold(by: until) ?? 0 < times else { return nil }
+    var fork = self
+    fork.execution.simulator.replaceEndOfLastHold(withThatOf: plan)
+    return fork
+  }
+
+  @inline(__always)
+  private mutating func run(while goesOn: (borrowing Simulator<LabMachine>) -> Bool, pace: () -> Pace) {
+    while goesOn(execution.simulator), execution.hurry(keepsCause: true, pace: pace) {
       order.read(execution.simulator.record, holds: execution.simulator.begunHolds) {
         execution.simulator.cluster[$0].isRunning
       }

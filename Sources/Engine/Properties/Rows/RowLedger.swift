@@ -150,8 +150,8 @@ extension WorkJudge {
     }
     // A row that passes through other states has other races.
     for history in ledger.rows.histories.all {
-      let row = catalogue.graph.rows[history.row]
-      let states = history.entries.map { row.bounded($0.state) }.withoutRepeats.reduce(UInt64(history.row)) {
+      let classes = history.entries.map { catalogue.counters.representative(of: $0.state, ofRow: history.row) }
+      let states = classes.withoutRepeats.reduce(UInt64(history.row)) {
         ($0 ^ $1.fingerprint).fingerprint
       }
       sums[history.root, default: 0] &+= states

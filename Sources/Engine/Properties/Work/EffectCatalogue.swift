@@ -7,6 +7,7 @@ package import ProgressGraph
 package final class EffectCatalogue: @unchecked Sendable {
   let graph: Graph
   package let index: GraphIndex
+  let counters: CounterClasses
   /// Indexed by step: which one it is among the steps of its handler that share an effect name. A handler that names
   /// an effect twice means two effects. The steps of different events on one topic have no ordinal in common.
   private(set) var ordinals: [Int] = []
@@ -84,6 +85,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     rows = RowCatalogue(index, shared: shared)
     self.graph = graph
     self.index = index
+    counters = CounterClasses(graph)
     self.shared = shared
     isCompensating = graph.stepIDs.map { index[$0].role == .compensating }
     callModes = graph.steps.map { if case .call(let call) = $0.verb { (call.isAwaited, call.isReliable) } else { nil } }

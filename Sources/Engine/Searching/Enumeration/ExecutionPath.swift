@@ -1,4 +1,7 @@
+import ClusterModel
+import GraphNodes
 import LabEngine
+import MachineContract
 import Primitives
 import ProgressGraph
 import Results
@@ -17,6 +20,10 @@ final class ExecutionPath: Sendable {
   let omissions: Omissions
   /// On a path that a race leads to, the number of actions before its first hold; otherwise 0.
   let firstHold: Int
+  /// The actions in which a step first sees or writes some state of a row.
+  let firstAccesses: [Int]
+  /// The call with the most attempts, of those that are retried after a timeout.
+  let retriedCall: (step: StepID, attempts: Int)?
 
   /// Executes the plan, and tells `branches` of the choices that it passes.
   init(
@@ -25,10 +32,12 @@ final class ExecutionPath: Sendable {
     var trail = Trail(setup.start(plan.holds, plan.choices), setup.menu)
     var sites = trail.begin()
     var firstHold = 0
+    var notes = Notes()
     while let found = trail.advance(pace: pace) {
       sites += found
       if plan.isRace, trail.run.simulator.begunHolds == 0 { firstHold = trail.run.simulator.steps }
       branches.observe(trail.run.simulator.events)
+      notes.read(trail.run)
     }
     sites += trail.finishWalk()
     let totals = trail.walk.messages
@@ -41,8 +50,33 @@ final class ExecutionPath: Sendable {
     self.number = number
     self.sites = sites
     self.firstHold = firstHold
+    firstAccesses = notes.firstAccesses
+    retriedCall = notes.retriedCall
     run = trail.run
     omissions = trail.walk.omissions
+  }
+
+  private struct Notes {
+    var firstAccesses: [Int] = []
+    var retriedCall: (step: StepID, attempts: Int)?
+    private var accesses: Set<UInt64> = []
+    private var timedOut: Set<StepID> = []
+
+    mutating func read(_ run: Execution) {
+      for case .observed(_, .work(let observation)) in run.simulator.events where run.recoveryStep == nil {
+        if case .row(let event) = observation,
+          accesses.insert(AccessOrder.Access(event, in: run.deployment).kind).inserted
+        {
+          firstAccesses.append(run.simulator.steps - 1)
+        }
+        if case .callFailed(_, let step, _, .timedOut) = observation { timedOut.insert(step) }
+        if case .called(_, let step, _, let attempt) = observation, timedOut.contains(step),
+          attempt > retriedCall?.attempts ?? 1
+        {
+          retriedCall = (step, attempt)
+        }
+      }
+    }
   }
 
   /// The actions that trying these faults takes, if none of them lengthens the run.

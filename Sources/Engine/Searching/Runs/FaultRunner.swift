@@ -57,21 +57,15 @@ struct FaultRunner: Sendable {
     start = cursor
   }
 
-  /// - Parameters:
-  ///   - sites: the next faults, in the order of the path.
-  ///   - visited: the states of earlier batches. Those of this one are not shared, or results would depend on timing.
-  mutating func run(
-    _ sites: ArraySlice<FaultSite>, visited: Set<UInt64>, crew: any Crew, pace: @escaping @Sendable () -> Pace
-  ) -> [Result] {
-    let snapshots = sites.map { site in
-      guard !site.isFromStart else { return start }
-      precondition(cursor.run.simulator.steps <= site.action, "a selection keeps the order of the path")
-      cursor.advance(to: site.action, isWalking: options.faults > 1, pace: pace)
-      return cursor
+  /// The runs of one fault, for any thread. Faults in the order of the path share the run up to their snapshots.
+  ///
+  /// - Parameter visited: the states of earlier jobs. Running jobs share none, or results would depend on timing.
+  mutating func job(for site: FaultSite, visited: Set<UInt64>, _ progress: SharedProgress) -> @Sendable () -> Result {
+    if !site.isFromStart {
+      if cursor.run.simulator.steps > site.action { cursor = start }
+      cursor.advance(to: site.action, isWalking: options.faults > 1, pace: progress.pace)
     }
-    return crew.map(sites.count) { [self] position in
-      result(of: sites[sites.startIndex + position], from: snapshots[position], visited, pace: pace)
-    }
+    return { [self] in result(of: site, from: site.isFromStart ? start : cursor, visited, pace: progress.pace) }
   }
 
   // MARK: Single faults

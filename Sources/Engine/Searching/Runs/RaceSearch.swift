@@ -5,7 +5,6 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
-import Simulation
 
 /// Searches for races by trying the orders in which a run's work can access database rows (docs/runtime.md#races).
 ///
@@ -26,6 +25,8 @@ struct RaceSearch: Sendable {
     static let withFault = Bounds(holds: 1, runs: 50, runsOfSweep: 0)
     /// The hard limit on runs in a race search. A search that hits it with required orders untried is incomplete.
     static let mostRuns = 50_000
+
+    func runs(atDepth depth: Int) -> Int { depth <= holds ? Self.mostRuns : runs }
   }
 
   struct Result: Sendable {
@@ -44,8 +45,6 @@ struct RaceSearch: Sendable {
   private let owners: [Bool]
 
   private let hasSweeps: Bool
-  /// How many snapshots of the base run are kept, at equal distances, for its other orders to continue from.
-  private static let snapshots = 24
   /// Schedules handed to the crew at a time. Each keeps the order of its run until the batch has been read.
   private static let batch = 256
 
@@ -67,162 +66,86 @@ struct RaceSearch: Sendable {
       })
   }
 
-  private struct Trial: Sendable {
-    /// Its faults are those of the base. Nil for the run without further holds, which has been judged before.
-    var run: SearchTally.Run?
-    var isComplete = false
-    var order: UInt64 = 0
-    var behaviour: UInt64 = 0
-    var outcomes: [UInt64] = []
-    /// Computes the schedules that each swap two conflicting events of this run. Lazy, as most runs are duplicates.
-    var reversals: @Sendable () -> [Schedule] = { [] }
-    var isOvertaken = false
-    /// As `Simulator.passedLastHold`.
-    var passed: [StepID?] = []
-    var coverage: SearchCoverage
-
-    /// The same run once more, which has no new outcome and is not reversed again.
-    var repetition: Trial {
-      var trial = self
-      trial.outcomes = []
-      trial.reversals = { [] }
-      return trial
-    }
-  }
-
   /// - Parameters:
   ///   - base: a run that has already been checked. All its faults stay in every run of the search.
+  ///   - budget: the number of runs after which the search stops, and is incomplete.
   ///   - pace: called with the number of runs so far.
-  func explore(_ base: SearchTally.Run, within bounds: Bounds, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace)
-    -> Result
-  {
-    var result = Result(tally: SearchTally(setup.deployment.graph))
-    var (orders, outcomes) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
-    var (planned, behaviours) = (LookupTable<Plan, Bool>(), LookupTable<UInt64, Bool>())
-    var (level, depth, runs) = ([Schedule()], 0, 0)
-    var abandoned = LookupTable<Plan, Trial>()
-    let snapshots = snapshots(of: base) { pace(0) }
-    while !level.isEmpty {
-      guard runs + level.count <= (depth <= bounds.holds ? Bounds.mostRuns : bounds.runs) else {
-        result.report.holds = min(depth - 1, result.report.holds ?? .max)
-        result.tally.isComplete = depth > bounds.holds
-        result.tally.omissions.add(result.tally.isComplete ? .raceOrder : .bound, count: level.count)
+  func explore(
+    _ base: SearchTally.Run, within bounds: Bounds, budget: Int = .max, crew: any Crew,
+    pace: @escaping @Sendable (Int) -> Pace
+  ) -> Result {
+    var state = State(result: Result(tally: SearchTally(setup.deployment.graph)))
+    var runner = RaceRunner(setup, base: base, owners: owners, hasSweeps: hasSweeps) { pace(0) }
+    runner.reusesRuns = reusesRuns
+    while !state.level.isEmpty, state.result.tally.isComplete {
+      guard state.runs + state.level.count <= bounds.runs(atDepth: state.depth) else {
+        state.result.report.holds = min(state.depth - 1, state.result.report.holds ?? .max)
+        state.result.tally.isComplete = state.depth > bounds.holds
         break
       }
-      var next: [Schedule] = []
-      while !level.isEmpty {
-        let batch = Array(level.prefix(Self.batch))
-        level.removeFirst(batch.count)
-        let trials = trials(of: batch, reusing: &abandoned, crew: crew) { [runs] holds in
-          attempt(holds, on: base, from: snapshots) { pace(runs) }
-        }
-        for (position, (schedule, trial)) in zip(batch, trials).enumerated() {
-          runs += 1
-          guard trial.isComplete else {
-            result.tally.isComplete = false
-            result.tally.omissions.add(.bound, count: batch.count - position + level.count + next.count)
-            return result
-          }
-          if var run = trial.run {
-            // The tally keeps the faults of a run only for a violation, so no other run needs their text.
-            run.faults += run.judgement.hasViolation ? named(schedule.holds) : schedule.holds.map { $0.fault }
-            run.ranks.append(FaultMenu.Rank(.hold, depth, nth: runs))
-            result.tally.take(run)
-          }
-          result.tally.coverage.merge(trial.coverage)
-          if trial.outcomes.count(where: { outcomes.insert($0) }) > 0, depth > 0 {
-            result.newPaths.append(named(schedule.holds))
-          }
-          if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(Plan(holds: holds)) {
-            level.append(Schedule(holds: holds))
-          }
-          guard orders.insert(trial.order) else { continue }
-          if hasSweeps, !behaviours.insert(trial.behaviour), depth >= bounds.holds, runs > bounds.runsOfSweep {
-            result.report.holds = result.report.holds ?? depth
-            result.tally.omissions.add(.raceOrder)
-            continue
-          }
-          next += trial.reversals().filter { planned.insert(Plan(holds: $0.holds)) }
-        }
+      while !state.level.isEmpty, state.result.tally.isComplete {
+        let batch = Array(state.level.prefix(max(0, min(Self.batch, budget - state.result.tally.runs))))
+        let trials = runner.trials(of: batch, crew: crew) { [runs = state.result.tally.runs] in pace(runs) }
+        let finished = trials.prefix { $0.isComplete }
+        state.level.removeFirst(finished.count)
+        for (schedule, trial) in zip(batch, finished) { take(trial, of: schedule, on: base, bounds, into: &state) }
+        state.result.tally.isComplete = finished.count == batch.count && !batch.isEmpty
       }
-      (level, depth) = (next, depth + 1)
+      state.level += exchange(&state.next, with: [])
+      state.depth += 1
     }
-    result.report.orders = orders.count
+    var result = state.result
+    result.tally.omissions.add(result.tally.isComplete ? .raceOrder : .bound, count: state.level.count)
+    result.tally.raceRuns = result.tally.runs
+    result.report.orders = state.orders.count
     return result
   }
 
-  // MARK: Running
-
-  /// Runs the schedules, except those whose run is known.
-  ///
-  /// What a hold waits for decides only when it ends. So all holds at one gate whose event never occurs are
-  /// abandoned at the same step, and give the same run.
-  private func trials(
-    of batch: [Schedule], reusing abandoned: inout LookupTable<Plan, Trial>, crew: any Crew,
-    attempt: @escaping @Sendable ([Hold]) -> Trial
-  ) -> [Trial] {
-    var positions = LookupTable<Plan, [Int]>()
-    for position in batch.indices { positions.update(batch[position].openEnded, default: []) { $0.append(position) } }
-    let groups = positions.keys.map { (plan: $0, positions: positions[$0] ?? [], known: abandoned[$0]) }
-    let results = crew.map(groups.count) { group in
-      var known = groups[group].known
-      let trials = groups[group].positions.map { position in
-        let holds = batch[position].holds
-        if let known, let last = holds.last, waitsInVain(last, in: known) { return known }
-        let trial = attempt(holds)
-        if reusesRuns, trial.isComplete, !trial.isOvertaken { known = trial.repetition }
-        return trial
-      }
-      return (trials: trials, known: known)
-    }
-    var trials = [Trial?](repeating: nil, count: batch.count)
-    for (group, result) in zip(groups, results) {
-      abandoned[group.plan] = result.known
-      for (position, trial) in zip(group.positions, result.trials) { trials[position] = trial }
-    }
-    return trials.compactMap { $0 }
+  private struct State {
+    var result: Result
+    /// The untried schedules with `depth` reversals, and those with one more.
+    var level = [Schedule()]
+    var next: [Schedule] = []
+    var depth = 0
+    var runs = 0
+    /// What has been seen. For lookup only.
+    var planned: Set<[Hold]> = []
+    var orders: Set<UInt64> = []
+    var outcomes: Set<UInt64> = []
+    var behaviours: Set<UInt64> = []
   }
 
-  private func waitsInVain(_ hold: Hold, in abandoned: Trial) -> Bool {
-    // A step without a row ends a hold when it ends, and that is not recorded.
-    if let step = hold.until, setup.deployment.graph[step].row == nil { return false }
-    return abandoned.passed.count { $0 == hold.until } < hold.times
-  }
-
-  private func snapshots(of base: SearchTally.Run, pace: () -> Pace) -> [OrderedRun] {
-    var run = OrderedRun(setup.start(base.faults, base.choices))
-    return stride(from: 0, through: base.steps, by: 1 + base.steps / Self.snapshots).map { step in
-      run.finish(atStep: step, pace: pace)
-      return run
+  /// Counts a run, and plans those that follow from it.
+  private func take(
+    _ trial: RaceRunner.Trial, of schedule: Schedule, on base: SearchTally.Run, _ bounds: Bounds,
+    into state: inout State
+  ) {
+    state.runs += 1
+    if var run = trial.run {
+      // The tally keeps the faults of a run only for a violation, so no other run needs their text.
+      run.faults += run.judgement.hasViolation ? named(schedule.holds) : schedule.holds.map { $0.fault }
+      run.ranks.append(FaultMenu.Rank(.hold, state.depth, nth: state.runs))
+      state.result.tally.take(run)
     }
-  }
-
-  private func attempt(_ holds: [Hold], on base: SearchTally.Run, from snapshots: [OrderedRun], pace: () -> Pace)
-    -> Trial
-  {
-    // A run asks only every few hundred actions, and the rest of this one may be shorter.
-    guard pace() == .goOn else { return Trial(coverage: SearchCoverage(setup.deployment.graph)) }
-    var resumed = OrderedRun.resuming(snapshots, under: holds.map { $0.fault })
-    resumed.finish(pace: pace)
-    let run = resumed.execution
-    let order = resumed.order
-    var trial = Trial(isComplete: run.isComplete, coverage: run.coverage)
-    guard run.isComplete else { return trial }
-    if !holds.isEmpty {
-      var judged = base
-      (judged.judgement, judged.steps) = (run.judgement, run.simulator.steps)
-      trial.run = judged
+    state.result.tally.coverage.merge(trial.coverage)
+    let outcomes = trial.order?.events.compactMap { $0.access?.kind } ?? []
+    if outcomes.count(where: { state.outcomes.insert($0).inserted }) > 0, state.depth > 0 {
+      state.result.newPaths.append(named(schedule.holds))
     }
-    // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
-    // Swapping the two triggers counts as a new order: it needs other delays, and so leads to other event swaps.
-    trial.order = order.signature(at: owners)
-    if hasSweeps { trial.behaviour = order.behaviour }
-    trial.outcomes = order.events.compactMap { $0.access?.kind }
-    trial.isOvertaken = run.simulator.isLastHoldOvertaken
-    trial.passed = run.simulator.passedLastHold
-    let inherited = base.faults.count(where: \.kind.isHold)
-    trial.reversals = { reversals(in: order, holds: holds, behind: inherited) }
-    return trial
+    if !trial.isOvertaken, let holds = schedule.fallback, state.planned.insert(holds).inserted {
+      state.level.append(Schedule(holds: holds))
+    }
+    guard let order = trial.order, state.orders.insert(trial.signature).inserted else { return }
+    state.result.tally.omissions.add(.counterValue, count: order.skipsCounterValues ? 1 : 0)
+    let isKnown = hasSweeps && !state.behaviours.insert(trial.behaviour).inserted
+    // A level beyond the bound is not begun, so the rest of it would only take memory.
+    let isNextTooLarge = !state.next.isEmpty && state.runs + state.next.count > bounds.runs(atDepth: state.depth + 1)
+    if isNextTooLarge || isKnown && state.depth >= bounds.holds && state.runs > bounds.runsOfSweep {
+      state.result.report.holds = state.result.report.holds ?? state.depth
+      return state.result.tally.omissions.add(.raceOrder)
+    }
+    let reversed = reversals(in: order, holds: schedule.holds, behind: base.faults.count(where: \.kind.isHold))
+    for schedule in reversed where state.planned.insert(schedule.holds).inserted { state.next.append(schedule) }
   }
 
   // MARK: Reversing
@@ -264,9 +187,4 @@ struct RaceSearch: Sendable {
   private func named(_ holds: [Hold]) -> [Fault] {
     holds.map { setup.menu.offer($0.fault.kind, $0.point, $0.nth, .init(.hold, 0)).fault }
   }
-}
-
-extension LookupTable where Value == Bool {
-  /// Returns true if the key is new.
-  fileprivate mutating func insert(_ key: Key) -> Bool { updateValue(true, forKey: key) == nil }
 }

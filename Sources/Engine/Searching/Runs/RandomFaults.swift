@@ -57,27 +57,26 @@ struct RandomSearch {
   /// As `FaultSearch.onFindings`.
   let onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
-  private static let batch = 32
-
   func run(_ count: Int, into tally: inout SearchTally, limit: Int?, progress: @escaping ProgressHandler) {
-    var done = 0
-    while done < count {
-      let size = min(Self.batch, count - done)
-      let status = Progress(
-        part: .seeds, runs: done, total: count, states: tally.states.count, tried: tally.runs)
-      guard progress(status) == .goOn, tally.states.count < limit ?? .max else { break }
-      let numbers = (done..<done + size).filter { share.takes($0 + 1) }
-      let results = crew.map(numbers.count) { position in
-        attempt(firstSeed &+ UInt64(numbers[position]), pace: { progress(status) })
-      }
+    let shared = SharedProgress(tally.status(of: .seeds, after: 0, of: count), progress)
+    var numbers = (0..<count).lazy.filter { share.takes($0 + 1) }.makeIterator()
+    var left = share.pieces(upTo: count) - share.pieces(upTo: 0)
+    var goesOn = shared.pace() == .goOn && tally.cost < limit ?? .max
+    crew.pipeline { unread -> (@Sendable () -> (Int, SearchTally))? in
+      guard goesOn, unread < FaultSearch.window, let number = numbers.next() else { return nil }
+      return { (number, attempt(firstSeed &+ UInt64(number), pace: shared.pace)) }
+    } receive: { number, result in
+      goesOn = goesOn && shared.report(tally.status(of: .seeds, after: number, of: count)) == .goOn
+      goesOn = goesOn && tally.cost < limit ?? .max
+      guard goesOn else { return }
       let known = tally.found.count
-      for result in results { tally.merge(result) }
+      tally.merge(result)
       if tally.found.count > known { onFindings?(tally.findings) }
-      done += size
-      guard results.allSatisfy({ $0.isComplete }) else { break }
+      left -= 1
+      goesOn = result.isComplete
     }
-    if done < count { tally.isComplete = false }
-    tally.omissions.add(.bound, count: share.pieces(upTo: count) - share.pieces(upTo: done))
+    if left > 0 { tally.isComplete = false }
+    tally.omissions.add(.bound, count: left)
   }
 
   private func attempt(_ seed: UInt64, pace: () -> Pace) -> SearchTally {

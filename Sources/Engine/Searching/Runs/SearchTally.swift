@@ -150,6 +150,8 @@ package struct SearchTally: Sendable {
   package private(set) var runs = 0
   /// The sum of the lengths of those runs.
   package private(set) var steps = 0
+  /// Those of them that `RaceSearch` made. They add no states.
+  var raceRuns = 0
   /// False once a run was cut or the search was stopped.
   package var isComplete = true
   package var omissions = Omissions()
@@ -182,6 +184,15 @@ package struct SearchTally: Sendable {
     channels = graph.channels
     hasDeclaredRows = !graph.rows.isEmpty
     toleratesByFault = graph.expectations.toleratesByFault
+  }
+
+  /// What counts against `SearchOptions.stateLimit`.
+  var cost: Int { states.count + raceRuns }
+
+  func status(of part: CheckPart, after done: Int, of total: Int) -> Results.Progress {
+    var status = Progress(part: part, runs: done, total: total, states: states.count, tried: runs)
+    status.raceRuns = raceRuns
+    return status
   }
 
   /// In the order of the faults that show them.
@@ -269,6 +280,7 @@ package struct SearchTally: Sendable {
   mutating func merge(_ other: SearchTally, sharing same: [NameID]? = nil) {
     runs += other.runs
     steps += other.steps
+    raceRuns += other.raceRuns
     isComplete = isComplete && other.isComplete
     omissions.merge(other.omissions)
     for code in AnomalyCode.allCases {

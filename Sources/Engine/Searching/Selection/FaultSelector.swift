@@ -56,6 +56,10 @@ struct FaultSelector {
     if path.plan.isRace { selection.omit(.beforeRace) { $0.action < path.firstHold && known.contains($0.offer.fault) } }
     candidates += selection.sites.filter { known.insert($0.offer.fault).inserted }
     if let scope = options.scope { narrow(&selection, to: scope, on: path) }
+    if options.thinsEqualAttempts {
+      let kept = EqualAttempts.representatives(of: selection.sites, firstAccesses: path.firstAccesses)
+      selection.omit(.equalAttempt, keeping: kept)
+    }
     keepRepresentatives(in: &selection, on: path, pace: pace)
     if let wanted = options.onlySites {
       selection.omit(.notRequested) { !wanted.contains(setup.menu.texts.site(of: $0.offer.fault)) }

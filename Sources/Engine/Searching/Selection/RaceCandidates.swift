@@ -10,20 +10,22 @@ import Properties
 struct RaceCandidates {
   private(set) var offered = 0
   /// In the order in which their profiles first occurred.
-  private var best: [(profile: UInt64, run: SearchTally.Run)] = []
+  private var best: [(run: SearchTally.Run, site: Int)] = []
   private var positions: [UInt64: Int] = [:]
   /// The profiles of runs without faults, whose orders have been searched more deeply.
   private var searched: Set<UInt64> = []
 
   mutating func markSearched(_ profile: UInt64) { searched.insert(profile) }
 
-  mutating func offer(_ run: SearchTally.Run, profile: UInt64) {
+  /// - Parameter site: the position of its fault in its path, so that the order of the offers breaks no tie.
+  mutating func offer(_ run: SearchTally.Run, profile: UInt64, site: Int = 0) {
     offered += 1
     if let known = positions[profile] {
-      if run.steps < best[known].run.steps { best[known].run = run }
+      let other = best[known]
+      if (run.steps, run.way, site) < (other.run.steps, other.run.way, other.site) { best[known] = (run, site) }
     } else if !searched.contains(profile) {
       positions[profile] = best.count
-      best.append((profile, run))
+      best.append((run, site))
     }
   }
 

@@ -19,6 +19,7 @@ struct CheckRows {
     if graphs.count == 1, isFull || graphs[0].verdict(failOn: report.failOn) == .pass {
       SurvivalText(graph: graphs[0], report: report, isFull: isFull).write(to: &text)
     }
+    text.row("timeouts", parts { $0.search?.retriedCall.map { [$0.words] } ?? [] }, .warning)
     text.row("WEAKENED", parts { $0.weakened.map(\.clippedWords) }, .bad)
     text.row("broken", parts(broken), .bad)
     text.row("implied", parts { $0.expectations.originWords }, .muted)
@@ -217,5 +218,12 @@ extension StyledText {
     guard !parts.isEmpty else { return }
     add(label, padded: Self.rowIndent, .muted)
     hanging(parts.joined(separator: "; "), indent: Self.rowIndent, ink)
+  }
+}
+
+extension RetriedCall {
+  fileprivate var words: String {
+    "without any fault, `\(clipped(caller))` times out on `\(clipped(callee))` and makes \(attempts) attempts; "
+      + "check the call's `timeout` and the `concurrency` of `\(clipped(callee))`"
   }
 }

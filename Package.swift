@@ -67,7 +67,9 @@ let layers: [[Module]] = [
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules GraphFile Primitives ProgressGraph"),
   ],
   [
-    hot("Logs/LogDescriptors", "\(protocols) LogContract LogPictures LogViews Primitives ProgressGraph Quorums"),
+    hot(
+      "Logs/LogDescriptors",
+      "\(protocols) ClusterModel LogContract LogPictures LogViews Primitives ProgressGraph Quorums"),
     warm("Engine/Explaining", "MachineContract Primitives ProgressGraph Properties Results"),
   ],
   [
@@ -82,7 +84,7 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabWorld",
       """
-      ClusterModel GraphNodes IdealLog LogBench LogContract LogDescriptors LogPictures LogViews MachineContract
+      ClusterModel GraphNodes IdealLog LogContract LogDescriptors LogPictures LogViews MachineContract
       Primitives ProgressGraph
       """)
   ],
@@ -90,8 +92,8 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogBench
-      LogContract LogPictures MachineContract Primitives ProgressGraph Properties Results Simulation
+      ClusterModel CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogContract
+      LogDescriptors LogPictures MachineContract Primitives ProgressGraph Properties Results Simulation
       """)
   ],
   [
@@ -114,8 +116,7 @@ let layers: [[Module]] = [
       "Engine/Checking",
       """
       ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Exploration GraphFile GraphNodes
-      Infrastructure LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching
-      Simulation Spans Text
+      Infrastructure LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results Searching Simulation
       """)
   ],
   [
@@ -128,11 +129,17 @@ let layers: [[Module]] = [
   ],
   [
     cold(
+      "Engine/SpanChecking",
+      """
+      Checking CouplingAnalysis DesignRules Documents GraphFile GraphNodes LabEngine MachineContract Observing
+      Primitives ProgressGraph Properties Remedies Results Searching Spans Text
+      """),
+    cold(
       "Engine/Stepping",
       """
       Checking ClusterModel Documents Explaining GraphFile GraphNodes Infrastructure LabEngine LabWorld LogBench
-      LogContract LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies Results Simulation
-      Text
+      LogContract LogDescriptors LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies
+      Results Simulation Text
       """),
     cold(
       "Formats/Reporting",
@@ -184,7 +191,7 @@ let layers: [[Module]] = [
       """
       ArgumentParser CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange
       LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting Results Screen
-      Searching SessionText Spans Stepping SystemPackage Text
+      Searching SessionText SpanChecking Spans Stepping SystemPackage Text
       """)
   ],
   [

@@ -7,8 +7,11 @@ public final class LogAlone: Hashable, Sendable {
   public let machines: [String]
   /// As `persist_vote=false`.
   public let weakened: [String]
+  /// A `StandaloneLog`, which this layer cannot name.
+  public let bench: any Sendable
 
-  public init(recipe: String, machines: [String], weakened: [String]) {
+  public init(recipe: String, machines: [String], weakened: [String], bench: any Sendable) {
+    self.bench = bench
     (self.recipe, self.machines, self.weakened) = (recipe, machines, weakened)
   }
 

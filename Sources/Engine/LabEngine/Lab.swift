@@ -4,7 +4,6 @@ package import GraphFile
 import GraphNodes
 import Infrastructure
 import LabWorld
-public import LogBench
 import Primitives
 public import ProgressGraph
 import Properties
@@ -83,13 +82,6 @@ public enum Lab {
     return LoadedGraph(
       file: file, graph: decoded.graph,
       diagnostics: diagnostics.map { lines.quote($0) }, decoded: decoded)
-  }
-
-  /// A log alone. No other command than the lab can judge it, so `load` does not read its text.
-  public static func load(_ recipe: BenchRecipe, file: String) throws(BenchRefusal) -> LoadedGraph {
-    let (graph, source) = (try Graph(alone: recipe), SourceText(file: file, bytes: Array(recipe.text.utf8)))
-    let decoded = Decoded(graph: graph, diagnostics: [], sources: SourceMap(source: source), source: source)
-    return LoadedGraph(file: file, graph: graph, diagnostics: [], decoded: decoded)
   }
 
   /// The report of a graph that nothing was asked of yet.

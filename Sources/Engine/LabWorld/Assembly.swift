@@ -1,7 +1,6 @@
 public import ClusterModel
 public import GraphNodes
 import IdealLog
-import LogBench
 public import LogContract
 import LogDescriptors
 import MachineContract
@@ -33,7 +32,7 @@ extension Cluster where M == LabMachine {
 extension LabMachine {
   fileprivate static func group(of placement: Deployment.LogPlacement) -> [(machine: LabMachine, store: LabStore)] {
     let log = placement.specification
-    if let alone = log.alone { return BenchRun(alone).replicas().map { (.replica($0.machine), .replica($0.store)) } }
+    if let alone = log.alone { return alone.start.replicas().map { (.replica($0.machine), .replica($0.store)) } }
     guard let descriptor = log.protocol.descriptor else {
       return [(LabMachine(IdealMachine(latency: log.duration("latency") ?? .milliseconds(2))), .ideal(IdealStore()))]
     }

@@ -1,29 +1,13 @@
 public import ClusterModel
 import Exploration
 public import LogContract
+public import LogDescriptors
 public import LogPictures
 import MachineContract
-public import Primitives
+import Primitives
 
 /// A log on the bench whose actions a simulator schedules. It follows them, and judges the invariants after each.
-public struct BenchRun: Sendable {
-  /// Something that a client or an operator can ask of a machine now.
-  public struct Request: Sendable {
-    public enum Kind: Sendable {
-      case append, read, operation
-      /// Starts a leader of Multi-Paxos, which has no failure detector.
-      case takeover
-    }
-
-    public let kind: Kind
-    public let machine: MachineID
-    public let operation: Erased
-    /// As in a script.
-    public let words: String
-    /// For a menu.
-    public let label: String
-  }
-
+public struct BenchRun: StandaloneLog {
   /// The first invariant that broke.
   public struct Violation: Equatable, Sendable {
     public let step: Int
@@ -71,6 +55,9 @@ public struct BenchRun: Sendable {
   // MARK: Looking
 
   public func replicas() -> [(machine: Replica, store: Replica.Store)] { log.replicas() }
+  public var brokenInvariant: (step: Int, id: String, name: String)? {
+    violation.map { ($0.step, $0.law.id, $0.law.name) }
+  }
   public var machines: [String] { cluster.machineIDs.map(log.name) }
   public var picture: LogPicture { log.picture(among: cluster, history.laws) }
 
@@ -92,8 +79,8 @@ public struct BenchRun: Sendable {
   /// A log that numbers a producer's entries refuses a gap, so its client repeats an entry until it is acknowledged.
   public var nextEntry: Int { log.numbersAppends && !isLastAcknowledged ? appends : appends + 1 }
 
-  public var requests: [Request] {
-    func request(_ kind: Request.Kind, _ operation: Erased, at machine: MachineID) -> Request {
+  public var requests: [StandaloneRequest] {
+    func request(_ kind: StandaloneRequest.Kind, _ operation: Erased, at machine: MachineID) -> StandaloneRequest {
       let words = words(for: operation)
       let label =
         switch kind {
@@ -102,7 +89,7 @@ public struct BenchRun: Sendable {
         case .takeover: "take over"
         case .operation: log.label(forOperation: operation)
         }
-      return Request(kind: kind, machine: machine, operation: operation, words: words, label: label)
+      return StandaloneRequest(kind: kind, machine: machine, operation: operation, words: words, label: label)
     }
     var budgets = Budgets()
     for budget in Budget.allCases { budgets[budget] = 1 }

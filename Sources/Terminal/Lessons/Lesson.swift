@@ -1,6 +1,7 @@
 public import LabEngine
 public import LogBench
 import Primitives
+import Stepping
 
 /// A lesson as its folder has it: what to read, what to do, and by what the lab sees that it is done.
 ///

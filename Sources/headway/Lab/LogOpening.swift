@@ -3,6 +3,7 @@ import CTexts
 import LabEngine
 import LogBench
 import Results
+import Stepping
 import Text
 
 /// What opens a log alone in the lab: `--protocol`, a run that `headway log` saved, or a story.

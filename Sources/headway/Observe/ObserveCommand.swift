@@ -5,6 +5,7 @@ import Observing
 import Remedies
 import Reporting
 import Results
+import SpanChecking
 import Spans
 
 /// Holds the recorded spans of a running system against its design.

@@ -1,5 +1,5 @@
 public import DesignRules
-import GraphFile
+package import GraphFile
 public import LabEngine
 import Primitives
 import ProgressGraph
@@ -83,7 +83,7 @@ extension GraphReport {
 }
 
 extension Diagnostic {
-  init(_ finding: Finding, _ sources: SourceMap, quoting lines: inout QuotedLines) {
+  package init(_ finding: Finding, _ sources: SourceMap, quoting lines: inout QuotedLines) {
     self.init(
       code: finding.code, severity: finding.grade == .error ? .error : .warning, subject: finding.subject,
       names: finding.names, message: finding.message, hint: finding.fix,
@@ -93,7 +93,7 @@ extension Diagnostic {
   }
 
   /// By place, then by rule.
-  func stands(before other: Diagnostic) -> Bool {
+  package func stands(before other: Diagnostic) -> Bool {
     (span.line, span.column, code, message) < (other.span.line, other.span.column, other.code, other.message)
   }
 }

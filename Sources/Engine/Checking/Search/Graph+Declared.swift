@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 import ProgressGraph
 import Results
 
@@ -6,7 +6,7 @@ extension Graph {
   /// True if the file declares everything that violates an expectation in this run.
   func declaresViolations(of run: ScenarioReport) -> Bool { run.violatingCodes.allSatisfy(declares) }
 
-  func names(downstreamOf channel: ChannelID) -> [String] {
+  package func names(downstreamOf channel: ChannelID) -> [String] {
     let next = Dictionary(grouping: edges(), by: \.from)
     var reached: Set<Edge.End> = []
     var waiting = [Edge.End.channel(channel)]

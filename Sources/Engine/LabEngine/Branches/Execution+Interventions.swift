@@ -1,8 +1,8 @@
 import ClusterModel
 package import GraphNodes
 import LabWorld
-package import LogBench
 import LogContract
+package import LogDescriptors
 package import Primitives
 import ProgressGraph
 package import Simulation
@@ -65,7 +65,7 @@ extension Execution {
   /// Besides an `ActionCode`, `isolate 3` cuts a machine off from the others of its log, and `ask 3 append c` is a
   /// request to a log that runs alone.
   private func actions(ofInput code: String) -> [Action<LabMachine>] {
-    if let request = bench?.requests.first(where: { $0.code == code }) {
+    if let request = standaloneLog?.requests.first(where: { $0.code == code }) {
       return [.invoke(request.machine, .log(request.operation))]
     }
     guard let machine = deployment.allMachines.first(where: { Intervention.code(isolating: $0) == code }) else {
@@ -251,7 +251,7 @@ extension Intervention {
   package static func code(isolating machine: MachineID) -> String { "isolate \(machine.raw)" }
 }
 
-extension BenchRun.Request {
+extension StandaloneRequest {
   /// A stored intervention has a colon before its text, so none may be in its code.
   package var code: String { "ask \(machine.raw) \(words.replacing(":", with: ""))" }
 }

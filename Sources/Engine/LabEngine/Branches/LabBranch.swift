@@ -1,6 +1,6 @@
 package import ClusterModel
 package import GraphNodes
-package import LogBench
+package import LogDescriptors
 package import Primitives
 package import ProgressGraph
 package import Properties
@@ -103,8 +103,8 @@ package struct LabBranch: Sendable {
   private let codes: [String]
   /// `clean`, or its anomalies, as in `DUP charge`.
   package let outcome: String
-  /// Of a log alone.
-  package let violation: BenchRun.Violation?
+  /// At the tip; nil for a design.
+  package let standaloneLog: (any StandaloneLog)?
   /// By step, the first one at step 0. A snapshot at the step of a fork stands behind the intervention.
   private let snapshots: [LabTrack]
   /// The steps at which this branch, and the branches it came from, left the one before; in order.
@@ -181,9 +181,10 @@ package struct LabBranch: Sendable {
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil
-    violation = track.execution.bench?.violation
-    codes = violation.map { [$0.law.id] } ?? judgement.outcome.map(\.rawValue)
-    outcome = violation.map { "\($0.law.id) \($0.law.name)" } ?? judgement.words(in: start.execution.deployment.graph)
+    standaloneLog = track.execution.standaloneLog
+    let violation = standaloneLog?.brokenInvariant
+    codes = violation.map { [$0.id] } ?? judgement.outcome.map(\.rawValue)
+    outcome = violation.map { "\($0.id) \($0.name)" } ?? judgement.words(in: start.execution.deployment.graph)
   }
 
   /// Records the attempts up to a step again. In a snapshot, the recorder would be copied at every step of the lab.

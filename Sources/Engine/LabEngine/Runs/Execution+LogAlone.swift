@@ -1,8 +1,8 @@
 import ClusterModel
 import GraphNodes
 import LabWorld
-package import LogBench
 import LogContract
+package import LogDescriptors
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -10,7 +10,7 @@ import Simulation
 
 /// What takes the place of the load where a log runs alone: a counterexample, or a client.
 struct BenchDriver: Sendable {
-  var run: BenchRun
+  var run: any StandaloneLog
   /// How many actions of the script are done; nil without one, and once a person has intervened.
   var scripted: Int?
   /// How many more acknowledgements the client wants: two at the start, and one after each fault.
@@ -28,7 +28,7 @@ struct BenchDriver: Sendable {
 
   init?(_ deployment: Deployment) {
     guard let alone = deployment.graph.logAlone else { return nil }
-    run = BenchRun(alone)
+    run = alone.start
     (scripted, wanted) = run.script == nil ? (nil, 2) : (0, 0)
     let settlingTime = LabMachine.settlingTime(of: deployment.placements[0].specification)
     // A log without background activity recovers when a request times out, by default within ten seconds.
@@ -39,7 +39,7 @@ struct BenchDriver: Sendable {
   var clientTimeout: SimDuration { max(.milliseconds(400), .microseconds(recoveryTime.microseconds / 4)) }
 
   /// A machine that has failed or is silent gives way to another.
-  func nextAppend(at now: SimInstant) -> BenchRun.Request? {
+  func nextAppend(at now: SimInstant) -> StandaloneRequest? {
     guard wanted > 0, now < deadline else { return nil }
     let appends = run.requests.filter { $0.kind == .append }
     guard let pending else { return appends.first { $0.machine == preferred } ?? appends.first }
@@ -52,7 +52,7 @@ struct BenchDriver: Sendable {
 
 extension Execution {
   /// Nil for a design.
-  package var bench: BenchRun? { benchDriver?.wrappedValue.run }
+  package var standaloneLog: (any StandaloneLog)? { benchDriver?.wrappedValue.run }
 
   /// Decides the next action of the script or the client, and ends the run where its script ends.
   @inline(never)
@@ -83,7 +83,7 @@ extension Execution {
     guard var driver = benchDriver.take()?.wrappedValue else { return }
     defer { benchDriver = Boxed(wrappedValue: driver) }
     driver.run.follow(action.onBench)
-    if driver.run.violation?.step == simulator.steps, driver.scripted == nil {
+    if driver.run.brokenInvariant?.step == simulator.steps, driver.scripted == nil {
       ending = .rested(.settled)
       return
     }

@@ -1,4 +1,3 @@
-package import Checking
 package import LabEngine
 import Primitives
 import ProgressGraph

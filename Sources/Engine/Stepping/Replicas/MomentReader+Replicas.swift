@@ -4,6 +4,7 @@ import LabEngine
 import LabWorld
 import LogBench
 import LogContract
+import LogDescriptors
 import LogPictures
 import LogStories
 import MachineContract

@@ -73,11 +73,6 @@ extension FitCandidate {
   }
 }
 
-extension RunAttempts.Entry {
-  /// The action in which the lab's trace tells of it.
-  var shownAt: Int { appliedAt ?? start.step }
-}
-
 extension SeenTrace.Result {
   fileprivate var word: String {
     switch self {

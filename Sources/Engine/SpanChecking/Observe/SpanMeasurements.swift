@@ -1,23 +1,11 @@
 import CouplingAnalysis
-package import Documents
+import Documents
 import LabEngine
 import Observing
-package import Primitives
+import Primitives
 import ProgressGraph
-package import Results
-
-/// A number that was measured, and the key of the design that takes it.
-package struct MeasuredValue {
-  package enum Owner {
-    case node(NodeID)
-    case step(StepID)
-    case scenario(String)
-  }
-
-  package let owner: Owner
-  package let value: YamlValue
-  package var report: SpanReport.Measurement
-}
+import Remedies
+import Results
 
 /// Turns what was measured into values of the design. Timeouts, retries and keys are decisions, and stay.
 struct SpanMeasurements {

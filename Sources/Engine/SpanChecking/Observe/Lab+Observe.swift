@@ -4,6 +4,7 @@ package import LabEngine
 package import Observing
 import Primitives
 import ProgressGraph
+package import Remedies
 package import Results
 import Spans
 

@@ -1,7 +1,6 @@
 import GraphNodes
-package import LabEngine
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 
 extension SeenRun {
   /// Moves each span to the step that its attempt has in this run. Step numbers change between versions.
@@ -37,23 +36,28 @@ extension SeenRun {
 }
 
 /// The steps of a run's attempts in ascending order, by node and label. `SeenRun.Event.nth` counts in these lists.
-struct AttemptSteps {
+package struct AttemptSteps {
   private let steps: [[String]: [Int]]
 
-  init(_ entries: [RunAttempts.Entry], in graph: Graph) {
+  package init(_ entries: [RunAttempts.Entry], in graph: Graph) {
     let events = entries.filter { $0.step != nil || $0.handler != nil }.map { SeenRun.Event($0, result: "", in: graph) }
     steps = Dictionary(grouping: events, by: Self.key).mapValues { $0.map(\.step).sorted() }
   }
 
-  subscript(event: SeenRun.Event) -> [Int] { steps[Self.key(event)] ?? [] }
+  package subscript(event: SeenRun.Event) -> [Int] { steps[Self.key(event)] ?? [] }
 
   fileprivate static func key(_ event: SeenRun.Event) -> [String] { [event.node, event.label] }
 }
 
 extension SeenRun.Event {
-  init(_ entry: RunAttempts.Entry, result: String, in graph: Graph) {
+  package init(_ entry: RunAttempts.Entry, result: String, in graph: Graph) {
     self.init(
       step: entry.shownAt, node: graph[entry.node].name, label: entry.step.map { graph[$0].label } ?? "", result: result
     )
   }
+}
+
+extension RunAttempts.Entry {
+  /// The action in which the lab's trace tells of it.
+  package var shownAt: Int { appliedAt ?? start.step }
 }

@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import GraphFile
 import LabEngine

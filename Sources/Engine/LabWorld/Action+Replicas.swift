@@ -1,34 +1,7 @@
 public import ClusterModel
 public import GraphNodes
-public import LogBench
 public import LogContract
 import MachineContract
-public import ProgressGraph
-
-extension Graph {
-  /// The graph under which a log runs alone.
-  public init(alone recipe: BenchRecipe) throws(BenchRefusal) {
-    let (run, kind) = (try BenchRun(recipe), recipe.order.kind)
-    guard let runs = LogProtocol(rawValue: kind.rawValue) else { preconditionFailure("both have the same names") }
-    // A virtual log takes as long to recover as the protocol of its loglets.
-    let loglet = recipe.order.settings.filter { $0.name == "loglet" }
-    var log = LogSpecification(protocol: runs, settings: loglet.map { .init(key: $0.name, value: .word($0.value)) })
-    log.alone = LogAlone(recipe: recipe.text, machines: run.machines, weakened: run.weakened)
-    var channel = Channel(name: kind.rawValue, kind: .queue)
-    channel.log = log
-    self.init(name: kind.rawValue)
-    (channels, summary) = ([channel], kind.title)
-  }
-}
-
-extension BenchRun {
-  public init(_ alone: LogAlone) {
-    guard let recipe = BenchRecipe(alone.recipe), let run = try? BenchRun(recipe) else {
-      preconditionFailure("its graph was made from this recipe")
-    }
-    self = run
-  }
-}
 
 // The cluster of a log alone has nothing but replicas, so its machines and envelopes are numbered as on the bench.
 

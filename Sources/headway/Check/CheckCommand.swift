@@ -88,17 +88,18 @@ struct CheckCommand: ParsableCommand {
     report.isComplete = !limit.hasStopped
     report.rulesOff = rules.off
     report.skipped = found.skipped
-    line.erase()
     for design in checked.compactMap({ $0 }) {
       var graph = design.report
-      if let loaded = design.loaded { saving.save(failuresIn: &graph, of: loaded, engine.run) }
+      if let loaded = design.loaded { saving.save(failuresIn: &graph, of: loaded, engine.run, limit, line) }
+      line.erase()
       Notes(isSilent: output.quiet).tell(graph)
       report.graphs.append(graph)
     }
     if strictness.strict { report.makeStrict() }
     line.finish(summary(of: report, asked: designs.count))
     if limit.hasCutHelp, !limit.hasStopped, !output.quiet, Interruption.signal == nil {
-      Console.message("note: the check is complete, but --budget ended the search for limits, advice and traces")
+      Console.message(
+        "note: the check is complete, but --budget ended the search for limits, advice, traces and shorter runs")
     }
     if let shard {
       let part = try part(shard, of: checked, designs, known: desk.known, in: report)

@@ -64,7 +64,8 @@ struct MergeCommand: ParsableCommand {
         }
         graph.addHelp(
           for: delivery.form, of: loaded, options, failOn: parts.order.failOn, pace: WorkLimit(nil).paceOfHelp)
-        saving.save(failuresIn: &graph, of: loaded, parts.order.options.run)
+        saving.save(
+          failuresIn: &graph, of: loaded, parts.order.options.run, WorkLimit(nil), ProgressLine(isSilent: true))
       }
       report.graphs.append(graph)
     }

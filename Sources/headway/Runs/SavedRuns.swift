@@ -68,13 +68,21 @@ struct SavedRuns {
 
   /// Saves the mildest run of every violation that is a failure, and notes in the report where it is. What cannot be
   /// saved is kept as `trouble`.
-  mutating func save(failuresIn report: inout GraphReport, of graph: LoadedGraph, _ options: RunOptions) {
+  mutating func save(
+    failuresIn report: inout GraphReport, of graph: LoadedGraph, _ options: RunOptions, _ limit: WorkLimit,
+    _ line: ProgressLine
+  ) {
     guard case .folder(let folder) = place, var search = report.search else { return }
     for position in search.violations.indices where !search.violations[position].isDeclared {
       let violation = search.violations[position]
       let faults = violation.faults.texts
       let path = free(report.fileName(ofViolation: position), in: folder)
-      let record = Lab.record(violation, of: graph, options) { Interruption.signal == nil ? .goOn : .stop }
+      let record = Lab.record(violation, of: graph, options) {
+        line.update("saving \(GraphPaths.shown(path)), \(line.elapsed)")
+        return Interruption.signal == nil ? .goOn : .stop
+      } shrinking: {
+        limit.paceOfHelp()
+      }
       guard let run = record else {
         if Interruption.signal != nil { break }
         trouble = trouble ?? .cannot("cannot save '\(path)': \(faults.joined(separator: ", ")) cannot be reproduced")

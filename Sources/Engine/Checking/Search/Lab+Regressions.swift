@@ -91,7 +91,9 @@ extension Lab {
     var report = RegressionReport(run: path, state: .stale)
     let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
     if isUpgrade { words = "was \(file.outcome.words), and runs differently in this version" }
-    let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
+    let hasCause =
+      !file.faults.isEmpty || file.byHand != nil || file.omittedActions != nil
+      || file.expected.outcome.contains(.overload)
     var repeated = isUpgrade || hasCause || !file.load.starts.isEmpty ? rerun(file, on: loaded, pace: pace) : nil
     var cause = "its faults"
     var isUndecided = false
@@ -151,18 +153,21 @@ extension Lab {
 
   /// The saved run of a violation that a check found, as short as it can be made.
   ///
+  /// - Parameter shrinking: if this stops, the run keeps all its actions.
   /// - Returns: nil where its faults do not read back, or `pace` stopped it.
   public static func record(
-    _ violation: ViolationReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+    _ violation: ViolationReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn },
+    shrinking: () -> Pace = { .goOn }
   ) -> RunFile? {
     guard let graph = loaded.graph else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     if let path = violation.path { return record(path, violation, of: loaded, deployment, options) }
     guard let plan = plan(repeating: violation, in: graph) else { return nil }
     let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
+    guard violation.steps <= RunShrinker.lengthLimit else { return recordFaults(loaded, plan, run, pace: pace) }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
-    let shrunk = shrinker.shrink(file, pace: pace)
+    let shrunk = shrinker.shrink(file) { pace() == .goOn ? shrinking() : .stop }
     return pace() == .stop ? nil : shrunk
   }
 

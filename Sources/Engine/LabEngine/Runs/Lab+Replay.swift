@@ -153,6 +153,10 @@ extension Lab {
     let (faults, mistakes) = read(faults: file.faults, in: deployment.graph, as: "faults")
     report.diagnostics += mistakes
     guard mistakes.isEmpty else { return report }
+    guard file.omittedActions == nil else {
+      replayFaults(of: file, on: loaded, into: &report, pace: pace)
+      return report
+    }
     var replay = Replay(file: file, deployment: deployment)
     replay.run(pace: pace)
     var facts = RunFacts(of: faults, in: deployment.graph, missing: [])

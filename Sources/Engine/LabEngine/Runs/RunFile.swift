@@ -26,6 +26,8 @@ public struct RunFile: Equatable, Sendable {
   public var choices: ForcedChoices
   public var load: NamedLoad
   public var actions: ActionList
+  /// For a long run that is stored by its faults alone, how many actions it had. `actions` is then empty.
+  public var omittedActions: Int?
   /// When each action happened. Empty for a graph that sets no bound on the age of what it reads: nothing else is
   /// judged by the time.
   public var instants: [SimInstant]
@@ -69,7 +71,7 @@ public struct RunFile: Equatable, Sendable {
   }
 
   public var outcome: RunOutcome {
-    RunOutcome(engine: engine, codes: expected.outcome.map(\.rawValue), steps: actions.count)
+    RunOutcome(engine: engine, codes: expected.outcome.map(\.rawValue), steps: omittedActions ?? actions.count)
   }
 
   /// What the run came to when it was saved.

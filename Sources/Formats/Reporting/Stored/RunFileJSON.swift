@@ -65,6 +65,7 @@ public enum RunFileJSON {
         writer.column("values", run.hashes.values.map { hexadecimal($0) })
         writer.field(hash: "final", run.hashes.final)
       }
+      if let count = run.omittedActions { writer.field("omittedActions", count) }
       writer.column("actions", run.actions, spillingTo: sink)
       guard !run.instants.isEmpty else { return }
       writer.column("microseconds", run.instants.lazy.map { String($0.microseconds) }, spillingTo: sink)
@@ -110,6 +111,9 @@ public enum RunFileJSON {
     let releases: [String: ReleaseRules] = ["0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4]
     run.rules = fields.optional("appends") == nil ? .release1 : releases[engine] ?? .current
     if run.rules != .release1 { _ = try fields.word("appends", of: Appends.self) }
+    if actions.isEmpty, fields.optional("omittedActions") != nil {
+      run.omittedActions = try fields.integer("omittedActions", in: 1...Int.max)
+    }
     run.byHand = try fields.optional("byHand")?.object(byHand)
     run.view = try fields.optional("view")?.object(view)
     run.seen = try fields.optional("seen")?.object(SeenRunJSON.seen)

@@ -160,6 +160,8 @@ extension AppState {
   private func step(written text: String) -> Int? {
     if let number = Int(text) { return min(max(0, number), history.tip) }
     guard let time = try? SimInstant.start + TypedDuration(text).length else { return nil }
+    let instants = history.branches[history.current].instants
+    guard history.tracedSteps == nil else { return instants.indices.lastOfPrefix { instants[$0] <= time } }
     return history.events.last { $0.time <= time }?.step ?? 0
   }
 }

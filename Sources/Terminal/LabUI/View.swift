@@ -91,7 +91,11 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
     let frame = Frame(title: title(of: pane, state, layout), isFocused: state.focus == pane)
     inner = frame.draw(into: &grid, in: area, glyphs: state.glyphs)
   }
-  state.state(of: pane).draw(state, into: &grid, in: layout.inside(pane) ?? inner)
+  if let note = state.untracedNote(for: pane) {
+    grid.write(note: note, in: layout.inside(pane) ?? inner, glyphs: state.glyphs)
+  } else {
+    state.state(of: pane).draw(state, into: &grid, in: layout.inside(pane) ?? inner)
+  }
   if pane == .graph {
     if let row = layout.headline?.cut(left: 1).1, !row.isEmpty {
       grid.write(state.headline, at: Point(x: row.x, y: row.y), limit: row.width, glyphs: state.glyphs)

@@ -188,6 +188,7 @@ struct LabCommand: ParsableCommand {
       return loop
     }
     if !describesRun, !opening.lab.isResumed { loop.state.opening = .awaitingCheck }
+    if describesRun, loop.session.history.tracedSteps != nil { loop.state.switchView(to: .load) }
     if start.scenario != nil || !start.fault.isEmpty, loop.session.history.load == nil { loop.openOnRun() }
     return loop
   }
@@ -262,10 +263,14 @@ struct LabCommand: ParsableCommand {
   private func computed(
     _ request: RunRequest, _ path: String, isKept: Bool, announces: Bool, takesOver: Bool
   ) throws(CommandFailure) -> LabOpening {
-    if announces {
-      Console.write(Array("running \(GraphPaths.shown(request.loaded.file)) ...".utf8), to: STDERR_FILENO)
+    let line = ProgressLine(isSilent: !announces)
+    defer { line.erase() }
+    var request = request
+    request.branchOptions = BranchOptions("running \(GraphPaths.shown(request.loaded.file))") { words in
+      line.update(words)
+      // Only the first opening ends at a signal before anything is saved. A cut branch must never be stored.
+      return announces && Interruption.signal != nil ? .stop : .goOn
     }
-    defer { if announces { Console.write(Array("\r\u{1B}[K".utf8), to: STDERR_FILENO) } }
     if isKept {
       guard let opening = try LabOpening.resume(path, request, at: nil) else {
         throw .cannot("another lab has '\(path)' open")

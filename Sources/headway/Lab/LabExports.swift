@@ -17,6 +17,9 @@ struct LabExports {
   /// - Returns: what to say about it: the name of the file, or why there is none.
   func write(_ export: Export, _ session: LabSession, _ state: AppState, pace: () -> Pace = { .goOn }) -> String {
     let record = RunRecord(session, seed: seed)
+    if let traced = session.history.tracedSteps, [.runMermaid, .runPicture, .runTrace, .runStates].contains(export) {
+      return "no events are kept after step \(traced); `headway export` writes more"
+    }
     switch export {
     case .designMermaid: return write(ExportFormat.mermaid.bytes(of: session.graph), "", "mmd", session)
     case .designPicture: return write(ExportFormat.svg.bytes(of: session.graph), "", "svg", session)

@@ -192,6 +192,12 @@ final class LabLoop {
 
   private func perform(_ command: Command) {
     switch command {
+    case .go(let step) where session.distance(to: step) > Self.mostStepsAtOnce:
+      return begin("going to step \(min(step, session.history.tip))") { [session] _ in
+        var copy = session
+        copy.go(to: step)
+        return .session(copy, then: nil)
+      }
     case .go(let step): session.go(to: step)
     case .intervene(let intervention): return intervene(intervention)
     case .plan(let text): return inject(written: text)
@@ -200,9 +206,9 @@ final class LabLoop {
     case .startScenario(let position): return perform(.start(plan(at: position)))
     case .start(let plan):
       if let work, work === shownSearch { performBeside(.letGo) }
-      return begin("running \(plan.name)") { [session] _ in
+      return begin("running \(plan.name)") { [session] work in
         var copy = session
-        copy.start(plan)
+        copy.start(plan, work.following("running \(plan.name)"))
         return .session(copy, then: nil)
       }
     case .showRun(let run, let finding): return session.plan(of: run).map { show($0, finding: finding) } ?? ()
@@ -275,9 +281,11 @@ final class LabLoop {
   }
 
   private func intervene(_ intervention: Intervention) {
-    begin("continuing with \(intervention.text)") { [session] _ in
+    begin("continuing with \(intervention.text)") { [session] work in
       var copy = session
-      guard copy.intervene(intervention) else { return .event(.failed("there is nothing to do: \(intervention.text)")) }
+      guard copy.intervene(intervention, work.following("continuing with \(intervention.text)")) else {
+        return .event(.failed("there is nothing to do: \(intervention.text)"))
+      }
       copy.showEffect()
       // A branch that ends as before would seem to have survived the fault.
       guard case .fault = intervention, copy.unstruckCount > session.unstruckCount else {
@@ -319,6 +327,8 @@ final class LabLoop {
 
   /// How long to wait for a key before looking after what goes on beside the screen.
   private static let sideWorkWait = 50
+  /// A longer way to a step would hold up the keys.
+  private static let mostStepsAtOnce = 50_000
 
   private func performBeside(_ command: Command) {
     let (session, design) = (session, design)

@@ -54,7 +54,7 @@ struct LabOpening {
     }
     opening.notes = earlier.notes
     if wish.takesOver, let (file, saved) = earlier.ofOtherText, let graph = saved.design.graph,
-      let old = try? LabSession(resuming: saved, of: graph)
+      let old = try? LabSession(resuming: saved, of: graph, request.branchOptions)
     {
       opening.takeOver(old, screen: saved.screen, keptIn: file)
     }
@@ -76,7 +76,9 @@ struct LabOpening {
     let saved = try SessionFile.read(path)
     guard let graph = request.loaded.graph else { throw .cannot("'\(path)' cannot be executed") }
     let session: LabSession
-    do { session = try LabSession(resuming: saved, of: graph, sources: PlaceSources(request.loaded)) } catch {
+    do {
+      session = try LabSession(resuming: saved, of: graph, sources: PlaceSources(request.loaded), request.branchOptions)
+    } catch {
       throw .cannot("'\(path)' is damaged: \(error.message)")
     }
     let changes = session.changes(since: saved)

@@ -19,6 +19,7 @@ struct RunRequest {
   var isSavedRun: Bool { saved != nil }
   /// Whether the whole run will do where a saved one was shortened to what matters of it.
   var acceptsWhole = false
+  var branchOptions = BranchOptions.tracingAll
   private var notice: String?
 
   /// A graph file with a scenario of its own and faults of the command line.
@@ -89,7 +90,7 @@ struct RunRequest {
   /// - Parameter path: what was asked for, for messages.
   func session(of path: String) throws(CommandFailure) -> LabSession {
     guard let graph = loaded.graph else { throw CommandFailure.cannot("'\(path)' cannot be executed") }
-    var session = LabSession(graph, plan, options, sources: PlaceSources(loaded))
+    var session = LabSession(graph, plan, options, sources: PlaceSources(loaded), branchOptions)
     try start(in: &session, of: path)
     // The lab says it on its screen.
     if !acceptsWhole, let difference = difference(in: session) { Console.message("note: \(Notes.oneLine(difference))") }
@@ -98,7 +99,7 @@ struct RunRequest {
 
   /// Shows the run on a branch of its own, at its start; one that the session has already is not made again.
   func start(in session: inout LabSession, of path: String) throws(CommandFailure) {
-    session.start(plan, doing: saved?.byHand?.interventions ?? [])
+    session.start(plan, doing: saved?.byHand?.interventions ?? [], branchOptions)
     guard let saved else { return }
     session.name(lineage: saved.view?.branches ?? [])
     session.go(to: session.history.tip)

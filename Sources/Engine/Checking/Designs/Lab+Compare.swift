@@ -187,7 +187,7 @@ private struct TimedRun {
 
   init(_ branch: LabBranch) {
     (execution, instants) = (branch.finished, branch.chronology.instants)
-    if execution.load.shape != nil { starts = branch.trace.filter { $0.verb == .started }.map(\.time) }
+    if execution.load.shape != nil { starts = branch.chronology.triggers.map(branch.chronology.instant) }
   }
 
   mutating func finish(pace: () -> Pace) {

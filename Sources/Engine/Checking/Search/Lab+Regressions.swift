@@ -164,7 +164,9 @@ extension Lab {
     if let path = violation.path { return record(path, violation, of: loaded, deployment, options) }
     guard let plan = plan(repeating: violation, in: graph) else { return nil }
     let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
-    guard violation.steps <= RunShrinker.lengthLimit else { return recordFaults(loaded, plan, run, pace: pace) }
+    guard violation.steps <= RunShrinker.lengthLimit else {
+      return recordFaults(loaded, RunRecipe(plan: plan), run, pace: pace)
+    }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
     let shrunk = shrinker.shrink(file) { pace() == .goOn ? shrinking() : .stop }

@@ -53,8 +53,8 @@ package struct RunShrinker {
 
   /// Why the actions of a run cannot be tried one by one; nil where they can.
   static func refusal(of file: RunFile) -> String? {
-    if file.actions.count > lengthLimit {
-      return "it has \(file.actions.count) actions, and at most \(lengthLimit) are tried one by one"
+    if file.outcome.steps > lengthLimit {
+      return "it has \(file.outcome.steps) actions, and at most \(lengthLimit) are tried one by one"
     }
     if file.actions.contains(where: ActionCode.beginsRecovery) {
       return "its recovery begins only once the run is at rest, which removing actions would change"

@@ -19,6 +19,7 @@ public struct Activity: Equatable, Sendable {
 
   /// A copy of these activity counts up to `track`'s current step, for a new timeline that forks there.
   func prefix(through track: LabTrack) -> Activity {
+    guard track.isTraced else { return self }
     var shared = Activity()
     shared.waiting = Array(waiting[...track.step])
     shared.retries = Array(retries[...track.step])

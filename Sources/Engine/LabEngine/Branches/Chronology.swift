@@ -18,16 +18,22 @@ package struct Chronology: Sendable {
   private let deployment: Deployment
   /// The simulated time of each step of the run, from step 0.
   package private(set) var instants: [SimInstant] = [.start]
+  /// The steps at which the triggers of the load start.
+  package private(set) var triggers: [Int] = []
   /// Every occurrence of a named event (`Landmark`) in the run, in step order.
   private var entries: [Entry] = []
-  /// For each step, the index in `entries` at which the most recent step with named events begins; nil if none yet.
+  /// For each traced step, the index in `entries` at which the latest step with named events begins; nil if none yet.
   private var latest: [Int?] = [nil]
   private var counts: [Landmark: Int] = [:]
 
   init(_ deployment: Deployment) { self.deployment = deployment }
 
-  /// Appends the time and the named events of the simulator action that `run` has just executed.
-  mutating func record(_ run: Execution) { record(run.simulator.events, at: run.simulator.now) }
+  /// Appends the time of the action that `track` has just executed, and its named events if it is traced.
+  mutating func record(_ track: LabTrack) {
+    let now = track.execution.simulator.now
+    if case .invoke(_, .trigger)? = track.lastAction { triggers.append(track.step) }
+    if track.isTraced { record(track.execution.simulator.events, at: now) } else { instants.append(now) }
+  }
 
   private mutating func record(_ events: [Event<LabMachine>], at instant: SimInstant) {
     let first = entries.count
@@ -44,11 +50,14 @@ package struct Chronology: Sendable {
   /// A copy of the recorded times and events up to this step, for a new timeline that forks there.
   func prefix(through step: Int) -> Chronology {
     var shared = Chronology(deployment)
-    (shared.instants, shared.latest) = (Array(instants[...step]), Array(latest[...step]))
+    (shared.instants, shared.latest) = (Array(instants[...step]), Array(latest.prefix(step + 1)))
+    shared.triggers = triggers.filter { $0 <= step }
     shared.entries = Array(entries.prefix { $0.step <= step })
     for entry in shared.entries { shared.counts[entry.landmark] = entry.nth }
     return shared
   }
+
+  private func latestEntry(by step: Int) -> Entry? { latest[min(step, latest.count - 1)].map { entries[$0] } }
 
   package func instant(of step: Int) -> SimInstant { instants[step] }
 
@@ -57,7 +66,7 @@ package struct Chronology: Sendable {
   /// Converts a step number, clamped to the run's length, to a position that is valid in other Headway versions.
   package func anchor(of step: Int) -> Anchor {
     let step = min(step, instants.count - 1)
-    let entry = latest[step].map { entries[$0] }
+    let entry = latestEntry(by: step)
     let (start, instant) = (entry?.step ?? 0, instants[step])
     return Anchor(
       landmark: entry?.landmark.words(in: deployment), nth: entry?.nth ?? 1, delay: instant - instants[start],
@@ -77,7 +86,7 @@ package struct Chronology: Sendable {
 
   /// The steps that follow the same named event as this one.
   func steps(around step: Int) -> Range<Int> {
-    (latest[step].map { entries[$0].step } ?? 0)..<(entries.first { $0.step > step }?.step ?? instants.count)
+    (latestEntry(by: step)?.step ?? 0)..<(entries.first { $0.step > step }?.step ?? instants.count)
   }
 
   /// The time that an anchor means, given its step. It is later than the step if the anchor was set at an action, such

@@ -1,62 +1,11 @@
-package import ClusterModel
+import ClusterModel
 package import GraphNodes
 package import LogDescriptors
-package import Primitives
+import Primitives
 package import ProgressGraph
 package import Properties
 package import Results
 import Simulation
-
-/// A run in progress with everything that is told about it: a state that can be copied and gone on from.
-package struct LabTrack: Sendable {
-  @Boxed package private(set) var execution: Execution
-  package private(set) var trace: TraceRecorder
-  /// Those of the last action; the branch has the earlier ones.
-  package private(set) var latestEvents: [TraceEvent] = []
-  package private(set) var tally: WorkTally
-  package private(set) var commits: CommitTally
-  package private(set) var traffic: TrafficWriter
-  package private(set) var troubles = TroubleTally()
-  private(set) var crashed = CrashedMachines()
-  /// Nil at the start.
-  package private(set) var lastAction: Action<LabMachine>?
-
-  init(_ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions) {
-    let execution = Execution(
-      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    self.execution = execution
-    trace = TraceRecorder(execution.deployment)
-    tally = WorkTally(deployment)
-    commits = CommitTally(deployment)
-    traffic = TrafficWriter(deployment)
-  }
-
-  package var step: Int { execution.simulator.steps }
-
-  /// Does one action; false once nothing is left to do.
-  ///
-  /// - Parameter owners: names the attempts of the action's events.
-  package mutating func advance(owners: (Execution) -> [TraceEvent.Owner?] = { _ in [] }) -> Bool {
-    guard let action = execution.advance() else { return false }
-    lastAction = action
-    let simulator = execution.simulator
-    trace.record(
-      action, simulator.events, simulator.interferences, owners: owners(execution), step: simulator.steps,
-      at: simulator.now)
-    latestEvents = trace.takeEvents()
-    troubles.record(latestEvents)
-    tally.record(simulator.events)
-    crashed.record(simulator.events, in: simulator.cluster)
-    commits.record(simulator.events)
-    traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
-    return true
-  }
-
-  /// False, with nothing changed, where it has no meaning here.
-  package mutating func apply(_ intervention: Intervention) -> Bool {
-    execution.carryOut(intervention)
-  }
-}
 
 /// One branch: a run from the start to its tip, with snapshots to return to.
 package struct LabBranch: Sendable {
@@ -105,31 +54,29 @@ package struct LabBranch: Sendable {
   package let outcome: String
   /// At the tip; nil for a design.
   package let standaloneLog: (any StandaloneLog)?
-  /// By step, the first one at step 0. A snapshot at the step of a fork stands behind the intervention.
-  private let snapshots: [LabTrack]
-  /// The steps at which this branch, and the branches it came from, left the one before; in order.
-  private let forks: [Int]
+  /// As `LabTrack.tracedSteps`; nil if the whole branch is traced.
+  package let tracedSteps: Int?
+  /// How many of its faults never strike.
+  package let unstruckCount: Int
+  private let checkpoints: Checkpoints
+  private let lastStep: Int
 
   /// Runs are cut here: about what a person can look through.
   package static let stepLimit = 100_000
   /// The same for a run that is looked at through its charts.
-  package static func stepLimit(with load: Load) -> Int { load.isCharted ? 600_000 : stepLimit }
-
-  /// The most snapshots of a branch, forks aside; when it has more, every second one goes.
-  private static let snapshotLimit = 64
+  package static func stepLimit(with load: Load) -> Int { load.isCharted ? 10_000_000 : stepLimit }
 
   /// Runs to the end from `start`, which is at step 0, or at the fork with the intervention applied.
   ///
   /// - Parameter parent: the branch it leaves; the steps before the fork are its steps.
   private init(
     name: String, _ beginning: Beginning, from start: LabTrack, of parent: LabBranch? = nil,
-    by saved: SavedIntervention? = nil
+    by saved: SavedIntervention? = nil, until lastStep: Int, progress: (RunStep) -> Pace
   ) {
     self.name = name
     self.beginning = beginning
-    var snapshots = parent?.snapshots.filter { $0.step < start.step } ?? []
-    snapshots.append(start)
-    let forks = (parent?.forks.filter { $0 < start.step } ?? []) + [start.step]
+    self.lastStep = lastStep
+    var checkpoints = Checkpoints(from: start, after: parent?.checkpoints)
     var commits = parent?.commits.filter { $0.step <= start.step } ?? []
     let inherited = parent?.interventions.filter { $0.step <= start.step } ?? []
     interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
@@ -138,29 +85,35 @@ package struct LabBranch: Sendable {
     var activity = parent?.activity.prefix(through: start) ?? Activity()
     var track = start
     var trace = Array(parent?.trace.prefix(start.trace.taken) ?? [])
-    var interval = Self.firstInterval(
-      machines: start.execution.deployment.machineCount
-        + (start.execution.load.isCharted ? start.execution.load.count : 0))
-    var recorder = parent?.recorder(at: start.step) ?? AttemptRecorder(start.execution.deployment)
-    while track.step < Self.stepLimit(with: start.execution.load), track.advance(owners: { recorder.record($0) }) {
+    var recorder =
+      start.isTraced ? parent?.recorder(at: start.step) ?? AttemptRecorder(start.execution.deployment) : nil
+    func goesOn() -> Bool {
+      guard track.step < lastStep else { return false }
+      guard track.step.isMultiple(of: Execution.stepsPerQuestion) else { return true }
+      return progress(RunStep(track.step, at: track.execution.simulator.now)) == .goOn
+    }
+    while track.step < track.tracedSteps, goesOn(), track.advance(owners: { recorder?.record($0) ?? [] }) {
       trace += track.latestEvents
-      chronology.record(track.execution)
+      chronology.record(track)
       logTraffic.record(track.execution)
       activity.record(track)
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
-      guard track.step % interval == 0 else { continue }
-      snapshots.append(track)
-      if snapshots.count > Self.snapshotLimit + forks.count {
-        interval *= 2
-        let keptInterval = interval
-        // Every fork's own snapshot stays: a run from before it would go on without what was done there.
-        snapshots = snapshots.filter { $0.step % keptInterval == 0 || forks.contains($0.step) }
-      }
+      checkpoints.offer(track)
     }
-    (self.snapshots, self.forks, self.commits, self.chronology) = (snapshots, forks, commits, chronology)
+    attempts =
+      recorder?.attempts(atEndOf: track.execution) ?? parent?.attempts
+      ?? RunAttempts(deployment: start.execution.deployment)
+    traffic = start.isTraced ? track.traffic.traffic : parent?.traffic ?? Traffic()
+    while track.step >= track.tracedSteps, track.execution.ending == nil, goesOn(), track.advance() {
+      trace += track.latestEvents
+      chronology.record(track)
+      checkpoints.offer(track)
+    }
+    tracedSteps = track.isTraced ? nil : track.tracedSteps
+    unstruckCount = track.execution.unstruck.count
+    (self.checkpoints, self.commits, self.chronology) = (checkpoints, commits, chronology)
     (self.logTraffic, self.activity) = (logTraffic, activity)
     tip = track.step
-    attempts = recorder.attempts(atEndOf: track.execution)
     load = track.execution.load.isCharted ? track.execution.loadReport : nil
     stateHash = track.execution.stateHash
     self.trace = trace
@@ -169,7 +122,6 @@ package struct LabBranch: Sendable {
     marks = trace.filter { $0.kind.isMark && (marksFailures || $0.kind != .failure) }.map {
       BranchSummary.Mark(step: $0.step, kind: $0.kind)
     }
-    traffic = track.traffic.traffic
     losses = traffic.passages.filter { Journey($0).loss != nil }.sorted {
       $0.ended?.number ?? 0 < $1.ended?.number ?? 0
     }
@@ -190,18 +142,11 @@ package struct LabBranch: Sendable {
   /// Records the attempts up to a step again. In a snapshot, the recorder would be copied at every step of the lab.
   private func recorder(at step: Int) -> AttemptRecorder {
     var recorder = AttemptRecorder(attempts.deployment)
-    for (start, end) in zip(forks, forks.dropFirst() + [tip]) where start < step {
+    for (start, end) in zip(checkpoints.forks, checkpoints.forks.dropFirst() + [tip]) where start < step {
       var run = track(at: start, from: nil).execution
       while run.simulator.steps < min(end, step), run.advance() != nil { recorder.record(run) }
     }
     return recorder
-  }
-
-  /// Steps between snapshots, a power of two. A snapshot costs by the size of design and load, a step does not.
-  private static func firstInterval(machines: Int) -> Int {
-    var interval = 32
-    while interval < min(machines / 2, 2_048) { interval *= 2 }
-    return interval
   }
 
   /// A run that was cut may be one that is busy for ever. Whether it is shows behind the steps that are kept, and then
@@ -217,8 +162,12 @@ package struct LabBranch: Sendable {
   private static let judgedSteps = 500_000
 
   /// A run from the start.
-  package init(_ plan: RunPlan, name: String, _ options: RunOptions, in deployment: Deployment) {
-    self.init(name: name, .run(plan), from: LabTrack(deployment, plan, options))
+  package init(
+    _ plan: RunPlan, name: String, _ options: RunOptions, in deployment: Deployment, _ how: BranchOptions = .init()
+  ) {
+    let start = LabTrack(deployment, plan, options, tracedSteps: how.tracedSteps(of: plan))
+    let lastStep = min(Self.stepLimit(with: plan.load), how.tracesAll ? start.tracedSteps : .max)
+    self.init(name: name, .run(plan), from: start, until: lastStep, progress: how.progress)
   }
 
   /// The branch on which something is done at a point of this one; nil where it has no meaning there.
@@ -228,12 +177,13 @@ package struct LabBranch: Sendable {
   ///   - saved: what was done at first, where this does it again: a later version may come closer to that.
   package func fork(
     _ point: LabPoint, _ intervention: Intervention, name: String, in deployment: Deployment,
-    from state: LabTrack? = nil, redoing saved: SavedIntervention? = nil
+    from state: LabTrack? = nil, redoing saved: SavedIntervention? = nil, progress: (RunStep) -> Pace = { _ in .goOn }
   ) -> LabBranch? {
     var start = state ?? track(at: point.step, from: nil)
     let saved = saved ?? SavedIntervention(intervention, on: start, at: chronology.anchor(of: point.step))
     guard start.apply(intervention) else { return nil }
-    return LabBranch(name: name, .fork(point, intervention), from: start, of: self, by: saved)
+    return LabBranch(
+      name: name, .fork(point, intervention), from: start, of: self, by: saved, until: lastStep, progress: progress)
   }
 
   /// This run with what somebody did to another one.
@@ -285,6 +235,7 @@ package struct LabBranch: Sendable {
 
   /// Shows every state of this branch, from its first step on, until `visit` has seen enough.
   package func walk(_ visit: (LabTrack) -> Pace) {
+    let snapshots = checkpoints.tracks
     var track = snapshots[0]
     var next = 1
     while visit(track) == .goOn, track.step < tip, track.advance() {
@@ -295,13 +246,17 @@ package struct LabBranch: Sendable {
     }
   }
 
+  /// How many steps `track(at:from:)` has to run.
+  package func distance(to step: Int, from nearby: LabTrack?) -> Int {
+    step - checkpoints.latest(by: step, or: nearby).step
+  }
+
   /// The run at a step of this branch, 0...tip.
   ///
   /// - Parameter nearby: a track of this branch to go on from where it is nearer than every snapshot.
   package func track(at step: Int, from nearby: LabTrack?) -> LabTrack {
     precondition((0...tip).contains(step), "a step outside of the branch")
-    var track = snapshots.last { $0.step <= step } ?? snapshots[0]
-    if let nearby, nearby.step <= step, nearby.step > track.step { track = nearby }
+    var track = checkpoints.latest(by: step, or: nearby)
     while track.step < step, track.advance() {}
     return track
   }

@@ -53,12 +53,10 @@ extension Lab {
     let isCut = !run.isComplete && !run.isStopped
     if run.hasForgottenTooMuch || isCut && run.cohorts != nil { run = perform(isForgetting: false) }
     if run.isStopped { return nil }
-    // What a person did has no text of its own in a file, but leaves faults behind that have one.
-    let texts = FaultText(graph: deployment.graph)
-    let faults = recipe.deeds.isEmpty ? plan.faults.map(\.text) : run.judgedFaults.map(texts.text)
     return RunFile(
       file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs,
-      scenario: plan.name, faults: faults, choices: plan.choices, load: NamedLoad(plan.load, in: graph),
+      scenario: plan.name, faults: recipe.faultTexts(in: run), choices: plan.choices,
+      load: NamedLoad(plan.load, in: graph),
       actions: actions, instants: instants, expected: RunFile.Expected(run.judgement, isComplete: run.isComplete),
       hashes: RunFile.Hashes(every: hashEvery, values: hashes, final: run.stateHash))
   }

@@ -7,17 +7,18 @@ import Simulation
 extension Lab {
   /// Nil if `pace` stopped the run.
   package static func recordFaults(
-    _ loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions, pace: () -> Pace
+    _ loaded: LoadedGraph, _ recipe: RunRecipe, _ options: RunOptions, pace: () -> Pace
   ) -> RunFile? {
     guard let graph = loaded.graph else { return nil }
-    let run = execute(Deployment(graph, logs: options.logs.deployed), plan, options, recording: false, pace: pace)
-    guard let judgement = run.judgement else { return nil }
+    let (deployment, plan) = (Deployment(graph, logs: options.logs.deployed), recipe.plan)
+    let run = recipe.perform(in: deployment, seed: options.seed, limit: Execution.stepLimit, pace: pace).run
+    guard !run.isStopped else { return nil }
     var file = RunFile(
       file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs, scenario: plan.name,
-      faults: plan.faults.map(\.text), choices: plan.choices, load: NamedLoad(plan.load, in: graph),
-      actions: ActionList(), expected: RunFile.Expected(judgement, isComplete: run.execution.isComplete),
-      hashes: RunFile.Hashes(every: 1, values: [], final: run.execution.stateHash))
-    file.omittedActions = run.execution.simulator.steps
+      faults: recipe.faultTexts(in: run), choices: plan.choices, load: NamedLoad(plan.load, in: graph),
+      actions: ActionList(), expected: RunFile.Expected(run.judgement, isComplete: run.isComplete),
+      hashes: RunFile.Hashes(every: 1, values: [], final: run.stateHash))
+    file.omittedActions = run.simulator.steps
     return file
   }
 

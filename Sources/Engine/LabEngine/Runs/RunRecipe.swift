@@ -32,6 +32,11 @@ package struct RunRecipe: Sendable {
   /// The faults of the plan, and behind them the deeds: what can be left out.
   package var parts: Int { plan.faults.count + deeds.count }
 
+  /// What a person did has no text of its own in a file, but leaves faults behind that have one.
+  func faultTexts(in run: Execution) -> [String] {
+    deeds.isEmpty ? plan.faults.map(\.text) : run.judgedFaults.map(FaultText(graph: run.deployment.graph).text)
+  }
+
   /// The same but for one part.
   package func without(_ part: Int) -> RunRecipe {
     var less = self
@@ -72,8 +77,9 @@ package struct RunRecipe: Sendable {
     var places = plan.faults.indices.map { planned.firstIndex(of: $0) }
     var run = Execution(deployment, load: plan.load, faults: done.plan.faults, choices: plan.choices, seed: seed)
     if isForgetting { run.forgetFinishedWork() }
+    let limit = limit ?? LabBranch.stepLimit(with: plan.load)
     func advance() -> Bool {
-      guard run.simulator.steps < limit ?? LabBranch.stepLimit(with: plan.load), !run.hasForgottenTooMuch
+      guard run.simulator.steps < limit, !run.hasForgottenTooMuch
       else { return false }
       guard let observe else { return run.advance(pace: pace) != nil }
       let before = run.simulator.cluster
@@ -92,6 +98,7 @@ package struct RunRecipe: Sendable {
       guard isDone, let intervention else { continue }
       done.deeds.append(Deed(step: run.simulator.steps, instant: run.simulator.now, intervention: intervention))
     }
+    if observe == nil, !isForgetting, run.standaloneLog == nil { run.finish(atStep: limit, pace: pace) }
     while advance() {}
     return (run, done)
   }

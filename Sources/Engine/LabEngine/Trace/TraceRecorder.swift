@@ -13,7 +13,8 @@ package struct TraceRecorder: Sendable {
   /// The number of earlier events that `takeEvents` has removed.
   private(set) var taken = 0
   private(set) var translator: EventTranslator
-  private let linksCauses: Bool
+  private var linksCauses: Bool
+  private var keepsOnlyFaults = false
   private var linker = LinkRecorder()
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
   /// The origins of timers and open choices, which a machine numbers in one sequence.
@@ -42,7 +43,7 @@ package struct TraceRecorder: Sendable {
     owners: [TraceEvent.Owner?], step: Int, at time: SimInstant
   ) {
     func append(_ event: TraceEvent?, at time: SimInstant, cause: Int?) {
-      guard var event else { return }
+      guard var event, !keepsOnlyFaults || event.kind == .fault || event.kind == .recovery else { return }
       (event.step, event.time, event.cause) = (step, time, cause)
       events.append(event)
     }
@@ -54,7 +55,9 @@ package struct TraceRecorder: Sendable {
     let first = events.count
     append(translator.event(for: action), at: time, cause: cause)
     // The cluster sees just another message: only the action shows that it is a duplicate.
-    if case .duplicate = action, cause != nil { append(TraceEvent(.network, .duplicated), at: time, cause: cause) }
+    if case .duplicate = action, cause != nil || keepsOnlyFaults {
+      append(TraceEvent(.network, .duplicated), at: time, cause: cause)
+    }
     for (position, event) in happened.enumerated() {
       var traced = translator.event(for: event)
       if !owners.isEmpty { traced?.owner = owners[position] }
@@ -69,6 +72,12 @@ package struct TraceRecorder: Sendable {
       guard let envelope = interference.envelope else { continue }
       append(translator.event(for: interference), at: interference.instant, cause: originOfEnvelope[envelope.id])
     }
+  }
+
+  /// From now on, records only faults and recoveries, without their causes.
+  mutating func keepOnlyFaults() {
+    keepsOnlyFaults = true
+    linksCauses = false
   }
 
   /// Removes and returns the recorded events, so that copies of the recorder do not each carry the whole trace.

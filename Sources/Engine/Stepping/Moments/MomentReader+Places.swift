@@ -95,7 +95,7 @@ extension MomentReader {
     guard deployment.hasRows || graph[node].lockLease != nil,
       case .node(let store) = execution.simulator.cluster[representative(of: node, in: survey.track)].store
     else { return [] }
-    guard branch.trace.count <= RowFacts.longestTrace else {
+    guard survey.track.isTraced, branch.trace.count <= RowFacts.longestTrace else {
       return store.locks.isEmpty ? [] : [Fact(.locks, store.locks.count, " held")]
     }
     func value(_ root: UInt64) -> String {

@@ -67,13 +67,15 @@ final class MomentReader: Sendable {
       activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step))
     moment.workflows = OnDemand { [self] in
       now.track.execution.judge.progress()
-        .reports(in: deployment.graph) { RequestProgress(of: $0, in: now.track, branch.attempts) }
+        .reports(in: deployment.graph) {
+          now.track.isTraced ? RequestProgress(of: $0, in: now.track, branch.attempts) : nil
+        }
         .describingRows(in: graph)
     }
     moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
     moment.faults = FaultHistory(of: branch, through: track.step, in: deployment.graph, directory).marks
-    moment.requests = MomentRequests(attempts: branch.attempts, survey: now)
-    if !graph.rows.isEmpty, branch.trace.count <= RowFacts.longestTrace {
+    if track.isTraced { moment.requests = MomentRequests(attempts: branch.attempts, survey: now) }
+    if !graph.rows.isEmpty, track.isTraced, branch.trace.count <= RowFacts.longestTrace {
       moment.rowPictures = OnDemand { [self] in
         let past = branch.trace.prefix { $0.step <= now.track.step }
         return graph.rows.map { RowPicture.all(of: $0, in: graph, after: past) }.map { $0.pictures[$0.latest] }

@@ -23,6 +23,8 @@ public struct Explanation: Equatable, Sendable {
     /// Nor did the run put it to the test.
     case notJudged(String, reason: String)
     case wait(String)
+    /// The answer needs events after this step, which the branch has not kept.
+    case untraced(after: Int)
   }
   public struct Evidence: Equatable, Sendable {
     public enum Topic: Equatable, Sendable {

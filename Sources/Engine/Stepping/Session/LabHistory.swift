@@ -23,6 +23,8 @@ public struct LabHistory: Equatable, Sendable {
   public var weakened: [WeakenedLog] = []
   /// True if the run was cut at a bound before it settled.
   public var isCut = false
+  /// After this step, `events` has only faults and recoveries, and `traffic` nothing. Nil if all is kept.
+  public var tracedSteps: Int?
   public var coverage = LabCoverage()
   public var watches: [Watch] = []
   /// Every edge of the graph, in the order of `Graph.edges()`.

@@ -26,6 +26,10 @@ extension LabSession {
         let reason = asked.flatMap { branch.untested[$0.expectation] }
         return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name))
       }
+      // An overload is explained by its faults and any one request. What is missing may depend on any later event.
+      if let traced = branch.tracedSteps, cause.code != .overload, cause.code != .dup || cause.step > traced {
+        return Explanation(.untraced(after: traced))
+      }
       var anomaly = cause.report(in: deployment.graph)
       let necessary = recipe(of: point.branch)
         .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
@@ -35,6 +39,7 @@ extension LabSession {
       if let loaded { advise(on: &explanation, of: loaded, pace: pace) }
       return explanation
     case .place(let place):
+      guard present.isTraced else { return Explanation(.untraced(after: present.tracedSteps)) }
       let name = graph.name(of: place)
       let target = moment.progress.lazy.flatMap(\.works).compactMap { $0.target(ofWaitAt: name) }.first
       return Explanation(
@@ -162,14 +167,17 @@ extension LabSession {
     else { return nil }
     let violation = ViolationReport(
       code: failure.code, subject: failure.subject, faults: file.faults(in: deployment.graph),
-      steps: shrunk.actions.count, isDeclared: false)
+      steps: shrunk.outcome.steps, isDeclared: false)
     return (shrunk, violation)
   }
 
   /// The run of the present branch, to be saved; nil where this version would not come to it again.
   public func recorded(of loaded: LoadedGraph, pace: @escaping () -> Pace = { .goOn }) -> RunFile? {
     let recipe = recipe(of: point.branch)
-    var file = Lab.record(loaded, recipe, options, limit: LabBranch.stepLimit(with: recipe.plan.load), pace: pace)
+    var file =
+      branches[point.branch].tracedSteps != nil
+      ? Lab.recordFaults(loaded, recipe, options, pace: pace)
+      : Lab.record(loaded, recipe, options, limit: LabBranch.stepLimit(with: recipe.plan.load), pace: pace)
     guard !recipe.deeds.isEmpty else { return file }
     file?.byHand = RunFile.ByHand(
       faults: recipe.plan.faults.map(\.text), interventions: branches[point.branch].interventions.map(\.saved))

@@ -82,8 +82,9 @@ extension LabSession {
   }
 
   /// Shows a run that somebody led by hand, at its start. What cannot be done any more is skipped.
-  public mutating func start(_ plan: RunPlan, doing interventions: [SavedIntervention]) {
-    start(plan)
+  public mutating func start(_ plan: RunPlan, doing interventions: [SavedIntervention], _ how: BranchOptions = .init())
+  {
+    start(plan, how)
     guard !interventions.isEmpty else { return }
     let branch = rerun(plan, interventions, as: nil) { saved, _ in .skipped(saved.code) }
     show(LabPoint(branch: branch, step: 0))

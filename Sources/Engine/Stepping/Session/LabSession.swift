@@ -29,6 +29,8 @@ public struct LabSession: Sendable {
   private var current: Int
   /// The state that is looked at.
   @Boxed private(set) var present: LabTrack
+  /// A state shortly before it, for stepping back where the branch has few snapshots.
+  @Boxed private var trailing: LabTrack? = nil
   @Boxed public private(set) var moment: LabMoment
   private let edges: [EdgeFacts]
 
@@ -52,9 +54,11 @@ public struct LabSession: Sendable {
   /// Runs the plan to its end and stands at its first step. `graph` can be executed (`LoadedGraph.graph`).
   ///
   /// - Parameter sources: lets the session say where each place stands in its file.
-  public init(_ graph: Graph, _ plan: RunPlan, _ options: RunOptions, sources: PlaceSources? = nil) {
+  public init(
+    _ graph: Graph, _ plan: RunPlan, _ options: RunOptions, sources: PlaceSources? = nil, _ how: BranchOptions = .init()
+  ) {
     let deployment = Deployment(graph, logs: options.logs.deployed)
-    let first = LabBranch(plan, name: plan.name, options, in: deployment)
+    let first = LabBranch(plan, name: plan.name, options, in: deployment, how)
     self.init(
       graph, deployment, options, branches: [first], at: LabPoint(branch: 0, step: 0), sources: sources)
   }
@@ -85,8 +89,21 @@ public struct LabSession: Sendable {
   /// Shows a step of the present branch; beyond its ends the nearest one.
   public mutating func go(to step: Int) {
     guard step != moment.step else { return }
-    (present, moment) = reader(of: current).look(at: step, from: present)
+    if step < moment.step, distance(to: step) > 2 * Self.trail, step > present.tracedSteps {
+      trailing = branches[current].track(at: step - Self.trail, from: trailing)
+    }
+    (present, moment) = reader(of: current).look(at: step, from: nearest(before: step))
   }
+
+  /// How many steps `go(to:)` has to run. Under a large load, that can take seconds.
+  public func distance(to step: Int) -> Int {
+    branches[current].distance(to: min(max(1, step), branches[current].tip) - 1, from: nearest(before: step))
+  }
+
+  private func nearest(before step: Int) -> LabTrack? { step > present.step ? present : trailing }
+
+  /// How far `trailing` is set back.
+  private static let trail = 4_096
 
   /// Shows another branch, at the present step or its tip. A deleted one is brought back.
   public mutating func switchBranch(to position: Int) {
@@ -95,13 +112,15 @@ public struct LabSession: Sendable {
   }
 
   /// Shows a step of any branch; beyond its ends the nearest one. A deleted branch is brought back.
-  public mutating func show(_ point: LabPoint) {
+  public mutating func show(_ point: LabPoint) { show(point, like: nil) }
+
+  private mutating func show(_ point: LabPoint, like copy: LabSession?) {
     guard branches.indices.contains(point.branch) else { return }
     if branches[point.branch].isDeleted {
       remember(.isDeleted(true, branch: point.branch))
       branches[point.branch].isDeleted = false
     }
-    stand(at: point)
+    stand(at: point, like: copy)
   }
 
   /// What there is to see at a step of any branch; beyond its ends the nearest one.
@@ -111,10 +130,12 @@ public struct LabSession: Sendable {
     MomentReader(graph: graph, deployment: deployment, branch: branches[position], directory: directory)
   }
 
-  private mutating func stand(at point: LabPoint) {
+  /// - Parameter copy: a session that stands there already.
+  private mutating func stand(at point: LabPoint, like copy: LabSession? = nil) {
     if point.branch != current { logStory = LogStory(of: branches[point.branch], in: deployment) }
     current = point.branch
-    (present, moment) = reader(of: current).look(at: point.step, from: nil)
+    (present, moment) = copy.map { ($0.present, $0.moment) } ?? reader(of: current).look(at: point.step, from: nil)
+    trailing = copy?.trailing
     coverage = LabCoverage(of: current, among: branches, in: graph)
     watches = watched.map { reader(of: current).watch($0) }
   }
@@ -137,14 +158,16 @@ public struct LabSession: Sendable {
   ///
   /// - Returns: false, with nothing changed, where it has no meaning: a fault of a replica that does not run.
   @discardableResult
-  public mutating func intervene(_ intervention: Intervention) -> Bool {
+  public mutating func intervene(_ intervention: Intervention, _ how: BranchOptions = .init()) -> Bool {
     let point = point
     // No branch goes further than the bound at which this one was cut.
     guard !branches[current].isCut || point.step < branches[current].tip else { return false }
     let origin = history.owner(of: point)
     let earlier = intervention.injectsFault ? faultNames(before: origin).map { $0.replacing(" ", with: "-") } : []
     let name = name(for: intervention, after: earlier.count > 2 ? ["\(earlier.count)-faults"] : earlier)
-    guard let branch = branches[current].fork(origin, intervention, name: name, in: deployment, from: present)
+    guard
+      let branch = branches[current].fork(
+        origin, intervention, name: name, in: deployment, from: present, progress: how.progress)
     else { return false }
     remember()
     add(branch, at: point.step)
@@ -187,13 +210,13 @@ public struct LabSession: Sendable {
   }
 
   /// How many faults of the present branch never strike.
-  public var unstruckCount: Int { branches[current].finished.unstruck.count }
+  public var unstruckCount: Int { branches[current].unstruckCount }
 
   /// The trace of any branch.
   public func events(of branch: Int) -> [TraceEvent] { branches[branch].trace }
 
   /// Runs another plan from the start, on a branch of its own; one that was run before is shown again.
-  public mutating func start(_ plan: RunPlan) {
+  public mutating func start(_ plan: RunPlan, _ how: BranchOptions = .init()) {
     if let known = branches.firstIndex(where: { $0.isRun(of: plan) }) {
       // Once more means from its start.
       if known == current { return go(to: 0) }
@@ -202,7 +225,7 @@ public struct LabSession: Sendable {
       return switchBranch(to: known)
     }
     remember()
-    add(LabBranch(plan, name: unused(plan.name), options, in: deployment), at: 0)
+    add(LabBranch(plan, name: unused(plan.name), options, in: deployment, how), at: 0)
   }
 
   /// Gives a branch another name.
@@ -291,7 +314,8 @@ public struct LabSession: Sendable {
     return LabHistory(
       tip: branch.tip, events: branch.trace, commits: branch.commits, traffic: branch.traffic,
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
-      canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
+      canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, tracedSteps: branch.tracedSteps,
+      coverage: coverage,
       watches: watches, edges: edges, load: branch.load, activity: branch.activity, losses: branch.losses,
       failingBranches: branches.indices.filter {
         !branches[$0].judgement.violations.isEmpty || branches[$0].violation != nil
@@ -310,7 +334,7 @@ public struct LabSession: Sendable {
     let isBroughtBack = new.isEmpty && branches[copy.point.branch].isDeleted
     if !new.isEmpty || copy.point.branch != current, !isBroughtBack { remember() }
     for branch in new { _ = append(branch, isDeleted: branch.isDeleted) }
-    show(copy.point)
+    show(copy.point, like: copy)
   }
 
   /// Takes up a branch that nobody looks at yet, under its name if that is free.

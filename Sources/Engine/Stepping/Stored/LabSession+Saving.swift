@@ -28,7 +28,9 @@ extension LabSession {
   /// - Parameters:
   ///   - graph: that of the saved text, or one that runs like it.
   ///   - sources: lets the session say where each place stands in its file.
-  public init(resuming saved: SavedSession, of graph: Graph, sources: PlaceSources? = nil) throws(SavedSession.Damage) {
+  public init(
+    resuming saved: SavedSession, of graph: Graph, sources: PlaceSources? = nil, _ how: BranchOptions = .init()
+  ) throws(SavedSession.Damage) {
     let bookmarks = saved.bookmarks.compactMap { LabPoint(code: $0[...]) }
     let done = saved.done.compactMap { LabDeed(code: $0) }
     let undone = saved.undone.compactMap { LabDeed(code: $0) }
@@ -36,7 +38,7 @@ extension LabSession {
     guard named.allSatisfy(saved.branches.indices.contains), bookmarks.count == saved.bookmarks.count,
       done.count == saved.done.count, undone.count == saved.undone.count
     else { throw SavedSession.Damage(message: "a bookmark or position refers to no saved branch") }
-    let rerun = try SessionRerun(saved, of: graph)
+    let rerun = try SessionRerun(saved, of: graph, how)
     self.init(
       graph, rerun.deployment, rerun.options, branches: rerun.branches, at: rerun.point(like: saved.point),
       bookmarks: Set(bookmarks.map(rerun.point)).sorted(), done: done.map { $0.moved(rerun.point) },
@@ -87,13 +89,13 @@ private struct SessionRerun {
   private(set) var branches: [LabBranch] = []
   private let saved: SavedSession
 
-  init(_ saved: SavedSession, of graph: Graph) throws(SavedSession.Damage) {
+  init(_ saved: SavedSession, of graph: Graph, _ how: BranchOptions) throws(SavedSession.Damage) {
     self.saved = saved
     options = saved.options
     deployment = Deployment(graph, logs: options.logs.deployed)
     for old in saved.branches {
       var branch: LabBranch
-      do { branch = try rerun(old) } catch {
+      do { branch = try rerun(old, how) } catch {
         throw SavedSession.Damage(message: "its branch '\(old.name)': \(error.reason)")
       }
       (branch.isDeleted, branch.earlier) = (old.isDeleted, old.earlier)
@@ -122,14 +124,14 @@ private struct SessionRerun {
     return LabPoint(branch: old.branch, step: min(step, branch.tip))
   }
 
-  private func rerun(_ old: SavedSession.Branch) throws(Obstacle) -> LabBranch {
+  private func rerun(_ old: SavedSession.Branch, _ how: BranchOptions) throws(Obstacle) -> LabBranch {
     switch old.beginning {
     case .run(let load, let codes, let choices):
       let plan = RunPlan(
         name: old.name, load: load.load(in: deployment.graph),
         faults: try [Fault](reading: codes, in: deployment.graph),
         choices: choices, outcome: nil)
-      return LabBranch(plan, name: old.name, options, in: deployment)
+      return LabBranch(plan, name: old.name, options, in: deployment, how)
     case .fork(let origin, let done):
       guard branches.indices.contains(origin.branch) else { throw Obstacle(reason: "its parent branch is missing") }
       let parent = branches[origin.branch]
@@ -139,7 +141,10 @@ private struct SessionRerun {
       let point = LabPoint(branch: origin.branch, step: step)
       // What has no anchor gets one by being done.
       let original = done.anchor == nil && again != nil ? nil : done
-      guard let fork = parent.fork(point, intervention, name: old.name, in: deployment, redoing: original) else {
+      guard
+        let fork = parent.fork(
+          point, intervention, name: old.name, in: deployment, redoing: original, progress: how.progress)
+      else {
         preconditionFailure("it was tried on the same state")
       }
       return fork

@@ -92,11 +92,17 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogContract
-      LogDescriptors LogPictures MachineContract Primitives ProgressGraph Properties Results Simulation
+      ClusterModel DesignRules Documents GraphFile GraphNodes Infrastructure LabWorld LogContract LogDescriptors
+      MachineContract Primitives ProgressGraph Properties Results Simulation
       """)
   ],
   [
+    warm(
+      "Engine/Tracing",
+      """
+      ClusterModel CouplingAnalysis GraphFile GraphNodes Infrastructure LabEngine LabWorld LogDescriptors LogPictures
+      MachineContract Primitives ProgressGraph Properties Results Simulation
+      """),
     hot("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans"),
     warm(
       "Engine/Searching",
@@ -117,6 +123,7 @@ let layers: [[Module]] = [
       """
       ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Exploration GraphFile GraphNodes
       Infrastructure LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results Searching Simulation
+      Tracing
       """)
   ],
   [
@@ -124,7 +131,7 @@ let layers: [[Module]] = [
       "Engine/Remedies",
       """
       Checking CouplingAnalysis CouplingRuns DesignRules Documents Explaining GraphFile GraphNodes Infrastructure
-      LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Simulation Text
+      LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Simulation Text Tracing
       """)
   ],
   [
@@ -132,20 +139,20 @@ let layers: [[Module]] = [
       "Engine/SpanChecking",
       """
       Checking CouplingAnalysis DesignRules Documents GraphFile GraphNodes LabEngine MachineContract Observing
-      Primitives ProgressGraph Properties Remedies Results Searching Spans Text
+      Primitives ProgressGraph Properties Remedies Results Searching Spans Text Tracing
       """),
     cold(
       "Engine/Stepping",
       """
       Checking ClusterModel Documents Explaining GraphFile GraphNodes Infrastructure LabEngine LabWorld LogBench
       LogContract LogDescriptors LogPictures LogStories MachineContract Primitives ProgressGraph Properties Remedies
-      Results Simulation Text
+      Results Simulation Text Tracing
       """),
     cold(
       "Formats/Reporting",
       """
       CTexts Checking CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining GraphFile GraphNodes
-      LabEngine LogBench LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Text
+      LabEngine LogBench LogPictures MachineContract Primitives ProgressGraph Properties Remedies Results Text Tracing
       """),
   ],
   [
@@ -153,7 +160,7 @@ let layers: [[Module]] = [
       "Formats/SessionText",
       """
       CouplingAnalysis CouplingRuns Documents Explaining GraphDrawing LabEngine LogPictures LogStories Primitives
-      ProgressGraph Reporting Results Stepping Text
+      ProgressGraph Reporting Results Stepping Text Tracing
       """)
   ],
   [
@@ -161,19 +168,19 @@ let layers: [[Module]] = [
       "Formats/Interchange",
       """
       CTexts Documents GraphDrawing GraphFile GraphNodes LabEngine Primitives ProgressGraph Reporting Results Screen
-      SessionText Spans Stepping Text
+      SessionText Spans Stepping Text Tracing
       """),
     cold(
       "Terminal/Lessons",
       """
       Checking CouplingAnalysis CouplingRuns DesignRules Documents GraphFile LabEngine LogBench LogPictures LogStories
-      Primitives ProgressGraph Reporting Results SessionText Stepping Text
+      Primitives ProgressGraph Reporting Results SessionText Stepping Text Tracing
       """),
     warm(
       "Terminal/LabGraph",
       """
       CouplingAnalysis CouplingRuns GraphDrawing GraphNodes LabEngine LogPictures Primitives ProgressGraph Reporting
-      Results Screen SessionText Stepping Text
+      Results Screen SessionText Stepping Text Tracing
       """),
   ],
   [
@@ -182,7 +189,7 @@ let layers: [[Module]] = [
       """
       Checking CouplingAnalysis CouplingRuns Explaining GraphDrawing GraphNodes LabEngine LabGraph Lessons LogBench
       LogPictures LogStories MachineContract Primitives ProgressGraph Remedies Reporting Results Screen SessionText
-      Stepping Text
+      Stepping Text Tracing
       """)
   ],
   [
@@ -191,7 +198,7 @@ let layers: [[Module]] = [
       """
       ArgumentParser CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange
       LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting Results Screen
-      Searching SessionText SpanChecking Spans Stepping SystemPackage Text
+      Searching SessionText SpanChecking Spans Stepping SystemPackage Text Tracing
       """)
   ],
   [
@@ -203,7 +210,7 @@ let layers: [[Module]] = [
 let tests: [Module] = [
   cold("LabTesting", "ClusterModel Screen"),
   cold("Logs/LogTesting", "LabTesting LogBench"),
-  cold("Engine/EngineTesting", "LabEngine"),
+  cold("Engine/EngineTesting", "Tracing"),
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),
@@ -226,12 +233,12 @@ let tests: [Module] = [
   test("Design/DesignDiffTests", "LabTesting DesignDiff GraphFile"),
   test("Engine/GraphNodesTests", "GraphFile LabWorld Simulation"),
   test("Engine/PropertiesTests", "GraphFile Properties"),
-  test("Engine/LabEngineTests", "EngineTesting LabTesting SessionText"),
+  test("Engine/LabEngineTests", "EngineTesting LabTesting SessionText SpanChecking"),
   test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
-  test("Engine/CouplingRunsTests", "CouplingRuns LabTesting"),
+  test("Engine/CouplingRunsTests", "CouplingRuns LabTesting Tracing"),
   test("Engine/RemediesTests", "LabTesting Remedies"),
-  test("Engine/ObservingTests", "LabTesting Interchange"),
+  test("Engine/ObservingTests", "LabTesting Interchange SpanChecking"),
   test("Formats/DocumentsTests", "Documents"),
   test("Formats/SpansTests", "Primitives Spans"),
   test("Formats/ReportingTests", "LabTesting SessionText", data: "Fixtures"),
@@ -239,7 +246,7 @@ let tests: [Module] = [
   test("Terminal/ScreenTests", "LabTesting"),
   test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),
   test("Terminal/LessonsTests", "LabTesting Lessons"),
-  test("Terminal/LabUITests", "LabTesting LabUI", data: "Goldens"),
+  test("Terminal/LabUITests", "LabTesting LabUI SpanChecking", data: "Goldens"),
   test("CommandTests", "LabTesting Results headway"),
 ]
 
@@ -344,7 +351,7 @@ extension Module {
   private static var hotInFullBuild: [String] {
     [
       "BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog", "LogBench", "ProgressGraph", "Properties",
-      "Searching",
+      "Searching", "Tracing",
     ]
   }
 

@@ -1,7 +1,7 @@
 import ClusterModel
 import DesignRules
 package import GraphFile
-import GraphNodes
+package import GraphNodes
 import Infrastructure
 import LabWorld
 import Primitives
@@ -137,4 +137,13 @@ extension Lab {
 
   /// True for a day as an `until` of a graph file may name it.
   public static func isDate(_ text: String) -> Bool { GraphReader.isDate(text) }
+}
+
+extension LogChoice {
+  package var deployed: Deployment.LogChoice {
+    switch self {
+    case .ideal: .ideal
+    case .replicated: .replicated
+    }
+  }
 }

@@ -4,6 +4,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 public import Results
+import Tracing
 
 extension FilePatch {
   /// The first edit, in `headway fix`'s order, that removes the problem `code` from an example design; nil if none.

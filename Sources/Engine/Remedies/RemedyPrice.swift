@@ -4,6 +4,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 public import Results
+import Tracing
 
 /// What a remedy changes for a request, from runs of the design with and without it.
 public struct RemedyPrice: Sendable {

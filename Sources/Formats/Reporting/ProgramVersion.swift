@@ -1,4 +1,5 @@
 import LabEngine
+import Tracing
 
 /// The program's name and version in text reports, as `--version` prints them.
 let programVersion = "headway \(RunFile.engineVersion)"

@@ -8,6 +8,7 @@ public import Reporting
 import Results
 public import Stepping
 import Text
+import Tracing
 
 /// What a pane of the lab shows at one step, as lines that can be read, compared and searched without a screen.
 public struct MomentText {

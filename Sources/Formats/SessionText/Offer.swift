@@ -5,6 +5,7 @@ import ProgressGraph
 public import Reporting
 import Results
 public import Stepping
+import Tracing
 
 /// Something that a person can do to the run at the step that is looked at, told in words.
 public struct Offer: Equatable, Sendable {

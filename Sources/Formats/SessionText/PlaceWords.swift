@@ -1,9 +1,10 @@
-public import LabEngine
+import LabEngine
 import LogPictures
 import ProgressGraph
 import Reporting
 public import Stepping
 import Text
+public import Tracing
 
 /// The status labels on the boxes of a drawn graph, shared by `headway lab` and `headway show`.
 extension PlacedAnomaly {

@@ -4,6 +4,7 @@ import Primitives
 import Reporting
 import Results
 public import Stepping
+import Tracing
 
 /// A saved session as JSON, and back. The lab writes it after every change, so that nothing is lost when it is killed.
 public enum SessionFileJSON {

@@ -4,6 +4,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// The panes that show the course of a branch rather than a moment: its events and its messages, one a line. Where the
 /// present step is, a line says so.

@@ -2,6 +2,7 @@ import LabEngine
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// The timeline in words: every branch with where it left another one, and what is marked on it, step by step.
 struct TimelineText {

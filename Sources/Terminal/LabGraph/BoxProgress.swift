@@ -5,6 +5,7 @@ import ProgressGraph
 package import Results
 package import Screen
 import Stepping
+import Tracing
 
 /// What one box, or its row in the tree, shows of the request that the map follows.
 package struct BoxProgress {

@@ -6,6 +6,7 @@ import ProgressGraph
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// The rows of one box at a moment: its steps, with the state of the run written into the rows that they leave.
 ///

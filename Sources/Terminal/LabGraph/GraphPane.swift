@@ -5,6 +5,7 @@ import ProgressGraph
 import Results
 package import Screen
 import Stepping
+import Tracing
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
 package struct GraphPane {

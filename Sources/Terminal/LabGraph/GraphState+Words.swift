@@ -4,6 +4,7 @@ package import Primitives
 import ProgressGraph
 import Screen
 import Stepping
+import Tracing
 
 /// Texts that the drawing and the tree share.
 extension GraphState {

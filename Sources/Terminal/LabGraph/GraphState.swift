@@ -1,8 +1,9 @@
-package import LabEngine
+import LabEngine
 package import Primitives
 package import ProgressGraph
 package import Screen
 package import Stepping
+package import Tracing
 
 /// The simulation and view state needed to draw one frame of the graph pane. A class, since the pane's parts share it.
 package final class GraphState {

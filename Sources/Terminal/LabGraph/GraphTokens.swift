@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 package import Screen
 package import Stepping
+import Tracing
 
 /// The messages on their way, drawn on the lines they travel along.
 ///

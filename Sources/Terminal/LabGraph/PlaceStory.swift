@@ -7,6 +7,7 @@ import Results
 package import Screen
 import SessionText
 import Stepping
+import Tracing
 
 /// The status that the graph shows for a node or channel, or for several that are collapsed into one box.
 package struct PlaceStory {

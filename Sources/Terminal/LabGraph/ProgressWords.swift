@@ -1,10 +1,11 @@
 import GraphNodes
-package import LabEngine
+import LabEngine
 package import Primitives
 package import ProgressGraph
 import Results
 package import Screen
 import Text
+package import Tracing
 
 /// A request's progress in two sentences: how far it is, and where it is stored.
 ///

@@ -9,6 +9,7 @@ public import Results
 public import Screen
 public import SessionText
 public import Stepping
+public import Tracing
 
 /// What reaches the lab from outside.
 public indirect enum AppEvent: Sendable {

@@ -8,6 +8,7 @@ import Reporting
 import Screen
 import SessionText
 import Stepping
+import Tracing
 
 /// The one place where the state of the lab changes. Effects are returned, never performed.
 public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {

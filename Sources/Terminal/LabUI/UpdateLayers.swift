@@ -3,6 +3,7 @@ import Primitives
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// Keys while a menu or a prompt is open.
 extension AppState {

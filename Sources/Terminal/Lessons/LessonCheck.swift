@@ -2,6 +2,7 @@ import LabEngine
 public import Primitives
 import ProgressGraph
 import Stepping
+import Tracing
 
 /// Proves that a lesson works, step by step, as its author could not do by looking.
 ///

@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 public import Results
 import Stepping
+public import Tracing
 
 /// How far somebody has come in a lesson, and what the lesson says to what they do.
 ///

@@ -1,4 +1,5 @@
-public import LabEngine
+import LabEngine
+public import Tracing
 
 /// How far somebody has come in a lesson, as it is kept while nobody looks.
 public struct LessonRecord: Equatable, Sendable {

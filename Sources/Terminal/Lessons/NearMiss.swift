@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Stepping
+import Tracing
 
 /// Explains why an attempt does not meet the goal, from the goal's own conditions.
 extension LessonPlay {

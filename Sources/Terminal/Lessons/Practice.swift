@@ -9,6 +9,7 @@ import Reporting
 public import Results
 import SessionText
 public import Stepping
+import Tracing
 
 /// The lab as a lesson sees it: a design, a session on it, and what the learner has looked at and found out.
 ///

@@ -2,6 +2,7 @@ import Checking
 import Documents
 import LabEngine
 import Reporting
+import Tracing
 
 /// The saved runs beside a graph: `headway-regressions/*.json` in its folder, as far as they were made of a file of its
 /// name. They are read and never touched.

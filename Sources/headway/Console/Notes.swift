@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import Results
+import Tracing
 
 /// What a person should know beside the result, one line each on stderr.
 struct Notes {

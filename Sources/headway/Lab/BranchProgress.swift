@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import Reporting
 import Results
+import Tracing
 
 extension BranchOptions {
   /// Reports how far the run is, after these words.

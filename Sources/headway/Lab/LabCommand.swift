@@ -10,6 +10,7 @@ import Remedies
 import Results
 import Stepping
 import Text
+import Tracing
 
 /// `headway lab`: reads the design, runs it, and opens the screen on the run.
 struct LabCommand: ParsableCommand {

@@ -8,6 +8,7 @@ import Results
 import Screen
 import Stepping
 import SystemPackage
+import Tracing
 
 /// Writes what a person takes out of the lab to files of the current folder. No file that is there is touched.
 struct LabExports {

@@ -6,6 +6,7 @@ import ProgressGraph
 import Remedies
 import Results
 import Stepping
+import Tracing
 
 /// Comparisons in the lab: another design beside this one, and the decision card.
 extension LabLoop {

@@ -3,6 +3,7 @@ import LabUI
 import Primitives
 import Results
 import Stepping
+import Tracing
 
 /// The runs behind the crash line.
 extension LabLoop {

@@ -3,6 +3,7 @@ import LabUI
 import ProgressGraph
 import Results
 import Stepping
+import Tracing
 
 /// Pending edits: the lab runs and checks the edited design in the place of its file's.
 extension LabLoop {

@@ -6,6 +6,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// The lesson beside the lab: its goal is looked at after every action; what takes longer is done beside the screen.
 extension LabLoop {

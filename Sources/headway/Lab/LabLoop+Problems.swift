@@ -4,6 +4,7 @@ import LabUI
 import ProgressGraph
 import Results
 import Stepping
+import Tracing
 
 /// The check behind the list of problems, and the runs and explanations of its findings.
 extension LabLoop {

@@ -9,6 +9,7 @@ import Results
 import Screen
 import SessionText
 import Stepping
+import Tracing
 
 /// Carries events in and commands out, one frame after the other. The only place where the lab meets the clock.
 final class LabLoop {

@@ -4,6 +4,7 @@ import ProgressGraph
 import Reporting
 import Stepping
 import Text
+import Tracing
 
 /// How the lab begins: with a session of its own, or where the last one of the same design was left.
 struct LabOpening {

@@ -9,6 +9,7 @@ import ProgressGraph
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// `headway record`: writes the lab's playback of a run to a file.
 struct RecordCommand: ParsableCommand {

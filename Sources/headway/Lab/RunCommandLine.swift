@@ -4,6 +4,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// The `headway run` that makes the branch a person looks at: the scenario at its root, and every fault since.
 enum RunCommandLine {

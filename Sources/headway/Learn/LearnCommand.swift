@@ -5,6 +5,7 @@ import LabUI
 import Lessons
 import Reporting
 import Text
+import Tracing
 
 /// Lessons that run in the lab.
 struct LearnCommand: ParsableCommand {

@@ -3,6 +3,7 @@ import Glibc
 import LabEngine
 import Lessons
 import Reporting
+import Tracing
 
 /// How far somebody has come in all lessons: `learn.json` in headway's state folder.
 ///

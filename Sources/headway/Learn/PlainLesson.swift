@@ -10,6 +10,7 @@ import Screen
 import SessionText
 import Stepping
 import Text
+import Tracing
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.
 ///

@@ -5,6 +5,7 @@ import LogBench
 import Remedies
 import Reporting
 import Results
+import Tracing
 
 /// A saved run, executed again and compared.
 struct ReplayCommand: ParsableCommand {

@@ -8,6 +8,7 @@ import Remedies
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// One seeded run, told as a trace.
 struct RunCommand: ParsableCommand {

@@ -6,6 +6,7 @@ import Reporting
 import Results
 import Stepping
 import Text
+import Tracing
 
 /// A graph and what is to be run of it, for commands whose result is no report: whatever is wrong with the input is
 /// told on stderr as every command tells it, and ends the command.

@@ -6,6 +6,7 @@ import LabEngine
 import LogBench
 import Reporting
 import Results
+import Tracing
 
 /// Where a command keeps the runs that it was asked to save; nowhere, where it was not.
 struct SavedRuns {

@@ -4,6 +4,7 @@ import LogBench
 import Reporting
 public import SessionText
 import Stepping
+import Tracing
 
 /// A pane of the lab as lines of text, for those without a screen.
 struct ShowCommand: ParsableCommand {

@@ -8,6 +8,7 @@ import ProgressGraph
 import Properties
 public import Results
 import Simulation
+package import Tracing
 
 /// Which faults designs are compared under.
 public enum ComparedFaults: Equatable, Sendable {

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 package import ProgressGraph
+import Tracing
 
 /// Something that a team has to deploy, watch or maintain for a design. The raw value is the key in JSON.
 package enum OperatedPart: String, CaseIterable, Sendable {

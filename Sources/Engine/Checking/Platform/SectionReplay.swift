@@ -9,6 +9,7 @@ import Properties
 import Results
 import Searching
 import Simulation
+import Tracing
 
 /// Repeats on the whole design the runs that a `SectionSearch` found, so that `run` and `lab` can repeat them too.
 struct SectionReplay {

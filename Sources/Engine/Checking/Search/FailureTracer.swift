@@ -5,6 +5,7 @@ import ProgressGraph
 import Properties
 package import Results
 import Searching
+import Tracing
 
 /// Repeats the failing runs of a check to record their traces. The check itself records none, as few are printed.
 package struct FailureTracer {

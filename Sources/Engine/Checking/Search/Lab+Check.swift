@@ -7,6 +7,7 @@ import ProgressGraph
 import Properties
 public import Results
 public import Searching
+import Tracing
 
 /// How far a check goes.
 public struct CheckOptions: Equatable, Sendable {

@@ -6,6 +6,7 @@ import LabWorld
 import Primitives
 import ProgressGraph
 public import Results
+public import Tracing
 
 /// A file among the saved runs beside a graph.
 public struct SavedRun: Equatable, Sendable {
@@ -198,9 +199,9 @@ extension Lab {
     var scratch = Cluster<LabMachine>.Scratch()
     var trace = TraceRecorder(deployment)
     var attempts = AttemptRecorder(deployment)
-    cluster.start(into: &scratch)
+    cluster.startMachines(into: &scratch)
     for (position, text) in path.enumerated() {
-      guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { break }
+      guard let action = ActionCode.action(text, in: cluster), cluster.execute(action, into: &scratch) else { break }
       let owners = attempts.record(scratch.events, step: position + 1, at: .start)
       trace.record(action, scratch.events, owners: owners, step: position + 1, at: .start)
     }

@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 public import Results
 import Searching
+public import Tracing
 
 /// The faults of a run that `--exhaustive` found do not determine its order, so it takes a search to repeat it.
 extension Lab {

@@ -3,6 +3,7 @@ public import LabEngine
 import Properties
 public import Results
 import Simulation
+public import Tracing
 
 extension Lab {
   /// A failing run without what its failure does not need.

@@ -8,6 +8,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Tracing
 
 /// Reduces the actions of a saved run until no single one can be left out: what remains can still all be done, in its
 /// order, and still shows the same thing.
@@ -104,12 +105,12 @@ package struct RunShrinker {
   func actions(of texts: ActionList) -> Actions? {
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
-    cluster.start(into: &scratch)
+    cluster.startMachines(into: &scratch)
     var actions: Actions = []
     for text in texts {
       guard let action = ActionCode.action(text, in: cluster) else { return nil }
       actions.append(PortableAction(action, in: cluster))
-      guard cluster.apply(action, into: &scratch) else { return nil }
+      guard cluster.execute(action, into: &scratch) else { return nil }
     }
     return actions
   }
@@ -122,11 +123,11 @@ package struct RunShrinker {
     var promises = LogPromises()
     var texts = ActionList()
     var hashes: [UInt64] = []
-    cluster.start(into: &scratch)
+    cluster.startMachines(into: &scratch)
     for portable in actions {
       guard let action = portable.resolved(in: cluster) else { return nil }
       texts.append(ActionCode.text(of: action, in: cluster))
-      guard cluster.apply(action, into: &scratch) else { return nil }
+      guard cluster.execute(action, into: &scratch) else { return nil }
       for event in scratch.events {
         guard let observation = judge.take(event, in: deployment, step: texts.count, at: .start) else { continue }
         promises.observe(observation)

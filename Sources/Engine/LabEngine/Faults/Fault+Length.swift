@@ -1,5 +1,5 @@
 package import Primitives
-package import ProgressGraph
+public import ProgressGraph
 package import Properties
 
 extension Fault {
@@ -70,4 +70,9 @@ extension Graph {
       expectations.tolerate.contains { $0.under.contains(condition) }
     }
   }
+}
+
+extension FaultKind {
+  /// The key that a file writes it with.
+  public var keyword: String { isHold ? "hold" : condition?.rawValue ?? "redrive" }
 }

@@ -1,6 +1,6 @@
 import GraphFile
 import ProgressGraph
-import Properties
+package import Properties
 package import Results
 
 /// Warnings for `answers` and `drains` expectations that a check never exercised.
@@ -49,7 +49,7 @@ extension LoadedGraph {
   }
 
   /// The source span of an `answers` or `drains` expectation; nil for any other.
-  func span(of expectation: Expectation) -> SourceSpan? {
+  package func span(of expectation: Expectation) -> SourceSpan? {
     var path: [String]?
     if case .answers(let position) = expectation { path = ["expect", "answers", "\(position)"] }
     if case .drains(let channel) = expectation, let graph { path = ["expect", "drains", graph[channel].name] }

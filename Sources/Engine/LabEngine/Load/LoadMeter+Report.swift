@@ -1,7 +1,7 @@
 import GraphNodes
 import Primitives
 package import ProgressGraph
-import Properties
+package import Properties
 package import Results
 import Simulation
 
@@ -17,7 +17,7 @@ extension Execution {
   }
 
   /// One OVERLOAD anomaly for each `answers` (latency) or `drains` (backlog) expectation that the run violated.
-  var overloads: [Anomaly] {
+  package var overloads: [Anomaly] {
     guard deployment.graph.expectations.concernsLoad, let meter, let report = loadReport else { return [] }
     let expected = deployment.graph.expectations
     let unserved = expected.answers.indices.filter { report.answers[$0].overload != nil }.map { position in

@@ -48,7 +48,7 @@ package enum ActionCode {
 
   package static func beginsRecovery(_ text: String) -> Bool { text.prefix { $0 != " " } == verb(of: .begin) }
 
-  static func verb(of operation: RecoveryOperation) -> String {
+  package static func verb(of operation: RecoveryOperation) -> String {
     switch operation {
     case .begin: "recover"
     case .fix: "fix"

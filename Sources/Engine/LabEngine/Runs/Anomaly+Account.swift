@@ -62,3 +62,25 @@ extension Graph {
     return wait(.retry, step.label)
   }
 }
+
+extension Anomaly {
+  package func report(in graph: Graph) -> AnomalyReport {
+    var report = AnomalyReport(
+      code: code, subject: subject.name(in: graph), key: code == .overload ? "" : graph.label(ofKey: key), count: count,
+      step: step)
+    report.account = account(in: graph)
+    report.origin = AnomalyOrigin(self)
+    return report
+  }
+}
+
+extension ViolationCause {
+  package func report(in graph: Graph) -> AnomalyReport {
+    if let anomaly { return anomaly.report(in: graph) }
+    let id = FailureID(self, in: graph)
+    var report = AnomalyReport(code: id.code, subject: id.subject, key: "", count: 1, step: step)
+    report.account = failure.map { AnomalyAccount($0) }
+    report.origin = failure.map { AnomalyOrigin($0) }
+    return report
+  }
+}

@@ -1,17 +1,17 @@
 import GraphNodes
 import Primitives
 import ProgressGraph
-import Properties
-import Results
+package import Properties
+package import Results
 import Simulation
 
 /// Runs a large load in bounded memory, for callers that need only `judgement`, `stateHash` and `progress`.
 extension Execution {
-  var cohorts: CohortJudge? { judging.cohorts }
+  package var cohorts: CohortJudge? { judging.cohorts }
 
   package var mayHaveDurableFailure: Bool { cohorts != nil || judge.hasDurableFailure }
 
-  mutating func forgetFinishedWork() {
+  package mutating func forgetFinishedWork() {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience depends on all work so far.
     guard patience.steps == nil,
@@ -21,10 +21,10 @@ extension Execution {
   }
 
   /// True if only the same run without forgetting can be judged.
-  var hasForgottenTooMuch: Bool { cohorts.map { $0.isMistaken || isEndless } ?? false }
+  package var hasForgottenTooMuch: Bool { cohorts.map { $0.isMistaken || isEndless } ?? false }
 
   /// Does a whole run with `forgetFinishedWork`, and again without if that was too much.
-  mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
+  package mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
     let start = self
     forgetFinishedWork()
     while ending == nil, !hasForgottenTooMuch {

@@ -20,7 +20,7 @@ extension Execution {
     @inline(__always) get { if case .rested(let rest) = ending { rest } else { nil } }
   }
   package var isStopped: Bool { @inline(__always) get { ending == .stopped } }
-  var isBottomless: Bool { ending == .unboundedRecursion }
+  package var isBottomless: Bool { ending == .unboundedRecursion }
   package var isEndless: Bool { ending == .nonTerminating || isBottomless }
 
   /// True if the run can be judged as settled.

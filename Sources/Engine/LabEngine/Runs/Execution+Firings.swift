@@ -8,13 +8,15 @@ import Simulation
 /// Extra firings of periodic timers, beyond the regular ones that `TimerSchedule` plans.
 extension Execution {
   /// An unused number for a new trigger or timer firing: higher than those of the load and of all earlier inputs.
-  var nextInputNumber: Int {
+  package var nextInputNumber: Int {
     let timers = deployment.graph.handlers.map { $0.triggers.count(where: \.isTimer) }.max() ?? 1
     return (load.isEven ? load.count : 2 * Load.mostTriggers) * max(1, timers) + inputs + 1
   }
 
   /// An extra, unscheduled firing of the handler's periodic timer; nil if the handler has no such timer.
-  func nextFiring(of handler: HandlerID) -> TimerFiring? { deployment.graph.firing(nextInputNumber, of: handler) }
+  package func nextFiring(of handler: HandlerID) -> TimerFiring? {
+    deployment.graph.firing(nextInputNumber, of: handler)
+  }
 
   /// Schedules the next regular firing of each sweep that may find work.
   ///

@@ -47,7 +47,7 @@ extension Execution {
   package var firstRest: Simulator<LabMachine>.Rest? { recoveryStep == nil ? rest : recovery?.wrappedValue.rest }
 
   /// True if the run ends at its first rest because a copy has confirmed its excuses.
-  var isRecoveryConfirmed: Bool {
+  package var isRecoveryConfirmed: Bool {
     if case .notBegun(let isConfirmed) = recovery?.wrappedValue.stage { isConfirmed } else { false }
   }
 
@@ -117,7 +117,7 @@ extension Execution {
   }
 
   /// Ends every fault. Precondition: the run is at its first rest, and has been judged there.
-  mutating func beginRecovery() {
+  package mutating func beginRecovery() {
     guard var state = recovery?.wrappedValue else { preconditionFailure("the first rest has not been judged") }
     let facts = facts
     (state.stage, state.load, state.reruns) = (.healing, loadReport, judging.reruns(facts: facts))

@@ -22,7 +22,7 @@ extension Execution {
   }
 
   /// The expectations that this run did not test, each with the reason why not. For lookup only.
-  func untested(by judgement: Judgement) -> [Expectation: String] {
+  package func untested(by judgement: Judgement) -> [Expectation: String] {
     let tested = Set(tested(by: judgement))
     let rest = judgement.expectations.map(\.expectation).filter { !tested.contains($0) }
     let reasons = rest.map { isComplete ? $0.untestedReason(in: deployment.graph, under: load) : "the run did not end" }

@@ -37,6 +37,8 @@ package struct Execution: Sendable {
   /// That of the largest load. The ledger stores steps in 32 bits.
   package static let stepLimit = 400_000_000
   var patience: Patience
+  /// False for a load that may rightly keep the run busy for any number of steps.
+  package var canProveEndless: Bool { patience.steps != nil }
   let stepLimit: Int
   /// A call chain that exceeds the handler count by 100 is unbounded recursion. Without this bound it would grow until
   /// the step limit, and judging it takes quadratic time.
@@ -320,7 +322,7 @@ package struct Execution: Sendable {
   func isWithdrawn(_ position: Int) -> Bool { withdrawn.contains(position) }
 
   /// Those of the plan and those that a person added, as long as each lasted.
-  var judgedFaults: [Fault] {
+  package var judgedFaults: [Fault] {
     withdrawn.isEmpty ? faults : faults.indices.filter { !withdrawn.contains($0) }.map { faults[$0] }
   }
 

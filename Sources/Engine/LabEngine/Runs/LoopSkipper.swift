@@ -25,13 +25,15 @@ extension Execution {
   }
 
   /// Skips identical rounds from here on. The caller has to check `hasSkippedTooMuch` at the end.
-  mutating func skipLoops() {
+  package mutating func skipLoops() {
     // A meter and cohorts count every observation.
     if !load.isMeasured, cohorts == nil { loops = Boxed(wrappedValue: LoopSkipper(loop: RedeliveryLoop(deployment))) }
   }
 
   /// True if the horizon has moved past a timer that a skipped round would have set.
-  var hasSkippedTooMuch: Bool { loops?.wrappedValue.fallback.map { limit >= $0.wrappedValue.firstOmitted } ?? false }
+  package var hasSkippedTooMuch: Bool {
+    loops?.wrappedValue.fallback.map { limit >= $0.wrappedValue.firstOmitted } ?? false
+  }
 
   @inline(never)
   mutating func endRound() {

@@ -2,7 +2,7 @@ package import ClusterModel
 package import GraphNodes
 package import MachineContract
 package import Primitives
-import ProgressGraph
+package import ProgressGraph
 import Properties
 
 extension WorkJudge {
@@ -31,5 +31,5 @@ extension WorkJudge {
 extension Judgement {
   /// Of the anomalies that violate an expectation, sorted, each once. A caller told "failed" where the work must
   /// complete is lost work.
-  var violatingCodes: [AnomalyCode] { Set(violations.map(\.cause.code)).sorted() }
+  package var violatingCodes: [AnomalyCode] { Set(violations.map(\.cause.code)).sorted() }
 }

@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Tracing
 
 /// What a failing run tells `Proposer`: where to edit, and measurements such as the length of an outage.
 struct Diagnosis {

@@ -3,6 +3,7 @@ package import LabEngine
 package import Primitives
 import ProgressGraph
 package import Results
+package import Tracing
 
 /// The inputs of a run, by name, so that it can be repeated on an edited design.
 package struct FailingRun {

@@ -3,6 +3,7 @@ public import LabEngine
 import Primitives
 import ProgressGraph
 public import Results
+public import Tracing
 
 /// Adds advice (edits that would remove the anomalies) to finished reports. It costs extra runs, so only callers that
 /// print it ask for it. If the `pace` callback cancels the search, the report gets no advice.

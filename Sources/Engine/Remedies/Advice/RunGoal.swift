@@ -7,6 +7,7 @@ import ProgressGraph
 import Results
 import Searching
 import Simulation
+import Tracing
 
 /// Guides the search for edits that remove given anomalies (symptoms) from one run without causing new ones.
 ///

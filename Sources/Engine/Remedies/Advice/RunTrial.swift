@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Tracing
 
 /// The result of one run of an edited design.
 struct RunTrial: Trial {

@@ -4,6 +4,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// Finds the edits with which a draft of a decision card is sound: it adds no problem or harm to the design, and its
 /// receiver repeats and loses nothing. The design's other problems stay, so that the columns differ in one decision.

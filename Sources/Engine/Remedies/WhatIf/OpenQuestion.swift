@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Properties
 public import Results
+import Tracing
 
 /// Something that a run of the check has done, and that the file neither forbids nor accepts.
 public struct OpenQuestion: Equatable, Sendable {

@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// A run that was compared with a trace, and how well the two agree.
 struct FitCandidate {

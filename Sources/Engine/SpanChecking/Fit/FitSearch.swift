@@ -6,6 +6,7 @@ import ProgressGraph
 import Properties
 import Results
 import Searching
+import Tracing
 
 /// Searches for the runs that agree with a trace: without a fault, with one, and then with more.
 ///

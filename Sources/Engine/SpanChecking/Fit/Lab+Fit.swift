@@ -3,6 +3,7 @@ public import LabEngine
 import Primitives
 public import ProgressGraph
 public import Results
+public import Tracing
 
 /// From a recorded trace to a saved run (docs/lab.md#a-recorded-trace).
 extension Lab {

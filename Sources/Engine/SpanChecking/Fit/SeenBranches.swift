@@ -4,6 +4,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// Steers the choices of a run by a trace: the branch of each `choose`, and which attempts fail at their start.
 ///

@@ -3,6 +3,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// Pairs the events of a trace with the entries of one trigger of a run, so that parents and the order of steps agree.
 ///

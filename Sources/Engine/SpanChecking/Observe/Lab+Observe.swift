@@ -7,6 +7,7 @@ import ProgressGraph
 package import Remedies
 package import Results
 import Spans
+package import Tracing
 
 /// The result of holding spans against a design.
 package struct ObservedSystem {

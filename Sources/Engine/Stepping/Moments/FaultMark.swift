@@ -2,6 +2,7 @@ import LabEngine
 public import Primitives
 public import ProgressGraph
 import Results
+import Tracing
 
 /// A fault that has happened by some step of a run, whether or not it still lasts.
 public struct FaultMark: Equatable, Sendable {

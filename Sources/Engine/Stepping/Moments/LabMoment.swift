@@ -2,6 +2,7 @@ public import LabEngine
 public import Primitives
 public import ProgressGraph
 public import Results
+public import Tracing
 
 /// What there is to see of a run at one step.
 ///

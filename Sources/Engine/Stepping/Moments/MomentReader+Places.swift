@@ -10,6 +10,7 @@ import ProgressGraph
 import Results
 import Simulation
 import Text
+import Tracing
 
 /// What each place says of itself and of others, in the order in which a person who looks for a fault asks.
 extension MomentReader {

@@ -8,6 +8,7 @@ import Properties
 import Results
 import Simulation
 import Text
+import Tracing
 
 /// Reads what there is to see from a state of a branch.
 ///

@@ -1,4 +1,5 @@
-package import LabEngine
+import LabEngine
+package import Tracing
 
 /// The requests of a run at one moment. Each is read on demand, because a screen follows one of thousands.
 package struct MomentRequests: Equatable, Sendable {

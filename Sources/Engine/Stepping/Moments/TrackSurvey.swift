@@ -7,6 +7,7 @@ import ProgressGraph
 import Properties
 import Results
 import Simulation
+import Tracing
 
 /// A run's state at one step, indexed so that describing a node or channel needs no full scan. A class, for sharing.
 final class TrackSurvey: Sendable {

@@ -3,6 +3,7 @@ import GraphFile
 public import LabEngine
 public import LogBench
 import ProgressGraph
+import Tracing
 
 extension Lab {
   /// A log alone. No other command than the lab can judge it, so `load` does not read its text.

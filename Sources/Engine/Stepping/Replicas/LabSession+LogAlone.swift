@@ -5,6 +5,7 @@ import LogBench
 import Primitives
 import ProgressGraph
 import Simulation
+import Tracing
 
 extension LabSession {
   /// The machine that orders when the run starts; nil in a design. The object log has no leader, and loses a broker.

@@ -3,6 +3,7 @@ public import LogPictures
 public import LogStories
 public import Primitives
 public import ProgressGraph
+public import Tracing
 
 /// A replicated log at a moment.
 public struct LogStatus: Equatable, Sendable {

@@ -4,6 +4,7 @@ import LogBench
 public import LogStories
 public import Primitives
 import Synchronization
+import Tracing
 
 /// The decisions of the logs of one branch. The branch is run again when they are first read.
 public final class LogStory: Equatable, Sendable {

@@ -10,6 +10,7 @@ import ProgressGraph
 import Results
 import Simulation
 import Text
+import Tracing
 
 /// Shows each step of a branch to the narrators of its logs, and adds what they cannot see: faults and clients.
 struct LogStoryWriter: Sendable {

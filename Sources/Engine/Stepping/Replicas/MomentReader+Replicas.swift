@@ -11,6 +11,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Simulation
+import Tracing
 
 extension MomentReader {
   func logs(_ now: TrackSurvey, before: TrackSurvey?) -> [LogStatus] {

@@ -4,6 +4,7 @@ public import Primitives
 import ProgressGraph
 import Properties
 public import Results
+public import Tracing
 
 /// How the present run ends if a node crashes at one of its steps, from a run of just that.
 public struct CrashPreview: Equatable, Sendable {

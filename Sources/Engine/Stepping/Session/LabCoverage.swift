@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Properties
 public import Results
+import Tracing
 
 /// How much of the design a session has been through, on the branch shown and on all of them.
 public struct LabCoverage: Equatable, Sendable {

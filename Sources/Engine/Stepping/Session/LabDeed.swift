@@ -1,4 +1,5 @@
 import LabEngine
+import Tracing
 
 /// Something a person did that can be taken back: where it was done, and what it replaced.
 ///

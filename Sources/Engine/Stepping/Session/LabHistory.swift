@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 public import Results
+public import Tracing
 
 /// One branch of a session, from the first step to its tip, and the list of all branches.
 public struct LabHistory: Equatable, Sendable {

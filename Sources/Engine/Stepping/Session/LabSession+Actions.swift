@@ -1,7 +1,8 @@
 public import Checking
 import GraphNodes
-public import LabEngine
+import LabEngine
 public import ProgressGraph
+public import Tracing
 
 extension LabSession {
   /// The simulator actions that can run next: work first, then the background activity of replicated logs.

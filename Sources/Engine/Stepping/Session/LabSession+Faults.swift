@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Tracing
 
 extension LabSession {
   /// A fault that was added to a run with other faults. Each is named in two words: `crash pay`.

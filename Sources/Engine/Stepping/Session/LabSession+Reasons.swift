@@ -7,6 +7,7 @@ public import ProgressGraph
 import Properties
 import Remedies
 public import Results
+public import Tracing
 
 /// Questions that take more than a look: they execute the run again, and others like it.
 extension LabSession {

@@ -2,6 +2,7 @@ import GraphNodes
 public import LabEngine
 import Primitives
 import ProgressGraph
+public import Tracing
 
 /// What became of a branch when the design or the engine under it was changed.
 public struct BranchSequel: Equatable, Sendable {

@@ -1,9 +1,10 @@
 import Checking
 import Explaining
-public import LabEngine
+import LabEngine
 import Primitives
 public import ProgressGraph
 public import Results
+public import Tracing
 
 /// The recorded trace that a branch was fitted to. It belongs to the saved run, so a stored session does not keep it.
 extension LabSession {

@@ -5,6 +5,7 @@ import Primitives
 public import ProgressGraph
 import Properties
 public import Results
+import Tracing
 
 /// What somebody who judges a session asks of the step that is looked at.
 extension LabSession {

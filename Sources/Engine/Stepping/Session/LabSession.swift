@@ -5,6 +5,7 @@ public import Primitives
 public import ProgressGraph
 import Properties
 public import Results
+public import Tracing
 
 /// Why a text is no fault of the graph.
 public struct FaultMistake: Error {

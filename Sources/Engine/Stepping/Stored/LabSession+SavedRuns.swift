@@ -1,4 +1,5 @@
-public import LabEngine
+import LabEngine
+public import Tracing
 
 /// Finds the positions of a saved run in the current branch, which repeats that run, possibly by other steps.
 extension LabSession {

@@ -4,6 +4,7 @@ public import LabEngine
 import Primitives
 public import ProgressGraph
 import Results
+public import Tracing
 
 extension LabSession {
   /// All that another session needs to stand where this one does.

@@ -3,6 +3,7 @@ public import LabEngine
 import LogBench
 public import Primitives
 public import Results
+public import Tracing
 
 /// A session as it is kept while nobody looks: how every branch began, and where the person stood. Branches are run
 /// anew from that; their ends are kept as hashes, so that nobody is shown another run without being told.

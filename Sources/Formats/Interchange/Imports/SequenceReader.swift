@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Tracing
 
 /// Reads Mermaid sequence diagrams: participants are nodes, solid arrows are calls, open arrows are one-way calls, and
 /// dotted arrows are replies.

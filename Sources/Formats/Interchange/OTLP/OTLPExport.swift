@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 package import Results
 import Stepping
+import Tracing
 
 /// A run as OpenTelemetry spans, in the JSON lines of the Collector's file exporter.
 package enum OTLPExport {

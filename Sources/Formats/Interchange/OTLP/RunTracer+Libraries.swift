@@ -3,6 +3,7 @@ import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
+import Tracing
 
 /// Reshapes conventional spans into those of real instrumentation libraries. Other products keep the conventions.
 extension RunTracer {

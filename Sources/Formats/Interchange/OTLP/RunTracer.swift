@@ -3,6 +3,7 @@ import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
+import Tracing
 
 /// Makes the spans of a run's attempts and tries, by the OpenTelemetry semantic conventions.
 struct RunTracer {

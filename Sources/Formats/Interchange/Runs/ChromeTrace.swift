@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// A run as Chrome's trace events, which Perfetto shows on a timeline that can be zoomed and searched.
 ///

@@ -4,6 +4,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// A run as a picture with a lane for each place: messages as arrows, what broke or took effect as words in its lane.
 enum LanesSVG {

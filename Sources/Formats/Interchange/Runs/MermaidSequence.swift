@@ -2,6 +2,7 @@ import LabEngine
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// A run as a sequence diagram in Mermaid's language: places as participants, messages as arrows, what broke or took
 /// effect as notes.

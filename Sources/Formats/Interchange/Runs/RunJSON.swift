@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// A run as data, `headway.story/1`: its trace with causes, every message between places, and who did not run when.
 public enum RunJSON {

@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Results
 public import Stepping
+import Tracing
 
 /// One branch of a session, from its first step to its tip, as it is exported.
 public struct RunRecord: Sendable {

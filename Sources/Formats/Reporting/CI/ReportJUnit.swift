@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 public import Results
+import Tracing
 
 /// A report as JUnit's XML, which every build server reads: a suite for each file, and in it a case for all that was
 /// checked. What makes a check inconclusive is an error there, for a case that passed or was skipped looks green.

@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 public import Results
 import Text
+import Tracing
 
 /// A report as SARIF 2.1.0, for code scanning: each problem a result, the run that shows it as a code flow with a
 /// thread for everybody who takes part.

@@ -1,5 +1,6 @@
 package import Documents
 import LabEngine
+import Tracing
 
 extension JSONWriter {
   /// A document that consists of one object.

@@ -1,6 +1,7 @@
 package import Documents
-package import LabEngine
+import LabEngine
 import Primitives
+package import Tracing
 
 /// The JSON form, shared by saved sessions and saved runs, of a user's manual action in a run and of its timing.
 package enum InterventionJSON {

@@ -4,6 +4,7 @@ import LabEngine
 import Primitives
 public import Results
 import Text
+import Tracing
 
 /// What was asked of a check that several programs share. All of them must have been asked the same.
 public struct CheckOrder: Equatable, Codable, Sendable {

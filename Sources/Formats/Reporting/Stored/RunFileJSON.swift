@@ -1,8 +1,9 @@
 public import Documents
-public import LabEngine
+package import LabEngine
 package import Primitives
 import ProgressGraph
 import Results
+public import Tracing
 
 /// A saved run as JSON, and back (docs/commands.md#saved-runs).
 public enum RunFileJSON {

@@ -1,6 +1,7 @@
 import Documents
 import LabEngine
 import Primitives
+import Tracing
 
 /// The key `seen` of a saved run (docs/stored-files.md#saved-runs).
 enum SeenRunJSON {

@@ -1,5 +1,6 @@
 import LabEngine
 public import Results
+import Tracing
 
 /// The events that occur in only one of two runs, regardless of their timing.
 public struct TraceDifference: Equatable, Sendable {

@@ -1,10 +1,11 @@
 import Explaining
 import GraphNodes
-public import LabEngine
+import LabEngine
 import MachineContract
 import ProgressGraph
 public import Results
 import Text
+public import Tracing
 
 /// Formats trace events, identically for the command line, the lab, reports and lessons.
 public enum TracePrinter: Sendable {

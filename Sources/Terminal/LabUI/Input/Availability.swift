@@ -5,6 +5,7 @@ import ProgressGraph
 import Results
 import Screen
 import Stepping
+import Tracing
 
 extension AppState {
   /// Why an action does nothing now; nil where it works. Help, palette and key bar show what works.

@@ -4,6 +4,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// Branches, bookmarks and views: going from one to another.
 extension AppState {

@@ -6,6 +6,7 @@ import Screen
 import SessionText
 import Stepping
 import Text
+import Tracing
 
 /// Comparing the present step with another one.
 extension AppState {

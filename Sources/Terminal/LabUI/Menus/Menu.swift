@@ -2,6 +2,7 @@ public import LabEngine
 import Reporting
 public import Screen
 public import SessionText
+public import Tracing
 
 /// Lines to choose from, over the screen.
 public struct Menu: Sendable {

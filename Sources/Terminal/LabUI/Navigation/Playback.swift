@@ -3,6 +3,7 @@ import Primitives
 import Reporting
 import Screen
 import Stepping
+import Tracing
 
 /// The playback state: playing or paused, and the speed.
 public struct Playback: Equatable, Sendable {

@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 public import ProgressGraph
+public import Tracing
 
 /// Where a person has looked, to go back to after a jump. Steps one after the other are no jump.
 public struct ViewHistory: Equatable, Sendable {

@@ -8,6 +8,7 @@ import Reporting
 import Screen
 import SessionText
 import Stepping
+import Tracing
 
 /// Everything about the selected node, channel or edge; what changed in this step shows its old value. A long value
 /// goes on in the next row.

@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Stepping
+import Tracing
 
 /// The messages of a branch as a Lamport diagram, before anything is drawn: a lane for each place, a row for each step
 /// at which something is seen, and for each message the track by which it goes down from the row that sent it to the

@@ -5,6 +5,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// Some rows of a chart drawn over the whole width of all lanes.
 struct LaneSheet {

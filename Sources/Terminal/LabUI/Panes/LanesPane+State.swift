@@ -4,6 +4,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 extension LanesPane {
   struct State: PaneState {

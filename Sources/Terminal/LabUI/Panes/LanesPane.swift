@@ -1,6 +1,7 @@
 import LabEngine
 import Screen
 import Stepping
+import Tracing
 
 /// The lanes of a branch as far as they are visible: the selection's lane and the cursor's row always are.
 struct LanesPane {

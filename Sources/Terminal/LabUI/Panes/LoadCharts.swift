@@ -4,6 +4,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// Up to three charts of a run under load: responses in time, backlog and utilisation.
 struct LoadCharts {

@@ -3,6 +3,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Screen
+import Tracing
 
 /// What one pane remembers, and what its keys do.
 ///

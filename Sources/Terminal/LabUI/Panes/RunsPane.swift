@@ -2,6 +2,7 @@ import LabEngine
 import LabGraph
 import Screen
 import Stepping
+import Tracing
 
 /// The branches of the session, marked if they violate an expectation, show another anomaly (`!`) or were cut (`?`).
 struct RunsPane {

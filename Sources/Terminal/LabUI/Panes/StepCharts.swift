@@ -3,6 +3,7 @@ import Primitives
 import Reporting
 import Screen
 import Stepping
+import Tracing
 
 /// Charts of counts that are known at every step: watched values, then messages in flight, backlog and retries.
 struct StepCharts {

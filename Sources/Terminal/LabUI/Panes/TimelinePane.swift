@@ -5,6 +5,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// Every branch from where it began to its tip, on one scale, with marks for what matters: a tree in which each branch
 /// leaves its parent at the step where it was made. On a screen with one row for it, the present branch alone.

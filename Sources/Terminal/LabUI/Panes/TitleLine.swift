@@ -7,6 +7,7 @@ import Results
 import Screen
 import Stepping
 import Text
+import Tracing
 
 /// The first line: what is shown and where in it we are. What does not fit is left out, except that the
 /// verdict, whether time passes, and that the run was cut always stay.

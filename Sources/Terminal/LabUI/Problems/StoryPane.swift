@@ -8,6 +8,7 @@ import Results
 import Screen
 import Stepping
 import Text
+import Tracing
 
 /// Says why the selected problem happens and what fixes it, or what a design without errors survives.
 struct StoryPane {

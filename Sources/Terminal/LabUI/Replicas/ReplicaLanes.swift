@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Screen
 import Stepping
+import Tracing
 
 /// A sequence diagram of a log: a lane for each machine, and a row for each message and each decision, the latest last.
 struct ReplicaLanes {

@@ -6,6 +6,7 @@ import ProgressGraph
 public import Remedies
 import Screen
 public import Stepping
+import Tracing
 
 /// The second design of a split screen, simulated under the same load and faults as one run of the first design.
 public struct Counterpart: Sendable {

@@ -9,6 +9,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// The extra panes of a split screen: the other design's graph, and below both graphs the differences of their runs.
 struct SplitView {

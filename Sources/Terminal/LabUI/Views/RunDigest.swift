@@ -5,6 +5,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Stepping
+import Tracing
 
 /// What the views need from a branch's whole trace, found in one pass. A branch never changes, so it is kept.
 struct RunDigest: Sendable {

@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// One request as a tree of the handlers and channels that worked on it, with their attempts over time.
 struct Waterfall: Sendable {

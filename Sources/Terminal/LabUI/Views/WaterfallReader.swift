@@ -4,6 +4,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Results
+import Tracing
 
 /// Builds the rows of a waterfall: its bars from the recorded attempts of one request, its marks from the events.
 struct WaterfallReader {

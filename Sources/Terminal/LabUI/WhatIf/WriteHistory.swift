@@ -4,6 +4,7 @@ import Remedies
 import Results
 import Screen
 import Stepping
+import Tracing
 
 /// The edits that the lab has written to the design's file. It outlives the lab, which reopens after every write.
 struct WriteHistory: Sendable {

@@ -11,6 +11,7 @@ public import Results
 import SessionText
 import Stepping
 import Text
+import Tracing
 
 /// Judges the learner's design or run. Only runs count: a design rule that no run confirms does not.
 public struct ChallengeJudge: Sendable {

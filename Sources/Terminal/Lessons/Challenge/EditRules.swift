@@ -2,6 +2,7 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
+import Tracing
 
 /// Tells a solution of a challenge from a design that passes because it promises less or does less.
 struct EditRules {

@@ -46,7 +46,8 @@ struct FaultSearch {
   init(_ deployment: Deployment, load: Load? = nil, _ options: SearchOptions, crew: any Crew = OneByOne()) {
     self.options = options
     self.crew = crew
-    setup = RunSetup(deployment, load: load ?? deployment.graph.usualLoad, seed: options.seed)
+    setup = RunSetup(
+      deployment, load: load ?? deployment.graph.usualLoad, seed: options.seed, thinsRepeats: options.thinsRepeats)
     selector = FaultSelector(options, setup)
     tally = SearchTally(deployment.graph)
     races = deployment.hasRows ? RaceSearch(setup) : nil

@@ -18,8 +18,8 @@ package struct SearchOptions: Sendable {
   package var onlySites: Set<NamedFault.Site>?
   /// The faults to try first, such as those that failed before an edit.
   package var firstSites: Set<NamedFault.Site> = []
-  /// Whether `EqualAttempts` applies.
-  package var thinsEqualAttempts = false
+  /// Whether `EqualAttempts` and `CounterClasses` apply.
+  package var thinsRepeats = false
   /// Whether the tally keeps the `Harm`s of each run.
   package var notesHarms = false
   /// If the single faults of one execution path take more actions than this, only representatives are tried.

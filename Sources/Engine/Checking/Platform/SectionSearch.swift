@@ -53,21 +53,24 @@ struct SectionSearch: Sendable {
     let jobs = all.filter { share.takes($0.position + 1) }
     let mostSteps = loaded.evidenceSteps(options) / max(1, all.count)
     var rest = jobs[...]
+    var raceRuns = 0
     while let first = rest.first {
       // Small sections run side by side; a large one shares its faults among the crew.
       let batch = Array(isLarge(first) ? [first] : rest.prefix(32).prefix { !isLarge($0) })
-      let status = Progress(
+      var status = Progress(
         part: .search, runs: rest.startIndex, total: rest.endIndex, states: whole.states.values.count, tried: whole.runs
       )
-      guard progress(status) == .goOn, status.states < options.stateLimit ?? .max else { break }
+      status.raceRuns = raceRuns
+      guard progress(status) == .goOn, status.states + raceRuns < options.stateLimit ?? .max else { break }
       rest = rest.dropFirst(batch.count)
       let results =
         batch.count == 1
-        ? [search(first, mostSteps, crew: crew) { progress(jobs.count == 1 ? $0 : status) }]
-        : crew.map(batch.count) { search(batch[$0], mostSteps, crew: OneByOne()) { _ in progress(status) } }
+        ? [search(first, mostSteps, crew: crew) { [status] in progress(jobs.count == 1 ? $0 : status) }]
+        : crew.map(batch.count) { [status] in search(batch[$0], mostSteps, crew: OneByOne()) { _ in progress(status) } }
       for result in results {
         add(result.slice, of: result.graph, to: &whole)
         reached.formUnion(result.reached)
+        raceRuns += result.raceRuns
       }
       if hasGoals, results.contains(where: { !$0.slice.found.isEmpty }) {
         onFindings?.receive(SearchSummary.best(of: whole.found).map(\.violation).filter { $0.isEvidence != true })
@@ -104,6 +107,7 @@ struct SectionSearch: Sendable {
     let graph: Graph
     /// The names of what its runs reached.
     let reached: Set<String>
+    let raceRuns: Int
   }
 
   private var triesEverything: Bool { hasGoals || sections.count == 1 && sections.size(of: 0) <= Self.mostUnprompted }
@@ -141,7 +145,7 @@ struct SectionSearch: Sendable {
         first: SearchTally.Place(section: job.position, position: number), violation: violation)
     }
     let reached = result.tally.reached.map { $0.name(in: deployment.graph) }
-    return Result(slice: slice, graph: deployment.graph, reached: Set(reached))
+    return Result(slice: slice, graph: deployment.graph, reached: Set(reached), raceRuns: result.tally.raceRuns)
   }
 
   /// Identifies a violation by names, because several sections can show the same one.
@@ -155,6 +159,7 @@ struct SectionSearch: Sendable {
   private func add(_ slice: SearchSlice, of section: Graph, to whole: inout SearchSlice) {
     whole.isComplete = whole.isComplete && slice.isComplete
     whole.isEndless = whole.isEndless || slice.isEndless
+    whole.retriedCall = whole.retriedCall ?? slice.retriedCall
     whole.omissions.merge(slice.omissions)
     whole.actions += slice.actions
     whole.runs += slice.runs

@@ -57,7 +57,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.isExhaustive = isExhaustive
     search.stateLimit = stateLimit
     search.mostActions = mostActions
-    search.thinsEqualAttempts = mostActions != .max
+    search.thinsRepeats = mostActions != .max
     search.firstSites = firstSites
     search.onlySites = onlySites
     search.notesHarms = notesHarms

@@ -38,13 +38,16 @@ package struct AccessOrder: Sendable {
     /// The class of the `RowState` that a declared row had, or whether a scan selected any; else 0.
     let state: Int32
 
-    package init(_ event: RowEvent, in deployment: Deployment) {
+    package init(_ event: RowEvent, in deployment: Deployment, byClass: Bool) {
+      let value = RowState(raw: event.state)
       let seen = deployment[event.step].row?.declared.map {
-        deployment.sharedRows.counters.representative(of: RowState(raw: event.state), ofRow: $0).raw
+        byClass
+          ? deployment.sharedRows.counters.representative(of: value, ofRow: $0)
+          : deployment.graph.rows[$0].bounded(value)
       }
       step = event.step
       outcome = event.outcome
-      state = event.outcome == .scanned ? min(1, event.state) : seen ?? 0
+      state = event.outcome == .scanned ? min(1, event.state) : seen?.raw ?? 0
     }
 
     /// Equal for accesses with the same step, outcome and state.
@@ -90,8 +93,9 @@ package struct AccessOrder: Sendable {
   /// How often each kind of event has occurred, and each kind of access to an ordinary value of a counter.
   private var kinds = LookupTable<UInt64, Int>()
   private var ordinaryAccesses = LookupTable<UInt64, Int>()
-  /// The counter that is passing through ordinary values, once it has done so for a few rounds.
-  private var countingRow: Int?
+  /// The counter that a timer moves through ordinary values, once it has done so for a few rounds.
+  private var counting: (row: Int, timer: NodeID)?
+  private let thinsCounters: Bool
   /// True if the events at some of those values have no conflicts.
   package private(set) var skipsCounterValues = false
   /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
@@ -100,7 +104,8 @@ package struct AccessOrder: Sendable {
   private var lastReads = LookupTable<UInt64, Int>()
   private var holds = 0
 
-  init(_ deployment: Deployment) {
+  init(_ deployment: Deployment, thinsCounters: Bool) {
+    self.thinsCounters = thinsCounters && deployment.graph.rows.contains { $0.range != nil }
     self.deployment = deployment
     arrivals = Array(repeating: 0, count: deployment.firstReplica)
     points = Array(repeating: 0, count: 2 * deployment.graph.steps.count)
@@ -245,7 +250,7 @@ package struct AccessOrder: Sendable {
     arrivals[door.index] += 1
     let gate = Gate(machine: door, point: .at(.start), nth: arrivals[door.index], position: events.count)
     let actor = work.root.fingerprint ^ work.path
-    let isNews = count(actor &+ door.fingerprint, of: door.fingerprint)
+    let isNews = count(actor &+ door.fingerprint, of: door.fingerprint, timer: timer(of: work.root))
     events.append(
       Event(
         resource: .door(door), access: nil, root: work.root, path: work.path, actor: actor, gate: gate, holds: holds,
@@ -261,16 +266,13 @@ package struct AccessOrder: Sendable {
   private mutating func note(_ observed: RowEvent, behind gate: Gate?) {
     guard let row = deployment[observed.step].row else { return }
     let (unit, attempt) = (observed.unit, UInt64(observed.attempt))
-    let access = Access(observed, in: deployment)
-    if let declared = row.declared, observed.outcome != .scanned {
-      follow(
-        access, isOrdinary: deployment.sharedRows.counters.isOrdinary(RowState(raw: observed.state), ofRow: declared),
-        in: declared)
-    }
+    let access = Access(observed, in: deployment, byClass: thinsCounters)
+    let timer = deployment.graph[unit.handler].isVisit ? unit.node : timer(of: unit.root)
+    follow(access, observed, in: row.declared, of: timer)
     // A scan reads the rows of all values.
     let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
     let value = isScanned ? 0 : deployment.value(of: row.field, root: unit.root).packed
-    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind)
+    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind, timer: timer)
     let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
     events.append(
       Event(
@@ -280,28 +282,37 @@ package struct AccessOrder: Sendable {
         previousRead: previousRead))
   }
 
-  /// Notes whether work only moves a counter on through values that behave alike.
-  private mutating func follow(_ access: Access, isOrdinary: Bool, in row: Int) {
-    if isOrdinary, !Self.count(access.kind, in: &ordinaryAccesses) {
-      countingRow = row
-    } else if row == countingRow {
-      countingRow = nil
+  /// Notes whether a timer only moves a counter on through values that behave alike.
+  private mutating func follow(_ access: Access, _ event: RowEvent, in row: Int?, of timer: NodeID?) {
+    guard thinsCounters, event.outcome != .scanned else { return }
+    if let row, let timer, deployment.sharedRows.counters.isOrdinary(RowState(raw: event.state), ofRow: row) {
+      counting = Self.count(access.kind, in: &ordinaryAccesses, upTo: 2) ? nil : (row, timer)
+    } else if row == counting?.row {
+      counting = nil
+    } else if counting != nil, kinds[access.kind] ?? 0 < Self.rounds {
+      // After something new at another row, the next firings can have other races.
+      counting = nil
+      ordinaryAccesses = LookupTable()
     }
   }
 
-  /// Returns whether an event is one of the first few of its round. During a long count each round is other work, such
-  /// as another firing, so there it has to be one of the first few of its kind too.
-  private mutating func count(_ round: UInt64, of kind: UInt64) -> Bool {
+  private func timer(of root: UInt64) -> NodeID? {
+    if case .tick(let handler, _) = RootNumber(root) { deployment.graph[handler].node } else { nil }
+  }
+
+  /// Returns whether an event is one of the first few of its round. Each firing is another round, so that of a timer
+  /// which only counts has to be one of the first few of its kind too.
+  private mutating func count(_ round: UInt64, of kind: UInt64, timer: NodeID?) -> Bool {
     let isNewRound = Self.count(round, in: &repeats)
-    guard !Self.count(kind, in: &kinds), countingRow != nil else { return isNewRound }
+    guard thinsCounters, !Self.count(kind, in: &kinds), let timer, timer == counting?.timer else { return isNewRound }
     skipsCounterValues = true
     return false
   }
 
-  private static func count(_ key: UInt64, in counts: inout LookupTable<UInt64, Int>) -> Bool {
+  private static func count(_ key: UInt64, in counts: inout LookupTable<UInt64, Int>, upTo most: Int = rounds) -> Bool {
     counts.update(key, default: 0) {
       $0 += 1
-      return $0 <= rounds
+      return $0 <= most
     }
   }
 }

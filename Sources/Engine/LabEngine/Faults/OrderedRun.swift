@@ -10,10 +10,12 @@ package struct OrderedRun: Sendable {
   package private(set) var execution: Execution
   package private(set) var order: AccessOrder
 
-  /// - Parameter start: a run that has not begun.
-  package init(_ start: Execution) {
+  /// - Parameters:
+  ///   - start: a run that has not begun.
+  ///   - thinsCounters: whether the values of one of the `CounterClasses` stand for each other.
+  package init(_ start: Execution, thinsCounters: Bool = false) {
     execution = start
-    order = AccessOrder(start.deployment)
+    order = AccessOrder(start.deployment, thinsCounters: thinsCounters)
     execution.decide { $0.countArrivals() }
   }
 

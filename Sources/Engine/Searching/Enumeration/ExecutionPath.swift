@@ -65,7 +65,7 @@ final class ExecutionPath: Sendable {
     mutating func read(_ run: Execution) {
       for case .observed(_, .work(let observation)) in run.simulator.events where run.recoveryStep == nil {
         if case .row(let event) = observation,
-          accesses.insert(AccessOrder.Access(event, in: run.deployment).kind).inserted
+          accesses.insert(AccessOrder.Access(event, in: run.deployment, byClass: true).kind).inserted
         {
           firstAccesses.append(run.simulator.steps - 1)
         }

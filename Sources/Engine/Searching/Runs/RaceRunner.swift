@@ -48,7 +48,7 @@ struct RaceRunner: Sendable {
     self.base = base
     self.owners = owners
     self.hasSweeps = hasSweeps
-    var run = OrderedRun(setup.start(base.faults, base.choices))
+    var run = OrderedRun(setup.start(base.faults, base.choices), thinsCounters: setup.thinsRepeats)
     snapshots = stride(from: 0, through: base.steps, by: 1 + base.steps / Self.snapshots).map { step in
       run.finish(atStep: step, pace: pace)
       return run

@@ -68,12 +68,13 @@ struct RandomSearch {
     } receive: { number, result in
       goesOn = goesOn && shared.report(tally.status(of: .seeds, after: number, of: count)) == .goOn
       goesOn = goesOn && tally.cost < limit ?? .max
-      guard goesOn else { return }
+      // As in `FaultSearch.accept`, only a bound on states discards finished runs.
+      guard goesOn || limit == nil else { return }
       let known = tally.found.count
       tally.merge(result)
       if tally.found.count > known { onFindings?(tally.findings) }
       left -= 1
-      goesOn = result.isComplete
+      goesOn = goesOn && result.isComplete
     }
     if left > 0 { tally.isComplete = false }
     tally.omissions.add(.bound, count: left)

@@ -9,11 +9,14 @@ final class RunSetup: Sendable {
   let deployment: Deployment
   let load: Load
   let seed: UInt64
+  /// As `SearchOptions.thinsRepeats`.
+  let thinsRepeats: Bool
   let menu: FaultMenu
   let planner: FaultPlanner
   private let blankJudge: WorkJudge
 
-  init(_ deployment: Deployment, load: Load, seed: UInt64) {
+  init(_ deployment: Deployment, load: Load, seed: UInt64, thinsRepeats: Bool = true) {
+    self.thinsRepeats = thinsRepeats
     self.deployment = deployment
     self.load = load
     self.seed = seed

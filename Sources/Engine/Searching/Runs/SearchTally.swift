@@ -151,7 +151,7 @@ package struct SearchTally: Sendable {
   /// The sum of the lengths of those runs.
   package private(set) var steps = 0
   /// Those of them that `RaceSearch` made. They add no states.
-  var raceRuns = 0
+  package internal(set) var raceRuns = 0
   /// False once a run was cut or the search was stopped.
   package var isComplete = true
   package var omissions = Omissions()

@@ -56,7 +56,7 @@ struct FaultSelector {
     if path.plan.isRace { selection.omit(.beforeRace) { $0.action < path.firstHold && known.contains($0.offer.fault) } }
     candidates += selection.sites.filter { known.insert($0.offer.fault).inserted }
     if let scope = options.scope { narrow(&selection, to: scope, on: path) }
-    if options.thinsEqualAttempts {
+    if options.thinsRepeats {
       let kept = EqualAttempts.representatives(of: selection.sites, firstAccesses: path.firstAccesses)
       selection.omit(.equalAttempt, keeping: kept)
     }

@@ -20,7 +20,7 @@ extension Omissions.Entry {
       case .beforeRace: ("fault", "tried before the same race on another path")
       case .sameRaces: ("run", "not reordered, as another one has the same races")
       case .raceOrder: ("order", "with more holds than the bound")
-      case .counterValue: ("order", "not varied at the values of a counter that are far from its thresholds")
+      case .counterValue: ("order", "not varied at values of a counter far from its thresholds (--every-fault)")
       case .equalAttempt: ("fault", "in attempts or firings like earlier ones (--every-fault)")
       case .symmetry: ("fault", "at equivalent points (--every-fault)")
       case .knownOutcome: ("fault", "with a known outcome on another path (--every-fault)")

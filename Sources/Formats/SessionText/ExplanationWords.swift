@@ -8,7 +8,7 @@ extension Explanation {
     case .violation(let name): "Why is \(name) broken?"
     case .holds(let name): "\(name) holds"
     case .notJudged(let name, let reason): "\(name) is not tested: \(reason)"
-    case .untraced(let step): "No events are kept after step \(step); a load of up to 1,000 requests shows why"
+    case .untraced(let step): "No events are kept after step \(step); try a smaller load"
     case .wait(let name): "Why does \(name) wait?"
     }
   }

@@ -240,6 +240,9 @@ final class LabLoop {
       let difference = MomentDifference(from: session.moment(at: old), to: session.moment(at: new), in: session.graph)
       return handle(.compared(old, new, difference))
     case .compareBranches(let old, let new):
+      guard session.hasAllEvents(of: old), session.hasAllEvents(of: new) else {
+        return handle(.failed("under this load too few events are kept to compare; compare the charts"))
+      }
       let difference = TraceDifference(from: session.events(of: old), to: session.events(of: new))
       return handle(.comparedBranches(old, new, difference))
     case .undo: session.undo()

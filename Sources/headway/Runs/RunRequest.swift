@@ -101,12 +101,14 @@ struct RunRequest {
   /// Shows the run on a branch of its own, at its start; one that the session has already is not made again.
   func start(in session: inout LabSession, of path: String) throws(CommandFailure) {
     session.start(plan, doing: saved?.byHand?.interventions ?? [], branchOptions)
+    if session.history.isCut, let signal = Interruption.signal { throw .verdict(128 + signal) }
     guard let saved else { return }
     session.name(lineage: saved.view?.branches ?? [])
     session.go(to: session.history.tip)
     // A session runs the plan anew; showing another run than the saved one without a word would be a lie.
     let isWhole = acceptsWhole && shows(saved.expected.outcome, session.history)
-    guard session.moment.stateHash == saved.hashes.final || isWhole || isOutdated(saved) else {
+    guard session.moment.stateHash == saved.hashes.final || isWhole || isCut(saved, in: session) || isOutdated(saved)
+    else {
       throw CommandFailure.cannot(
         """
         its faults alone do not reproduce this run: it was shrunk, or stepped by hand; \
@@ -115,6 +117,10 @@ struct RunRequest {
     }
     if let seen = saved.seen { session.mark(seen) }
     session.go(to: 0)
+  }
+
+  private func isCut(_ run: RunFile, in session: LabSession) -> Bool {
+    session.history.isCut && session.history.tip < run.outcome.steps
   }
 
   private func shows(_ codes: [AnomalyCode], _ history: LabHistory) -> Bool {
@@ -137,6 +143,9 @@ struct RunRequest {
     let end = LabPoint(branch: session.point.branch, step: branch.tip)
     guard let saved else { return notice }
     if let obstacle = session.obstacles.first { return obstacle }
+    if isCut(saved, in: session) {
+      return "this shows the first \(branch.tip) of the run's \(saved.outcome.steps) steps"
+    }
     guard session.moment(at: end).stateHash != saved.hashes.final else { return nil }
     guard isOutdated(saved) else { return "the saved run was shrunk; this is the full run" }
     // Whether a run fits its trace matters more than its number of steps.

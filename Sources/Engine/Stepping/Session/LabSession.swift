@@ -213,6 +213,8 @@ public struct LabSession: Sendable {
   /// How many faults of the present branch never strike.
   public var unstruckCount: Int { branches[current].unstruckCount }
 
+  public func hasAllEvents(of branch: Int) -> Bool { branches[branch].tracedSteps == nil }
+
   /// The trace of any branch.
   public func events(of branch: Int) -> [TraceEvent] { branches[branch].trace }
 

@@ -13,8 +13,11 @@ package struct AnomalyClock: Sendable {
   /// Ascending.
   private var faultSteps: [Int] = []
   private let tip: Int
+  /// False if the trace lacks later events, so that only the end shows that a request has had its last one.
+  private let isWhole: Bool
 
-  init(_ trace: [TraceEvent], tip: Int) {
+  init(_ trace: [TraceEvent], tip: Int, isWhole: Bool) {
+    self.isWhole = isWhole
     self.tip = tip
     for event in trace.lazy.prefix(while: { $0.verb != .recoveryBegan }) {
       if case .fault = event.kind { faultSteps.append(event.step) }
@@ -26,6 +29,7 @@ package struct AnomalyClock: Sendable {
     let isAbsence =
       [.lost, .stuck, .partial, .saga, .orphan].contains(cause.code) || cause.anomaly?.reason == .contradiction
     guard isAbsence, let root = cause.anomaly?.root ?? cause.failure?.root else { return min(max(0, cause.step), tip) }
+    guard isWhole else { return tip }
     let last = max(cause.step, lastSteps[root] ?? 0)
     return min(faultSteps.first { $0 >= last } ?? last, tip)
   }

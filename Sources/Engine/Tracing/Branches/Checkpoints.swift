@@ -16,7 +16,7 @@ struct Checkpoints: Sendable {
   private static let most = 64
   /// A snapshot copies every log and the judge's ledger, which grow with the run. So beyond the traced part they are
   /// taken only where the number of steps has doubled, and only up to here.
-  private static let lastStep = 1 << 19
+  private static let lastStep = 1 << 18
 
   init(from start: LabTrack, after parent: Checkpoints?) {
     tracks = (parent?.tracks.filter { $0.step < start.step } ?? []) + [start]

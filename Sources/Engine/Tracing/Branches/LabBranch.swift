@@ -129,8 +129,9 @@ package struct LabBranch: Sendable {
     let end = Self.end(of: track.execution)
     judgement = end.judgement
     untested = end.untested(by: judgement)
-    anomalyClock = AnomalyClock(trace, tip: tip)
-    anomalyMap = AnomalyMap(judgement, trace: trace, clock: anomalyClock, in: start.execution.deployment)
+    anomalyClock = AnomalyClock(trace, tip: tip, isWhole: track.isTraced)
+    anomalyMap = AnomalyMap(
+      judgement, trace: track.isTraced ? trace : [], clock: anomalyClock, in: start.execution.deployment)
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil
@@ -164,11 +165,12 @@ package struct LabBranch: Sendable {
 
   /// A run from the start.
   package init(
-    _ plan: RunPlan, name: String, _ options: RunOptions, in deployment: Deployment, _ how: BranchOptions = .init()
+    _ plan: RunPlan, name: String, _ options: RunOptions, in deployment: Deployment, _ how: BranchOptions = .init(),
+    pace: () -> Pace = { .goOn }
   ) {
     let start = LabTrack(deployment, plan, options, tracedSteps: how.tracedSteps(of: plan))
     let lastStep = min(Self.stepLimit(with: plan.load), how.tracesAll ? start.tracedSteps : .max)
-    self.init(name: name, .run(plan), from: start, until: lastStep, progress: how.progress)
+    self.init(name: name, .run(plan), from: start, until: lastStep) { pace() == .stop ? .stop : how.progress($0) }
   }
 
   /// The branch on which something is done at a point of this one; nil where it has no meaning there.

@@ -39,6 +39,7 @@ package struct AnomalyMap: Sendable {
       let identity = Identity(place: Self.place(of: anomaly, in: deployment), code: anomaly.code, effect: effect)
       if let known = positions[identity] {
         anomalies[known].step = min(anomalies[known].step, clock.step(of: .anomaly(anomaly)))
+        anomalies[known].applications = max(anomalies[known].applications, anomaly.count)
         continue
       }
       positions[identity] = anomalies.count

@@ -103,7 +103,7 @@ extension Lab {
     let deployment = Deployment(graph, logs: file.logs.deployed)
     var recipe = RunRecipe(plan: plan)
     if let byHand = file.byHand {
-      recipe.redo(byHand.interventions, RunOptions(seed: file.seed, logs: file.logs), in: deployment)
+      recipe.redo(byHand.interventions, RunOptions(seed: file.seed, logs: file.logs), in: deployment, pace: pace)
     }
     let run = recipe.perform(in: deployment, seed: file.seed, limit: Execution.stepLimit, pace: pace).run
     return run.isStopped ? nil : (run, recipe)

@@ -34,6 +34,8 @@ extension Lab {
     }
     let isSame = scenario.steps == file.omittedActions && scenario.stateHash == file.hashes.final
     let difference = !isSame ? "it ends in another state" : scenario.passed ? nil : "the outcome differs"
+    // As in a replay of actions, the end of a run that was cut when it was saved counts as its end.
+    scenario.isComplete = scenario.isComplete || isSame
     scenario.passed = difference == nil
     report.scenarios = [scenario]
     report.replay = ReplayReport(

@@ -47,12 +47,15 @@ package struct RunRecipe: Sendable {
 
   /// Adds what a person did to a saved run of the plan, each at the step that matches its anchor in this version. What
   /// is no longer possible is kept as skipped.
-  mutating func redo(_ interventions: [SavedIntervention], _ options: RunOptions, in deployment: Deployment) {
-    var branch = LabBranch(plan, name: plan.name, options, in: deployment)
-    for saved in interventions {
+  mutating func redo(
+    _ interventions: [SavedIntervention], _ options: RunOptions, in deployment: Deployment, pace: () -> Pace
+  ) {
+    var branch = LabBranch(plan, name: plan.name, options, in: deployment, pace: pace)
+    for saved in interventions where pace() == .goOn {
       let point = LabPoint(branch: 0, step: branch.step(for: saved))
       let intervention = (try? branch.intervention(like: saved, at: point.step)) ?? .skipped(saved.code)
-      guard let fork = branch.fork(point, intervention, name: plan.name, in: deployment) else { continue }
+      guard let fork = branch.fork(point, intervention, name: plan.name, in: deployment, progress: { _ in pace() })
+      else { continue }
       deeds.append(
         Deed(step: point.step, instant: branch.chronology.instant(of: point.step), intervention: intervention))
       branch = fork

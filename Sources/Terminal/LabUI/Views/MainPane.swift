@@ -13,6 +13,7 @@ extension AppState {
     switch view {
     case .run: runHeadline
     case .coupling, .safety: overlay?.headline ?? StyledLine()
+    case .requests where untracedNote(for: .graph) != nil: StyledLine()
     case .requests: RequestsView(self)?.headline ?? StyledLine("No request starts in this run.")
     case .load: LoadView(state: self).headline
     case .replicas: ReplicasView(self)?.headline ?? StyledLine("This design has no replicated log.")

@@ -15,6 +15,7 @@ struct RequestsView {
   /// Which of how many requests this is, from 1.
   private let number: (own: Int, all: Int)
   private let isClient: Bool
+  private let tracedSteps: Int?
   private let keys: String
   private let glyphs: GlyphSet
 
@@ -22,6 +23,7 @@ struct RequestsView {
   init?(_ state: AppState) {
     guard let waterfall = state.waterfall, let first = waterfall.rows.first else { return nil }
     self.waterfall = waterfall
+    tracedSteps = state.history.tracedSteps
     (step, glyphs, hidesFuture) = (state.moment.step, state.glyphs, state.hidesFuture)
     cursor = state.keptViews?.row ?? waterfall.worstRow
     number = (state.shownRequest + 1, state.digest.requests.count)
@@ -33,14 +35,15 @@ struct RequestsView {
     var line = StyledLine(waterfall.name, Style(.title, bold: true))
     guard !hidesFuture else { return line }
     if waterfall.rows.contains(where: { $0.bars.contains { $0.end.step > step } }) {
-      line.pieces.insert(.init("By the end of this run, ", Style(.muted)), at: 0)
+      line.pieces.insert(
+        .init(tracedSteps.map { "By step \($0), " } ?? "By the end of this run, ", Style(.muted)), at: 0)
     }
     if let bar = waterfall.rows[0].bars.last {
       let length = (bar.end.time - waterfall.start).rough
       if bar.hasFailed {
         line.append(" failed after \(length)", Style(.bad, bold: true))
       } else if bar.isOpen {
-        line.append(" is still waiting when the run ends", Style(.warning, bold: true))
+        line.append(" is still waiting" + (tracedSteps == nil ? " when the run ends" : ""), Style(.warning, bold: true))
       } else {
         line.append(isClient ? " was answered in \(length)" : " ran for \(length)")
       }

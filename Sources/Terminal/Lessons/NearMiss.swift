@@ -18,7 +18,7 @@ extension LessonPlay {
     guard hasRun || hasChecked, let unmet = conditions.first(where: { !practice.value(of: $0).isTrue }) else {
       return nil
     }
-    if step.edit != nil, practice.design.text.utf8.elementsEqual(lesson.designs[0].bytes) {
+    if step.edit != nil, Array(practice.design.text.utf8) == lesson.designs.first?.bytes {
       return "Not yet: the design does not have the edit."
     }
     // The learner has yet to open a run of the check.

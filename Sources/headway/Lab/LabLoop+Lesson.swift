@@ -129,7 +129,7 @@ extension LabLoop {
   func adopt(_ copy: LessonCopy) {
     guard var room else { return }
     let before = room.practice.replacements
-    room.adopt(copy)
+    room.adopt(copy, pendingEdits: state.whatIf.pendingText)
     self.room = room
     judging.take()?.work?.letGo()
     guard room.practice.replacements == before else {

@@ -231,11 +231,18 @@ struct LessonRoom {
   }
 
   /// Takes over what was done to a copy of the lesson beside the screen.
-  mutating func adopt(_ copy: LessonCopy) {
+  ///
+  /// - Parameter pendingEdits: the design with the edits that are not in its file yet.
+  mutating func adopt(_ copy: LessonCopy, pendingEdits: [UInt8]? = nil) {
     let (count, text) = (practice.replacements, practice.design.text)
     (play, practice, news, notice) = (copy.play, copy.practice, copy.news, "")
     if practice.design.text != text, case .lesson(_, .edited) = news { notice = Self.edited }
     keepDesign(since: count)
+    if practice.replacements != count, let designPath, let pendingEdits,
+      pendingEdits != Array(practice.design.text.utf8)
+    {
+      try? Self.write(pendingEdits, to: designPath + ".before")
+    }
     if case .lesson(_, .step) = news { keepDesignOfStep() }
   }
 

@@ -27,6 +27,10 @@ extension AppState {
 
   mutating func compareEdge() -> [Command] {
     if split?.counterpart.isCell == true { return returnToCard() }
+    guard !isInChallenge else {
+      notice = "in a challenge, the fix is yours to find"
+      return []
+    }
     guard beginEditing() else { return [] }
     let all = Connection.all(in: graph)
     let selected = all.filter(isSelected)

@@ -63,6 +63,11 @@ extension Graph {
     return []
   }
 
+  /// True for a message that goes through an outbox.
+  public func isRelayed(_ id: StepID) -> Bool {
+    self[id].verb.output != nil && (isInTransaction(id) || self[self[self[id].handler].node].work == .transactional)
+  }
+
   /// True if the step is a transaction (`tx`) or is nested in one.
   public func isInTransaction(_ id: StepID) -> Bool {
     if case .transaction = self[id].verb { true } else { self[id].parent.map { isInTransaction($0) } ?? false }

@@ -16,7 +16,7 @@ package struct ConnectionRuns {
       case done
       /// The receiver has replied before its last steps.
       case begun
-      /// The receiver has finished, but has left work to others by a message or a call that it did not await.
+      /// The receiver has finished, but left work to others by a message or a call whose end it did not await.
       case passedOn
       case stored, inOutbox, sent
     }
@@ -83,10 +83,15 @@ package struct ConnectionRuns {
       let handovers = connection.calledHandlers(experiments.index).flatMap(experiments.index.steps).filter { step in
         if case .call(let call) = graph[step].verb { !call.isAwaited } else { graph[step].verb.output != nil }
       }
-      return entries.contains { handovers.contains(where: $0.begins) } ? .passedOn : .done
+      let isAtWork = connection.calledHandlers(experiments.index).contains { handler in
+        entries.contains { graph[handler].steps.contains(where: $0.begins) }
+          && !entries.contains { $0.root(finishing: handler) != nil }
+          && baseline.entries.contains { $0.root(finishing: handler) != nil }
+      }
+      return isAtWork || entries.contains { handovers.contains(where: $0.begins) } ? .passedOn : .done
     }
     if entries.contains(where: { $0.root(handedOverBy: connection) != nil }) { return .stored }
-    return graph.isInTransaction(connection.step) ? .inOutbox : .sent
+    return graph.isRelayed(connection.step) ? .inOutbox : .sent
   }
 
   // MARK: With faults

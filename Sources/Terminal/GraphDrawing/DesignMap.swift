@@ -108,9 +108,7 @@ private struct StepReader {
     step.condition = condition(of: id)
     if case .call(let call) = graph[id].verb { step.lacksKey = lacksKey(call) }
     step.key = graph[id].verb.identity.map { graph[$0] }
-    let isInTransaction =
-      node.work == .transactional || parents.contains { if case .transaction = $0.verb { true } else { false } }
-    step.isRelayed = step.kind == .message && isInTransaction
+    step.isRelayed = graph.isRelayed(id)
     guard let effect = graph[id].effect else { return step }
     step.effect = graph[effect]
     let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }

@@ -23,7 +23,7 @@ package enum OperatedPart: String, CaseIterable, Sendable {
     case .topics: return channels.count { $0.kind == .topic }
     case .deadLetterQueues: return graph.channels.count - channels.count
     case .tables: return channels.count { $0.kind == .table }
-    case .outboxes: return nodes { graph[$0].verb.output != nil && graph.isInTransaction($0) }.count
+    case .outboxes: return nodes(withStep: graph.isRelayed).count
     case .timers: return own.flatMap(\.handlers).count { graph[$0].isFiredByTimer }
     case .locks: return own.count { $0.serial != nil }
     case .undoSteps: return max(graph.steps.count { $0.undo != nil }, graph.expectations.compensatedBy.count)

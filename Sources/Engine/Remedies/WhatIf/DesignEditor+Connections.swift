@@ -194,7 +194,7 @@ extension DesignEditor {
 }
 
 extension ChannelKind {
-  var verb: String { self == .queue ? "send" : "publish" }
+  fileprivate var verb: String { self == .queue ? "send" : "publish" }
 
   fileprivate var summary: String {
     self == .queue ? "a command that is stored until one consumer has done it" : "an event that every subscriber gets"

@@ -13,7 +13,7 @@ public enum ComparisonJSON {
       writer.field("command", "compare")
       writer.field("seed", comparison.seed)
       writer.field("logs", comparison.logs.rawValue)
-      writer.field("complete", comparison.isComplete)
+      writer.field("complete", comparison.isComplete && comparison.profiles.allSatisfy { !$0.report.isOpen })
       writer.field("verdict", comparison.verdict.rawValue)
       writer.list("designs", Array(comparison.designs.indices)) { writer, position in
         let design = comparison.designs[position]

@@ -105,10 +105,7 @@ struct DesignTotal {
   private let all: [ComparedRun]
 
   init(of design: Int, in comparison: Comparison) {
-    let shared = comparison.rows.filter {
-      $0.cells.count { $0.run?.unstruck.isEmpty == true } == comparison.designs.count
-    }
-    all = shared.compactMap { $0.cells[design].run }
+    all = comparison.sharedRows.compactMap { $0.cells[design].run }
   }
 
   var runs: Int { all.count }
@@ -125,8 +122,15 @@ func words(of outcome: [AnomalyCode]) -> String {
 }
 
 extension Comparison {
-  /// Totals of the calm run alone would make a broken design look clean.
-  var hasTotals: Bool { rows.count == 1 || DesignTotal(of: 0, in: self).runs > 1 }
+  /// Those whose faults have struck in every design.
+  fileprivate var sharedRows: [ComparisonRow] {
+    rows.filter { $0.cells.count { $0.run?.unstruck.isEmpty == true } == designs.count }
+  }
+
+  /// Totals of the runs without faults alone would make a broken design look clean.
+  var hasTotals: Bool {
+    rows.count == 1 || rows.allSatisfy(\.faults.isEmpty) || sharedRows.contains { !$0.faults.isEmpty }
+  }
 
   /// The anomaly codes of all runs, sorted.
   var codes: [String] { Set(rows.flatMap(\.cells).flatMap { $0.run?.outcome ?? [] }.map(\.rawValue)).sorted() }

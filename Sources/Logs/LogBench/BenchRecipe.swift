@@ -45,7 +45,12 @@ public struct BenchRecipe: Equatable, Sendable {
   /// What a counterexample lacks: its last weakened rule, or else the last setting that is off.
   public var missingRule: String? {
     guard steps != nil else { return nil }
-    return order.weakened.last?.name ?? order.settings.last { ["off", "false"].contains($0.value) }?.name
+    // A setting that is also a rule may be safe when it is off.
+    let rules = order.kind.knobs.map(\.name)
+    let off = order.settings.last { ["off", "false"].contains($0.value) && !rules.contains($0.name) }
+    let all = (order.settings + order.weakened).map(\.name)
+    let weakened = (try? BenchRun(self))?.weakened ?? []
+    return all.last { name in weakened.contains { $0.hasPrefix(name + "=") } } ?? off?.name
   }
 
   /// The same schedule with `missingRule`, without the steps that the rule prevents.
@@ -54,7 +59,10 @@ public struct BenchRecipe: Equatable, Sendable {
   public func restoringRule(script: BenchScript?) throws(BenchRefusal) -> BenchRecipe {
     guard let rule = missingRule, let steps else { return self }
     var restored = order
-    if order.weakened.isEmpty { restored.settings.append(BenchOrder.Choice(rule, "on")) }
+    restored.settings.removeAll { $0.name == rule }
+    if !order.kind.knobs.contains(where: { $0.name == rule }) {
+      restored.settings.append(BenchOrder.Choice(rule, "on"))
+    }
     restored.weakened.removeAll { $0.name == rule }
     var script = script ?? BenchScript(imitating: steps.map(\.words))
     for line in script.lines.indices { script.lines[line].isOptional = true }

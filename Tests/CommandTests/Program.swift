@@ -23,9 +23,12 @@ struct Program {
     let output = try scratch.handle("stdout")
     let messages = try scratch.handle("stderr")
     let typed = try scratch.write("stdin", input)
+    let keys = FileHandle(forReadingAtPath: typed)
+    // Foundation keeps some ended processes alive, and their files would use up the descriptors of a long sweep.
+    defer { for handle in [keys, output, messages] { try? handle?.close() } }
     let ended = DispatchSemaphore(value: 0)
     let process = try start(
-      arguments, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed),
+      arguments, in: folder, environment: environment, input: keys,
       output: output, messages: messages, onExit: { _ in ended.signal() })
     // `waitUntilExit` polls, which adds 50 ms to each of thousands of runs.
     ended.wait()
@@ -39,6 +42,7 @@ struct Program {
     _ = try start(
       ["-c", "printf '%s\\0' \(command)"], program: URL(fileURLWithPath: "/bin/sh"), output: pipe,
       messages: FileHandle.nullDevice)
+    defer { try? pipe.fileHandleForReading.close() }
     let bytes = pipe.fileHandleForReading.readDataToEndOfFile()
     return bytes.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
   }

@@ -79,7 +79,7 @@ package struct AccessOrder: Sendable {
     var changes: Bool { access.map { $0.outcome == .wrote || $0.outcome == .locked } ?? true }
   }
 
-  private static let rounds = 3
+  static let rounds = 3
 
   private let deployment: Deployment
   package private(set) var events: [Event] = []
@@ -90,14 +90,8 @@ package struct AccessOrder: Sendable {
   /// Indexed by `position(of:)`.
   private var points: [Int]
   private var repeats = LookupTable<UInt64, Int>()
-  /// How often each kind of event has occurred, and each kind of access to an ordinary value of a counter.
-  private var kinds = LookupTable<UInt64, Int>()
-  private var ordinaryAccesses = LookupTable<UInt64, Int>()
-  /// The counter that a timer moves through ordinary values, once it has done so for a few rounds.
-  private var counting: (row: Int, timer: NodeID)?
-  private let thinsCounters: Bool
-  /// True if the events at some of those values have no conflicts.
-  package private(set) var skipsCounterValues = false
+  /// Nil if every value of every counter gets its races.
+  private var counting: Boxed<CountingTimer>?
   /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
   private var gates = LookupTable<UInt64, Gate>()
   /// By attempt, the position of its last read of a row.
@@ -105,11 +99,16 @@ package struct AccessOrder: Sendable {
   private var holds = 0
 
   init(_ deployment: Deployment, thinsCounters: Bool) {
-    self.thinsCounters = thinsCounters && deployment.graph.rows.contains { $0.range != nil }
+    if thinsCounters, deployment.graph.rows.contains(where: { $0.range != nil }) {
+      counting = Boxed(wrappedValue: CountingTimer())
+    }
     self.deployment = deployment
     arrivals = Array(repeating: 0, count: deployment.firstReplica)
     points = Array(repeating: 0, count: 2 * deployment.graph.steps.count)
   }
+
+  /// True if some firings of a `CountingTimer` have no conflicts.
+  package var skipsCounterValues: Bool { counting?.wrappedValue.hasSkipped == true }
 
   /// The event with which a top-level trigger entered the system.
   package func entry(of root: UInt64) -> Event? { triggers[root].map { events[$0] } }
@@ -266,9 +265,9 @@ package struct AccessOrder: Sendable {
   private mutating func note(_ observed: RowEvent, behind gate: Gate?) {
     guard let row = deployment[observed.step].row else { return }
     let (unit, attempt) = (observed.unit, UInt64(observed.attempt))
-    let access = Access(observed, in: deployment, byClass: thinsCounters)
+    let access = Access(observed, in: deployment, byClass: counting != nil)
     let timer = deployment.graph[unit.handler].isVisit ? unit.node : timer(of: unit.root)
-    follow(access, observed, in: row.declared, of: timer)
+    counting?.wrappedValue.follow(observed, kind: access.kind, of: timer, in: deployment)
     // A scan reads the rows of all values.
     let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
     let value = isScanned ? 0 : deployment.value(of: row.field, root: unit.root).packed
@@ -282,37 +281,13 @@ package struct AccessOrder: Sendable {
         previousRead: previousRead))
   }
 
-  /// Notes whether a timer only moves a counter on through values that behave alike.
-  private mutating func follow(_ access: Access, _ event: RowEvent, in row: Int?, of timer: NodeID?) {
-    guard thinsCounters, event.outcome != .scanned else { return }
-    if let row, let timer, deployment.sharedRows.counters.isOrdinary(RowState(raw: event.state), ofRow: row) {
-      counting = Self.count(access.kind, in: &ordinaryAccesses, upTo: 2) ? nil : (row, timer)
-    } else if row == counting?.row {
-      counting = nil
-    } else if counting != nil, kinds[access.kind] ?? 0 < Self.rounds {
-      // After something new at another row, the next firings can have other races.
-      counting = nil
-      ordinaryAccesses = LookupTable()
-    }
-  }
-
   private func timer(of root: UInt64) -> NodeID? {
     if case .tick(let handler, _) = RootNumber(root) { deployment.graph[handler].node } else { nil }
   }
 
-  /// Returns whether an event is one of the first few of its round. Each firing is another round, so that of a timer
-  /// which only counts has to be one of the first few of its kind too.
+  /// Returns whether the event `isNews`.
   private mutating func count(_ round: UInt64, of kind: UInt64, timer: NodeID?) -> Bool {
-    let isNewRound = Self.count(round, in: &repeats)
-    guard thinsCounters, !Self.count(kind, in: &kinds), let timer, timer == counting?.timer else { return isNewRound }
-    skipsCounterValues = true
-    return false
-  }
-
-  private static func count(_ key: UInt64, in counts: inout LookupTable<UInt64, Int>, upTo most: Int = rounds) -> Bool {
-    counts.update(key, default: 0) {
-      $0 += 1
-      return $0 <= most
-    }
+    let isSkipped = counting?.wrappedValue.skips(kind, of: timer) == true
+    return repeats.increment(round) <= Self.rounds && !isSkipped
   }
 }

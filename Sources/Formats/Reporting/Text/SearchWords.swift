@@ -34,6 +34,7 @@ extension SearchReport {
   var raceWords: String? {
     guard let races, races.orders > 0 else { return nil }
     let orders = "\(counted(races.orders, "order")) of reads and writes"
+    if omissions[.counterValue] > 0 { return "\(orders), at the values of a counter that are near its thresholds" }
     if let holds = races.holds { return "\(orders): all with up to \(counted(holds, "hold")), and none with more" }
     guard isComplete else { return "\(orders) before the search ended" }
     return races.orders == 1 ? "the reads and writes have only 1 order" : "all \(orders)"

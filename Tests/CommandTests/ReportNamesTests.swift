@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import Testing
+import Tracing
 
 /// Reports say which files they are about, and which program wrote them.
 @Suite struct ReportNamesTests {

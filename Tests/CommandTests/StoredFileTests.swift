@@ -6,6 +6,7 @@ import Reporting
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// What a released program stored opens, whole. The files lie in `Tests/Fixtures/stored`, as that program wrote them.
 ///

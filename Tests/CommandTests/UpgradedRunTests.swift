@@ -3,6 +3,7 @@ import LabEngine
 import Reporting
 import Results
 import Testing
+import Tracing
 
 /// The saved runs of 0.3.0 keep their meaning in an engine with other hashes and steps.
 ///

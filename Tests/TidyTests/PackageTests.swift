@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func `the log of changes begins with the version that the program tells`() throws {
-    let source = try ProjectFiles.file(at: "Sources/Engine/LabEngine/Runs/RunFile.swift").text
+    let source = try ProjectFiles.file(at: "Sources/Engine/Tracing/Saved/RunFile.swift").text
     let version = try #require(source.firstMatch(of: /engineVersion = "([0-9.]+)"/)?.1)
     #expect(try ProjectFiles.file(at: "docs/changelog.md").lines.first { $0.hasPrefix("## ") } == "## \(version)")
   }

@@ -88,8 +88,6 @@ import Testing
     try terminal.wait(for: "broken at step")
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
-    // A line said what went on before there was a screen.
-    #expect(terminal.text.contains("running naive.yaml ..."))
   }
 
   // MARK: Terminals and environments

@@ -8,6 +8,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 @testable import headway
 

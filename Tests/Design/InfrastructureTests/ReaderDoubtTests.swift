@@ -5,6 +5,7 @@ import LabEngine
 import Primitives
 import Results
 import Testing
+import Tracing
 
 /// Terraform source and serverless.yml: what is left out is reported, guesses give no error, secrets are not stored.
 struct ReaderDoubtTests {

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// A search in sections against the search of the whole design, on templates whose overlay has an `expect`.
 struct SectionSearchTests {

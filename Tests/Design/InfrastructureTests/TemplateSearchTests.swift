@@ -5,6 +5,7 @@ import ProgressGraph
 import Results
 import Searching
 import Testing
+import Tracing
 
 /// Which faults are tried on infrastructure files, and that a search in sections says what one of the whole says.
 struct TemplateSearchTests {

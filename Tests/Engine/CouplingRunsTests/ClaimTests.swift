@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: the run behind each claim is repeated from the text of its fault, and the claim is compared with its trace,
 /// which the study never reads.

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: each limit is run again from the text of its fault, and a tenth shorter. Where a design has one path, the
 /// effects in the trace must also agree with the result, which is not read from a trace.

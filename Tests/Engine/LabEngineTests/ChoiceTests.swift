@@ -13,6 +13,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// Decisions in saved runs, in the search and in the lab.
 @Suite struct ChoiceTests {

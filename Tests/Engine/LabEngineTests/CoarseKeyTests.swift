@@ -7,6 +7,7 @@ import Simulation
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Two triggers that share the value of a field, in small designs whose outcome the definitions decide.
 @Suite struct CoarseKeyTests {

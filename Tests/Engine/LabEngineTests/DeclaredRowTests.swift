@@ -7,6 +7,7 @@ import ProgressGraph
 import Properties
 import Results
 import Testing
+import Tracing
 
 /// Declared rows, sweeps and isolation, as docs/graph-file.md#rows-with-states describes them.
 ///

@@ -7,6 +7,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Properties
+@testable import Tracing
 
 /// Strands that a join leaves behind, strands that decide for themselves, and what the judge expects of either.
 @Suite struct DetachedStrandTests {

@@ -9,6 +9,7 @@ import Simulation
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Runs that never come to rest are judged after a bound that these tests shorten; those that do, are not.
 @Suite struct EndlessRunTests {

@@ -5,6 +5,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Method: one run for each kind of fault; its trace must say what struck, whom, and when, in a line of its own.
 @Suite struct FaultTraceTests {

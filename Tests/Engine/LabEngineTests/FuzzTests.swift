@@ -3,6 +3,7 @@ import LabTesting
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: 2,000 valid designs drawn by seed (`RandomGraph`) are read, run with their faults on ideal logs, and judged;
 /// every tenth on replicated logs, and every tenth twice. None may trap, none may end without a verdict, and equal runs

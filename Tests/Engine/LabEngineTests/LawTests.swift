@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Laws that must hold for any design: small graphs are made by seed, changed in a way that must not matter (or only in
 /// one direction), and both are run under the same fault.

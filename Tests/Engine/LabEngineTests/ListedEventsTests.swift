@@ -4,6 +4,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 @Suite struct ListedEventsTests {
   private static let design = """

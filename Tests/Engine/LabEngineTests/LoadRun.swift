@@ -4,6 +4,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// One run of a small design under load.
 struct LoadRun {

@@ -12,6 +12,7 @@ import RaftLog
 import Results
 import SequencedLog
 import Testing
+import Tracing
 import VirtualLog
 
 /// What a file may say of a log is what the protocol takes: key for key, value for value.

@@ -6,6 +6,7 @@ import Simulation
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// What a node says until somebody confirms it: not once too few, and not a million times.
 @Suite struct LostLinkTests {

@@ -7,6 +7,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Method: one server of 10/s under loads whose fate is plain; then what is measured, judged and saved of them.
 @Suite struct OverloadTests {

@@ -5,6 +5,7 @@ import Properties
 import Results
 import Simulation
 import Testing
+import Tracing
 
 @testable import LabEngine
 

@@ -9,6 +9,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// Method: designs that show one documented behaviour or one public bug report each, with the outcome that their source
 /// gives; then what searches and saved runs make of instances and batches.

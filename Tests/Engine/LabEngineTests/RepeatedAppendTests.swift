@@ -5,6 +5,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// A log that changes its leader can hold an append twice: who put it there got no answer, and asked again. The search
 /// over pairs found it: the leader of a journal dies with a record, and later the node reads its journal.

@@ -9,6 +9,7 @@ import Simulation
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Records runs, executes them again from the file alone, and tampers with the file.
 @Suite struct ReplayTests {

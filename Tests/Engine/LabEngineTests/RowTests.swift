@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Rows, stored locks and deploys, as docs/graph-file.md and docs/runtime.md#rows describe them.
 ///

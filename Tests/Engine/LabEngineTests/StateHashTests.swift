@@ -6,6 +6,7 @@ import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Method: runs that end with equal machines and a different world must have different hashes, in every report.
 @Suite struct StateHashTests {

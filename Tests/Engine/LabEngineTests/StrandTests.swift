@@ -11,6 +11,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// What the judge, saved runs and the lab make of fan-outs.
 @Suite struct StrandTests {

@@ -9,6 +9,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// Runs designs whose nodes are triggered by timers, calm and with their node down when a timer is due.
 @Suite struct TimerTests {

@@ -12,6 +12,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// A run that nobody looks into is the run that somebody steps through: random designs, loads and faults, both ways.
 @Suite struct UnobservedRunTests {

@@ -4,6 +4,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Testing
+import Tracing
 
 /// A reliable call whose engine never answers: the caller's time-out is its own, however often it repeats itself.
 @Suite struct UnreachableEngineTests {

@@ -12,6 +12,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Reporting
+@testable import Tracing
 
 /// One run of a small design on ideal logs, with what its report says.
 struct JudgedRun {

@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// A queue on a Raft group that a file has weakened, with the fault that the missing rule guards against, and the same
 /// fault with the rule in place: what the log forgets is lost work, told by the judge of the graph.

@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import Results
+import SpanChecking
 import Testing
 
 /// Method: outlines of spans against a design that has what they show, and one that does not (HW601 to HW606).

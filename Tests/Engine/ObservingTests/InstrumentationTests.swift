@@ -2,6 +2,7 @@ import Checking
 import LabEngine
 import LabTesting
 import Results
+import SpanChecking
 import Testing
 
 /// Method: recordings of real libraries that lose context, hide failures or record twice. Each has a README.

@@ -5,7 +5,9 @@ import LabEngine
 import LabTesting
 import ProgressGraph
 import Results
+import SpanChecking
 import Testing
+import Tracing
 
 /// Method: the simulator is the oracle. Each scenario of the library is exported as spans in each style, and observed.
 @Suite struct LibraryOracleTests {

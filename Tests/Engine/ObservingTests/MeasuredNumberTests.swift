@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Remedies
 import Results
+import SpanChecking
 import Testing
 
 /// Method: a design with known numbers is run under load, and its spans are measured for the same design without them.

@@ -4,6 +4,7 @@ import LabEngine
 import Observing
 import Primitives
 import Results
+import SpanChecking
 import Testing
 
 @testable import Spans

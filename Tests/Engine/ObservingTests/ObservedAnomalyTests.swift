@@ -1,5 +1,6 @@
 import Checking
 import Results
+import SpanChecking
 import Testing
 
 /// Method: outlines of spans with an anomaly, each beside a close relative without one.

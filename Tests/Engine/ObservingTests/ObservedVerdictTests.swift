@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import Results
+import SpanChecking
 import Testing
 
 /// Method: outlines of what real systems record, in which a fault could pass unseen or healthy work could fail.

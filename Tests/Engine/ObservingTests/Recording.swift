@@ -2,6 +2,7 @@ import Checking
 import LabEngine
 import LabTesting
 import Results
+import SpanChecking
 import Testing
 
 /// A folder of `Tests/Fixtures/traces`: the spans of a real system, and its design.

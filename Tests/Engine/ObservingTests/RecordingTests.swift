@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import Results
+import SpanChecking
 import Testing
 
 /// Method: recordings of real systems, against the log of what really happened in each.

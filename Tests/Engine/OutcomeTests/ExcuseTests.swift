@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import Results
 import Testing
+import Tracing
 
 /// Method: a design runs under one fault, beside a twin in which the same violation has its excuse.
 @Suite struct ExcuseTests {

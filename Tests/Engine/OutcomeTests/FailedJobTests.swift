@@ -1,6 +1,7 @@
 import LabEngine
 import Results
 import Testing
+import Tracing
 
 /// Method: a job fails while `mailer` is down, and each design does something else with it. Twins differ in one step.
 @Suite struct FailedJobTests {

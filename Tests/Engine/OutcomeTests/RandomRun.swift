@@ -7,6 +7,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// A random design under up to two random faults.
 struct RandomRun {

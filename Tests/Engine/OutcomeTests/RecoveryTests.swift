@@ -4,6 +4,7 @@ import ProgressGraph
 import Properties
 import Results
 import Testing
+import Tracing
 
 /// Method: one run leaves work parked or waiting. The recovery finishes it in one design, and cannot in its twin.
 @Suite struct RecoveryTests {

@@ -6,6 +6,7 @@ import LabTesting
 import Remedies
 import Results
 import Testing
+import Tracing
 
 /// On logs that never fail: what remedies change is above them.
 let idealLogs = RunOptions(logs: .ideal)

@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// The cells of docs/failure-tables.md#agents. They die and decide again: the first decision is the left branch, and
 /// any other one the right branch.

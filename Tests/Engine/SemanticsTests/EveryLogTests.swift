@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// A graph comes to the same over every log: with nothing broken, with every single fault that a search knows, and with
 /// one machine of the log gone for good.

@@ -5,6 +5,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// The scenarios of the library have their declared outcomes on other logs too. `Scripts/check-library` runs them on
 /// the logs that the files name.

@@ -2,6 +2,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// The one place where the tables meet the engine: a graph text and a scenario in, codes and FAIL out.
 struct LabRun {

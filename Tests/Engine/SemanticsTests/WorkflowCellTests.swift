@@ -3,6 +3,7 @@ import ProgressGraph
 import Properties
 import Results
 import Testing
+import Tracing
 
 /// The simulated outcome of every cell of docs/failure-tables.md#workflows equals the cell, over both kinds of log.
 ///

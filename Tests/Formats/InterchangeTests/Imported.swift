@@ -4,6 +4,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// What an import made of some texts: a graph file that loads and whose run comes to an end.
 struct Imported {

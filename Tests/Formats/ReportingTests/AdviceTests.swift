@@ -4,6 +4,7 @@ import ProgressGraph
 import Remedies
 import Results
 import Testing
+import Tracing
 
 @testable import Reporting
 

@@ -3,6 +3,7 @@ import ProgressGraph
 import Reporting
 import Results
 import Testing
+import Tracing
 
 /// Method: a baseline of a search that listed each subject, applied to one that tells them as one.
 @Suite struct AlikeBaselineTests {

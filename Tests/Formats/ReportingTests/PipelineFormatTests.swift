@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import Results
 import Testing
+import Tracing
 
 @testable import Reporting
 

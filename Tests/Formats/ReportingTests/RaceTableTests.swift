@@ -5,6 +5,7 @@ import Results
 import Stepping
 import Testing
 import Text
+import Tracing
 
 @testable import Reporting
 

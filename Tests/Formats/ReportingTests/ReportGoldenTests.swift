@@ -3,6 +3,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 @testable import Reporting
 

@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 @testable import Reporting
 

@@ -11,6 +11,7 @@ import Testing
 @testable import Exploration
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// Method: small graphs whose numbers of states are kept as goldens, and the law that whatever the simulator does is a
 /// path of what was explored.

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Whole graphs: the same with and without replicated logs, twice in one process, and in two processes.
 @Suite struct GraphTimeTests {

@@ -9,6 +9,7 @@ import Screen
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// A lab over a run that is made up by hand: no engine decides what these tests see.
 enum Checkout {

@@ -5,6 +5,7 @@ import Results
 import Screen
 import Stepping
 import Testing
+import Tracing
 
 @testable import LabUI
 

@@ -6,6 +6,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 @Suite struct GraphPaneTests {
   private func state(selecting name: String, width: Int = 80, height: Int = 24) throws -> AppState {

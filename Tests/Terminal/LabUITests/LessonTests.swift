@@ -2,6 +2,7 @@ import LabEngine
 import Lessons
 import Screen
 import Testing
+import Tracing
 
 @testable import LabUI
 

@@ -9,6 +9,7 @@ import Screen
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 @testable import LabUI
 

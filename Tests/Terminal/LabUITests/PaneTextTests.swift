@@ -8,6 +8,7 @@ import Screen
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// Whatever a pane of the lab shows is also there as plain lines, for those who do not look at a
 /// screen: `headway show RUN --step N --pane PANE`.

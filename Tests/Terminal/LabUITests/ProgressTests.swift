@@ -8,6 +8,7 @@ import Results
 import Screen
 import Stepping
 import Testing
+import Tracing
 
 @testable import LabUI
 

@@ -9,6 +9,7 @@ import Properties
 import Results
 import Screen
 import Testing
+import Tracing
 
 @testable import LabUI
 @testable import Stepping

@@ -5,8 +5,10 @@ import Primitives
 import ProgressGraph
 import Results
 import Screen
+import SpanChecking
 import Stepping
 import Testing
+import Tracing
 
 /// Method: a trace of one span is fitted to a design, and the panes of its run are read.
 @Suite struct SeenScreenTests {

@@ -8,6 +8,7 @@ import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// The timeline with its branches, bookmarks, and going back to what was looked at.
 @Suite struct TimeTests {

@@ -1,5 +1,8 @@
+import Documents
+import GraphFile
 import LabEngine
 import Primitives
+import ProgressGraph
 import Results
 import Testing
 
@@ -59,6 +62,28 @@ import Testing
       throw LessonMistake(line: 1, "it was not refused")
     }
     #expect(text.contains(reason))
+  }
+
+  @Test func `a forbidden word counts only as a whole word`() throws {
+    let named = Self.keyed + ["{call: pay, retry: 2}", "{call: pay, retry: 2}\n      - {compute: cache}"]
+    #expect(try verdict("charge-once", named) == .refused("this challenge is to be solved without `cache`"))
+    let longer = try verdict("charge-once", named + ["compute: cache", "compute: cachet"])
+    #expect(String(describing: longer).contains("solved(score"))
+  }
+
+  @Test func `work that is done twice has to stay twice`() throws {
+    func design(_ steps: String) throws -> (document: Item, graph: Graph) {
+      let bytes = Array("nodes: {shop: {do: [\(steps)]}}".utf8)
+      return (
+        try #require(YamlDocument.readForeign(bytes, file: "shop.yaml").document),
+        try #require(Lab.load(bytes, file: "shop.yaml").graph)
+      )
+    }
+    let challenge = try #require(try CourseTests.lesson("charge-once").challenge)
+    let twice = try design("{effect: mail}, {effect: mail}")
+    #expect(EditRules(challenge: challenge, old: twice, new: twice).objection == nil)
+    let once = try design("{effect: mail}")
+    #expect(EditRules(challenge: challenge, old: twice, new: once).objection?.contains("must keep its work") == true)
   }
 
   @Test func `a failure has its story, and a slow or costly design fails too`() throws {

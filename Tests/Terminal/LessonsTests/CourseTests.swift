@@ -3,6 +3,7 @@ import LabEngine
 import LabTesting
 import Stepping
 import Testing
+import Tracing
 
 @testable import Lessons
 

@@ -1,6 +1,7 @@
 import LabEngine
 import Stepping
 import Testing
+import Tracing
 
 @testable import Lessons
 

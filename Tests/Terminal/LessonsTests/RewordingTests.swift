@@ -1,5 +1,6 @@
 import LabEngine
 import Testing
+import Tracing
 
 @testable import Lessons
 

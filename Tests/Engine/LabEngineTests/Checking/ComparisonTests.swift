@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: the four designs of the checkout, and small pairs of designs whose difference docs/failure-tables.md
 /// predicts, are compared; cells are checked against single runs and against the tables.

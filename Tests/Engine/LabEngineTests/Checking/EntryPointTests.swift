@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 @testable import Searching
 

@@ -8,6 +8,7 @@ import Searching
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// An expectation holds only if a run could have broken it.
 ///

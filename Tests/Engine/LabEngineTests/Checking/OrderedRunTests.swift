@@ -52,7 +52,7 @@ struct OrderedRunTests {
   }
 
   /// Method: random designs with rows, every second one under a fault, against a search that makes every run.
-  @Test func `reusing the runs of abandoned holds changes nothing but the work`() throws {
+  @Test func `forking and reusing the runs of holds changes nothing but the work`() throws {
     var saved = 0
     for seed in 0..<UInt64(Sweep.count(200)) {
       let text = RandomRows.text(seed: seed)
@@ -77,7 +77,8 @@ struct OrderedRunTests {
     search.reusesRuns = reusesRuns
     let work = Atomic(0)
     let base = SearchTally.Run(run, faults: faults, ranks: [], seed: 1, choices: .none, way: 0)
-    let result = search.explore(base, within: faults.isEmpty ? .withoutFault : .withFault, crew: OneByOne()) { _ in
+    let crew: any Crew = reusesRuns ? Backwards() : OneByOne()
+    let result = search.explore(base, within: faults.isEmpty ? .withoutFault : .withFault, crew: crew) { _ in
       work.add(1, ordering: .relaxed)
       return .goOn
     }

@@ -124,13 +124,6 @@ import Testing
 
   // MARK: Crews
 
-  /// Does everything in the opposite order.
-  private struct Backwards: Crew {
-    func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
-      (0..<count).reversed().map(body).reversed()
-    }
-  }
-
   @Test func `it does not matter who does which part first`() throws {
     let loaded = try graph(Self.twice).loaded
     let options = CheckOptions(run: RunOptions(logs: .ideal), faults: 2, seeds: 50)

@@ -10,6 +10,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// `check` finds a race without a scenario, whatever the latencies are.
 ///

@@ -5,6 +5,7 @@ import Results
 import Testing
 
 @testable import LabEngine
+@testable import Tracing
 
 /// Saved failures are executed again on the same design, on a mended one and on one that changed beyond recognition.
 @Suite struct RegressionTests {

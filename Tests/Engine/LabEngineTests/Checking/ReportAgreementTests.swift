@@ -9,6 +9,7 @@ import Properties
 import Remedies
 import Results
 import Testing
+import Tracing
 
 @testable import Reporting
 

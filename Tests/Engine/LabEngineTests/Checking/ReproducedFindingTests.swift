@@ -3,6 +3,7 @@ import LabEngine
 import LabTesting
 import Results
 import Testing
+import Tracing
 
 /// Method: valid designs drawn by seed (`RandomGraph`) are searched with single faults. Whatever is found is looked for
 /// in a run with the faults as they are printed, read again as from the command line.

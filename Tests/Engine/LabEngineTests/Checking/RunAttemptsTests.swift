@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: the attempts of every small scenario of the library are counted against the engine's own observations.
 @Suite struct RunAttemptsTests {

@@ -8,6 +8,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Searching
+@testable import Tracing
 
 /// What a search keeps is reduced until nothing can be left out, which is tried here one removal at a time.
 @Suite struct ShrinkingTests {
@@ -102,7 +103,7 @@ import Testing
       let replay = Lab.replay(file)
       #expect(replay.replay?.isExact == true, "\(violation.code): \(String(describing: replay.replay))")
       #expect(replay.scenarios.first?.outcome.contains(violation.code) == true)
-      guard file.actions.count < violation.steps, file.actions.count < 120 else { continue }
+      guard file.outcome.steps < violation.steps, file.actions.count < 120 else { continue }
       shrunk += 1
       let shrinker = RunShrinker(deployment, load: graph.usualLoad, violation: violation)
       let actions = try #require(shrinker.actions(of: file.actions))

@@ -4,6 +4,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// Method: the step `old` of a durable node is renamed, and the fault that `diff` names is run on the old version.
 @Suite struct SuggestedDeployTests {

@@ -5,8 +5,10 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import SpanChecking
 import Stepping
 import Testing
+import Tracing
 
 /// Method: traces in the shapes that real libraries record, written as indented lines, are fitted to small designs.
 @Suite struct TraceFitTests {

@@ -4,6 +4,7 @@ import ProgressGraph
 import Remedies
 import Results
 import Testing
+import Tracing
 
 /// Damage that lies between two kinds of anomaly, or behind a harmless one, still breaks its expectation.
 ///

@@ -4,6 +4,7 @@ import LogPictures
 import LogStories
 import Primitives
 import Stepping
+import Tracing
 
 /// What the bench has recorded up to one decision of a machine.
 struct DecisionEvidence {

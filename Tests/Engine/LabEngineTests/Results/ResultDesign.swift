@@ -4,6 +4,7 @@ import LabEngine
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
 /// A design that the tests of results run and check, on ideal logs.
 struct ResultDesign {

@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Stepping
 import Testing
+import Tracing
 
 /// Nothing is lost. Whatever is done before the tip opens a branch of its own, and every earlier branch
 /// keeps its steps.

@@ -9,6 +9,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// What a person did is done again in an engine that has changed.
 ///

@@ -6,6 +6,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// Method: a consumer is called like something else that acts in a trace. Each is told only what happened to it.
 @Suite struct EventPlaceTests {

@@ -14,6 +14,7 @@ import Testing
 @testable import Explaining
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// Why: an explanation shows only steps that had a part in what it explains, and names the fault without which it would
 /// not have come to that.

@@ -4,6 +4,7 @@ import ProgressGraph
 import Results
 import Stepping
 import Testing
+import Tracing
 
 @Suite struct LabSessionTests {
   private static let text = """

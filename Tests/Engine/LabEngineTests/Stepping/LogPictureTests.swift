@@ -9,6 +9,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// Method: a queue over each protocol, with an orderer that dies while messages are on their way. After every action
 /// the picture of the log is held against its machines and against every picture before it.
@@ -61,7 +62,7 @@ import Testing
     }
     let deployment = Deployment(graph, logs: .replicated)
     let placement = try #require(deployment.placements.first)
-    var track = LabTrack(deployment, plan, RunOptions())
+    var track = LabTrack(deployment, plan, RunOptions(), tracedSteps: .max)
     var gallery = Gallery()
     repeat {
       let cluster = track.execution.simulator.cluster

@@ -6,6 +6,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// What a person does to a run beside breaking it: healing, sending, deciding what comes next.
 @Suite struct ManualActionTests {

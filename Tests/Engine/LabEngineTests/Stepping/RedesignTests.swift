@@ -5,6 +5,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// A design is changed while somebody has branches of it: they run again on the new one, and tell whether it helped.
 @Suite struct RedesignTests {

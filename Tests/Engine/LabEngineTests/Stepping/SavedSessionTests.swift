@@ -7,6 +7,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// A session that was saved is the session that goes on: the same branches, the same place, the same states.
 @Suite struct SavedSessionTests {

@@ -5,6 +5,7 @@ import Testing
 
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// Regression by file: the run that a person saves in the lab is replayed first by the next check, in as few actions as
 /// will do, and one that no longer fits the graph is reported.

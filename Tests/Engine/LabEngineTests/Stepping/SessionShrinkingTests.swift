@@ -6,6 +6,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import Stepping
+@testable import Tracing
 
 /// Shrink: `R` leaves of a run that violates something only what is needed for it, which is tried here by leaving out
 /// each thing that remains.

@@ -8,6 +8,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// A story names the fault, what followed from it, and the damage, and nothing else.
 @Suite struct StoryTests {

@@ -3,6 +3,7 @@ import ProgressGraph
 import Reporting
 import Stepping
 import Testing
+import Tracing
 
 /// Method: runs of one small design whose messages can be counted by hand.
 @Suite struct TrafficTests {

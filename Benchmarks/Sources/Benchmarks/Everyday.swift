@@ -42,7 +42,7 @@ enum Everyday {
     try process.run()
     defer { process.terminate() }
     var text = ""
-    while !text.contains("verified:") {
+    while !text.contains("has passed the check") {
       let bytes = messages.fileHandleForReading.availableData
       guard !bytes.isEmpty else { throw Program.Failure(description: "no remedy was found within the budget") }
       text += String(decoding: bytes, as: UTF8.self)

@@ -13,6 +13,7 @@ let layers: [[Module]] = [
     cold("Design/Diagnostics"),
     hot("Formats/Spans"),
     system("Formats/CLibYAML"),
+    system("CMalloc"),
   ],
   [
     warm("Design/ProgressGraph", "Primitives"),
@@ -196,9 +197,9 @@ let layers: [[Module]] = [
     cold(
       "headway",
       """
-      ArgumentParser CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure Interchange
-      LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting Results Screen
-      Searching SessionText SpanChecking Spans Stepping SystemPackage Text Tracing
+      ArgumentParser CMalloc CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure
+      Interchange LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting
+      Results Screen Searching SessionText SpanChecking Spans Stepping SystemPackage Text Tracing
       """)
   ],
   [

@@ -1,3 +1,4 @@
+import CMalloc
 import Glibc
 
 /// The Linux-specific calls that the commands need beyond POSIX. A port to another system starts here.
@@ -18,6 +19,9 @@ enum OperatingSystem {
     let all = [sysconf(Int32(_SC_PHYS_PAGES)) * pageSize, limit(of: __RLIMIT_RSS)] + groups.compactMap { Int($0) }
     return all.filter { $0 > 0 }
   }
+
+  /// Gives freed memory back to the system. Each thread has its own heap, so no other one could reuse it.
+  static func releaseFreedMemory() { malloc_trim(0) }
 
   /// The limit on address space (`ulimit -v`), in bytes.
   static var addressSpaceLimit: Int { limit(of: RLIMIT_AS) }

@@ -394,6 +394,7 @@ final class LabLoop {
   ) {
     guard work?.givesWay != false else { return handle(.failed("another task is running: Esc stops it")) }
     work?.letGo()
+    if session.history.tracedSteps != nil { OperatingSystem.releaseFreedMemory() }
     let begun = SideWork(words, givesWay: givesWay, body)
     work = begun
     // Most runs are done before anybody could see that they began.

@@ -48,10 +48,10 @@ import Testing
     var (_, state) = try open(load("naive-checkout"))
     for status in [ProblemList.Status.notStarted, .running("checking"), .stopped] {
       _ = update(&state, .checking(status, found: []))
-      #expect(!state.text.contains("no run fails"))
+      #expect(!state.text.contains("no checked run fails"))
     }
     _ = update(&state, .listed(Lab.check(try load("naive-checkout"), CheckOptions()) { _ in .stop }))
-    #expect(state.text.contains("? search incomplete") && !state.text.contains("no run fails"))
+    #expect(state.text.contains("? search incomplete") && !state.text.contains("no checked run fails"))
   }
 
   @Test func `an error that no run shows is a problem`() throws {
@@ -59,7 +59,7 @@ import Testing
     let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
     var (_, state) = try open(loaded)
     _ = update(&state, .listed(Lab.lint(loaded, RuleOptions())))
-    #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no run fails"))
+    #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no checked run fails"))
     state.focus = .problems
     _ = state.openProblem(0)
     #expect(state.text.contains("design.yaml:1:") && state.text.contains("headway explain HW201"))

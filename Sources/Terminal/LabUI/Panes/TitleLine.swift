@@ -80,10 +80,9 @@ struct TitleLine {
     let modes = [
       state.whatIf.isOpen ? "EDITING" : nil, state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT END" : nil,
     ]
-    let traced = history.tracedSteps.map { [StyledLine("events to step \($0)", Style(.muted))] } ?? []
     let edits = StyledLine("+\(counted(state.whatIf.editCount, "edit"))", Style(.warning, bold: true))
     status =
-      (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : []) + (state.width < 120 ? [] : traced)
+      (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : [])
       + modes.compactMap(\.self).map { StyledLine($0, Style(.accent, bold: true)) }
   }
 

@@ -68,7 +68,8 @@ public struct ProblemList: Sendable {
     all = (former.map { endings(from: $0, to: now) } ?? []) + all
     if !hasError {
       let isClean = proven.isEmpty && gaps.isEmpty
-      all.insert(ProblemRow(.verdict, isClean ? .holds : .open, isClean ? "no run fails" : "no error was found"), at: 0)
+      all.insert(
+        ProblemRow(.verdict, isClean ? .holds : .open, isClean ? "no checked run fails" : "no error was found"), at: 0)
     }
     replace(rows: all + gaps, of: report)
     status = .finished

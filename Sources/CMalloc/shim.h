@@ -1,0 +1,2 @@
+// Swift's Glibc lacks this header.
+#include <malloc.h>

@@ -193,12 +193,7 @@ final class LabLoop {
 
   private func perform(_ command: Command) {
     switch command {
-    case .go(let step) where session.distance(to: step) > Self.mostStepsAtOnce:
-      return begin("going to step \(min(step, session.history.tip))") { [session] _ in
-        var copy = session
-        copy.go(to: step)
-        return .session(copy, then: nil)
-      }
+    case .go(let step) where session.distance(to: step) > Self.mostStepsAtOnce: return goBeside(to: step)
     case .go(let step): session.go(to: step)
     case .intervene(let intervention): return intervene(intervention)
     case .plan(let text): return inject(written: text)
@@ -239,12 +234,7 @@ final class LabLoop {
     case .compare(let old, let new):
       let difference = MomentDifference(from: session.moment(at: old), to: session.moment(at: new), in: session.graph)
       return handle(.compared(old, new, difference))
-    case .compareBranches(let old, let new):
-      guard session.hasAllEvents(of: old), session.hasAllEvents(of: new) else {
-        return handle(.failed("under this load too few events are kept to compare; compare the charts"))
-      }
-      let difference = TraceDifference(from: session.events(of: old), to: session.events(of: new))
-      return handle(.comparedBranches(old, new, difference))
+    case .compareBranches(let old, let new): return compareBranches(old, new)
     case .undo: session.undo()
     case .redo: session.redo()
     case .setMouse(let isOn): return terminal.setMouse(isOn)
@@ -266,6 +256,22 @@ final class LabLoop {
       return
     }
     handle(.session(session.history, session.moment))
+  }
+
+  private func goBeside(to step: Int) {
+    begin("going to step \(min(step, session.history.tip))") { [session] _ in
+      var copy = session
+      copy.go(to: step)
+      return .session(copy, then: nil)
+    }
+  }
+
+  private func compareBranches(_ old: Int, _ new: Int) {
+    guard session.hasAllEvents(of: old), session.hasAllEvents(of: new) else {
+      return handle(.failed("under this load too few events are kept to compare; compare the charts"))
+    }
+    let difference = TraceDifference(from: session.events(of: old), to: session.events(of: new))
+    handle(.comparedBranches(old, new, difference))
   }
 
   private func inject(written text: String) {

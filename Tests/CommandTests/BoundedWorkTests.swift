@@ -45,6 +45,11 @@ struct BoundedWorkTests {
     #expect(try Program.run(check + ["--jobs", "5"]).output == one.output)
   }
 
+  @Test func `a check says that a call times out without a fault`() throws {
+    let design = Repository.path("Benchmarks/graphs/slow-partner.yaml")
+    #expect(try Program.run(["check", design, "--budget", "30"]).output.contains("`desk` times out on `bindery`"))
+  }
+
   @Test func `coupling estimates what its budget leaves`() throws {
     let design = Repository.path("Graphs/marketplace/durable-saga.yaml")
     let cut = try Program.run(["coupling", design, "--all", "--budget", "1ms"])

@@ -334,19 +334,8 @@ extension Module {
   /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
   private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
 
-  /// `Scripts/build.bash` asks for a quick build that keeps a second core busy. Other builds get the plain graph.
+  /// `Scripts/build.bash` asks for a quick build that keeps a second core busy.
   private static var isParallelBuild: Bool { !isFullBuild && Context.environment["HEADWAY_PARALLEL"] == "1" }
-
-  /// Targets that wait for one that they do not import, so that they compile beside a long one. SwiftPM has no
-  /// priorities: it starts ready targets in reverse order of their names.
-  private static var waits: [String: String] {
-    [
-      // Beside `LogBench`, which needs all logs.
-      "GraphNodes": "LogViews",
-      // Beside `LabEngine`, as is `GraphDrawing`, which imports `Screen`.
-      "DesignDiff": "LabWorld", "Screen": "LabWorld", "Spans": "LabWorld",
-    ]
-  }
 
   /// The logs that few designs choose, and the warm modules that take part in runs and searches.
   private static var hotInFullBuild: [String] {
@@ -358,8 +347,7 @@ extension Module {
 
   func target(in root: String, below: Set<String>) -> Target {
     let path = "\(root)/\(folder)"
-    var dependencies = below.sorted().map(dependency)
-    if Self.isParallelBuild, let awaited = Self.waits[name] { dependencies.append(.target(name: awaited)) }
+    let dependencies = below.sorted().map(dependency)
     // The targets above `LabEngine` form a chain, which would keep only one core busy.
     let isBatched = Self.isParallelBuild && root == "Sources" && kind == .cold && below.contains("LabEngine")
     let swiftSettings =

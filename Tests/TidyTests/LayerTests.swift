@@ -30,7 +30,6 @@ import Testing
     }
   }
 
-  /// SwiftPM's own check would also accept what a target only waits for in a parallel build.
   @Test func `a test imports only what it depends on`() throws {
     let targets = try PackageManifest(build: "quick").targets
     let files = Dictionary(grouping: try ProjectFiles.all().filter { $0.isSwift && !$0.isSource }, by: \.target)

@@ -20,16 +20,11 @@ import Testing
     #expect(!targets.contains { $0.flags.contains("-enable-batch-mode") })
   }
 
-  @Test func `a parallel build batches only unoptimized targets, and adds only its waits`() throws {
-    let plain = try PackageManifest(build: "quick").targets
+  @Test func `a parallel build batches only unoptimized targets`() throws {
     let parallel = try PackageManifest(build: "quick", isParallel: true).targets
     // Batches would keep the optimizer from seeing a whole target.
     let batched = parallel.filter { $0.flags.contains("-enable-batch-mode") }
     #expect(!batched.isEmpty && batched.allSatisfy { $0.flags.contains("-Onone") })
-    let waits = zip(plain, parallel).flatMap { plain, parallel in
-      plain.targetDependencies.symmetricDifference(parallel.targetDependencies).map { "\(plain.name) \($0)" }
-    }
-    #expect(waits.sorted() == ["DesignDiff LabWorld", "GraphNodes LogViews", "Screen LabWorld", "Spans LabWorld"])
   }
 
   @Test func `the log of changes begins with the version that the program tells`() throws {

@@ -76,7 +76,19 @@ struct LoadCommandTests {
   func `each command of a random design shows its result`(seed: UInt64) throws {
     let folder = try Folder()
     let file = try folder.write("design.yaml", OddNames.design(seed: seed))
-    let program = try Program.run(["load", file, "--load", "2/s", "--logs", "ideal", "--format", "json"])
+    try expectReplays(ofLoad: [file])
+  }
+
+  /// In the first, a consumer backs off for three minutes. The second is close to its capacity.
+  @Test(arguments: [
+    ("trip-booking/events-that-take-back", "down: rental"), ("marketplace/saga-in-memory", "pause: cart"),
+  ])
+  func `a backlog is reported as its printed run shows it`(design: String, fault: String) throws {
+    try expectReplays(ofLoad: [Repository.path("Graphs/\(design).yaml"), "--fault", "{\(fault), at: 30s, for: 10s}"])
+  }
+
+  private func expectReplays(ofLoad arguments: [String]) throws {
+    let program = try Program.run(["load"] + arguments + ["--load", "2/s", "--logs", "ideal", "--format", "json"])
     // Some designs have no entry point that takes a load.
     guard program.status != 2 || !Sweep.isComplete else { return }
     func runs(in value: Any) -> [[String: Any]] {

@@ -91,6 +91,10 @@ struct LoadRig: Sendable {
     let judged = max(.seconds(15), rate.time(for: 200))
     var (recovery, result) = (Recovery(judgedFor: isPatient ? nil : judged), LoadStudy.Trial.Result?.none)
     if fault?.hasNoEnd(in: deployment.graph) ?? (spike == nil) { result = .undecided }
+    // The load of the returned plan is longer, so that rerunning it also checks the latency expectation (`answers`).
+    func shownEnd() -> SimInstant {
+      max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + judged
+    }
     while result == nil, run.simulator.now < run.load.end {
       let steps = run.simulator.steps
       let (now, afterwards) = (run.simulator.now, run.meter?.phases.afterwards ?? .start)
@@ -98,17 +102,25 @@ struct LoadRig: Sendable {
       guard !run.isStopped, let meter = run.meter else { throw Stopped() }
       guard run.simulator.steps > steps else { break }
       if run.unstruck.isEmpty { result = recovery.judge(meter, at: run.simulator.now) }
+      if result == .down, try channelCatchesUp(in: run, by: shownEnd()) { result = nil }
     }
-    // Lengthen the load in the returned plan, so that rerunning it also checks the latency expectation (`answers`).
-    let shown =
-      max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + judged
-    let length = min(patience, (shown - run.load.lastPartStart).roundedUp)
+    let length = min(patience, (shownEnd() - run.load.lastPartStart).roundedUp)
     return trial(run, rate, load(rate, spike: spike, lasting: length), seed, result ?? .undecided)
+  }
+
+  /// True if the longest backlog is that of a channel, and halves by then. Its consumer may only be in a long backoff.
+  private func channelCatchesUp(in run: Execution, by end: SimInstant) throws(Stopped) -> Bool {
+    func backlog(_ run: Execution) -> Int { run.meter?.readChannels.map(\.line.level).max() ?? 0 }
+    guard backlog(run) > run.meter?.nodes.map(\.line.level).max() ?? 0 else { return false }
+    var ahead = run
+    ahead.finish(after: min(end, run.load.end), pace: pace)
+    if ahead.isStopped { throw Stopped() }
+    return 2 * backlog(ahead) < backlog(run)
   }
 
   /// Runs the plan of a trial to its end, and judges it as `run` does: `Recovery` only predicts that from the start.
   ///
-  /// A short run can miss a share by chance, so one that does gets as many triggers as `sustain` gives.
+  /// A short run can miss a share or end with a backlog by chance, so it then gets 5,000 more triggers.
   mutating func confirmed(_ trial: LoadStudy.Trial) throws(Stopped) -> LoadStudy.Trial {
     guard trial.isServed, let last = trial.plan.load.parts.last else { return trial }
     var result = trial
@@ -118,10 +130,10 @@ struct LoadRig: Sendable {
       var run = start(result.plan.load, trial.plan.faults, trial.seed)
       run.finish(atStep: .max, pace: pace)
       if run.isStopped { throw Stopped() }
-      result.measures = run.loadReport.flatMap { $0.isOverloaded ? $0 : nil }
+      result.measures = run.loadReport.flatMap { $0.isOverloaded || $0.backlog != nil ? $0 : nil }
       if result.measures == nil { return result }
     }
-    result.result = .late
+    result.result = result.measures?.isOverloaded == true ? .late : .down
     return result
   }
 

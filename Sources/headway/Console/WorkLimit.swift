@@ -16,8 +16,9 @@ final class WorkLimit: Sendable {
     /// Questions of the work that only adds advice.
     var helped = 0
     var hasCutHelp = false
-    /// Questions that traces may still ask once the budget is used up: about 100,000 actions.
+    /// Questions that traces and saved runs may ask whatever the budget: about 100,000 actions each.
     var grace = 400
+    var graceOfSaving = 400
   }
   private let budget: SearchBudget?
   private let started = ProgressLine.milliseconds()
@@ -62,9 +63,19 @@ final class WorkLimit: Sendable {
   /// the first things that it found.
   func paceOfTraces() -> Pace {
     account.withLock { account in
-      if isExhausted(account.spent) { account.grace -= 1 }
-      if account.grace < 0 { account.hasCutHelp = true }
-      return account.grace < 0 ? .stop : .goOn
+      account.grace -= 1
+      guard account.grace < 0, isExhausted(account.spent) else { return .goOn }
+      account.hasCutHelp = true
+      return .stop
+    }
+  }
+
+  /// The same for the runs that `--save` records, which only a time cuts short.
+  func paceOfSaving() -> Pace {
+    guard Interruption.signal == nil else { return .stop }
+    return account.withLock { account in
+      account.graceOfSaving -= 1
+      return account.graceOfSaving < 0 && isExhausted(0) ? .stop : .goOn
     }
   }
 

@@ -6,6 +6,7 @@ import LabEngine
 import LogBench
 import Reporting
 import Results
+import Text
 import Tracing
 
 /// Where a command keeps the runs that it was asked to save; nowhere, where it was not.
@@ -80,12 +81,19 @@ struct SavedRuns {
       let path = free(report.fileName(ofViolation: position), in: folder)
       let record = Lab.record(violation, of: graph, options) {
         line.update("saving \(GraphPaths.shown(path)), \(line.elapsed)")
-        return Interruption.signal == nil ? .goOn : .stop
+        return limit.paceOfSaving()
       } shrinking: {
-        limit.paceOfHelp()
+        line.update("shrinking \(GraphPaths.shown(path)), \(line.elapsed)")
+        return limit.paceOfHelp()
       }
       guard let run = record else {
         if Interruption.signal != nil { break }
+        guard limit.paceOfSaving() == .goOn else {
+          let left = search.violations[position...].count { !$0.isDeclared }
+          line.erase()
+          Console.message("warning: --budget left \(counted(left, "failure")) of \(Notes.oneLine(graph.file)) unsaved")
+          break
+        }
         trouble = trouble ?? .cannot("cannot save '\(path)': \(faults.joined(separator: ", ")) cannot be reproduced")
         continue
       }

@@ -170,7 +170,7 @@ extension Lab {
     }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
-    let shrunk = shrinker.shrink(file) { pace() == .goOn ? shrinking() : .stop }
+    let shrunk = shrinker.shrink(file, pace: shrinking)
     return pace() == .stop ? nil : shrunk
   }
 

@@ -14,8 +14,8 @@ enum FaultOrder: Comparable {
 
   /// The positions of the sites by stage, and within a stage in the order of the path.
   static func positions(of sites: [FaultSite], _ options: SearchOptions, _ setup: RunSetup) -> [Int] {
-    // A few poisons that are retried for days could use up all the steps.
-    guard options.mostSteps == .max else { return Array(sites.indices) }
+    // Poisons that are retried for days could use up all the steps, and their pairs would skip no loops yet.
+    guard options.mostSteps == .max, options.faults == 1 else { return Array(sites.indices) }
     let stages = sites.map { site -> FaultOrder in
       if !options.firstSites.isEmpty, options.firstSites.contains(setup.menu.texts.site(of: site.offer.fault)) {
         return .failedBefore

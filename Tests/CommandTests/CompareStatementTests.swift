@@ -25,7 +25,7 @@ struct CompareStatementTests {
   }
 
   @Test func `a comparison that its budget cuts is not complete`() throws {
-    let report = try JSONReport(compare(unrelated, "--budget", "1", "--format", "json"))
+    let report = try JSONReport(compare(unrelated, "--budget", "1ms", "--format", "json"))
     #expect(report.root["complete"] as? Bool == false)
   }
 

@@ -34,7 +34,7 @@ public final class CouplingStudy: Sendable {
     var retries: [NodeID: RetryClaim] = [:]
     var radii: [NodeID: OutageRadius] = [:]
     var experiments = Experiments(graph, options) { pace(outages.count, places.count) }
-    for place in places {
+    for place in places where pace(outages.count, places.count) == .goOn {
       if case .node(let node) = place { retries[node] = experiments?.retry(node) }
       guard let brief = experiments?.takeDown(place, for: graph.duration(of: .brief)),
         let long = experiments?.takeDown(place, for: graph.duration(of: .long))

@@ -58,6 +58,7 @@ struct ViolationPlaces {
   /// The states that failed in the violation's run, the first one first. The trace may be that of a section, whose ids
   /// are its own, so states are matched by their place.
   private mutating func failedStates(in violation: ViolationReport) -> [StepID] {
+    guard graph.stepIDs.contains(where: isState) else { return [] }
     let events = violation.trace.filter { [.gaveUp, .failed, .branchFailed, .timedOut].contains($0.verb) }
     let places = events.filter { index.node(named: $0.lane.actor).map { graph[$0].isManaged } == true }
     guard !places.isEmpty else { return [] }

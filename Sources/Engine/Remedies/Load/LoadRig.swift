@@ -2,6 +2,7 @@ import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Simulation
 

@@ -378,21 +378,19 @@ extension Module {
 
   private func releaseFlags(isBatched: Bool) -> [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
-    let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
+    let common = ["-enforce-exclusivity=unchecked"] + frontend("-gnone")
     // Instantiating a type from its mangled name scans all conformances of the program, which slows short commands.
     let metadata = frontend("-disable-concrete-type-metadata-mangled-name-accessors")
-    // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
-    let unchecked = frontend("-sil-verify-none", "-disable-llvm-verify")
     // With one object file, the support code that several files need is generated once.
     let compact = frontend("-enable-single-module-llvm-emission")
-    // Few loops here gain from these passes, which take another tenth.
+    // Few loops here gain from these passes, which lengthen the build.
     let plainLoops = llvm(
       "-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0", "-enable-constraint-elimination=false",
       "-sil-disable-pass=loop-invariant-code-motion,bcopts")
     // Batches of files compile in parallel. The driver then warns about SwiftPM's `-num-threads`, which only
     // `Scripts/build.bash` hides.
     let batches = ["-no-whole-module-optimization", "-enable-batch-mode"]
-    let quick = ["-enable-testing"] + unchecked + (isBatched ? batches : compact) + plainLoops
+    let quick = ["-enable-testing"] + (isBatched ? batches : compact) + plainLoops
     return common + metadata + optimization + (Self.isFullBuild ? [] : quick)
   }
 

@@ -63,8 +63,9 @@ final class WorkLimit: Sendable {
   /// the first things that it found.
   func paceOfTraces() -> Pace {
     account.withLock { account in
-      account.grace -= 1
-      guard account.grace < 0, isExhausted(account.spent) else { return .goOn }
+      // Earlier traces leave some of it, for the design that the budget cuts.
+      account.grace = isExhausted(account.spent) ? account.grace - 1 : max(account.grace - 1, 50)
+      guard account.grace < 0 else { return .goOn }
       account.hasCutHelp = true
       return .stop
     }

@@ -86,7 +86,7 @@ struct SavedRuns {
         line.update("shrinking \(GraphPaths.shown(path)), \(line.elapsed)")
         return limit.paceOfHelp()
       }
-      guard let run = record else {
+      guard let run = record, Interruption.signal == nil else {
         if Interruption.signal != nil { break }
         guard limit.paceOfSaving() == .goOn else {
           let left = search.violations[position...].count { !$0.isDeclared }

@@ -170,8 +170,7 @@ extension Lab {
     }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
-    let shrunk = shrinker.shrink(file, pace: shrinking)
-    return pace() == .stop ? nil : shrunk
+    return shrinker.shrink(file, pace: shrinking)
   }
 
   /// One interleaving as a saved run.

@@ -131,12 +131,26 @@ ENDINGS = [
     "run doors.yaml --start absent",
     "coupling doors.yaml --seed 2 --logs ideal",
     "explain takeover",
+    "check parked.yaml --logs ideal",
+    "run parked.yaml --scenario redriven",
+    "run parked.yaml --scenario misstated",
+    "run parked.yaml --fault '{poison: pay/charge}' --fault '{redrive: orders}'",
+    "check refused.yaml --logs ideal",
+    "check accepted.yaml --logs ideal",
+    "check twice.yaml --format concise",
+    "compare busy.yaml --edge 'shop -> pay' --logs ideal",
+    "compare busy.yaml --edge 'shop -> absent'",
+    "coupling sound.yaml --budget 1h",
 ]
 
 # Values that are read only together with the design.
 LOADS = ["2/s for 2s", "60/m for 2s", "3600/h for 2s", "~2/s for 2s", "1/s..2/s for 2s", "[1/s for 1s, 2/s for 1s]"]
 CHANGES = """shop.max_waiting=2 shop.max_wait=1s shop.concurrency=2 web.retry_budget=10% web.breaker=5s web.retry=0
     web.jitter=full""".split()
+
+STORIES = """bookkeeper-unfenced-reads corfu-hole corfu-sealed-epoch corfu-sequencer-at-zero delos-tail-before-seal
+    kafka-last-known-leader kafka-last-replica-standing neon-donor object-collected object-orphan object-twice
+    raft-figure-8""".split()
 
 # Words that have left the help, and that the program still has to take.
 UNLISTED = {"log --without": ["commuting-deliveries"]}
@@ -213,10 +227,15 @@ def codes(program):
     yield from (f"value headway learn #1 {lesson['id']}" for lesson in program.json("learn --format json")["lessons"])
 
 
+def stories(program):
+    assert not program.shows("quit", "lab nonsense"), "a lab that opens anything proves nothing"
+    yield from (f"value headway lab #1 {story}" for story in STORIES if program.shows("quit", f"lab {story}"))
+
+
 def exit_codes(program):
     yield from (f"exit {program.status(line)} headway {line}".rstrip() for line in ENDINGS)
     for stop in signal.SIGINT, signal.SIGTERM:
         yield f"exit {program.status_after(stop, 'check sound.yaml --watch')} after {stop.name}"
 
 
-PROBES = [commands, knobs, loads, codes, exit_codes]
+PROBES = [commands, knobs, loads, codes, stories, exit_codes]

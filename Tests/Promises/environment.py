@@ -37,7 +37,9 @@ def effects(program):
         yield variable, program.shows("EDITED", "lab sound.yaml --fresh", "E", **{variable: "echo EDITED"})
     yield "TMUX", program.shows("\x1bPtmux;", "lab sound.yaml --fresh", "y\r", TMUX="1")
     library = program.write("../library/borrowed.yaml", "nodes: {web: {kind: client}}").parent
-    yield "HEADWAY_LIBRARY", program.shows("borrowed", "", HEADWAY_LIBRARY=library, LINES="100", COLUMNS="120")
+    # The designs of the current folder would push the library off the screen.
+    alone = Program(program.executable, program.write("../empty/.keep", "").parent)
+    yield "HEADWAY_LIBRARY", alone.shows("borrowed", "", HEADWAY_LIBRARY=library)
 
 
 def variables(program):

@@ -14,6 +14,7 @@ SETTINGS = {
 KEY_NAMES = """Space Up Down Left Right Home End PgUp PageUp PgDn PageDown Enter Return Esc Escape Tab S-Tab Shift-Tab
     BkSp Backspace Del Delete F1 F12 Ctrl-X C-x ^X""".split()
 VIEWS = "graph inspector time log events lanes properties progress coupling why check compare load".split()
+VIEWS += ["anatomy", "boundaries"]
 MOVES = [
     "step",
     "step 5",
@@ -72,6 +73,8 @@ GOALS = [
     "copies(orders)",
     "log(orders, leader)",
     "bench(pass)",
+    "lost",
+    "chain",
     "not (ended)",
     *(f"step {operator} tip" for operator in "= != < <= > >= + - and or".split()),
 ]
@@ -98,6 +101,10 @@ STEP_PARTS = [
     {"dead_end": [{"when": "ended", "say": "a"}]},
     {"bench": {"protocol": "raft", "set": {}, "weaken": {}}},
     *({"bench": {"protocol": "raft", bound: 1}} for bound in BOUNDS),
+    {"ask": "a", "ask_first": True, "choices": [{"right": "b"}, {"wrong": "c", "because": "d"}]},
+    {"log": {"protocol": "kafka", "set": {}, "weaken": {}}, "beside": "raft"},
+    {"challenge": {"counts": "faults", "par": 1, "budget": 3, "without": ["wipe"]}},
+    {"goal": None, "challenge": {"counts": "edits", "par": 1, "fixed": ["web"], "fields": [], "answers_within": "1s"}},
 ]
 
 # A pattern may grow, so what is promised is the spellings that it matches.
@@ -178,6 +185,7 @@ def lessons(program):
 
     def lesson(**more):
         step = {"say": "a", "task": "b", "done": "c", "goal": "ended", "hints": ["d"], "solution": ["step"], **more}
+        step = {key: value for key, value in step.items() if value is not None}
         return {"title": "a", "summary": "b", "design": "shop.yaml", "aha": "c", "steps": [step]}
 
     def is_read(document):

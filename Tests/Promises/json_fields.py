@@ -11,12 +11,20 @@ BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote
 # Their values are words that scripts compare, so they are promised as well.
 WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
 WORDS |= {"result", "overload", "measure", "topic", "formats", "soundness"}
+WORDS |= {"told", "check", "question", "counts"}
 # Keys that hold such a word in one place, and a number or free text in another.
 IS_WORD = {
     "json report $.graphs[].problems[].cause": True,
     "json report $.graphs[].excused[].kind": True,
-    "json report $.graphs[].excused[].command": False,
+    "json edge $.kind": True,
+    "json edge $.columns[].kind": True,
+    "json report $.graphs[].limits[].kind": True,
+    "json report $.graphs[].limits[].bound": True,
+    "json report $.graphs[].scenarios[].anomalies[].recovery": True,
+    "json report $.graphs[].search.violations[].recovery": True,
 }
+# These are lines for the shell.
+SHELL_LINES = tuple(f".{name}[].command" for name in ("excused", "limits", "limitsMidRequest", "incidents"))
 TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
 
 
@@ -33,7 +41,7 @@ def fields(value, path, key=None):
     elif isinstance(value, list):
         for element in value:
             yield from fields(element, f"{path}[]", key)
-    elif IS_WORD.get(path, key in WORDS):
+    elif IS_WORD.get(path, key in WORDS) and not path.endswith(SHELL_LINES):
         yield f"{path} = {value}"
 
 
@@ -161,6 +169,35 @@ def rows(program):
     yield from printed(program, "story", "export claim.yaml --calm", option="--to json")
 
 
+def results(program):
+    designs = "parked.yaml refused.yaml accepted.yaml endless.yaml undone.yaml"
+    yield from printed(
+        program,
+        "report",
+        f"check {designs} --logs ideal --save found",
+        "run refused.yaml --fault '{crash: worker, before: report}'",
+        "run accepted.yaml --fault '{poison: mailer/mail}'",
+        "run endless.yaml --fault '{poison: worker/label}'",
+    )
+    yield from written(program, "saved-run", "found/*.json")
+    yield from printed(program, "graph", "export parked.yaml", "export accepted.yaml", option="--to json")
+    yield from printed(program, "coupling", "coupling parked.yaml --logs ideal")
+    yield from printed(program, "compare", "compare parked.yaml accepted.yaml --logs ideal")
+    patient = (program.folder / "accepted.yaml").read_text(encoding="utf-8")
+    program.write("hasty.yaml", patient.replace("max_deliveries: 4", "max_deliveries: 2"))
+    yield from printed(program, "diff", "diff accepted.yaml hasty.yaml")
+
+
+def edges(program):
+    lines = "compare busy.yaml --edge 'shop -> pay'", "compare parked.yaml --edge 'web -> worker'"
+    yield from printed(program, "edge", *lines, option="--logs ideal --format json")
+
+
+def scores(program):
+    program.run("learn charge-twice --plain", typed="fault {drop: orders -> shop}\ngo end\nquit\n")
+    yield from printed(program, "lessons", "learn --list")
+
+
 def spans(program):
     program.run("export twice.yaml --fault '{drop: shop -> web}' --to otlp --output twice.jsonl")
     for line in (program.folder / "twice.jsonl").read_text(encoding="utf-8").splitlines():
@@ -199,3 +236,4 @@ def logs(program):
 
 
 PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, rows, spans, logs]
+PROBES += [results, edges, scores]

@@ -12,7 +12,7 @@ import Tracing
 ///
 /// Method: each is opened in a copy, by the command that a person would type.
 @Suite struct StoredFileTests {
-  private static let releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"]
+  private static let releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]
 
   @Test func everyReleaseHasItsFiles() throws {
     let names = { try FileManager.default.contentsOfDirectory(atPath: Program.root + $0).sorted() }
@@ -73,6 +73,14 @@ import Tracing
     ("0.4.0", "config show", 0, "theme = \"light\""),
     ("0.4.0", "config show", 0, "matrix = [\"Z\"]"),
     ("0.4.0", "learn status-or-workflow --plain", 0, "Step 3 of"),
+    ("0.5.0", "show headway-regressions/endless-STUCK-jobs.json --step 40 --pane graph", 0, "worker"),
+    ("0.5.0", "config show", 0, "crash_now = [\"F5\"]"),
+    ("0.5.0", "config show", 0, "compare_edge = [\"F6\"]"),
+    ("0.5.0", "config show", 0, "restore_rule = [\"F7\"]"),
+    ("0.5.0", "config show", 0, "boundaries = [\"F8\"]"),
+    ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
+    ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
+    ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of"),
   ])
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)
@@ -137,6 +145,9 @@ import Tracing
     ("0.4.0", "state/headway/sessions/job-9fd963cb7ae2c0fc.json"),
     ("0.4.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
     ("0.4.0", "state/headway/sessions/template-c768eb3fa4eb809c.json"),
+    ("0.5.0", "state/headway/sessions/claim-9aff2e763e6c13e4.json"),
+    ("0.5.0", "state/headway/sessions/names-f881c29a4eab927a.json"),
+    ("0.5.0", "state/headway/sessions/orders-354e3490b404b457.json"),
   ])
   func aSessionPassesFromVersionToVersion(release: String, path: String) throws {
     let stored = try StoredFiles(release)
@@ -165,12 +176,14 @@ import Tracing
 
   /// A bookmark follows an event in the protocol's own words, which may change, so only its branch is compared.
   @Test(arguments: [
-    ("raft-eba0a1baec9341f6", "--protocol raft"),
-    ("kafka-2af35448870ee79d", "--protocol kafka --set elr=off --weaken truncation=none"),
-    ("raft-persist_vote-R-I7.json-861491ad3bc1e899", "logruns/raft-persist_vote-R-I7.json"),
+    ("0.4.0", "raft-eba0a1baec9341f6", "--protocol raft"),
+    ("0.4.0", "kafka-2af35448870ee79d", "--protocol kafka --set elr=off --weaken truncation=none"),
+    ("0.4.0", "raft-persist_vote-R-I7.json-861491ad3bc1e899", "logruns/raft-persist_vote-R-I7.json"),
+    ("0.5.0", "raft-figure-8-1f8d992a207192c5", "raft-figure-8"),
+    ("0.5.0", "virtual_log-ceb0491b2fe01f49", "--protocol virtual_log"),
   ])
-  func aLogFindsItsSession(name: String, arguments: String) throws {
-    let stored = try StoredFiles("0.4.0")
+  func aLogFindsItsSession(release: String, name: String, arguments: String) throws {
+    let stored = try StoredFiles(release)
     let folder = "state/headway/sessions"
     let first = try SessionFileJSON.read(Array(stored.text("\(folder)/\(name).json").utf8))
     let lab = try stored.lab(arguments)
@@ -200,19 +213,23 @@ import Tracing
     }
   }
 
-  @Test func aPendingEditIsRestoredAndWrittenOnlyOnRequest() throws {
-    let stored = try StoredFiles("0.4.0")
+  /// A draft is named after the absolute path and the text of its design, and the pointer to it after the path alone.
+  private func draftName(_ parts: [String]) -> String {
+    var fingerprinter = Fingerprinter()
+    for part in parts { fingerprinter.feed(name: part) }
+    return "state/headway/drafts/shop-\(hexadecimal(fingerprinter.value))"
+  }
+
+  @Test(arguments: [
+    ("0.4.0", "8e90f0b06fedbce6", "d4b45950a33ccfba"), ("0.5.0", "ba069cfc57a4984a", "612e9118767b6b5f"),
+  ])
+  func aPendingEditIsRestoredAndWrittenOnlyOnRequest(release: String, file: String, hash: String) throws {
+    let stored = try StoredFiles(release)
     let design = try stored.text("shop.yaml")
-    // 0.4.0 names a draft after the absolute path and the text of its design, so the copy needs another name.
-    let name = { (path: String) -> String in
-      var fingerprinter = Fingerprinter()
-      for part in [path, design] { fingerprinter.feed(name: part) }
-      return "state/headway/drafts/shop-\(hexadecimal(fingerprinter.value)).yaml"
-    }
-    // The value of 0.4.0. With another hash function, the drafts that people have would not be found.
-    #expect(name("/HERE/shop.yaml") == "state/headway/drafts/shop-d4b45950a33ccfba.yaml")
-    let draft = try stored.text("state/headway/drafts/shop-8e90f0b06fedbce6.yaml")
-    try stored.write(name(stored.root.path + "/shop.yaml"), draft)
+    // The value of that release. With another hash function, the drafts that people have would not be found.
+    #expect(draftName(["/HERE/shop.yaml", design]) == "state/headway/drafts/shop-\(hash)")
+    let draft = try stored.text("state/headway/drafts/shop-\(file).yaml")
+    try stored.write(draftName([stored.root.path + "/shop.yaml", design]) + ".yaml", draft)
     let lab = try stored.lab("shop.yaml")
     try lab.wait(for: "+1 edit")
     try closeUpgradeList(in: lab)
@@ -222,6 +239,57 @@ import Tracing
     lab.type("\r")
     try lab.wait(for: "wrote")
     #expect(try stored.text("shop.yaml") == draft)
+  }
+
+  @Test func anEditToAnEarlierTextIsFoundByItsPointer() throws {
+    let stored = try StoredFiles("0.5.0")
+    #expect(draftName(["/HERE/shop.yaml"]) == "state/headway/drafts/shop-be7b389030f0d84a")
+    let target = try stored.text("state/headway/drafts/shop-9ca4cb984f61b6a0.latest")
+    let draft: String = target.replacing("/HERE", with: stored.root.path)
+    try stored.write(draftName([stored.root.path + "/shop.yaml"]) + ".latest", draft)
+    try stored.write("shop.yaml", stored.text("shop.yaml").replacing("retry: 2", with: "retry: 3"))
+    let lab = try stored.lab("shop.yaml")
+    try lab.wait(for: "your edits to an earlier version")
+    #expect(FileManager.default.fileExists(atPath: draft))
+    withExtendedLifetime(stored) {}
+  }
+
+  @Test(arguments: ["refund-once", "refund-twice", "two-logs"]) func anAuthorsLessonStillWorks(name: String) throws {
+    let result = try StoredFiles("0.5.0").run("learn --check \(name)")
+    #expect(result.status == 0 && result.messages.contains("1 step works"), "\(result.messages)")
+  }
+
+  @Test func theCourseListsTheStoredScores() throws {
+    let output = try StoredFiles("0.5.0").run("learn --list --format json").output
+    let lessons = try JSONReport(output).root["lessons"] as? [[String: Any]] ?? []
+    var scores: [String: Int] = [:]
+    for lesson in lessons {
+      if let id = lesson["id"] as? String, let score = lesson["score"] as? Int { scores[id] = score }
+    }
+    #expect(scores == ["charge-once": 2, "charge-twice": 1])
+  }
+
+  /// The solution of `one-coupon` was played, which earns no score.
+  @Test(arguments: [
+    ("charge-once", "charge-once.yaml"), ("fast-and-safe", "fast-and-safe.yaml"), ("one-coupon", "one-coupon.yaml"),
+    ("refund-once", "refunds.yaml"),
+  ])
+  func aVisitKeepsTheDesignAndScoreOfAChallenge(lesson: String, design: String) throws {
+    let stored = try StoredFiles("0.5.0")
+    func progress() throws -> [String] {
+      let file = try JSONReport(stored.text("state/headway/learn.json"))
+      let records = file.root["lessons"] as? [[String: Any]] ?? []
+      let record: [String: Any] = records.first(where: { $0["id"] as? String == lesson }) ?? [:]
+      let text = try stored.text("state/headway/lessons/\(lesson)/\(design)")
+      let values: [String] = ["done", "score", "hints"].map { (key: String) in String(describing: record[key]) }
+      return values + [text]
+    }
+    let before = try progress()
+    let visit = try Program.run(
+      ["learn", lesson, "--plain"], in: stored.root, environment: stored.environment, input: "edit\nquit\n")
+    let after = try progress()
+    #expect(visit.status == 0)
+    #expect(after == before)
   }
 
   private func leave(_ lab: PseudoTerminal, typing keys: String) throws {
@@ -285,6 +353,8 @@ import Tracing
       ("0.3.0", "shop.yaml", "by-hand"), ("0.3.0", "infra/template.yaml", "crash-Labeller"),
       ("0.4.0", "job.yaml", "crash-worker"), ("0.4.0", "doors.yaml", "hold-shop"),
       ("0.4.0", "infra/template.yaml", "crash-Labeller"),
+      ("0.5.0", "claim.yaml", "crash-worker"), ("0.5.0", "names.yaml", "crash-pay"),
+      ("0.5.0", "orders.yaml", "poison-pay"),
     ], ["", "# A comment.\n"])
   func aDesignFindsItsSession(_ row: (release: String, design: String, branch: String), comment: String) throws {
     let stored = try StoredFiles(row.release)
@@ -298,6 +368,7 @@ import Tracing
   @Test(arguments: [
     ("0.2.0", "run-from-lab.json", "branch heal-mailer"),
     ("0.4.0", "runs/by-hand.json", "branch crash-worker"),
+    ("0.5.0", "runs/by-hand.json", "branch poison-pay"),
   ])
   func aRunFromTheLabOpensWhereItsSenderWas(release: String, path: String, branch: String) throws {
     let stored = try StoredFiles(release)

@@ -5,7 +5,7 @@ import Testing
 struct StoredFiles {
   let folder: Folder
   let root: URL
-  private let release: String
+  let release: String
 
   init(_ release: String) throws {
     self.release = release

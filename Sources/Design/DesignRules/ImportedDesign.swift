@@ -62,8 +62,8 @@ public struct ImportedDesign {
     }
     if let defence = finding.unlessHandler { finding.message += ", unless the handler \(defence)" }
     if found.code == ParkedWithoutOwner.guide.code, let caution = brokenAlarms[found.subject] {
-      finding.message += " that works"
-      finding.related.append(.init(.text(caution.span), "this alarm cannot report them"))
+      finding.message += " that is known to work"
+      finding.related.append(.init(.text(caution.span), "this alarm does not count"))
       finding.fix = caution.hint
     }
     return finding

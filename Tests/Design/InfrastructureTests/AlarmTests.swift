@@ -78,10 +78,11 @@ struct AlarmTests {
   }
 
   @Test(arguments: [
-    ("m1 + m10", 0, ""), ("FILL(m10, 0)", 0, "does not use"), ("SUM(METRICS())", 0, ""), ("RATE(m1)", -1, ""),
+    ("m1 + m10", 0, ""), ("FILL(m10, 0)", 0, "does not use"), ("SUM(METRICS())", 0, ""),
     ("IF(m1 > 0, 1, 0)", 0, ""), ("IF(m1 > 0, 1, 0)", 1, "never passes"), ("m1>0", 1, "never passes"),
     ("IF(FILL(m1, 0) >= 1, 5, 0)", 5, "never passes"), ("m1 > 0", -1, "empty queue"),
-    ("IF(m1 > 0, 1, 0) + IF(m10 > 0, 1, 0)", 1, ""), ("m1 + 1", -1, "empty queue"), ("m1 * 0.5", -1, "empty queue"),
+    ("IF(m1 > 0, 1, 0) + IF(m10 > 0, 1, 0)", 1, "not verified"), ("RATE(m1)", -1, "not verified"),
+    ("m1 + 1", -1, "empty queue"), ("m1 * 0.5", -1, "empty queue"),
     ("SELECT MAX(ApproximateNumberOfMessagesVisible) FROM SCHEMA(\"AWS/SQS\", QueueName)", 0, ""),
   ])
   func `in metric math`(_ expression: String, _ threshold: Int, _ reason: String) throws {
@@ -93,9 +94,23 @@ struct AlarmTests {
     ("m1 - m1", false), ("m1 + 1", false), ("m1 >= 0", false), ("m1 < 0", false), ("IF(m1 > 0, 0, 1)", false),
     ("RATE(m1) > 0", false), ("m1 * 100", true), ("2*m1", true), ("m1 * m10", false), ("m1 * -1", false),
   ])
-  func `metric math that is not understood gets a note`(_ expression: String, _ isUnderstood: Bool) throws {
-    let templates = try Templates(template(computing: expression))
-    #expect(templates.told.isEmpty && templates.notes("not verified").isEmpty == isUnderstood)
+  func `metric math that is not understood does not count`(_ expression: String, _ isUnderstood: Bool) throws {
+    let text = template(computing: expression)
+    let reason = isUnderstood ? "" : "not verified"
+    try expect(reason, of: text)
+    try expect(reason, of: text.replacing("[a]", with: "[]"))
+  }
+
+  @Test func `an overlay can accept metric math that is not understood`() throws {
+    let overlay = "from: t.yaml\nchannels: {D: {redrive: operations}}"
+    let templates = try Templates(template(computing: "RATE(m1)"), and: ["headway.yaml": overlay])
+    #expect(templates.told.isEmpty && templates.notes("not verified").isEmpty)
+  }
+
+  @Test func `a Metrics Insights query that names the queue is a guess`() throws {
+    let query = "SELECT MAX(ApproximateNumberOfMessagesVisible) FROM \"AWS/SQS\" WHERE QueueName = ''${D.QueueName}''"
+    let templates = try Templates(template(computing: query).replacing("Expression:", with: "Expression: !Sub"))
+    #expect(templates.told.isEmpty && templates.notes("guess: the alarm").count == 1)
   }
 
   @Test func `an unknown suffix may be empty`() throws {

@@ -23,6 +23,8 @@ struct AlarmMetric {
   /// The map with the statistic and `Unit`.
   let sampling: Item
   let use: Use
+  /// True for the metric of a Metrics Insights query.
+  var isSelected = false
 
   static func all(of alarm: Resource) -> [AlarmMetric] {
     // An alarm has a metric or queries, never both, so a `dynamic` block beside a known metric is empty.
@@ -30,9 +32,12 @@ struct AlarmMetric {
     let queries = hasQueries ? alarm.values.all("Metrics") + alarm.values.all("MetricQuery") : []
     let math = MetricMath(queries)
     let metrics = queries.compactMap { query -> AlarmMetric? in
-      let values = query.all("MetricStat", "Metric").first ?? query.all("Metric").first ?? selected(by: query)
+      let stated: Item? = query.all("MetricStat", "Metric").first ?? query.all("Metric").first
+      let values = stated ?? selected(by: query)
       return values.map {
-        AlarmMetric(alarm: alarm, values: $0, sampling: query["MetricStat"] ?? $0, use: math.use(of: query))
+        AlarmMetric(
+          alarm: alarm, values: $0, sampling: query["MetricStat"] ?? $0, use: math.use(of: query),
+          isSelected: stated == nil)
       }
     }
     guard metrics.isEmpty else { return metrics }

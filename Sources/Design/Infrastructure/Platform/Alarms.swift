@@ -7,10 +7,10 @@ struct Alarms {
   enum Watch: Comparable {
     /// It has an `AlarmFlaw`.
     case blind
-    /// Its dimension or metric is not known, so it may watch something else; or only some deployments have it.
-    case possible
     /// Its metric math is not understood, so it may never fire.
     case unverified
+    /// Its dimension or metric is not known, so it may watch something else; or only some deployments have it.
+    case possible
     /// It has no action, or its actions are off. That is no flaw: often only production turns them on.
     case silent
     case certain
@@ -101,14 +101,17 @@ struct Alarms {
         metric.dataFlaw(for: channel.kind, in: catalog) ?? metric.countingFlaw(
           for: channel.kind, isRedriven: isRedriven)
         ?? metric.thresholdFlaw(for: channel)
-      let watch: Watch = !notifies(metric.alarm) ? .silent : metric.isUnverified ? .unverified : .certain
+      let watch: Watch = notifies(metric.alarm) ? .certain : .silent
       return (metric.alarm, flaw != nil ? .blind : isSure ? watch : .possible, flaw)
     }
-    let own = (named[channel.id] ?? []).map { metric in
+    let own = (named[channel.id] ?? []).map { metric -> Watcher in
       let isOpen =
         metric.isCustom || metric.name == nil && metric.values["MetricName"] != nil
         || metric.dimensions.contains { !$0.value.textAroundReferences.isEmpty }
-      return watcher(metric, isSure: metric.alarm.key.origin != .guess && !(isOpen && metric.alarm.isCloudWatchAlarm))
+      let isSure = metric.alarm.key.origin != .guess && !(isOpen && metric.alarm.isCloudWatchAlarm)
+      var found = watcher(metric, isSure: isSure)
+      if found.flaw == nil, metric.isUnverified { found.watch = metric.isSelected ? .possible : .unverified }
+      return found
     }
     let others = (channel.kind == .queue ? vague : []).compactMap { metric -> Watcher? in
       let isOnQueue =

@@ -69,7 +69,7 @@ extension PlatformDesign {
         channels[name]?["redrive"] ?? overlay.entry("channels", channel)?["redrive"] == nil
       else { continue }
       if let found { note(found, on: name) }
-      if let found, found.watch != .blind {
+      if let found, found.watch >= .possible {
         change(name, ["redrive": found.alarm.key.word("the alarm \(found.alarm.name)").guessed])
       } else if let reader = readers[channel.id] {
         change(name, ["redrive": reader.key.word(reader.name).guessed])
@@ -91,24 +91,28 @@ extension PlatformDesign {
 
   private func note(_ watcher: Alarms.Watcher, on queue: String) {
     let alarm = watcher.alarm
+    func discount(_ message: String, hint: String) {
+      var note = Diagnostic(note: message, topic: .caution, hint: hint)
+      // The subject ties the note to the queue's HW104.
+      (note.subject, note.isMinor) = (queue, false)
+      files.remark(note, at: alarm.key)
+    }
     switch watcher.watch {
     case .certain: break
     case .possible:
       files.note("guess: the alarm `\(alarm.name)` watches the dead letters in `\(queue)`", at: alarm.key.guessed)
     case .unverified:
-      files.caution(
+      discount(
         "the alarm `\(alarm.name)` on the dead letters in `\(queue)` has metric math that was not verified",
-        at: alarm.key, hint: "make sure that it fires when a dead letter arrives")
+        hint: "let the alarm `\(alarm.name)` watch the metric itself; or, if it fires when a dead letter arrives, "
+          + "give `\(queue)` a `redrive` in the overlay")
     case .silent:
       files.caution("the alarm `\(alarm.name)` on the dead letters in `\(queue)` notifies nobody", at: alarm.key)
     case .blind:
       guard let flaw = watcher.flaw else { preconditionFailure("a blind alarm has a flaw") }
-      var note = Diagnostic(
-        note: "the alarm `\(alarm.name)` cannot report the dead letters in `\(queue)`: \(flaw.reason)", topic: .caution,
+      discount(
+        "the alarm `\(alarm.name)` cannot report the dead letters in `\(queue)`: \(flaw.reason)",
         hint: "correct the alarm `\(alarm.name)`: \(flaw.fix)")
-      // The subject ties the note to the queue's HW104.
-      (note.subject, note.isMinor) = (queue, false)
-      files.remark(note, at: alarm.key)
     }
   }
 

@@ -20,6 +20,8 @@ struct Forecast {
   private let actsAfterReply: [Bool]
   /// A record can come back to whoever sent it: the work feeds itself.
   private let hasEventLoop: Bool
+  /// The handlers that one trigger can reach in two ways, or more than once in one way.
+  private var startedTwice: [HandlerID] = []
 
   init(_ wiring: Wiring, _ triggers: TriggerPaths, _ cycles: Cycles, _ redrive: RedriveHorizon) {
     self.wiring = wiring
@@ -32,6 +34,7 @@ struct Forecast {
     commits = strokes.map { $0.count { $0.role == .forward } }
     actsAfterReply = strokes.map { $0.contains(where: \.isAfterReply) }
     isAskedAnew = askedAnew()
+    startedTwice = handlersStartedTwice()
   }
 
   /// The codes in the order in which they are printed.
@@ -152,8 +155,7 @@ struct Forecast {
     return decidesAnew && choose.branches.count { !$0.steps.isEmpty } > 1
   }
 
-  /// The handlers that one trigger can reach in two ways, or more than once in one way.
-  private var startedTwice: [HandlerID] {
+  private func handlersStartedTwice() -> [HandlerID] {
     var starts = Array(repeating: 0, count: graph.handlers.count)
     for id in graph.stepIDs {
       for receiver in index.receivers(of: id) { starts[receiver.index] += graph.mostExecutions(of: id) > 1 ? 2 : 1 }

@@ -51,6 +51,7 @@ import Tracing
     let system = try observe(loaded, OTLPExport.bytes(of: loaded, plan, RunOptions(), style: .parent), isComplete: true)
     let finding = try #require(system.report.findings.first { $0.code == "SAGA" })
     #expect(finding.severity == (isError ? .error : .warning))
+    #expect(system.verdict == (isError ? .fail : .inconclusive))
   }
 
   private func mistakes(in bytes: [UInt8], of run: ScenarioReport, _ loaded: LoadedGraph) throws -> [String] {

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 @testable import headway
@@ -75,6 +76,12 @@ import Testing
     #expect(try Data(contentsOf: file) == foreign)
     let same = try run(search + "300")
     #expect(same.status == 3 && same.messages.contains("written by headway 7.0.0"), "\(same.messages)")
+  }
+
+  /// Three requests in two milliseconds, and then a wait of 26 hours.
+  @Test func `memory does not grow with virtual time`() throws {
+    let design = Repository.path("Graphs/loan-application/durable-wait.yaml")
+    #expect(try Self.shell(#"ulimit -d 400000; exec "$0" run '\#(design)' --load 3 -q >report"#, in: folder) == 0)
   }
 
   @Test func `a search that runs short of memory is inconclusive, and keeps its checkpoint`() throws {

@@ -66,8 +66,9 @@ package struct AnswerMeter: Sendable {
       started.sum(in: span) > 0 && inTime.sum(in: span) + 1e-6 >= target.share * started.sum(in: span)
     }
     let slot = SimDuration.microseconds(started.slotLength)
-    // Ignore the last five time buckets, because meeting the target in so few may be chance.
-    return sequence(first: earliest) { $0 + slot }.prefix { $0 + slot * 5 < end }
+    // Ignore the last five time buckets, because meeting the target in so few may be chance. Stop at the last request:
+    // the run can go on for days after it, and its buckets are milliseconds long.
+    return sequence(first: earliest) { $0 + slot }.prefix { $0 + slot * 5 < end && started.sum(in: $0..<end) > 0 }
       .first { isServed($0..<$0 + slot) && isServed($0..<end) }
   }
 }

@@ -110,7 +110,7 @@ import Testing
   @Test func doubledEntriesAndRulesThatAreOffAreNoFindings() throws {
     let folder = try folder()
     let list = try folder.text("known.json")
-    let open = try #require(list.range(of: "[")), close = try #require(list.range(of: "]", options: .backwards))
+    let open = try #require(list.range(of: "[")), close = try #require(list.range(of: "\n  ]"))
     let entries = list[open.upperBound..<close.lowerBound]
     try folder.write("known.json", list[..<close.lowerBound] + ",\(entries)" + list[close.lowerBound...])
     let arguments = ["check", "naive.yaml", "--baseline", "known.json", "--fail-on", "warning"]

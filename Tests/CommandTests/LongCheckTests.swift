@@ -62,11 +62,11 @@ struct LongCheckTests {
     #expect(try folder.names().isEmpty && saving.trouble == nil)
   }
 
-  @Test func `the count of runs fits into 80 columns, however many groups there are`() {
+  @Test func `progress names the round and the count of runs within 80 columns`() {
     var status = Results.Progress(part: .search, runs: 119, total: 1_200, states: 45_000, tried: 23_000)
-    status.group = 18
-    status.groups = 110
-    #expect("designs/marketplace.yaml (1 of 1): \(status.words)".prefix(79).contains("23000 runs"))
+    status.round = .racesAfterFaults
+    let line = "designs/marketplace.yaml (1 of 1): \(status.words)".prefix(79)
+    #expect(line.contains("races after faults") && line.contains("23000 runs"))
   }
 
   @Test func `a stopped search says how much it left out`() throws {
@@ -76,10 +76,9 @@ struct LongCheckTests {
     #expect(bound["soundness"] as? String == "incomplete" && bound["count"] as? Int ?? 0 > 1_000)
   }
 
-  /// A baseline makes the check trace every failing run in full.
+  /// `merge` traces every failing run in full.
   @Test func `brief traces tell the same stories as full ones`() throws {
     let folder = try Folder()
-    try folder.write("empty.yaml", "nodes: {web: {kind: client, do: [{write: row}]}}\nexpect: {once: [row]}\n")
     try folder.write(
       "loop.yaml",
       """
@@ -88,9 +87,9 @@ struct LongCheckTests {
         worker: {trigger: jobs, do: [{write: row, key: id}, {effect: mail, key: id}]}
       expect: {eventually: [mail]}
       """)
-    _ = try Program.run(["check", "empty.yaml", "--write-baseline", "none.json"], in: folder.url)
+    _ = try Program.run(["check", "loop.yaml", "--shard", "1/1", "--output", "part.json"], in: folder.url)
     let brief = try Program.run(["check", "loop.yaml"], in: folder.url)
-    let full = try Program.run(["check", "loop.yaml", "--baseline", "none.json"], in: folder.url)
+    let full = try Program.run(["merge", "part.json"], in: folder.url)
     #expect(brief.output.contains("redelivering") && brief.output == full.output)
   }
 }

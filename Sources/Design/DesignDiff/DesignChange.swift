@@ -27,6 +27,11 @@ public struct DesignChange: Hashable, Sendable {
   public var place: Place
   public var isInOld: Bool
 
+  /// A change that runs have shown. It has no place among the edits.
+  package init(_ weight: Weight, subject: String, change: String, reason: String, basis: String) {
+    self.init(subject, Remark(weight: weight, change: change, reason: reason, basis: basis), at: .path([]))
+  }
+
   init(_ subject: String, _ remark: Remark, at place: Place, inOld: Bool = false) {
     weight = remark.weight
     self.subject = subject

@@ -21,17 +21,21 @@ extension GraphReport {
   private static let mostReading = 100_000
   /// With more steps, reading even the few edited designs that `mostReading` allows takes longer than the check.
   private static let mostSteps = 80
+  /// What a progress callback costs on average, in actions.
+  private static let actionsPerQuestion = 100
 
-  /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
+  /// Searches for an edit that makes a failed check pass, within a few times the work of that check, and the budget.
   ///
   /// Work is counted in progress callbacks (`pace`): one for each simulated run, and one every
   /// `Execution.stepsPerQuestion` actions in it. Counting runs alone would not bound it, because one edit can make a
   /// run a thousand times longer. A time limit would make reports nondeterministic.
   public mutating func lookForFix(
-    of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity, pace: @escaping @Sendable () -> Pace
+    of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity, within budget: AdviceBudget,
+    pace: @escaping @Sendable () -> Pace
   ) {
     let isPlainCheck = options.faults == 1 && options.seeds == 0 && !options.isExhaustive && regressions.isEmpty
-    guard verdict(failOn: failOn) == .fail, !isCutShort, isPlainCheck, runs <= Self.mostRunsChecked,
+    guard verdict(failOn: failOn) == .fail, !isCutShort, search?.isBounded != true, isPlainCheck,
+      runs <= Self.mostRunsChecked,
       search?.actions ?? 0 <= Self.mostActionsChecked, let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
@@ -51,7 +55,9 @@ extension GraphReport {
     let steps = max(1, graph.steps.count)
     request.mostDrafts = min((400 + 2 * runs) / steps, Self.mostReading / (steps * steps))
     request.mostWorkOfDraft = (64 + runs / 2) * ordinary + 2 * repeated
-    let most = (800 + 6 * runs) * ordinary + 5 * repeated
+    let most = min((800 + 6 * runs) * ordinary + 5 * repeated, budget.left / Self.actionsPerQuestion)
+    // A fix counts only after a whole check.
+    guard most > runs else { return }
     let asked = Atomic(0)
     let plan = FixSearch.plan(
       for: loaded, request, checked: self,

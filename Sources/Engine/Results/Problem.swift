@@ -39,7 +39,7 @@ public struct Problem: Sendable {
   public internal(set) var suppression: Suppression?
   /// The run of the search that shows it, with its index in `SearchReport.violations`.
   @Boxed public internal(set) var witness: (index: Int, violation: ViolationReport)? = nil
-  /// The violation and the scenarios that report the same mistake, and so are not listed themselves.
+  /// The violations and the scenarios that report the same mistake, and so are not listed themselves.
   public internal(set) var merged: [Problem] = []
   /// An edit that makes its design pass. Set by `Report.problems`, like the next three.
   public internal(set) var fix: FilePatch?
@@ -68,6 +68,11 @@ public struct Problem: Sendable {
   /// The violation that it is or has merged. Its witness, in contrast, may be listed under another problem.
   public var violation: ViolationReport? {
     if case .violation(let violation) = source { violation } else { merged.first?.violation }
+  }
+
+  /// The further violations that the run of `violation` shows.
+  public var consequences: [ViolationReport] {
+    Array(merged.compactMap(\.violation).dropFirst(diagnostic == nil ? 0 : 1))
   }
 
   /// The name of the coupling budget that it exceeds.

@@ -9,11 +9,10 @@ public struct Progress: Equatable, Sendable {
   public var tried: Int
   /// Those of `tried` that reorder another run. Each counts as a state against a budget.
   public var raceRuns = 0
-  /// True while `runs` and `total` count the runs whose races are searched.
-  public var isRacing = false
-  /// Which group of entry points is searched, from 0, and how many there are.
-  public var group = 0
-  public var groups = 1
+  /// Nil outside the rounds of the fault search.
+  public var round: SearchRound?
+  /// About how many runs the rounds after `longFaults` take. Set during them, if they are long and nothing has failed.
+  public var deepRuns: Int?
 
   public init(part: CheckPart, runs: Int, total: Int, states: Int, tried: Int = 0) {
     self.tried = tried

@@ -1,10 +1,11 @@
 import Primitives
 import ProgressGraph
+import Properties
 
 /// Builds the one list of problems.
 extension GraphReport {
   /// Each problem once, suppressed or not.
-  public var problems: [Problem] { unmergedProblems.mergingViolations().mergingScenarios().ranked }
+  public var problems: [Problem] { unmergedProblems.mergingViolations().mergingScenarios().mergingSameRuns().ranked }
 
   /// What the lab lists: the errors, declared ones too, and the warnings that have a run of their own to open.
   public var labProblems: [Problem] {
@@ -40,12 +41,7 @@ extension GraphReport {
     case .finding: findings[problem.index].isKnown = isKnown
     case .scenario: scenarios[problem.index].isKnown = isKnown
     case .savedRun: regressions[problem.index].isKnown = isKnown
-    case .violation(let listed):
-      // A baseline identifies a violation by code and subject, so it accepts every mechanism.
-      for (index, other) in (search?.violations ?? []).enumerated()
-      where index == problem.index || other.isVariant && other.isSameAnomaly(as: listed) {
-        search?.violations[index].isKnown = isKnown
-      }
+    case .violation: search?.violations[problem.index].isKnown = isKnown
     case .budget, .replay, .skippedInput: break
     }
   }
@@ -98,15 +94,28 @@ extension ViolationReport {
   package func isSameAnomaly(as other: ViolationReport) -> Bool {
     code == other.code && subject == other.subject && isCleanFailure == other.isCleanFailure
   }
+
+  /// True if it is about work that was not done, as opposed to done twice or wrongly.
+  fileprivate var isMissingWork: Bool {
+    !breaksRidesOut && ([.lost, .stuck, .partial, .saga].contains(code) || account?.reason == .consequenceMissing)
+  }
+
+  /// True if one fault in one run has left the work of one request undone, and both describe that.
+  fileprivate func isSameLoss(as other: ViolationReport) -> Bool {
+    code != other.code && origin?.root == other.origin?.root && faults == other.faults && choices == other.choices
+      && same == other.same && starts == other.starts && seed == other.seed
+  }
 }
 
 extension [Problem] {
   /// Diagnostics about the file come first, because the rest may follow from a typo. Then come errors and warnings,
-  /// each by their mildest cause, and notes.
+  /// each by their mildest cause and with accepted work first, and notes.
   public var ranked: [Problem] {
-    let ranks = map { problem -> (Int, Int) in
-      if problem.severity == .note { return (3, 0) }
-      return problem.isAboutFile ? (0, 0) : (problem.severity == .error ? 1 : 2, problem.cause?.rank ?? .max)
+    let ranks = map { problem -> (Int, Int, Int) in
+      if problem.severity == .note { return (3, 0, 0) }
+      if problem.isAboutFile { return (0, 0, 0) }
+      let isRefused = problem.violation?.ending?.isAccepted == false
+      return (problem.severity == .error ? 1 : 2, problem.cause?.rank ?? .max, isRefused ? 1 : 0)
     }
     return indices.sorted { ranks[$0] < ranks[$1] }.map { self[$0] }
   }
@@ -140,11 +149,32 @@ extension [Problem] {
     }
   }
 
+  /// Merges the violations that are one loss under several codes. The findings of rules keep their own entries, and a
+  /// broken invariant heads the rest, since it says what the loss means to the business.
+  fileprivate func mergingSameRuns() -> [Problem] {
+    let losses = indices.filter { index in
+      guard let found = self[index].violation, self[index].suppression != .declared else { return false }
+      return found.isMissingWork && found.faults.withoutHolds.count == 1
+    }
+    var hosts: [Int: Int] = [:]
+    for alike in losses.grouped(by: { self[$0].violation?.faults }) {
+      let host = alike.first { self[$0].violation?.code == .state } ?? alike[0]
+      for other in alike.map({ self[$0] }) where other.diagnostic == nil && other.suppression == self[host].suppression
+      {
+        if let found = other.violation, self[host].violation?.isSameLoss(as: found) == true {
+          hosts[other.index] = host
+        }
+      }
+    }
+    return merging { if case .violation = $0.source { hosts[$0.index] } else { nil } }
+  }
+
   private func merging(into host: (Problem) -> Int?) -> [Problem] {
     let hosts = map(host)
     var all = self
-    for case (let problem, let host?) in zip(self, hosts) {
-      all[host].merged.append(problem)
+    for case (var problem, let host?) in zip(self, hosts) {
+      let carried = exchange(&problem.merged, with: [])
+      all[host].merged += [problem] + carried
       // A run that breaks an expectation is an error, even where its rule only warns.
       all[host].severity = .error
     }

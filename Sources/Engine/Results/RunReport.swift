@@ -100,6 +100,11 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var states: Int
   /// False when not every fault was tried.
   public var isComplete: Bool
+  /// As it was asked for.
+  public var depth = SearchDepth.full
+  public var rounds = SearchRounds()
+  /// True if it is complete only for its depth. That it did not see something then proves nothing.
+  public var isBounded: Bool { rounds.stop == .depth }
   /// True where a run without faults comes to the same points without end, and each fault was tried only the first time
   /// that its point came, and not followed to the horizon: one reason not to be complete.
   public var leavesOutRounds: Bool { omissions[.cutRun] > 0 }
@@ -117,7 +122,7 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var retriedCall: RetriedCall?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
-  /// The mildest run per code, subject and mechanism.
+  /// The mildest run per code, subject, mechanism and ending.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.
   public var observed: [ObservedAnomaly]
@@ -199,11 +204,17 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
   public var brokenHere: [String]?
   public var mechanism = Mechanism.usual
+  /// In a finished report, set only if another violation has the same code and subject, and another ending.
+  public var ending: Ending?
+  /// Mildest first; empty unless the check was asked for them.
+  public var ways: [WayWitness] = []
+  /// Set if the baseline lists it, and yet does not accept it.
+  public var worsening: Worsening?
   /// The narrowest `under` that describes all runs which show it; nil if one of them needs no fault.
   public var conditions: [FaultCondition]?
   /// The tolerance that accepted its run; nil until one was looked for.
   public var offer: ToleranceOffer?
-  /// True if an earlier violation has the same code and subject, and another mechanism.
+  /// True if an earlier violation has the same code and subject, and another mechanism or ending.
   public var isVariant = false
   /// Nil until `Lab.advise` has looked for some.
   public var advice: Advice?

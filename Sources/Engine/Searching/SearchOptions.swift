@@ -1,3 +1,4 @@
+package import ProgressGraph
 package import Results
 
 /// What the searches of a check try, and within which bounds.
@@ -9,6 +10,7 @@ package struct SearchOptions: Sendable {
   package var seeds = 0
   /// Whether every interleaving is explored.
   package var isExhaustive = false
+  package var depth = SearchDepth.full
 
   /// The faults that this shard tries.
   package var share = Share.everything
@@ -16,6 +18,8 @@ package struct SearchOptions: Sendable {
   package var scope: FaultScope?
   /// The faults to try, by site; nil for all.
   package var onlySites: Set<NamedFault.Site>?
+  /// If set, no race is tried, and no other load. It tests an edit of a design that is too large for more.
+  package var onlyLoad: Load?
   /// The faults to try first, such as those that failed before an edit.
   package var firstSites: Set<NamedFault.Site> = []
   /// Whether `EqualAttempts` and `CounterClasses` apply.
@@ -29,6 +33,9 @@ package struct SearchOptions: Sendable {
   package var stateLimit: Int?
   /// The sum of the lengths of the runs after which the fault search begins no further run.
   package var mostSteps = Int.max
+
+  /// The runs that are worth making when the verdict does not need them: after a failure, or beyond the depth.
+  package var optionalRuns = 20_000
 
   // The tests turn these off for a reference search, to show that they lose nothing.
   var isPruning = true

@@ -14,9 +14,12 @@ package struct WholeSearch {
   private let groups: StartGroups
   /// Called with all findings so far, whenever there may be more.
   package var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
+  /// As `FaultSearch.isFailing`.
+  package var isFailing: ((Result) -> Bool)?
 
   package struct Result {
     package var tally: SearchTally
+    package var rounds = SearchRounds()
     package var interleavings: InterleavingReport?
     package var races: RaceReport?
     /// No run without faults ends, so no fault was tried.
@@ -36,23 +39,18 @@ package struct WholeSearch {
     groups = StartGroups(deployment.graph)
   }
 
-  /// Single faults and random schedules are independent, and are divided among the shards. Pairs and races are not:
-  /// each fault is spared what earlier ones have reached, so one shard has all of them.
+  /// Single faults and random schedules are independent, and are divided among the shards. Pairs are not: each
+  /// fault is spared what earlier ones have reached, so one shard has all of them.
   package func run(_ progress: @escaping ProgressHandler) -> Result {
     var options = options
     var result = Result(tally: SearchTally(deployment.graph))
-    if options.faults > 1 || deployment.hasRows {
+    if options.faults > 1 {
       guard options.share.hasRest else { return result }
       options.share = .everything
     }
     if options.faults > 0 { result.parts.append(.search) }
-    for group in groups.all.indices {
-      if result.tally.isComplete {
-        search(group, options, into: &result, progress)
-      } else {
-        result.tally.omissions.add(.unsearchedPath)
-      }
-    }
+    let search = searchFaults(options, into: &result, progress)
+    if options.seeds > 0 { trySeeds(after: search, into: &result, progress) }
     if options.share.hasRest { result.tally.omissions.add(.startCombination, count: groups.omitted) }
     shrink(&result.tally, progress)
     if options.isExhaustive, options.share.hasRest {
@@ -62,67 +60,47 @@ package struct WholeSearch {
     return result
   }
 
-  /// Tries faults and random schedules on one group of entry points.
-  private func search(
-    _ group: Int, _ options: SearchOptions, into result: inout Result, _ progress: @escaping ProgressHandler
-  ) {
-    let search = searchFaults(group, sharing: nil, options, into: &result, progress)
-    for same in furtherSharings(of: groups.all[group]) {
-      if result.tally.isComplete {
-        _ = searchFaults(group, sharing: same, options, into: &result, progress)
-      } else {
-        result.tally.omissions.add(.unsearchedPath)
-      }
-    }
-    result.symmetry = result.symmetry ?? search.selector.symmetry
-    result.isEndless = (group == 0 || result.isEndless) && search.longestPath == nil && search.tally.isComplete
-    guard options.seeds > 0, let length = search.longestPath else { return }
-    if !result.parts.contains(.seeds) { result.parts.append(.seeds) }
-    let offers = search.selector.candidates.map { $0.offer }
-    let seeds = RandomSearch(
-      setup: search.setup, random: RandomFaults(deployment: deployment, offers: offers, length: length), crew: crew,
-      firstSeed: options.seed &+ 1, share: options.share, onFindings: onFindings)
-    seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
-  }
-
   /// Several entry points cannot run with a single trigger.
   private func furtherSharings(of starts: [Int]) -> [[NameID]] {
     deployment.graph.furtherSharings.filter { starts.count < 2 || !$0.isEmpty }
   }
 
   private func searchFaults(
-    _ group: Int, sharing same: [NameID]?, _ options: SearchOptions, into result: inout Result,
-    _ progress: @escaping ProgressHandler
+    _ options: SearchOptions, into result: inout Result, _ progress: @escaping ProgressHandler
   ) -> FaultSearch {
-    let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same, starts: groups.all[group])
-    var options = options
-    options.stateLimit? -= result.tally.cost
-    var search = FaultSearch(deployment, load: load, options, crew: crew)
-    // Runs of different groups must never tie, or the order of the shards would decide which one is reported.
-    search.pathNumber = group << 20
-    if let onFindings {
-      search.onFindings = { [earlier = result.tally.findings] findings in
-        let new = findings.filter { finding in !earlier.contains { $0.thing == finding.thing } }
-        onFindings(earlier + new.map { $0.sharing(same) })
+    let setups = groups.all.flatMap { starts in
+      ([nil] + furtherSharings(of: starts)).map { same in
+        let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same, starts: starts)
+        return RunSetup(deployment, load: load, same: same, seed: options.seed, thinsRepeats: options.thinsRepeats)
       }
     }
-    let earlier = result.tally.status(of: .search, after: 0, of: 0)
-    search.run { [count = groups.all.count] status in
-      var status = status
-      status.tried += earlier.tried
-      status.states += earlier.states
-      status.raceRuns += earlier.raceRuns
-      status.group = group
-      status.groups = count
-      return progress(status)
-    }
-    result.retriedCall = result.retriedCall ?? search.retriedCall
-    result.tally.merge(search.tally, sharing: same)
-    if let races = search.raceReport {
-      result.races = result.races ?? RaceReport()
-      result.races?.merge(races)
-    }
+    let wanted = setups.filter { $0.load == options.onlyLoad }
+    var search = FaultSearch(wanted.isEmpty ? setups : wanted, options, crew: crew)
+    search.onFindings = onFindings
+    if let isFailing { search.isFailing = { isFailing(Result(tally: $0, symmetry: $1)) } }
+    search.run(progress: progress)
+    result.tally = search.tally
+    result.rounds = search.rounds
+    result.races = search.raceReport
+    result.retriedCall = search.loads.lazy.compactMap(\.retriedCall).first
+    result.symmetry = search.loads.symmetry
+    result.isEndless =
+      search.tally.isComplete && search.loads.allSatisfy { $0.setup.same != nil || $0.longestPath == nil }
     return search
+  }
+
+  /// Tries random schedules on the usual load of each group of entry points.
+  private func trySeeds(after search: FaultSearch, into result: inout Result, _ progress: @escaping ProgressHandler) {
+    for load in search.loads where load.setup.same == nil {
+      guard let length = load.longestPath else { continue }
+      if !result.parts.contains(.seeds) { result.parts.append(.seeds) }
+      guard search.ownLoads.contains(where: { $0 === load }) else { continue }
+      let offers = load.faults.selector.candidates.map { $0.offer }
+      let seeds = RandomSearch(
+        setup: load.setup, random: RandomFaults(deployment: deployment, offers: offers, length: length), crew: crew,
+        firstSeed: options.seed &+ 1, share: load.faults.share, onFindings: onFindings)
+      seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
+    }
   }
 
   /// Faults that a failure does not need say nothing about it.

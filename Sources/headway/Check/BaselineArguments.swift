@@ -80,7 +80,8 @@ struct BaselineDesk {
     }
     // Half a list would call the other half new.
     guard report.isComplete, report.verdict != .error, !report.graphs.contains(where: \.isCutShort) else {
-      return .cannot("'\(target.name)' was not written: not every design was checked completely")
+      let hint = report.graphs.contains { $0.search?.rounds.stop == .size } ? "; use `--depth faults`" : ""
+      return .cannot("'\(target.name)' was not written: not every design was checked completely\(hint)")
     }
     let baseline = Baseline(of: report, file: target.name)
     do {

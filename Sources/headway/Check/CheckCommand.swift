@@ -22,6 +22,7 @@ struct CheckCommand: ParsableCommand {
         headway check template.yaml                         CloudFormation, SAM, Terraform, serverless.yml
         headway check .                                     all of these in a repository
         headway check . --strict                            and fail if a part was not read
+        headway check shop.yaml --depth faults              a quicker verdict for a large design with rows
         headway check checkout.yaml --faults 0              only the scenarios
         headway check checkout.yaml --faults 2              also every pair of faults
         headway check checkout.yaml --seeds 500             also random schedules of faults
@@ -34,6 +35,8 @@ struct CheckCommand: ParsableCommand {
 
       Runs saved in `headway-regressions` beside a graph are executed first: one that still fails fails the check.
 
+      A failing design stops after about 20,000 runs, unless a depth is set or a baseline is written.
+
       Exit code 0: no failures; 1: failures; 2: a file cannot be checked; 3: the check is incomplete.
       """)
 
@@ -42,6 +45,7 @@ struct CheckCommand: ParsableCommand {
   var paths: [String]
 
   @OptionGroup(title: "Search") var search: SearchArguments
+  @OptionGroup(title: "Search") var depth: DepthOption
   @OptionGroup(title: "Search") var engine: EngineOptions
   @OptionGroup(title: "What fails") var verdict: VerdictOptions
   @OptionGroup(title: "What fails") var strictness: StrictOption
@@ -61,18 +65,21 @@ struct CheckCommand: ParsableCommand {
     try rules.refuseMistakes()
     // What did not change since the last time is not checked again.
     var kept: [String: Checked] = [:]
+    var known: Baseline?
     try watching.repeating(paths, baseline, isSilent: output.quiet) { changed in
       for path in changed { kept[path] = nil }
-      try run(&kept)
+      try run(&kept, with: &known)
     }
   }
 
-  private func run(_ kept: inout [String: Checked]) throws {
+  /// - Parameter known: the baseline with which the kept designs were checked.
+  private func run(_ kept: inout [String: Checked], with known: inout Baseline?) throws {
     let found = Notes(isSilent: output.quiet).search(paths, jobs: work.jobs)
     let designs = found.designs
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     let desk = try baseline.open(for: paths, rules.options, sparing: &files)
+    if exchange(&known, with: desk.known) != desk.known { kept = [:] }
     // Not for `--save`: it may put a new run in the place of an older one.
     for design in designs {
       for path in (try? Regressions.files(beside: design.path)) ?? [] { try files.spare(path) }
@@ -80,7 +87,8 @@ struct CheckCommand: ParsableCommand {
     var saving = try SavedRuns(folder: save, sparing: files)
     let line = ProgressLine(isSilent: output.quiet)
     let limit = WorkLimit(budget)
-    let checked = helped(check(designs, for: delivery.form, limit, line, kept), for: delivery.form, limit, line)
+    let searched = check(designs, for: delivery.form, known: desk.known, limit, line, kept)
+    let checked = helped(searched, for: delivery.form, limit, line)
     if watching.watch, !limit.hasStopped, !limit.hasCutHelp {
       for (path, design) in zip(designs, checked) { kept[path.path] = design }
     }
@@ -131,17 +139,21 @@ struct CheckCommand: ParsableCommand {
       run: engine.run, rules: rules.options, faults: search.faults, seeds: search.seeds,
       isExhaustive: search.exhaustive, stateLimit: bound)
     if search.everyFault { options.mostActions = .max }
+    options.depth = depth.chosen ?? .full
+    options.notesWays = baseline.isInUse
     return options
   }
 
   /// Checks all graphs, as many at a time as asked for; nil for those not begun before the limit was reached.
   private func check(
-    _ paths: [GraphPaths.Resolved], for form: Delivery.Form, _ limit: WorkLimit, _ line: ProgressLine,
+    _ paths: [GraphPaths.Resolved], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine,
     _ kept: [String: Checked]
   ) -> [Checked?] {
     let options = options
     let crews = crews(graphs: paths.count)
     let names = FileNames(paths)
+    let stopsEarly = depth.chosen == nil && baseline.writeBaseline == nil
+    let earlyStop = stopsEarly ? EarlyStop { known?.markKnown(in: &$0) } : nil
     return crews.graphs.map(paths.count) { position in
       guard limit.allowsMore() else { return nil }
       // A new file of the same name changes what this one is called.
@@ -155,16 +167,21 @@ struct CheckCommand: ParsableCommand {
         let saved = Regressions.runs(beside: paths[position])
         let share = shard.map { Share($0.number, of: $0.count, design: position) } ?? .everything
         let part = Lab.part(
-          of: loaded, options, share, regressions: saved, crew: crews.faults, onFindings: observer(of: loaded, on: line)
+          of: loaded, options, share, regressions: saved, crew: crews.faults,
+          onFindings: observer(of: loaded, on: line),
+          earlyStop: earlyStop
         ) { status in
+          if let runs = status.deepRuns, shard == nil { line.announce([Self.note(onDeepRuns: runs, of: file)]) }
           line.update("\(file) (\(position + 1) of \(paths.count)): \(status.words)")
           return limit.pace(at: status)
         }
         var joining = options
-        joining.isTraced = needsAllTraces(loaded)
+        // A template's violations are located by their traces.
+        joining.isTraced = loaded.isImported
         var report = Lab.join([part], of: loaded, joining, isAll: shard == nil, pace: limit.paceOfTraces)
         limit.finish(states: report.search?.states ?? 0)
         if shard == nil {
+          known?.markKnown(in: &report)
           guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
           explain(&report, of: loaded, for: form, limit, line)
         }
@@ -177,9 +194,14 @@ struct CheckCommand: ParsableCommand {
     }
   }
 
+  private static func note(onDeepRuns runs: Int, of file: String) -> String {
+    "note: single faults and simple races show no new failure in \(file); deeper races, and faults together with races, "
+      + "take roughly \(thousands(runs / 10_000 * 10_000)) more runs. `--depth faults` stops here"
+  }
+
   /// Announces problems as they are found, unless a baseline may accept them.
   private func observer(of loaded: LoadedGraph, on line: ProgressLine) -> FindingsObserver? {
-    guard line.isWatched, !baseline.isInUse else { return nil }
+    guard !output.quiet, !baseline.isInUse else { return nil }
     let announce: @Sendable ([String]) -> Void = { [file = loaded.file] in
       line.announce($0.map { "found in \(file): \($0)" })
     }
@@ -196,22 +218,22 @@ struct CheckCommand: ParsableCommand {
     return observer
   }
 
-  /// A template's violations are located by their traces, and a baseline changes which failures are printed.
-  private func needsAllTraces(_ loaded: LoadedGraph) -> Bool { loaded.isImported || baseline.isInUse }
-
   private func explain(
     _ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit,
     _ line: ProgressLine
   ) {
-    if !needsAllTraces(loaded) {
-      report.addTraces(for: form, of: loaded, engine.run) {
-        line.update("\(loaded.file): tracing failures")
-        return limit.paceOfTraces()
-      }
+    // A baseline that is being written will accept the failures.
+    let hasFailed =
+      report.verdict(failOn: verdict.failOn) == .fail && (baseline.writeBaseline == nil || report.isCutShort)
+    if hasFailed, baseline.isInUse {
+      let failing = report.problems.filter { $0.isOpen && $0.severity >= verdict.failOn }
+      line.announce(failing.map { "found in \(loaded.file): \($0.code) \($0.heading)" })
     }
-    // A baseline is applied later, and may turn a failure into a report that has the limits.
-    let hasFailed = report.verdict(failOn: verdict.failOn) == .fail
-    if form.printsLimits(ofFailure: hasFailed && !baseline.isInUse) {
+    report.addTraces(for: form, of: loaded, engine.run) {
+      line.update("\(loaded.file): tracing failures")
+      return limit.paceOfTraces()
+    }
+    if form.printsLimits(ofFailure: hasFailed) {
       report.measureLimits(of: loaded, engine.run) { [file = loaded.file] in
         line.update("\(file): measuring outage limits")
         return limit.paceOfTraces()
@@ -251,23 +273,5 @@ struct CheckCommand: ParsableCommand {
     let states = report.graphs.reduce(0) { $0 + ($1.search?.states ?? 0) }
     let end = report.isComplete ? "" : ", stopped before the end"
     return "checked \(report.graphs.count) of \(asked): \(runs) runs, \(states) states\(end)"
-  }
-}
-
-extension Progress {
-  var words: String {
-    let what =
-      switch part {
-      case .scenarios: "scenario"
-      case .search: isRacing ? "races in run" : "fault"
-      case .seeds: "schedule"
-      case .replay: "saved run"
-      case .interleavings: "interleavings"
-      case .load, .rules, .budgets, .spans: part.rawValue
-      }
-    let place = total > 0 ? "\(min(runs + 1, total)) of \(total)" : "\(runs) actions deep"
-    let tried = self.tried > runs + 1 ? ", \(self.tried) runs" : ""
-    let group = groups > 1 ? ", group \(group + 1)/\(groups)" : ""
-    return "\(what) \(place)\(tried)\(group)" + (states > 0 ? ", \(states) states" : "")
   }
 }

@@ -9,7 +9,8 @@ extension GraphReport {
   mutating func addTraces(
     for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace
   ) {
-    guard var tracer = FailureTracer(loaded, options) else { return }
+    // The violations of sections are traced when they are confirmed on the whole design.
+    guard search?.sections == nil, var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
     case (.json, _), (.concise, _), (.text, .verdict): return
     case (.text, .short):
@@ -25,16 +26,17 @@ extension GraphReport {
     for delivery: Delivery.Form, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,
     pace: @escaping @Sendable () -> Pace
   ) {
+    let rest: AdviceBudget
     switch (delivery.format, delivery.detail) {
     case (.json, _), (.concise, _), (.text, .verdict): return
     case (.text, .short):
-      Lab.advise(onCheck: &self, of: loaded, options.run, only: printedRuns(withAdvice: true), pace: pace)
+      rest = Lab.advise(onCheck: &self, of: loaded, options.run, only: printedRuns(withAdvice: true), pace: pace)
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
-      Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
+      rest = Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
     }
     if delivery.format == .text { offerTolerances(of: loaded, options.run, pace: pace) }
     if delivery.format == .text || delivery.format == .sarif && loaded.isPatchQuotable {
-      lookForFix(of: loaded, options, failOn: failOn, pace: pace)
+      lookForFix(of: loaded, options, failOn: failOn, within: rest, pace: pace)
     }
   }
 }

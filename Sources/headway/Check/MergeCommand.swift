@@ -18,7 +18,8 @@ struct MergeCommand: ParsableCommand {
         headway merge part*.json --format sarif --omit-suppressed --output report.sarif
 
       A shard runs its share of the single faults and random schedules of every design. Work that cannot be split goes \
-      to one shard per design: scenarios, saved runs, pairs of faults (`--faults 2`) and interleavings.
+      to one shard per design: scenarios, saved runs, pairs of faults (`--faults 2`) and interleavings. A large design \
+      with rows is divided best with `--depth faults`.
 
       The parts record the options of the check, including `--fail-on`, `--strict` and `--baseline`; the output format \
       is chosen here. The design files are not needed. A part that is missing, duplicated, damaged or from another \
@@ -58,8 +59,10 @@ struct MergeCommand: ParsableCommand {
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
       if let loaded {
+        parts.order.baseline?.markKnown(in: &graph)
+        graph.addTraces(for: delivery.form, of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
         let hasFailed = graph.verdict(failOn: parts.order.failOn) == .fail
-        if delivery.form.printsLimits(ofFailure: hasFailed && parts.order.baseline == nil) {
+        if delivery.form.printsLimits(ofFailure: hasFailed) {
           graph.measureLimits(of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
         }
         graph.addHelp(

@@ -54,7 +54,7 @@ struct RuleArguments: ParsableArguments {
 
   /// What the project's `headway.toml` says, read once.
   private static let project = Result { () throws(CommandFailure) -> [Regrading] in
-    let entries = try ConfigFiles.current.gradings().map { grading throws(CommandFailure) -> Regrading? in
+    let entries = try ConfigFiles.ofProject.get().gradings.map { grading throws(CommandFailure) -> Regrading? in
       if let entry = Regrading(argument: "\(grading.code)=\(grading.word)") { return entry }
       let isKnown = Regrading.isKnown(grading.code.uppercased())
       let message =

@@ -53,9 +53,6 @@ final class ProgressLine: Sendable {
     }
   }
 
-  /// Whether somebody watches it in a terminal.
-  var isWatched: Bool { isRedrawn && !isSilent }
-
   /// Prints each text that is new above the line, where it stays.
   func announce(_ texts: [String]) {
     line.withLock { line in

@@ -3,6 +3,7 @@ import Checking
 import CouplingRuns
 public import DesignDiff
 import LabEngine
+import ProgressGraph
 import Reporting
 import Results
 
@@ -16,8 +17,8 @@ struct DiffCommand: ParsableCommand {
         headway diff checkout.yaml checkout-next.yaml
         git show main:checkout.yaml >before.yaml && headway diff before.yaml checkout.yaml --fail-on risky
 
-      Exit code 1: a change is at least as severe as --fail-on. The text report also checks both \
-      versions. Neither that nor a shorter outage limit affects the exit code; `rides_out` makes `check` hold one.
+      Exit code 1: a change is at least as severe as --fail-on. Both versions are checked, and a failure \
+      that is new or worse counts as breaking. A shorter outage limit does not; `rides_out` makes `check` hold one.
       Weaker expectations (`expect`, `workflow`, `budgets`, `allow`, `scenarios`) count as risky.
       """)
 
@@ -41,24 +42,30 @@ struct DiffCommand: ParsableCommand {
   @Flag(name: .shortAndLong, help: "List every change and consequence, with its reason and the rule behind it.")
   var verbose = false
 
+  @OptionGroup var depth: DepthOption
   @OptionGroup var output: DataOptions
 
   func run() throws {
+    _ = try ConfigFiles.ofProject.get()
     // Both limits start now and the versions are checked side by side, so that all work counts against one time.
     let limits = [WorkLimit(budget), WorkLimit(budget)]
     var files = TakenFiles(reading: [old, new])
     let delivery = try Delivery(to: output.place, sparing: &files)
     let (before, after) = (try load(old), try load(new))
-    guard let report = Lab.diff(from: before, to: after) else { throw CommandFailure.verdict(2) }
+    guard var report = Lab.diff(from: before, to: after) else { throw CommandFailure.verdict(2) }
     let designs = [before, after]
     let line = ProgressLine(isSilent: output.place.quiet)
-    let outages = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.measure(designs[$0], limits[$0], line) }
+    // Runs can show a difference that no rated edit names.
+    let isSame = report.changes.isEmpty && before.graph == after.graph
+    let outages = Workers(jobs: 2).map(2) { isSame ? nil : Self.measure(designs[$0], limits[$0], line) }
+    let checks = Workers(jobs: 2).map(2) { [depth = depth.chosen ?? .full] in
+      isSame ? nil : Self.check(designs[$0], depth, limits[$0], line)
+    }
     line.erase()
+    if let old = checks[0], let new = checks[1] { report.addFailures(from: old, to: new) }
     switch output.format {
     case .text:
-      let checks = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.check(designs[$0], limits[$0], line) }
       let versions = designs.indices.map { DiffText.Version(designs[$0], check: checks[$0], limits: outages[$0]) }
-      line.erase()
       try delivery.deliver(
         DiffText.bytes(of: report, from: versions[0], to: versions[1], isVerbose: verbose, style: delivery.style))
     case .json: try delivery.deliver(DiffJSON.bytes(of: report, from: outages[0], to: outages[1]))
@@ -76,12 +83,16 @@ struct DiffCommand: ParsableCommand {
     }
   }
 
-  private static func check(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> GraphReport {
+  private static func check(_ loaded: LoadedGraph, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine)
+    -> GraphReport
+  {
     var options = CheckOptions()
     options.isTraced = false
+    options.depth = depth
+    options.notesWays = true
     let file = Notes.oneLine(loaded.file)
     return Lab.check(loaded, options, crew: Workers(jobs: Workers.processors)) { progress in
-      line.update("checking \(file): \(progress.runs) runs")
+      line.update("checking \(file): \(progress.words)")
       return limit.pace(at: progress)
     }
   }

@@ -29,7 +29,8 @@ struct LabDesign: Sendable {
     checking.isTraced = false
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
-      loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
+      loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) },
+      earlyStop: EarlyStop()
     ) { status in
       work.pace("checking: \(status.words)")
     }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabUI
+import Results
 
 /// What a person chose about the lab, and where.
 struct ConfigCommand: ParsableCommand {
@@ -41,6 +42,9 @@ struct ConfigShow: ParsableCommand {
     let settings = try ConfigFiles.current.settings()
     var lines = Setting.allCases.map { setting in
       line("\(setting.rawValue) = \(setting.literal(settings[setting].word))", from: settings[setting].origin)
+    }
+    if let (depth, place) = settings.depth {
+      lines.append(line("depth = \"\(depth.rawValue)\"", from: .file(place.file, line: place.line)))
     }
     if !settings.keyChoices.isEmpty {
       lines += ["", "[keys]"]

@@ -32,6 +32,11 @@ struct ConfigFiles {
           message: "rule severities are a project setting", hint: "move it to the project's \(Self.projectName)",
           place: grading.place))
     }
+    if let place = settings.depth?.place, place.file == user {
+      mistakes.append(
+        SettingMistake(
+          message: "`depth` is a project setting", hint: "move it to the project's \(Self.projectName)", place: place))
+    }
     for setting in Setting.allCases {
       guard let word = Console.environment(setting.variable) else { continue }
       if let mistake = settings.choose(setting, word, from: .environment(setting.variable)) { mistakes.append(mistake) }
@@ -42,11 +47,12 @@ struct ConfigFiles {
     return settings
   }
 
-  /// What the project makes of the design rules. Nobody's own file counts: a check says the same to everybody.
-  ///
+  /// The project's file alone, read once. Nobody's own file counts: a check says the same to everybody.
+  static let ofProject = Result { () throws(CommandFailure) -> Settings in try current.projectSettings() }
+
   /// - Throws: after every mistake of the project's file was told, each at its place.
-  func gradings() throws(CommandFailure) -> [Settings.Grading] {
-    guard let project else { return [] }
+  private func projectSettings() throws(CommandFailure) -> Settings {
+    guard let project else { return Settings() }
     let text: String?
     do {
       text = try Self.text(of: project)
@@ -57,7 +63,7 @@ struct ConfigFiles {
     let mistakes = settings.read(text ?? "", file: GraphPaths.shown(project))
     for warning in mistakes where warning.isWarning { Console.message(warning.text) }
     guard mistakes.allSatisfy(\.isWarning) else { throw CommandFailure(mistakes.filter { !$0.isWarning }) }
-    return settings.gradings
+    return settings
   }
 
   /// Puts what was chosen on the screen into the user's file; everything else in it stays.

@@ -129,12 +129,12 @@ import Testing
     #expect(run.status == 0 && run.output.contains(/export-watchdog +sets export .* to queued/), "\(run.output)")
   }
 
-  @Test func `twelve nodes with thirteen problems pass after at most 60 keys`() throws {
+  @Test func `twelve nodes with fourteen problems pass after at most 60 keys`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
     try folder.write("parcels.yaml", design)
     let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
-    try user.press("W", until: "problems: 13")
+    try user.press("W", until: "problems: 14")
     try user.fixAll(tolerating: "buy_label")
     #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
     let text = try folder.text("parcels.yaml")

@@ -25,7 +25,8 @@ import Testing
   @discardableResult
   private func checkEntries(of loaded: LoadedGraph, _ checked: GraphReport, _ text: String = "") throws -> Int {
     var report = checked
-    let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs)
+    var budget = AdviceBudget(after: report)
+    let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs, within: &budget)
     for violation in report.search?.violations ?? [] where violation.isEvidence != true {
       let run = try #require(rerun(RunSpecification(violation), on: loaded), "\(violation.faults.texts)\n\(text)")
       #expect(

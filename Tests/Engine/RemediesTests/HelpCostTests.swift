@@ -42,9 +42,9 @@ import Testing
     var report = Lab.check(loaded, options) { _ in pace() }
     let ofCheck = asked.exchange(0, ordering: .relaxed)
     #expect(report.verdict(failOn: .error) == .fail)
-    Lab.advise(onCheck: &report, of: loaded, options.run, pace: pace)
+    let rest = Lab.advise(onCheck: &report, of: loaded, options.run, pace: pace)
     let ofAdvice = asked.exchange(0, ordering: .relaxed)
-    report.lookForFix(of: loaded, options, failOn: .error, pace: pace)
+    report.lookForFix(of: loaded, options, failOn: .error, within: rest, pace: pace)
     let ofHint = asked.load(ordering: .relaxed)
     #expect(ofAdvice > 0 && ofAdvice < 2_000 + 4 * ofCheck)
     #expect(ofHint > 0 && ofHint < 2_000 + 8 * ofCheck)

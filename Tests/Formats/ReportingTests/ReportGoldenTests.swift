@@ -142,7 +142,9 @@ import Tracing
     var fields = try JSONFields(graph)
     let search = try fields.value("search")
     #expect(
-      try keys(search) == ["faults", "runs", "actions", "states", "complete", "omitted", "violations", "observed"])
+      try keys(search) == [
+        "faults", "runs", "actions", "states", "complete", "depth", "omitted", "violations", "observed",
+      ])
     #expect(
       try keys(first("violations", of: search)) == [
         "code", "subject", "expectations", "faults", "steps", "declared", "run",

@@ -45,7 +45,7 @@ struct FindingEvidence {
       // A log that loses a record is HW105, whatever its consumer does.
       return reason != .recordGone && reason != .journalLost || !faults.contains(where: \.crashesLog)
     case .logLoss:
-      return faults.contains { $0.logTargets.contains { owner(of: $0) == finding.subject } }
+      return faults.contains { $0.logTargets.contains { graph.owner(of: $0) == finding.subject } }
     case .splitWork:
       return !faults.isEmpty && reason != .recordGone
         && (violation.account?.worker ?? finding.subject) == finding.subject
@@ -63,13 +63,6 @@ struct FindingEvidence {
     }
   }
 
-  private func owner(of target: FaultTarget) -> String {
-    switch target {
-    case .node(let node), .journalReplica(let node, _): graph[node].name
-    case .channel(let channel), .logReplica(let channel, _): graph[channel].name
-    }
-  }
-
   /// True if the finding names consumers of the channel, and the violation is about a different consumer.
   private func isOfAnother(_ violation: ViolationReport, than names: [String]) -> Bool {
     // A table and its stream have one name, so a finding that names a write must not take a run of the stream's reader.
@@ -80,6 +73,16 @@ struct FindingEvidence {
     guard let readers = consumers[violation.subject], let worker = violation.account?.worker, readers.contains(worker)
     else { return false }
     return !names.contains(worker) && names.contains(where: readers.contains)
+  }
+}
+
+extension Graph {
+  /// The name of the node or channel that a target belongs to.
+  func owner(of target: FaultTarget) -> String {
+    switch target {
+    case .node(let node), .journalReplica(let node, _): self[node].name
+    case .channel(let channel), .logReplica(let channel, _): self[channel].name
+    }
   }
 }
 

@@ -49,7 +49,7 @@ struct FindingRefutation {
     let harmless: [Omission] = [
       .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
     ]
-    return search.faults > 0 && !report.isOpen
+    return search.faults > 0 && !report.isOpen && !search.isBounded
       && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }
   }
 

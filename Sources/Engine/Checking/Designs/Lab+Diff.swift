@@ -11,11 +11,19 @@ public struct DiffReport: Equatable, Sendable {
     public var change: DesignChange
     public var file: String
     public var span: SourceSpan
+
+    package init(change: DesignChange, file: String, span: SourceSpan) {
+      self.change = change
+      self.file = file
+      self.span = span
+    }
   }
   public var old: String
   public var new: String
   /// Breaking ones first.
   public var changes: [Change]
+  /// False if the check of a version did not finish, so that a failure may have become worse unnoticed.
+  public var isComplete = true
 
   public init(old: String, new: String, changes: [Change]) {
     self.old = old

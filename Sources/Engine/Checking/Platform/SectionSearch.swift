@@ -73,10 +73,10 @@ struct SectionSearch: Sendable {
         raceRuns += result.raceRuns
       }
       if hasGoals, results.contains(where: { !$0.slice.found.isEmpty }) {
-        onFindings?.receive(SearchSummary.best(of: whole.found).map(\.violation).filter { $0.isEvidence != true })
+        onFindings?.receive(SearchSummary.best(of: whole.found).filter { $0.isEvidence != true })
       }
     }
-    if !rest.isEmpty { whole.isComplete = false }
+    if !rest.isEmpty { whole.rounds.leave(.noFault, because: .limit) }
     whole.omissions.add(.unsearchedSection, count: rest.count)
     if share.hasRest { whole.omissions.add(.sectionWithoutFinding, count: sections.count - all.count) }
     return (whole, Set(Sometimes.all(in: deployment.graph).filter { reached.contains($0.name(in: deployment.graph)) }))
@@ -142,7 +142,7 @@ struct SectionSearch: Sendable {
         violation.isEvidence == true || self.deployment.graph.declares(violation.code) && !violation.breaksRidesOut
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
-        first: SearchTally.Place(section: job.position, position: number), violation: violation)
+        first: SearchTally.Place(section: job.position, position: number), violation: violation, ways: found.ways)
     }
     let reached = result.tally.reached.map { $0.name(in: deployment.graph) }
     return Result(slice: slice, graph: deployment.graph, reached: Set(reached), raceRuns: result.tally.raceRuns)
@@ -160,6 +160,7 @@ struct SectionSearch: Sendable {
     whole.isComplete = whole.isComplete && slice.isComplete
     whole.isEndless = whole.isEndless || slice.isEndless
     whole.retriedCall = whole.retriedCall ?? slice.retriedCall
+    whole.rounds.merge(slice.rounds)
     whole.omissions.merge(slice.omissions)
     whole.actions += slice.actions
     whole.runs += slice.runs
@@ -173,7 +174,7 @@ struct SectionSearch: Sendable {
 }
 
 extension CheckOptions {
-  fileprivate var isUsualSearch: Bool { faults == 1 && seeds == 0 && !isExhaustive && mostActions != .max }
+  var isUsualSearch: Bool { faults == 1 && seeds == 0 && !isExhaustive && mostActions != .max }
 }
 
 extension LoadedGraph {

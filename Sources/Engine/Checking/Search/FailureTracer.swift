@@ -25,7 +25,7 @@ package struct FailureTracer {
     places = TracePlaces(loaded)
   }
 
-  /// Adds traces to the report until `pace` says stop.
+  /// Adds the traces that the report lacks, until `pace` says stop.
   ///
   /// - Parameters:
   ///   - violations: positions among those of the search; nil for all.
@@ -34,7 +34,7 @@ package struct FailureTracer {
     violations: [Int]? = nil, scenarios: [Int]? = nil, in report: inout GraphReport, pace: () -> Pace
   ) {
     let found = report.search?.violations ?? []
-    for position in violations ?? Array(found.indices) {
+    for position in violations ?? Array(found.indices) where found[position].trace.isEmpty {
       guard pace() == .goOn else { return }
       report.search?.violations[position] = traced(found[position], pace: pace)
     }
@@ -44,7 +44,7 @@ package struct FailureTracer {
   }
 
   private mutating func trace(_ scenario: inout ScenarioReport, pace: () -> Pace) {
-    guard !scenario.passed, scenario.overloadSpan == nil,
+    guard !scenario.passed, scenario.trace.isEmpty, scenario.overloadSpan == nil,
       let plan = Lab.plan(deployment.graph, scenario: scenario.name, faults: []), plan.isReadable
     else { return }
     let run = Lab.execute(deployment, plan, options, recording: true, fewRounds: isBrief, pace: pace)

@@ -33,6 +33,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var parts: [CheckPart]
   /// As `SearchTally.isComplete`.
   var isComplete: Bool
+  var rounds = SearchRounds()
   var omissions = Omissions()
   var runs = 0
   var actions = 0
@@ -61,12 +62,15 @@ struct FoundViolation: Equatable, Codable, Sendable {
   let standing: SearchTally.Standing
   var first: SearchTally.Place
   var violation: ViolationReport
+  /// Those of all its variants too.
+  var ways: [FoundRun<WayWitness>] = []
 
   /// The better run of two that show the same thing.
   func joined(with other: FoundViolation) -> FoundViolation {
     let isBetter = other.distance == distance ? other.standing.isBetter(than: standing) : other.distance < distance
     var best = isBetter ? other : self
     best.first = other.first.precedes(first) ? other.first : first
+    best.ways = ways + other.ways
     let expectations = violation.expectations
     best.violation.expectations =
       expectations + other.violation.expectations.filter { !expectations.contains($0) }

@@ -25,6 +25,13 @@ public struct CheckOptions: Equatable, Sendable {
   /// Where all single faults of one way would take more actions than this, about a minute of one core, only
   /// representatives are tried (`FaultClasses`).
   public var mostActions = 50_000_000
+  public var depth = SearchDepth.full
+  /// As `SearchOptions.optionalRuns`; nil for its default.
+  package var optionalRuns: Int?
+  /// Whether violations have their `ways`, which baselines and `diff` compare.
+  public var notesWays = false
+  /// Whether an anomaly is listed once for each `Ending`.
+  package var listsEndings = true
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
   /// The search begins with the faults at these sites.
@@ -55,6 +62,8 @@ public struct CheckOptions: Equatable, Sendable {
     var search = SearchOptions(seed: run.seed, faults: faults)
     search.seeds = seeds
     search.isExhaustive = isExhaustive
+    search.depth = depth
+    search.optionalRuns = optionalRuns ?? search.optionalRuns
     search.stateLimit = stateLimit
     search.mostActions = mostActions
     search.thinsRepeats = mostActions != .max
@@ -82,21 +91,23 @@ extension Lab {
   ///   - regressions: saved runs of this graph, in the order in which they are told of.
   ///   - crew: does the runs of a search; whoever it is, the report is the same.
   ///   - onFindings: receives the violations found so far, without traces, whenever the fault search finds more.
+  ///   - earlyStop: nil to search a failing design to its end.
   ///   - progress: told after every run, by any of the crew; what it answers decides whether the check goes on.
   public static func check(
     _ loaded: LoadedGraph, _ options: CheckOptions, regressions: [SavedRun] = [], crew: any Crew = OneByOne(),
-    onFindings: FindingsObserver? = nil, progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
+    onFindings: FindingsObserver? = nil, earlyStop: EarlyStop? = nil,
+    progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphReport {
     let part = part(
-      of: loaded, options, .everything, regressions: regressions, crew: crew, onFindings: onFindings, progress: progress
-    )
+      of: loaded, options, .everything, regressions: regressions, crew: crew, onFindings: onFindings,
+      earlyStop: earlyStop, progress: progress)
     return join([part], of: loaded, options)
   }
 
   /// Does what one of several programs has to do of a check.
   public static func part(
     of loaded: LoadedGraph, _ options: CheckOptions, _ share: Share, regressions: [SavedRun] = [],
-    crew: any Crew = OneByOne(), onFindings: FindingsObserver? = nil,
+    crew: any Crew = OneByOne(), onFindings: FindingsObserver? = nil, earlyStop: EarlyStop? = nil,
     progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphPart {
     var part = GraphPart()
@@ -127,6 +138,10 @@ extension Lab {
       var search = WholeSearch(deployment, bounded, crew: crew)
       let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
       if let onFindings { search.onFindings = { onFindings.receive($0.map(summary.violation)) } }
+      // Other options ask for a long search, and the failures of a template are weighed only after it.
+      if let earlyStop, options.isUsualSearch, !loaded.isImported {
+        search.isFailing = { [report] in earlyStop.isFailing(report, with: summary.slice(of: $0), summary) }
+      }
       let result = search.run(progress)
       part.search = summary.slice(of: result)
       searched = result.tally.reached
@@ -168,6 +183,8 @@ extension Lab {
       attachEvidence(to: &report, about: deployment.graph)
     } else if !isWhole {
       report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)
+      report.search?.depth = options.depth
+      report.search?.rounds.leave(.noFault, because: .limit)
     }
     report.assumptions = graph.assumptions
     let isJudged = report.search?.isComplete ?? !report.scenarios.isEmpty

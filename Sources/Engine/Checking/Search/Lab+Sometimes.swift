@@ -30,6 +30,8 @@ extension Lab {
     for sometimes in Sometimes.all(in: graph) {
       // Only a search starts the other entry points.
       if case .completes(let node) = sometimes, node != graph.workflow.start, report.search == nil { continue }
+      // The rounds that were left may reach it.
+      if report.search?.isBounded == true, !reached.contains(sometimes) { continue }
       let name = sometimes.name(in: graph)
       report.sometimes.append(SometimesReport(name: name, isReached: reached.contains(sometimes)))
       guard !reached.contains(sometimes), let span = span(of: sometimes, deployment, in: loaded) else { continue }

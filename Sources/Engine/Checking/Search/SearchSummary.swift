@@ -18,28 +18,18 @@ struct SearchSummary {
   /// What one search found, in words: nothing of it needs the search any more.
   func slice(of result: WholeSearch.Result) -> SearchSlice {
     SearchSlice(
-      parts: result.parts, isComplete: result.tally.isComplete, omissions: result.tally.omissions,
+      parts: result.parts, isComplete: result.tally.isComplete, rounds: result.rounds,
+      omissions: result.tally.omissions,
       runs: result.tally.runs, actions: result.tally.steps, states: StateHashes(values: result.tally.stateList),
       observed: AnomalyCode.allCases.sorted().compactMap { code in
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings, races: result.races,
       retriedCall: result.retriedCall.flatMap(retriedCall),
-      found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader)
+      found: found(in: result.tally, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
       risks: risks(in: result.tally), harms: result.tally.harms(in: graph))
-  }
-
-  /// Which of these repeat the best run of their anomaly is known only once all shards are joined.
-  private func variants(in tally: SearchTally) -> [FoundViolation] {
-    tally.byMechanism.entries.map { variant, finding, standing in
-      var report = violation(finding)
-      report.isVariant = true
-      return FoundViolation(
-        thing: "\(finding.thing.text) \(variant.mechanism.rawValue)", distance: 0, standing: standing,
-        first: standing.place, violation: report)
-    }
   }
 
   /// Runs that are told only if a finding about their consumer needs them.
@@ -48,6 +38,7 @@ struct SearchSummary {
       guard let reader = finding.reader, finding.path == nil else { return nil }
       var report = violation(finding)
       (report.isDeclared, report.isEvidence, report.expectations) = (true, true, [])
+      report.ending = nil
       let place = finding.standing.place
       return FoundViolation(
         thing: "\(finding.thing.text) reader \(reader.index)", distance: 0, standing: finding.standing, first: place,
@@ -56,11 +47,13 @@ struct SearchSummary {
   }
 
   /// Where representatives were tried, which of many readers shows a failure is an accident: one finding tells all.
-  private func found(_ findings: [SearchTally.Finding], joinedBy symmetry: Symmetry?) -> [FoundViolation] {
+  private func found(in tally: SearchTally, joinedBy symmetry: Symmetry?) -> [FoundViolation] {
+    let findings = tally.findings
     guard let symmetry else {
       return findings.map {
         FoundViolation(
-          thing: $0.thing.text, distance: 0, standing: $0.standing, first: $0.first, violation: violation($0))
+          thing: $0.thing.text, distance: 0, standing: $0.standing, first: $0.first, violation: violation($0),
+          ways: ways(of: [$0.thing], in: tally, areSymmetric: false))
       }
     }
     func distance(_ finding: SearchTally.Finding) -> Int {
@@ -76,7 +69,8 @@ struct SearchSummary {
       var report = violation(told)
       report.alike = told.anomaly.map { symmetry.subjects(like: $0.subject).map { $0.name(in: graph) } } ?? []
       return FoundViolation(
-        thing: thing, distance: distance(told), standing: told.standing, first: members[0].first, violation: report)
+        thing: thing, distance: distance(told), standing: told.standing, first: members[0].first, violation: report,
+        ways: ways(of: members.map(\.thing), in: tally, areSymmetric: true))
     }
   }
 
@@ -95,21 +89,25 @@ struct SearchSummary {
     for slice in slices {
       summary.omissions.merge(slice.omissions)
       summary.actions += slice.actions
+      summary.rounds.merge(slice.rounds)
     }
+    if !isWhole { summary.rounds.leave(.noFault, because: .limit) }
+    summary.isComplete = summary.isComplete && (summary.rounds.stop == nil || summary.isBounded)
+    summary.depth = options.depth
     summary.isEndless = summary.isComplete && !summary.leavesOutRounds && slices.contains(where: \.isEndless)
     summary.isComplete = summary.isComplete && summary.omissions.areCovered
     summary.seeds = options.seeds
     summary.maxOutage = graph.maxOutage?.written
     summary.interleavings = slices.compactMap(\.interleavings).first
     summary.retriedCall = slices.compactMap(\.retriedCall).first
-    summary.races = slices.compactMap(\.races).first
+    let races = slices.compactMap(\.races)
+    summary.races = races.isEmpty ? nil : races.reduce(into: RaceReport()) { $0.merge($1) }
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
     summary.harms = slices.flatMap(\.harms)
     summary.incidents = FoundRun.mildest(of: slices.flatMap(\.incidents))
-    for found in best where found.violation.isEvidence != true {
-      var violation = found.violation
+    for var violation in best where violation.isEvidence != true {
       let undeclared = violation.expectations.filter { !names.contains($0) }
       violation.expectations = names.filter { violation.expectations.contains($0) } + undeclared
       for expectation in violation.expectations {
@@ -121,7 +119,7 @@ struct SearchSummary {
       }
       summary.violations.append(violation)
     }
-    addEvidence(best.map(\.violation).filter { $0.isEvidence == true }, for: report.findings, to: &summary)
+    addEvidence(best.filter { $0.isEvidence == true }, for: report.findings, to: &summary)
     summary.observed = AnomalyCode.allCases.sorted().compactMap { code in
       guard !summary.violations.contains(where: { $0.code == code && !$0.isCleanFailure }) else { return nil }
       let count = slices.flatMap(\.observed).filter { $0.code == code }.reduce(0) { $0 + $1.count }
@@ -142,35 +140,6 @@ struct SearchSummary {
     }
   }
 
-  /// Each thing once, in the order of the faults that show them; then its variants that need another edit.
-  static func best(of found: [FoundViolation]) -> [FoundViolation] {
-    var best: [FoundViolation] = []
-    var positions: [String: Int] = [:]
-    for violation in found {
-      if let position = positions[violation.thing] {
-        best[position] = best[position].joined(with: violation)
-      } else {
-        positions[violation.thing] = best.count
-        best.append(violation)
-      }
-    }
-    best.sort { $0.first.precedes($1.first) }
-    let primary = best.filter { !$0.violation.isVariant }
-    let variants = best.filter { found in
-      let variant = found.violation
-      guard variant.isVariant else { return false }
-      return !primary.lazy.map(\.violation).contains { other in
-        guard other.isEvidence != true else { return false }
-        // Damage that needs no fault also shows in the runs with one, which then is not its cause.
-        let isIncidental =
-          other.cause <= .race && [.lostWrites, .shortRetention].contains(variant.mechanism)
-          || other.mechanism == .race && (other.cause == .noFault || variant.faults.contains(where: \.isHold))
-        return other.isSameAnomaly(as: variant) && (other.mechanism == variant.mechanism || isIncidental)
-      }
-    }
-    return primary + variants
-  }
-
   func violation(_ finding: SearchTally.Finding) -> ViolationReport {
     let code = finding.code
     let subject = finding.subject(in: graph)
@@ -183,6 +152,7 @@ struct SearchSummary {
     report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil
     report.mechanism = finding.mechanism(in: graph)
+    if options.listsEndings, !report.isDeclared { report.ending = finding.ending(in: graph) }
     report.span = span(of: finding)
     report.same = finding.same?.map { graph[$0] }
     if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }
@@ -255,7 +225,7 @@ extension ViolationReport {
 
 extension SearchTally.Thing {
   /// Tells it from every other thing of the same design.
-  fileprivate var text: String {
+  var text: String {
     switch self {
     case .failure(let node): "failure \(node?.index ?? -1)"
     case .notRiddenOut(let code, let node): "\(code.rawValue) after an outage \(node?.index ?? -1)"

@@ -8,11 +8,6 @@ public import Tracing
 /// Adds advice (edits that would remove the anomalies) to finished reports. It costs extra runs, so only callers that
 /// print it ask for it. If the `pace` callback cancels the search, the report gets no advice.
 extension Lab {
-  /// The budgets, in simulator actions, for advice on one finding and on a whole design. A million take about a second.
-  static let adviceBudget = (finding: 600_000, design: 2_000_000)
-  /// After a check of at most this many actions, advice has to pass a whole search too.
-  private static let mostActionsSearchedAgain = 1_000_000
-
   /// Searches for edits that would remove a single run's anomalies, and stores them in the report as advice.
   public static func advise(
     onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
@@ -21,15 +16,15 @@ extension Lab {
     guard let run = report.scenarios.first, !run.symptoms.isEmpty, let draft = Draft(loaded) else { return }
     let failure = FailingRun(
       load: NamedLoad(plan.load, in: draft.graph), faults: run.faults, choices: plan.choices, options: options)
-    var left = 2 * adviceBudget.design
+    var left = AdviceBudget.overload
     let found =
       run.isOverloaded
       ? advice(onOverloadOf: run, failure, draft, within: &left, pace: pace)
-      : RunGoal(failure, budget: adviceBudget.finding, pace: pace).advice(
+      : RunGoal(failure, pace: pace).advice(
         on: draft, against: run.symptoms, steps: run.steps)
     if pace() == .goOn { report.scenarios[0].advice = found }
     guard pace() == .goOn, !run.isOverloaded else { return }
-    guard !plan.faults.isEmpty, run.steps <= adviceBudget.finding else { return }
+    guard !plan.faults.isEmpty, run.steps <= AdviceBudget.trialsOfRun else { return }
     var calm = plan
     calm.faults = plan.faults.filter(\.kind.isHold)
     let symptoms = Lab.run(loaded, calm, options, isTold: false) { _ in pace() }.scenarios.first?.symptoms ?? []
@@ -45,42 +40,47 @@ extension Lab {
     advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
   }
 
-  /// Stores suggested edits (advice) with each failure of a check, except the failures that the file declares.
+  /// Stores suggested edits (advice) with each failure of a check, except the known ones.
   ///
   /// - Parameter only: the positions of the failures that will be printed; nil for all.
+  /// - Returns: what is left for `lookForFix`.
+  @discardableResult
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
     only: (violations: [Int], scenarios: [Int])? = nil, pace: @escaping () -> Pace = { .goOn }
-  ) {
-    _ = addAdvice(to: &report, of: loaded, options, only: only, pace: pace)
+  ) -> AdviceBudget {
+    var budget = AdviceBudget(after: report)
+    _ = addAdvice(to: &report, of: loaded, options, only: only, within: &budget, pace: pace)
+    return budget
   }
 
   /// Returns the design with the advised edits for each violation that they remove, by the violation's position.
   static func addAdvice(
     to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
-    only: (violations: [Int], scenarios: [Int])? = nil, pace: @escaping () -> Pace = { .goOn }
+    only: (violations: [Int], scenarios: [Int])? = nil, within budget: inout AdviceBudget,
+    pace: @escaping () -> Pace = { .goOn }
   ) -> [(violation: Int, draft: Draft)] {
-    let scenarios = report.scenarios.enumerated().filter { !$1.passed && only?.scenarios.contains($0) != false }
+    let scenarios = report.scenarios.enumerated().filter {
+      !$1.passed && !$1.isKnown && only?.scenarios.contains($0) != false
+    }
     let entries = report.problems.filter { problem in
       guard let (position, found) = problem.witness, problem.violation != nil else { return false }
       // For a template, a rule's hint names the property to change, and only the key against a repeat needs a run.
       let hasHint = report.isOnPlatform == true && problem.diagnostic?.hint != nil && found.code != .dup
-      return !found.isDeclared && !hasHint && only?.violations.contains(position) != false
+      return !found.isDeclared && !found.isKnown && !hasHint && only?.violations.contains(position) != false
     }
     guard !scenarios.isEmpty || !entries.isEmpty, let draft = Draft(loaded) else { return [] }
-    var left = adviceBudget.design
-    var leftForLoads = 2 * adviceBudget.design
-    let isSmall = report.search?.actions ?? 0 <= mostActionsSearchedAgain && report.search?.sections == nil
-    let survey = AdviceSurvey(of: draft, options, mostActions: isSmall ? 2 * mostActionsSearchedAgain : 0)
+    var waiting = scenarios.count + entries.count
+    let survey = AdviceSurvey(of: draft, options, checked: report.search, mostActions: budget.left / 3)
     func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, finding: Diagnostic? = nil) -> (
       Advice, Draft?
     )? {
-      let budget = min(left, adviceBudget.finding)
-      let goal = RunGoal(failure, budget: budget, pace: pace)
+      let goal = RunGoal(failure, allowance: budget.share(among: waiting), pace: pace)
       goal.findings = finding.map { [$0] } ?? []
       let advice = goal.advice(
         on: draft, against: symptoms, steps: steps, slack: min(40_000, 4_000 + 10 * steps), survey: survey)
-      left -= budget - goal.budget
+      budget.left -= goal.spent + survey.takeCost()
+      waiting -= 1
       return pace() == .goOn ? (advice, goal.advised) : nil
     }
     for (position, run) in scenarios {
@@ -89,7 +89,7 @@ extension Lab {
       let failure = FailingRun(RunSpecification(run), in: draft.graph, options)
       report.scenarios[position].advice =
         run.isOverloaded
-        ? Self.advice(onOverloadOf: run, failure, draft, within: &leftForLoads, pace: pace)
+        ? Self.advice(onOverloadOf: run, failure, draft, within: &budget.left, pace: pace)
         : advice(against: undeclared, failure, steps: run.steps)?.0
     }
     return entries.compactMap { entry in
@@ -115,7 +115,7 @@ extension Lab {
 
 extension ScenarioReport {
   /// True if the run missed a load target, with an OVERLOAD anomaly or with callers giving up on a backlogged node.
-  fileprivate var isOverloaded: Bool {
+  var isOverloaded: Bool {
     guard let load, load.isOverloaded else { return false }
     return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }
   }

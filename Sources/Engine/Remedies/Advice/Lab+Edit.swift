@@ -10,7 +10,7 @@ extension Lab {
     pace: @escaping () -> Pace
   ) -> (advice: Advice, edit: DesignEdit?)? {
     guard let draft = Draft(loaded) else { return nil }
-    let goal = RunGoal(failure, budget: adviceBudget.finding, pace: pace)
+    let goal = RunGoal(failure, pace: pace)
     let advice = goal.advice(on: draft, against: [symptom], steps: steps)
     guard pace() == .goOn else { return nil }
     return (advice, advice.remedies.isEmpty ? nil : goal.advised.map { DesignEdit($0) })

@@ -14,9 +14,12 @@ import Tracing
 /// An edit can move a race to another order, so in a design with rows a symptom is fixed only if no order shows it.
 final class RunGoal: Goal {
   /// The remaining budget, in simulator actions, for all further trial runs.
-  private(set) var budget: Int
+  private var budget: Int { didSet { spent += oldValue - budget } }
   /// The same for the fault searches that verify a successful trial.
-  private var searchBudget = Lab.adviceBudget.finding
+  private var searchBudget = AdviceBudget.trialsOfRun
+  /// The actions of both so far, and the bound on them.
+  private(set) var spent = 0
+  private let allowance: Int
   /// The findings of rules that the run proves. The edits should end them too.
   var findings: [Diagnostic] = []
   private var survey: AdviceSurvey?
@@ -50,8 +53,10 @@ final class RunGoal: Goal {
   /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and no small edit fixes them.
   private static let mostSymptoms = 1_000
 
-  init(_ failure: FailingRun, budget: Int, pace: @escaping () -> Pace) {
-    (self.failure, self.budget, self.pace) = (failure, budget, pace)
+  init(_ failure: FailingRun, allowance: Int? = nil, pace: @escaping () -> Pace) {
+    (self.failure, self.allowance, self.pace) = (failure, allowance ?? .max, pace)
+    // The runs of a large design are longer, and have more races.
+    budget = min(self.allowance, max(AdviceBudget.trialsOfRun, (allowance ?? 0) / 4))
     sites = Set(failure.faults.compactMap(\.site))
   }
 
@@ -94,7 +99,7 @@ final class RunGoal: Goal {
 
   // MARK: Goal
 
-  private var isSpent: Bool { budget <= 0 || searchBudget <= 0 }
+  private var isSpent: Bool { budget <= 0 || searchBudget <= 0 || spent >= allowance }
   var isStopped: Bool { isSpent || pace() == .stop }
 
   /// Proposes edits for all of a trial's anomalies at once, so it returns none for a set of anomalies seen before.
@@ -174,7 +179,7 @@ final class RunGoal: Goal {
   private func tryOtherFaults(on trial: inout RunTrial, against wanted: [FailureID]) -> Bool {
     guard let survey, survey.whole != nil || failure.scope == .everyFault else { return true }
     if baseline == nil {
-      baseline = survey.whole?.baseline ?? survey.baseline(at: sites)
+      baseline = survey.whole?.baseline ?? survey.baseline(at: sites, under: failure.load)
       searchBudget += 8 * (survey.whole?.actions ?? 0)
     }
     let draft = trial.draft
@@ -207,10 +212,15 @@ final class RunGoal: Goal {
     -> FaultSurvey?
   {
     guard pace() == .goOn else { return nil }
-    let share = min(searchBudget, Lab.adviceBudget.finding / 2 + 3 * (survey?.whole?.actions ?? 0))
+    let share = min(searchBudget, allowance - spent, AdviceBudget.trialsOfRun / 2 + 3 * (survey?.whole?.actions ?? 0))
     var left = share
-    let found = FaultSurvey(of: deployment, seed: failure.options.seed, for: wanted, at: sites, budget: &left)
+    // Before a whole search, the known faults only have to reject most edits cheaply.
+    let isNarrow = sites != nil && (survey?.whole != nil || survey?.isLarge == true)
+    let load = isNarrow ? failure.load.load(in: deployment.graph) : nil
+    let found = FaultSurvey(
+      of: deployment, seed: failure.options.seed, for: wanted, at: sites, under: load, budget: &left)
     searchBudget -= share - max(0, left)
+    spent += share - left
     hasCutSurvey = hasCutSurvey || found == nil
     return found
   }

@@ -207,7 +207,7 @@ final class CheckGoal: Goal {
   func diagnosis(of defect: Defect, in trial: CheckTrial) -> Diagnosis? {
     guard let run = defect.run, defect.source != .finding, !isStopped else { return nil }
     let failure = FailingRun(run, in: trial.draft.graph, request.run)
-    let goal = RunGoal(failure, budget: Lab.adviceBudget.finding) { [runs, pace] in pace(runs) }
+    let goal = RunGoal(failure) { [runs, pace] in pace(runs) }
     guard let repeated = goal.run(trial.draft), commit(runs: 1) else { return nil }
     let symptoms = AnomalyCode(rawValue: defect.code).map { [FailureID($0, defect.subject)] }
     return Diagnosis(repeated, of: symptoms ?? repeated.avoidable)
@@ -247,6 +247,8 @@ final class CheckGoal: Goal {
     var options = CheckOptions(run: request.run, rules: request.rules, faults: faults)
     options.isTraced = false
     options.notesHarms = true
+    // An edit that only moves the place where work ends must not count as progress, or as a new defect.
+    options.listsEndings = false
     if !request.runsScenarios { options.omittedScenarios = Set(draft?.graph.scenarios.map(\.name) ?? []) }
     return options
   }

@@ -72,9 +72,15 @@ struct BranchVariations {
   /// How many combinations are known and have not been run.
   var untried: Int { combinations.count }
 
-  /// Adds the present way under further holds.
-  mutating func add(holds: [Fault]) {
-    waiting.append(Plan(choices: current.choices, holds: current.holds + holds, isRace: true))
+  /// Adds an earlier way under further holds.
+  mutating func add(_ plan: Plan, holds: [Fault]) {
+    waiting.append(Plan(choices: plan.choices, holds: plan.holds + holds, isRace: true))
+  }
+
+  /// Hands the combinations so far to a copy, so that running them leaves the ways that are found later unchanged.
+  mutating func splitOffCombinations() -> BranchVariations {
+    defer { combinations = [] }
+    return self
   }
 
   /// The next way; nil once every branch that can be reached is taken by one of them.

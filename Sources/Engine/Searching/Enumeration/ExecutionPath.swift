@@ -22,13 +22,8 @@ final class ExecutionPath: Sendable {
   let firstHold: Int
   /// The actions in which a step first sees or writes some state of a row.
   let firstAccesses: [Int]
-  /// The call with the most attempts, of those that are retried after a timeout.
-  let retriedCall: (step: StepID, attempts: Int)?
 
-  /// Executes the plan, and tells `branches` of the choices that it passes.
-  init(
-    _ plan: BranchVariations.Plan, number: Int, _ setup: RunSetup, branches: inout BranchVariations, pace: () -> Pace
-  ) {
+  init(_ plan: BranchVariations.Plan, number: Int, _ setup: RunSetup, pace: () -> Pace) {
     var trail = Trail(setup.start(plan.holds, plan.choices), setup.menu)
     var sites = trail.begin()
     var firstHold = 0
@@ -36,7 +31,6 @@ final class ExecutionPath: Sendable {
     while let found = trail.advance(pace: pace) {
       sites += found
       if plan.isRace, trail.run.simulator.begunHolds == 0 { firstHold = trail.run.simulator.steps }
-      branches.observe(trail.run.simulator.events)
       notes.read(trail.run)
     }
     sites += trail.finishWalk()
@@ -51,16 +45,13 @@ final class ExecutionPath: Sendable {
     self.sites = sites
     self.firstHold = firstHold
     firstAccesses = notes.firstAccesses
-    retriedCall = notes.retriedCall
     run = trail.run
     omissions = trail.walk.omissions
   }
 
   private struct Notes {
     var firstAccesses: [Int] = []
-    var retriedCall: (step: StepID, attempts: Int)?
     private var accesses: Set<UInt64> = []
-    private var timedOut: Set<StepID> = []
 
     mutating func read(_ run: Execution) {
       for case .observed(_, .work(let observation)) in run.simulator.events where run.recoveryStep == nil {
@@ -68,12 +59,6 @@ final class ExecutionPath: Sendable {
           accesses.insert(AccessOrder.Access(event, in: run.deployment, byClass: true).kind).inserted
         {
           firstAccesses.append(run.simulator.steps - 1)
-        }
-        if case .callFailed(_, let step, _, .timedOut) = observation { timedOut.insert(step) }
-        if case .called(_, let step, _, let attempt) = observation, timedOut.contains(step),
-          attempt > retriedCall?.attempts ?? 1
-        {
-          retriedCall = (step, attempt)
         }
       }
     }

@@ -30,7 +30,8 @@ struct FaultRunner: Sendable {
   var skipsLoops = false
   private let setup: RunSetup
   private let options: SearchOptions
-  private let path: ExecutionPath
+  /// Not the `ExecutionPath`, whose list of faults would stay in memory between the rounds.
+  private let path: (plan: BranchVariations.Plan, number: Int, decisions: [StepID])
   private let isCyclic: Bool
   /// The selected faults that are injected from the start of the run.
   private let fromStart: Set<Fault>
@@ -48,7 +49,7 @@ struct FaultRunner: Sendable {
   init(_ setup: RunSetup, _ options: SearchOptions, _ path: ExecutionPath, _ selection: FaultSelection) {
     self.setup = setup
     self.options = options
-    self.path = path
+    self.path = (path.plan, path.number, path.run.judge.decisions)
     isCyclic = selection.isCyclic
     fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
     brokenAnyway = Set(SearchTally.findings(in: path.run.judgement).map(\.thing))
@@ -144,7 +145,7 @@ struct FaultRunner: Sendable {
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
     }
-    if case let decisions = trail.run.judge.decisions, !path.run.judge.decisions.starts(with: decisions), !hasRunAway {
+    if case let decisions = trail.run.judge.decisions, !path.decisions.starts(with: decisions), !hasRunAway {
       var run = judged
       run.choicesBeforeFault = snapshot.run.simulator.choiceCount
       result.deciding.offer(run, profile: profile(of: decisions, raceProfile))

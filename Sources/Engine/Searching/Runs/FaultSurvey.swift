@@ -1,7 +1,7 @@
 package import GraphNodes
 package import LabEngine
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 import Properties
 package import Results
 import Synchronization
@@ -17,29 +17,33 @@ package struct FaultSurvey {
   ///
   /// - Parameters:
   ///   - sites: the faults to try, each at all the lengths that this design calls for; nil for every fault.
+  ///   - load: as `SearchOptions.onlyLoad`.
   ///   - budget: the number of actions left for all runs.
   package init?(
     of deployment: Deployment, seed: UInt64, for failures: [FailureID] = [], at sites: Set<NamedFault.Site>? = nil,
-    budget: inout Int
+    under load: Load? = nil, budget: inout Int
   ) {
     let graph = deployment.graph
     var options = SearchOptions(seed: seed)
     options.onlySites = sites
+    options.onlyLoad = load
     options.mostSteps = budget
     options.notesHarms = true
+    options.thinsRepeats = true
     var search = WholeSearch(deployment, options, crew: OneByOne())
     let isWanted: @Sendable (SearchTally.Finding) -> Bool = {
       failures.contains(FailureID($0.code, $0.subject(in: graph)))
     }
     let isFound = Atomic(false)
     search.onFindings = { isFound.store($0.contains(where: isWanted), ordering: .relaxed) }
-    let tally = search.run { _ in isFound.load(ordering: .relaxed) ? .stop : .goOn }.tally
+    let result = search.run { _ in isFound.load(ordering: .relaxed) ? .stop : .goOn }
+    let tally = result.tally
     budget -= tally.steps
     failing = tally.findings.filter(isWanted).map {
       let load = graph.usualLoad(sharing: $0.same, starts: $0.starts)
       return RunPlan(name: "advice", load: load, faults: $0.faults, choices: $0.choices, outcome: nil)
     }
-    guard !failing.isEmpty || tally.isComplete && budget > 0 else { return nil }
+    guard !failing.isEmpty || tally.isComplete && result.rounds.stop == nil && budget > 0 else { return nil }
     harms = failing.isEmpty ? tally.harms(in: graph) : []
   }
 }

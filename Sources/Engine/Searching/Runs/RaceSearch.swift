@@ -74,58 +74,90 @@ struct RaceSearch: Sendable {
     _ base: SearchTally.Run, within bounds: Bounds, budget: Int = .max, crew: any Crew,
     pace: @escaping @Sendable (Int) -> Pace
   ) -> Result {
-    var state = State(result: Result(tally: SearchTally(setup.deployment.graph)))
-    var runner = RaceRunner(setup, base: base, owners: owners, hasSweeps: hasSweeps) { pace(0) }
+    var state = begin(base, within: bounds)
+    advance(&state, crew: crew, pace: pace) { budget - $0.runs }
+    if state.waiting > 0 { state.result.tally.isComplete = false }
+    state.result.tally.omissions.add(.bound, count: state.waiting)
+    return state.result
+  }
+
+  /// A search that can pause between two numbers of holds.
+  struct State {
+    fileprivate let base: SearchTally.Run
+    fileprivate let bounds: Bounds
+    var result: Result
+    /// The untried schedules with `depth` reversals, and those with one more.
+    fileprivate var level = [Schedule()]
+    fileprivate var next: [Schedule] = []
+    fileprivate var depth = 0
+    fileprivate(set) var runs = 0
+    /// What has been seen. For lookup only.
+    fileprivate var planned: Set<[Hold]> = []
+    fileprivate var orders: Set<UInt64> = []
+    fileprivate var outcomes: Set<UInt64> = []
+    fileprivate var behaviours: Set<UInt64> = []
+
+    /// The schedules that are known and untried; 0 once the search is complete.
+    var waiting: Int { level.count + next.count }
+    /// True if the next number of holds needs more runs than the bounds allow.
+    var isTooLarge: Bool { runs + level.count > bounds.runs(atDepth: depth) }
+
+    func hasTried(holds: Int) -> Bool { depth > holds || waiting == 0 }
+
+    /// Also for a search that has not ended.
+    var report: RaceReport {
+      var report = result.report
+      if waiting > 0, depth > 1 { report.holds = min(depth - 1, report.holds ?? .max) }
+      return report
+    }
+  }
+
+  func begin(_ base: SearchTally.Run, within bounds: Bounds) -> State {
+    State(base: base, bounds: bounds, result: Result(tally: SearchTally(setup.deployment.graph)))
+  }
+
+  /// Tries the orders with up to so many holds. Unless it gets through them all, the search cannot go on later.
+  ///
+  /// - Parameters:
+  ///   - pace: called with the number of runs in the tally.
+  ///   - budget: asked before each batch how many more runs may be made. It may take the tally's contents.
+  func advance(
+    _ state: inout State, throughHolds holds: Int = .max, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace,
+    budget: (inout SearchTally) -> Int
+  ) {
+    var runner = RaceRunner(setup, base: state.base, owners: owners, hasSweeps: hasSweeps) { pace(0) }
     runner.reusesRuns = reusesRuns
-    while !state.level.isEmpty, state.result.tally.isComplete {
-      guard state.runs + state.level.count <= bounds.runs(atDepth: state.depth) else {
+    defer { state.result.report.orders = state.orders.count }
+    while !state.hasTried(holds: holds) {
+      guard !state.isTooLarge else {
         state.result.report.holds = min(state.depth - 1, state.result.report.holds ?? .max)
-        state.result.tally.isComplete = state.depth > bounds.holds
-        break
+        guard state.depth > state.bounds.holds else { return }
+        return state.result.tally.omissions.add(.raceOrder, count: exchange(&state.level, with: []).count)
       }
-      while !state.level.isEmpty, state.result.tally.isComplete {
-        let batch = Array(state.level.prefix(max(0, min(Self.batch, budget - state.result.tally.runs))))
+      while !state.level.isEmpty {
+        let batch = Array(state.level.prefix(max(0, min(Self.batch, budget(&state.result.tally)))))
         let trials = runner.trials(of: batch, crew: crew) { [runs = state.result.tally.runs] in pace(runs) }
         let finished = trials.prefix { $0.isComplete }
         state.level.removeFirst(finished.count)
-        for (schedule, trial) in zip(batch, finished) { take(trial, of: schedule, on: base, bounds, into: &state) }
-        state.result.tally.isComplete = finished.count == batch.count && !batch.isEmpty
+        for (schedule, trial) in zip(batch, finished) { take(trial, of: schedule, into: &state) }
+        state.result.tally.isComplete = finished.count == batch.count
+        guard state.result.tally.isComplete, !batch.isEmpty else { return }
       }
-      state.level += exchange(&state.next, with: [])
+      state.level = exchange(&state.next, with: [])
       state.depth += 1
     }
-    var result = state.result
-    result.tally.omissions.add(result.tally.isComplete ? .raceOrder : .bound, count: state.level.count)
-    result.tally.raceRuns = result.tally.runs
-    result.report.orders = state.orders.count
-    return result
-  }
-
-  private struct State {
-    var result: Result
-    /// The untried schedules with `depth` reversals, and those with one more.
-    var level = [Schedule()]
-    var next: [Schedule] = []
-    var depth = 0
-    var runs = 0
-    /// What has been seen. For lookup only.
-    var planned: Set<[Hold]> = []
-    var orders: Set<UInt64> = []
-    var outcomes: Set<UInt64> = []
-    var behaviours: Set<UInt64> = []
   }
 
   /// Counts a run, and plans those that follow from it.
-  private func take(
-    _ trial: RaceRunner.Trial, of schedule: Schedule, on base: SearchTally.Run, _ bounds: Bounds,
-    into state: inout State
-  ) {
+  private func take(_ trial: RaceRunner.Trial, of schedule: Schedule, into state: inout State) {
+    let bounds = state.bounds
     state.runs += 1
     if var run = trial.run {
       // The tally keeps the faults of a run only for a violation, so no other run needs their text.
       run.faults += run.judgement.hasViolation ? named(schedule.holds) : schedule.holds.map { $0.fault }
       run.ranks.append(FaultMenu.Rank(.hold, state.depth, nth: state.runs))
       state.result.tally.take(run)
+      state.result.tally.raceRuns += 1
     }
     state.result.tally.coverage.merge(trial.coverage)
     let outcomes = trial.order?.events.compactMap { $0.access?.kind } ?? []
@@ -144,7 +176,7 @@ struct RaceSearch: Sendable {
       state.result.report.holds = state.result.report.holds ?? state.depth
       return state.result.tally.omissions.add(.raceOrder)
     }
-    let reversed = reversals(in: order, holds: schedule.holds, behind: base.faults.count(where: \.kind.isHold))
+    let reversed = reversals(in: order, holds: schedule.holds, behind: state.base.faults.count(where: \.kind.isHold))
     for schedule in reversed where state.planned.insert(schedule.holds).inserted { state.next.append(schedule) }
   }
 

@@ -65,7 +65,7 @@ struct RandomSearch {
     let wasComplete = tally.isComplete
     tally.isComplete = left == 0 || shared.pace() == .goOn && tally.cost < limit ?? .max
     crew.pipeline { unread -> (@Sendable () -> (Int, SearchTally))? in
-      guard tally.isComplete, unread < FaultSearch.window, let number = numbers.next() else { return nil }
+      guard tally.isComplete, unread < SearchControl.window, let number = numbers.next() else { return nil }
       return { (number, attempt(firstSeed &+ UInt64(number), pace: shared.pace)) }
     } receive: { number, result in
       let pace = shared.report(tally.status(of: .seeds, after: number, of: count))
@@ -94,7 +94,7 @@ struct RandomSearch {
     }
     tally.take(
       SearchTally.Run(
-        judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed))
+        judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, isRandom: true))
     return tally
   }
 }

@@ -8,6 +8,8 @@ import Properties
 final class RunSetup: Sendable {
   let deployment: Deployment
   let load: Load
+  /// As `SearchTally.Finding.same`.
+  let same: [NameID]?
   let seed: UInt64
   /// As `SearchOptions.thinsRepeats`.
   let thinsRepeats: Bool
@@ -15,10 +17,11 @@ final class RunSetup: Sendable {
   let planner: FaultPlanner
   private let blankJudge: WorkJudge
 
-  init(_ deployment: Deployment, load: Load, seed: UInt64, thinsRepeats: Bool) {
+  init(_ deployment: Deployment, load: Load, same: [NameID]? = nil, seed: UInt64, thinsRepeats: Bool) {
     self.thinsRepeats = thinsRepeats
     self.deployment = deployment
     self.load = load
+    self.same = same
     self.seed = seed
     menu = FaultMenu(deployment)
     planner = FaultPlanner(deployment: deployment)

@@ -43,6 +43,9 @@ package struct SearchTally: Sendable {
     /// As `ViolationReport.conditions`.
     package fileprivate(set) var conditions: [FaultCondition]?
 
+    /// Nil where its subject says all that is known about that.
+    var ending: WorkEnding?
+
     package var breaksRidesOut: Bool { failure?.breaksRidesOut == true }
     package var code: AnomalyCode { anomaly?.code ?? failure?.code ?? .lost }
 
@@ -59,7 +62,18 @@ package struct SearchTally: Sendable {
 
   package struct Variant: Hashable, Sendable {
     let thing: Thing
-    package let mechanism: Mechanism
+    let mechanism: Mechanism
+    let ending: WorkEnding?
+  }
+
+  /// A `FailureWay` on one load, by ids.
+  struct Way: Hashable, Sendable {
+    let variant: Variant
+    let load: Int
+    let kind: FailureWay.Kind
+    let places: [FaultTarget]
+    /// As `Run.branches`.
+    let branches: [TakenBranch]
   }
 
   /// An anomaly that the design could have avoided, and the tolerance that accepted it in some run, if any.
@@ -85,6 +99,10 @@ package struct SearchTally: Sendable {
     /// The number of the way.
     var way = 0
     var path: [String]?
+    /// In the order of the file; empty for a run with faults or holds.
+    var branches: [TakenBranch] = []
+    /// True for a random schedule.
+    var isRandom = false
     /// True for an interleaving in which work takes any time.
     var isUntimed = false
     /// As `Load.starts`.
@@ -102,6 +120,10 @@ package struct SearchTally: Sendable {
     package let way: Int
     let ranks: [FaultMenu.Rank]
     let position: Int
+
+    /// The paths of each load have their own numbers. If runs of two loads could tie, the order of the shards would
+    /// decide which one is reported.
+    static let pathsPerLoad = 1 << 20
 
     var isLong: Bool { ranks.contains { $0.variant > 0 } }
 
@@ -166,8 +188,12 @@ package struct SearchTally: Sendable {
   private var positions: [Thing: Int] = [:]
   /// Of things about a channel, the best run for each consumer: a finding about one is not shown by another's run.
   package private(set) var byReader: [Finding] = []
-  /// The best run for each thing and mechanism, of those with at most one fault, which need no shrinking.
-  package private(set) var byMechanism = BestRuns<Variant, Finding>()
+  /// The best run for each variant, of those with at most one fault, which need no shrinking.
+  package private(set) var variants = BestRuns<Variant, Finding>()
+  /// The same for each way, of the runs of the rounds.
+  private(set) var ways = BestRuns<Way, Finding>()
+  /// By load, what all its runs without faults show: those that take a branch, or under nil all. For lookup only.
+  var certain: [Int: [TakenBranch?: Set<Thing>]] = [:]
   package private(set) var excused = BestRuns<ExcuseKey, Sighting<ExcusedViolation>>()
   package private(set) var incidents = BestRuns<RunIncident.Key, Sighting<RunIncident>>()
   /// Empty unless a tolerance has `under`.
@@ -209,12 +235,13 @@ package struct SearchTally: Sendable {
     runs += 1
     steps += run.steps
     count(run)
-    for finding in Self.findings(in: run) {
+    for var finding in Self.findings(in: run) {
+      finding.ending = WorkEnding(of: finding, in: run.judgement, graph)
       keep(finding)
-      guard finding.anomaly != nil, finding.standing.faults <= 1 else { continue }
-      let mechanism = finding.mechanism(in: graph)
-      let variant = Variant(thing: finding.thing, mechanism: mechanism)
-      byMechanism.keep(finding, for: variant, finding.standing)
+      guard finding.standing.faults <= 1 else { continue }
+      let variant = Variant(thing: finding.thing, mechanism: finding.mechanism(in: graph), ending: finding.ending)
+      if finding.anomaly != nil { variants.keep(finding, for: variant, finding.standing) }
+      if run.path == nil, !run.isRandom { ways.keep(finding, for: Way(variant, in: run, graph), finding.standing) }
     }
     let standing = Standing(run)
     for violation in run.judgement.excused {
@@ -229,6 +256,16 @@ package struct SearchTally: Sendable {
       let risk = Risk(thing: Thing(.anomaly(anomaly)), handler: anomaly.handler, tolerance: anomaly.tolerance)
       if anomaly.code != .ooo || !run.hasNoOrder { risks.keep(anomaly, for: risk, standing) }
     }
+  }
+
+  /// Keeps what the runs so far have found, and leaves it to another shard to count them.
+  mutating func forgetCounts() {
+    runs = 0
+    steps = 0
+    raceRuns = 0
+    omissions = Omissions()
+    observed = [:]
+    harms = []
   }
 
   mutating func noteHarms(of run: Run, in graph: Graph) {
@@ -276,10 +313,10 @@ package struct SearchTally: Sendable {
 
   /// Adds the runs of a job. Returns false if they came after the bound on states, which is exact. Any other stop keeps
   /// what was found: with pairs, that is minutes of work.
-  mutating func accept(_ runs: SearchTally, pace: Pace, limit: Int?) -> Bool {
+  mutating func accept(_ runs: SearchTally, sharing same: [NameID]? = nil, pace: Pace, limit: Int?) -> Bool {
     if cost >= limit ?? .max || pace == .stop { isComplete = false }
     guard isComplete || limit == nil else { return false }
-    merge(runs)
+    merge(runs, sharing: same)
     return true
   }
 
@@ -297,7 +334,8 @@ package struct SearchTally: Sendable {
     for state in other.stateList { note(state: state) }
     for finding in other.found { keep(finding.sharing(same)) }
     for finding in other.byReader { keepForReader(finding.sharing(same)) }
-    byMechanism.merge(other.byMechanism) { $0.same = same ?? $0.same }
+    variants.merge(other.variants) { $0.same = same ?? $0.same }
+    ways.merge(other.ways) { $0.same = same ?? $0.same }
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
     risks.merge(other.risks) { _ in }
@@ -365,32 +403,6 @@ extension FaultCondition {
 extension SearchTally.Finding {
   package func subject(in graph: Graph) -> String {
     anomaly?.subject.name(in: graph) ?? failure?.subject.map { graph[$0].name } ?? graph.name
-  }
-
-  package func mechanism(in graph: Graph) -> Mechanism {
-    guard let anomaly else { return .usual }
-    if !graph.rows.isEmpty, anomaly.code == .dup, path == nil, faults.allSatisfy(\.kind.isHold) { return .race }
-    if anomaly.isForgotten { return .forgottenKey }
-    if anomaly.isOffsetLost { return .lostOffset }
-    if anomaly.reason == .differentKeys { return .differentKeys }
-    if anomaly.reason == .keyShared || anomaly.reason == .runShared { return .sharedKey }
-    if anomaly.reason == .notAcknowledged { return .lateAcknowledgement }
-    if anomaly.reason == .lockHeld { return .heldLock }
-    guard anomaly.reason == .recordGone, case .channel(let channel) = anomaly.subject else { return .usual }
-    guard let settings = graph.channels.dropFirst(channel.index).first else { return .usual }
-    for fault in faults {
-      // A log in memory loses its writes in any crash.
-      if case .crash(.logReplica(channel, _), let restart, let disk) = fault.kind,
-        disk != .keep || restart ?? .zero < settings.retention ?? .forever
-      {
-        return .lostWrites
-      }
-      guard let retention = settings.retention, retention < Channel.longRetention else { continue }
-      // Poison delays a record without end, and another fault until the lease after it has expired.
-      if case .poison = fault.kind { return .shortRetention }
-      if fault.length ?? .zero >= retention - min(retention, settings.lease) { return .shortRetention }
-    }
-    return .usual
   }
 }
 

@@ -12,17 +12,23 @@ enum FaultOrder: Comparable {
   case short
   case long
 
-  /// The positions of the sites by stage, and within a stage in the order of the path.
-  static func positions(of sites: [FaultSite], _ options: SearchOptions, _ setup: RunSetup) -> [Int] {
+  /// The positions of the sites by stage, and within a stage in the order of the path. The later ones can wait until
+  /// all paths have had their first ones.
+  static func positions(of sites: [FaultSite], _ options: SearchOptions, _ setup: RunSetup) -> (
+    first: [Int], later: [Int]
+  ) {
     // Poisons that are retried for days could use up all the steps, and their pairs would skip no loops yet.
-    guard options.mostSteps == .max, options.faults == 1 else { return Array(sites.indices) }
+    guard options.mostSteps == .max, options.faults == 1 else { return (Array(sites.indices), []) }
     let stages = sites.map { site -> FaultOrder in
       if !options.firstSites.isEmpty, options.firstSites.contains(setup.menu.texts.site(of: site.offer.fault)) {
         return .failedBefore
       }
       return site.isPoison ? .poison : site.offer.isLong ? .long : .short
     }
-    return sites.indices.sorted { (stages[$0], $0) < (stages[$1], $1) }
+    let order = sites.indices.sorted { (stages[$0], $0) < (stages[$1], $1) }
+    // In a section, the results of all faults of a path select those of the next one.
+    guard options.scope == nil else { return (order, []) }
+    return (order.filter { stages[$0] != .long }, order.filter { stages[$0] == .long })
   }
 }
 

@@ -12,10 +12,11 @@ struct RaceCandidates {
   /// In the order in which their profiles first occurred.
   private var best: [(run: SearchTally.Run, site: Int)] = []
   private var positions: [UInt64: Int] = [:]
-  /// The profiles of runs without faults, whose orders have been searched more deeply.
-  private var searched: Set<UInt64> = []
+  /// The profiles of runs without faults, whose orders have been searched more deeply, with the first path of each.
+  private var searched: [UInt64: Int] = [:]
 
-  mutating func markSearched(_ profile: UInt64) { searched.insert(profile) }
+  /// Spares the runs of this path and of later ones.
+  mutating func markSearched(_ profile: UInt64, path: Int) { searched[profile] = searched[profile] ?? path }
 
   /// - Parameter site: the position of its fault in its path, so that the order of the offers breaks no tie.
   mutating func offer(_ run: SearchTally.Run, profile: UInt64, site: Int = 0) {
@@ -23,7 +24,7 @@ struct RaceCandidates {
     if let known = positions[profile] {
       let other = best[known]
       if (run.steps, run.way, site) < (other.run.steps, other.run.way, other.site) { best[known] = (run, site) }
-    } else if !searched.contains(profile) {
+    } else if run.way < searched[profile] ?? .max {
       positions[profile] = best.count
       best.append((run, site))
     }

@@ -1,6 +1,6 @@
 public import Results
 
-/// A report for editors: `file:line:column: severity: message [CODE]` for each open problem, and nothing else.
+/// A report for editors: `file:line:column: severity: message [CODE]` for each open problem and unfinished search.
 public enum ReportConcise {
   /// - Parameter path: gives the path that opens a file of a design, from the names that the report has for both.
   public static func bytes(of report: Report, path: (_ file: String, _ design: String) -> String) -> [UInt8] {
@@ -12,7 +12,12 @@ public enum ReportConcise {
     let open = report.graphs.filter(\.isOpen)
     for graph in open {
       let reason = graph.spans?.blockingWords ?? graph.search?.gap ?? "the check was cut short"
-      lines.append(line(path(graph.file, graph.file), nil, .error, reason, code: code))
+      let severity: Severity = graph.search?.rounds.stop == .failure ? .note : .error
+      lines.append(line(path(graph.file, graph.file), nil, severity, reason, code: code))
+    }
+    for graph in report.graphs {
+      guard let bound = graph.search?.boundWords else { continue }
+      lines.append(line(path(graph.file, graph.file), nil, .note, "checked \(bound)", code: "DEPTH"))
     }
     if open.isEmpty, !report.isComplete {
       let file = report.graphs.last?.file ?? "."

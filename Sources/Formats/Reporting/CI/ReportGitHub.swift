@@ -37,6 +37,7 @@ public enum ReportGitHub {
     var verdict = ([report.verdictWord.rawValue, graphs] + counts).joined(separator: ", ")
     for spans in report.graphs.compactMap(\.spans) { verdict += "; not judged: \(spans.gapWords)" }
     if report.isComplete, report.graphs.contains(where: { $0.isOpen && $0.spans == nil }) { verdict += "; cut short" }
+    for words in report.stopWords + [report.boundWords].compactMap(\.self) { verdict += "; \(words)" }
     if !report.isComplete { verdict += "; stopped before the end" }
     lines.append("::notice title=version::\(programVersion)")
     lines.append("::notice title=headway::\(escaped(verdict))")

@@ -95,6 +95,7 @@ public enum ReportJUnit {
     cases += expectations.map { Case("expect \($0.name)", unbroken($0)) }
     if let search {
       cases += [Case(nothingElse), Case("every fault was tried", search.gap.map { .open($0) } ?? .passed)]
+      if let bound = search.boundWords { cases.append(Case("every race was tried", .skipped("checked \(bound)"))) }
     }
     cases += graph.budgets.map { Case("budget \($0.name)", $0.holds == nil ? .open("it was not evaluated") : .passed) }
     cases += graph.regressions.map {

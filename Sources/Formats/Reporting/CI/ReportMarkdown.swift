@@ -47,6 +47,9 @@ public enum ReportMarkdown {
       for words in graph.assumptions(failOn: report.failOn) {
         lines += ["", "The check of \(markdown(label)) assumes that \(markdownSentence(words))."]
       }
+      if let gap = graph.search?.gap, graph.isOpen {
+        lines += ["", "In \(markdown(label)), \(markdownSentence(gap))."]
+      }
       if let races = graph.search?.raceWords { lines += ["", "Races in \(markdown(label)): \(races)."] }
     }
     if let folded = all.foldedWords { lines += ["", "Not shown: \(folded); `--format json` lists them."] }

@@ -60,10 +60,12 @@ public enum ReportSARIF {
 
   /// Whatever was not looked at must not pass for clean.
   private static func write(invocation report: Report, leftOut: [String], to writer: inout JSONWriter) {
-    let open = report.graphs.filter { $0.verdict(failOn: report.failOn) == .inconclusive }
+    let open = report.graphs.filter {
+      $0.verdict(failOn: report.failOn) == .inconclusive || $0.search?.rounds.stop == .failure
+    }
     let bound = "a limit was reached before the check was complete"
     var notes = open.prefix(mostNamedOpen).map { graph in
-      let gap = graph.search.flatMap { $0.isEndless && graph.isOpen ? $0.gap : nil }
+      let gap = graph.search.flatMap { graph.isOpen && ($0.isEndless || $0.rounds.stop != .limit) ? $0.gap : nil }
       return "\(graph.file): \(gap ?? graph.spans?.blockingWords ?? bound)"
     }
     if open.count > mostNamedOpen { notes.append("\(counted(open.count - mostNamedOpen, "more design")): \(bound)") }
@@ -76,6 +78,7 @@ public enum ReportSARIF {
     }
     notes += report.blindSpotWords + report.graphs.compactMap(\.spans).map { "not judged: \($0.gapWords)" }
     if report.hasNothingToCheck { notes.append(Diagnostic.nothingToCheck.message) }
+    if let bound = report.boundWords { notes.append("checked \(bound)") }
     notes += leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }
     if let off = report.rulesOffWords { notes.append(off) }

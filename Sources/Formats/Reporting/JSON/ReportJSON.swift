@@ -219,6 +219,11 @@ public enum ReportJSON {
     writer.field("states", search.states)
     writer.field("complete", search.isComplete)
     if let gap = search.gap { writer.field("gap", gap) }
+    writer.field("depth", search.depth.rawValue)
+    if let stop = search.rounds.stop {
+      writer.field("stoppedBy", stop.rawValue)
+      writer.words("roundsLeft", search.rounds.left.map(\.rawValue))
+    }
     if let sections = search.sections {
       writer.field("sections", sections)
       // No section is too large to be searched, but released reports have the field.
@@ -245,6 +250,11 @@ public enum ReportJSON {
       writer.field("steps", violation.steps)
       writer.field("declared", violation.isDeclared)
       if violation.isKnown { writer.field("known", true) }
+      if let worsening = violation.worsening { writer.field("worse", worsening.words) }
+      if let ending = violation.ending {
+        writer.field("accepted", ending.isAccepted)
+        writer.field("endsAt", ending.node)
+      }
       writer.field("run", violation.run)
       if let seed = violation.seed { writer.field("seed", seed) }
     }

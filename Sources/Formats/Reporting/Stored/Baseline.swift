@@ -19,6 +19,8 @@ public struct Baseline: Equatable, Codable, Sendable {
     /// The part of a check that finds it, and with how many faults at a time.
     var part: CheckPart
     var faults: Int
+    /// Nil unless it is a violation of the search, and in a list from before 0.6.0.
+    var ways: KnownWays?
     /// True if the check may drop what it stands for, so that it is not stale when nothing matches.
     var mayBeAbsent: Bool?
     /// Of its code in the list; nil for an entry that was never read.
@@ -32,6 +34,8 @@ public struct Baseline: Equatable, Codable, Sendable {
   private var missing: [String] = []
   /// Before 0.4.0, one entry stood for all losses without an anomaly, and was named after a node of its witness.
   var hasMergedLosses = false
+  /// Releases before 0.5.0 tried less without faults, so an unchanged design can need fewer faults than they say.
+  var hasFewestFaults = true
 
   init(file: String, entries: [Entry]) {
     self.file = file
@@ -44,18 +48,21 @@ public struct Baseline: Equatable, Codable, Sendable {
   public init(of report: Report, file: String) {
     self.init(file: file, entries: [])
     var fingerprints = ProblemFingerprints()
-    func list(_ problem: Problem, _ finder: (part: CheckPart, faults: Int)) {
+    func list(_ problem: Problem, _ finder: (part: CheckPart, faults: Int), _ search: SearchReport? = nil) {
       let fingerprint = fingerprints.next(of: problem)
       guard problem.canBeKnown, problem.isOpen else { return }
       let original = problem.violation?.subject ?? problem.subject
       let likeness = original == problem.subject ? "" : "`\(problem.subject)` is built like `\(original)`: "
+      let ways = problem.violation.flatMap { found in search.flatMap { KnownWays(of: found, in: $0) } }
       entries.append(
         Entry(
           fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
-          message: likeness + problem.message, part: finder.part, faults: finder.faults))
+          message: likeness + problem.message, part: finder.part, faults: finder.faults, ways: ways))
     }
     for graph in report.graphs {
-      for problem in graph.listableProblems.flatMap(\.forEachSubject) { list(problem, graph.finder(of: problem)) }
+      for problem in graph.listableProblems.flatMap(\.forEachSubject) {
+        list(problem, graph.finder(of: problem), graph.search)
+      }
     }
     for problem in report.skippedProblems { list(problem, (.load, 0)) }
   }
@@ -73,6 +80,13 @@ public struct Baseline: Equatable, Codable, Sendable {
     for index in entries.indices where isExcused(entries[index].code) { entries[index].mayBeAbsent = true }
   }
 
+  /// Marks what is known of one design, before its failures are traced and get advice.
+  public func markKnown(in graph: inout GraphReport) {
+    var report = Report(command: .check, seed: 1, logs: .replicated, graphs: [graph])
+    apply(to: &report, isAll: false)
+    graph = report.graphs[0]
+  }
+
   /// Marks what is known, and complains about what is listed in vain.
   ///
   /// - Parameter isAll: false for a part of a check: what is not in it may be in another one.
@@ -82,7 +96,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     var isFound = Array(repeating: false, count: entries.count)
     var fingerprints = ProblemFingerprints()
     var moved = ProblemFingerprints()
-    func isListed(_ problem: Problem, among files: [String] = []) -> Bool {
+    func entry(for problem: Problem, among files: [String] = []) -> Entry? {
       let listed = problem.forEachSubject.map { own in
         let former = own.formerIdentities(among: files, hasMergedLosses ? entries : []).compactMap { identity in
           var first = ProblemFingerprints()
@@ -90,20 +104,48 @@ public struct Baseline: Equatable, Codable, Sendable {
         }
         return positions[fingerprints.next(of: own)] ?? former.first
       }
-      guard problem.canBeKnown else { return false }
+      guard problem.canBeKnown else { return nil }
       for case let position? in listed { isFound[position] = true }
-      return !listed.contains(nil)
+      return listed.contains(nil) ? nil : listed[0].map { entries[$0] }
     }
     for index in report.graphs.indices {
       let files = report.graphs[index].sourceFiles
       for problem in report.graphs[index].listableProblems {
-        report.graphs[index].mark(problem, isKnown: isListed(problem, among: files))
+        let entry = entry(for: problem, among: files)
+        report.graphs[index].mark(problem, isKnown: entry != nil)
+        if problem.violation != nil { compare(violation: problem.index, with: entry, in: &report.graphs[index]) }
       }
     }
-    for problem in report.skippedProblems { report.skipped[problem.index].isKnown = isListed(problem) }
+    for problem in report.skippedProblems { report.skipped[problem.index].isKnown = entry(for: problem) != nil }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
     let missed = entries.indices.filter { !isFound[positions[entries[$0].fingerprint] ?? $0] }
     if isAll { complain(about: missed.map { entries[$0] }, in: &report) }
+  }
+
+  /// One entry stands for a violation and its variants, and accepts those of them that have not become worse.
+  private func compare(violation position: Int, with entry: Entry?, in graph: inout GraphReport) {
+    guard let all = graph.search?.violations else { return }
+    for index in all.indices
+    where index == position || all[index].isVariant && all[position].isSameFailure(as: all[index]) {
+      var violation = all[index]
+      let worse = violation.isDeclared ? nil : entry.flatMap { worsening(of: violation, since: $0) }
+      violation.isKnown = entry != nil && worse == nil
+      violation.worsening = worse?.change
+      // The run of a section, or of a part that stands for others, need not show this violation in the whole design.
+      if let worse, graph.search?.sections == nil, violation.alike.isEmpty { violation.show(worse.witness) }
+      graph.search?.violations[index] = violation
+    }
+  }
+
+  private func worsening(of violation: ViolationReport, since entry: Entry) -> (change: Worsening, witness: WayWitness)?
+  {
+    if let known = entry.ways { return known.worsening(of: violation) }
+    // An older entry says only that it took a fault.
+    guard hasFewestFaults, entry.faults > 0, let mildest = violation.ways.first, !mildest.way.needsFault else {
+      return nil
+    }
+    let was = FailureWay(.anyFault, cause: .shortFault, variant: "", places: [])
+    return (Worsening(was: was, now: mildest.way, isMilder: true), mildest)
   }
 
   /// Whoever checks some of the designs hears nothing of the others, but for those that are gone: no check will ever
@@ -218,6 +260,11 @@ extension GraphReport {
     let part = entry.part == .replay ? .scenarios : entry.part
     guard checks.contains(part), scenarios.allSatisfy(\.isComplete) else { return false }
     guard let search else { return entry.faults == 0 }
+    if search.isBounded, entry.part == .search || entry.code == Lab.neverReachedCode,
+      !search.rounds.hasFinished(entry.ways?.lastRound ?? SearchDepth.full.lastRound)
+    {
+      return false
+    }
     return search.isComplete && search.faults >= entry.faults
   }
 }

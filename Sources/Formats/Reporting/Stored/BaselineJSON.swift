@@ -1,3 +1,4 @@
+import Checking
 public import Documents
 import Results
 
@@ -19,6 +20,16 @@ extension Baseline {
         writer.field("faults", entry.faults)
         writer.field("fingerprint", entry.fingerprint)
       }
+      // Apart from the entries, in which earlier releases refuse unknown fields.
+      let failures = entries.compactMap { entry in entry.ways.map { (entry: entry, known: $0) } }
+      guard !failures.isEmpty else { return }
+      writer.list("causes", failures) { writer, failure in
+        let depth: SearchDepth = failure.known.lastRound == SearchDepth.full.lastRound ? .full : .faults
+        writer.field("of", "\(failure.entry.code) \(failure.entry.subject)")
+        writer.field("fingerprint", failure.entry.fingerprint)
+        writer.field("depth", depth.rawValue)
+        writer.rows("ways", failure.known.ways.map { [$0.cause.rawValue, $0.kind.rawValue, $0.variant] + $0.places })
+      }
     }
   }
 
@@ -31,9 +42,26 @@ extension Baseline {
     }
     var entries: [Entry] = []
     for value in try fields.list("known") { entries.append(try entry(value, lines)) }
+    var causes: [String: KnownWays] = [:]
+    for value in fields.optional("causes") == nil ? [] : try fields.list("causes") {
+      var failure = try JSONFields(value)
+      let depth = try failure.word("depth", of: SearchDepth.self)
+      causes[try failure.string("fingerprint")] = KnownWays(try failure.list("ways").map(way), through: depth.lastRound)
+    }
+    for index in entries.indices { entries[index].ways = causes[entries[index].fingerprint] }
     var baseline = Baseline(file: file, entries: entries)
-    baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(fields.optional("engine")?.text ?? "0.1.0")
+    let engine = fields.optional("engine")?.text ?? "0.1.0"
+    baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(engine)
+    baseline.hasFewestFaults = !baseline.hasMergedLosses && engine != "0.4.0"
     return baseline
+  }
+
+  private static func way(_ value: Item) throws(JSONError) -> FailureWay {
+    let words = try (value.elements ?? []).map { word throws(JSONError) in try word.string() }
+    guard words.count >= 3, let cause = Cause(rawValue: words[0]), let kind = FailureWay.Kind(rawValue: words[1]) else {
+      throw value.expected("a list of a cause, a kind of fault, a variant and places")
+    }
+    return FailureWay(kind, cause: cause, variant: words[2], places: Array(words[3...]))
   }
 
   private static func entry(_ value: Item, _ lines: [ArraySlice<UInt8>]) throws(JSONError) -> Entry {

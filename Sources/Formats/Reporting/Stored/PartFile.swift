@@ -15,6 +15,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
   public var seeds: Int
   public var isExhaustive: Bool
   public var triesEveryFault: Bool
+  public var depth: SearchDepth
   public var failOn: Severity
   /// `HW103=off`, as on the command line.
   public var rules: [String]
@@ -32,6 +33,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
     seeds = options.seeds
     isExhaustive = options.isExhaustive
     triesEveryFault = options.mostActions == .max
+    depth = options.depth
     self.failOn = failOn
     self.rules = rules
     self.baseline = baseline
@@ -40,7 +42,10 @@ public struct CheckOrder: Equatable, Codable, Sendable {
 
   /// Without the rules: whoever judged a design by them has done it.
   public var options: CheckOptions {
-    CheckOptions(run: RunOptions(seed: seed, logs: logs), faults: faults, seeds: seeds, isExhaustive: isExhaustive)
+    var options = CheckOptions(
+      run: RunOptions(seed: seed, logs: logs), faults: faults, seeds: seeds, isExhaustive: isExhaustive)
+    options.depth = depth
+    return options
   }
 
   /// The first thing in which another order is not the same, in words; nil where there is none.
@@ -50,6 +55,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
       ("--logs", logs.rawValue, other.logs.rawValue), ("--faults", "\(faults)", "\(other.faults)"),
       ("--seeds", "\(seeds)", "\(other.seeds)"), ("--exhaustive", "\(isExhaustive)", "\(other.isExhaustive)"),
       ("--every-fault", "\(triesEveryFault)", "\(other.triesEveryFault)"),
+      ("--depth", depth.rawValue, other.depth.rawValue),
       ("--fail-on", failOn.rawValue, other.failOn.rawValue),
       ("--strict", "\(isStrict == true)", "\(other.isStrict == true)"),
       ("--rule", rules.joined(separator: " "), other.rules.joined(separator: " ")),

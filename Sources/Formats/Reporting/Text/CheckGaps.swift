@@ -24,14 +24,16 @@ extension GraphReport {
 
   private var searchGaps: [String] {
     guard let search else { return ["faults outside the scenarios"] }
-    var gaps = [search.gap].compactMap(\.self)
+    var gaps = [search.gap ?? search.roundsLeftWords].compactMap(\.self)
     if search.faults == 0, search.isComplete { gaps.append("the search of single faults") }
     if search.isComplete,
       search.violations.contains(where: { $0.faults.isEmpty && $0.expectations.contains("settles") })
     {
       gaps.append("faults in a run that never settles")
     }
-    if let holds = search.races?.holds { gaps.append("races that need more than \(counted(holds, "hold"))") }
+    if let holds = search.races?.holds, search.rounds.hasFinished(.deepRaces) {
+      gaps.append("races that need more than \(counted(holds, "hold"))")
+    }
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }

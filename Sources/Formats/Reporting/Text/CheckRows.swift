@@ -160,7 +160,9 @@ struct CheckRows {
 
   private func write(_ search: SearchReport, of graph: GraphReport, to text: inout StyledText) {
     let size = "\(counted(search.runs, "run")) \(search.faultWords), \(counted(search.states, "state"))"
-    text.row("search", ["\(size), \(search.isComplete ? "complete" : "NOT complete")"])
+    text.row(
+      "search",
+      ["\(size), \(search.isComplete ? "complete" : "NOT complete")" + (search.isBounded ? " for its depth" : "")])
     if let races = search.raceWords { text.row("races", [races]) }
     if let sections = search.sections {
       let which = graph.searchesForEvidence ? "those with a finding ran separately" : "each ran separately"

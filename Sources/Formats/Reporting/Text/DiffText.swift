@@ -77,7 +77,10 @@ public enum DiffText {
       ("not tested", new.check?.isOpen == true ? [] : untested, .warning),
     ]
     for (label, names, ink) in rows { row(label, names, ink, to: &text) }
-    row("not known", unfinished.map { "the check of \($0) did not finish (see --budget)" }, .warning, to: &text)
+    row(
+      "not known", unfinished.map { "the check of \($0) did not finish (see --budget and --depth)" }, .warning,
+      to: &text)
+    row("checked", [old, new].compactMap { $0.check?.search?.boundWords }.withoutRepeats, .warning, to: &text)
     guard unfinished.isEmpty, rows.allSatisfy(\.names.isEmpty) else { return }
     row("expectations", ["none is broken, \(holds.count) tested"], holds.isEmpty ? .warning : .good, to: &text)
   }
@@ -126,6 +129,7 @@ public enum DiffJSON {
     JSONWriter.document(schema: "headway.diff/1") { writer in
       writer.field("old", report.old)
       writer.field("new", report.new)
+      writer.field("complete", report.isComplete)
       for weight in DesignChange.Weight.allCases {
         writer.field(weight.rawValue, report.changes.count { $0.change.weight == weight })
       }

@@ -39,7 +39,8 @@ final class ProblemEntry {
   static func folding(_ problems: [Problem], isImported: Bool) -> [ProblemEntry] {
     let listed = problems.filter { $0.isOpen && !(isImported && ($0.severity == .note || $0.isBlindSpot)) }
     let kinds = listed.grouped {
-      [$0.code, $0.severity.rawValue, $0.causeSuffix, $0.variant, isImported ? $0.diagnostic?.hint?.pattern : nil]
+      [$0.code, $0.severity.rawValue, $0.causeSuffix, $0.variant, $0.violation?.worsening?.words]
+        + [isImported ? $0.diagnostic?.hint?.pattern : nil]
     }
     return kinds.map { ProblemEntry(problems: $0, isImported: isImported) }
   }
@@ -53,7 +54,7 @@ final class ProblemEntry {
       excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
     case .rare:
       text.heading(lead.severity, lead.code, (lead.violation?.complaint ?? lead.message) + lead.causeSuffix, .plain)
-      var notes = [Excerpt.Note(label: "at", text: places)]
+      var notes = [Excerpt.Note(label: "at", text: places)] + comparisons
       notes += remedies
       notes += offers
       notes.add("look", lead.run?.command("lab", on: lead.design, in: report), isCommand: true)
@@ -62,7 +63,7 @@ final class ProblemEntry {
       let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
       let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
       text.heading(lead.severity, lead.code, words + (codeRemark.map { "; \($0)" } ?? ""), .plain)
-      if size == .placesAndFix { Excerpt.write(remedies, gutter: 1, to: &text) }
+      Excerpt.write(comparisons + (size == .placesAndFix ? remedies : []), gutter: 1, to: &text)
     }
   }
 
@@ -83,6 +84,15 @@ final class ProblemEntry {
       file: lead.file, span: span, related: hasSource ? related.filter(isBeside) : [], notes: remarks + notes)
   }
 
+  /// How it differs from the baseline, and what else its runs show.
+  private var comparisons: [Excerpt.Note] {
+    var notes: [Excerpt.Note] = []
+    notes.add("new", lead.violation?.worsening?.words)
+    let others = problems.flatMap(\.consequences).map(\.failure.words).withoutRepeats
+    if !others.isEmpty { notes.add("also", "\(enumerated(others)), by the same fault") }
+    return notes
+  }
+
   private var codeRemark: String? {
     let dependsOnCode = problems.contains { $0.diagnostic?.dependsOnCode == true }
     return dependsOnCode ? "this depends on the handler's code, which Headway does not read" : nil
@@ -100,6 +110,8 @@ final class ProblemEntry {
       if !run.alike.isEmpty { notes.add("also", "with the same structure: \(abridged(run.alike))") }
     }
     notes.add("row", history(glyphs))
+    notes.add("new", lead.violation?.worsening?.words)
+    for other in lead.consequences { notes.add("also", "\(other.code.rawValue): \(other.complaint)") }
     for other in lead.merged where other.scenario != nil { notes.add("also", other.message) }
     notes.add("again", lead.run?.command("run", on: lead.design, in: report), isCommand: true)
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
@@ -132,6 +144,7 @@ final class ProblemEntry {
     if isUnnamed || problems.count > 1 && !isImported { notes.add("at", places) }
     notes.add("seen", story?.joined(separator: glyphs == .ascii ? " -> " : " → "))
     notes.add("row", history(glyphs))
+    notes += comparisons
     notes += remedies
     notes += offers
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
@@ -200,6 +213,7 @@ extension Problem {
     case .violation(let violation) where violation.breaksRidesOut: "rides_out"
     // A request that fails in sight of its caller must not stand for work that is lost in silence.
     case .violation(let violation) where [.requestFailed, .requestTimedOut].contains(violation.account?.reason): "told"
+    case .violation(let violation) where violation.ending?.isAccepted == false: "told"
     case .violation(let violation): violation.mechanism.rawValue
     case .scenario: "scenario"
     case .budget, .savedRun, .replay, .skippedInput: "other"

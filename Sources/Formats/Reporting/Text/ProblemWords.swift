@@ -24,7 +24,7 @@ extension Problem {
 
   /// A few words for a list. They do not depend on which run is the witness.
   public var headline: String {
-    if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) }
+    if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) + (shown.ending?.label ?? "") }
     if case .savedRun = source { return "saved run \(subject)" }
     guard scenario == nil else { return clipped(subject) }
     return RuleBook.guide(to: code).map { "\(clipped(subject)): \($0.title)" } ?? message
@@ -36,7 +36,11 @@ extension Problem {
     return cause ?? .noFault > .race ? "\(causeWords): \(faults)" : faults
   }
 
-  var heading: String { message + causeSuffix }
+  public var heading: String {
+    let others = consequences.map { "; the same run shows \($0.failure.words)" }.joined()
+    return message + causeSuffix + others + (violation?.worsening.map { "; \($0.words)" } ?? "")
+  }
+
   var causeSuffix: String { cause == nil ? "" : " (with \(causeWords))" }
 
   private var causeWords: String {
@@ -110,9 +114,11 @@ extension ClaimMismatch {
 extension ViolationReport {
   /// What happened, and which expectations it breaks.
   var complaint: String {
-    let sharing = sharingWords.map { " (\($0))" } ?? ""
     let wording = AnomalyWording(code: code, account: account)
-    let clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count) + sharing
+    var clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count)
+    let namesEnding = ending?.node.map { clause.contains("`\(clipped($0))`") } ?? false
+    let remarks = [namesEnding ? nil : ending?.words, sharingWords].compactMap(\.self)
+    if !remarks.isEmpty { clause += " (\(remarks.joined(separator: ", ")))" }
     guard !expectations.isEmpty else { return clause }
     func listed(_ expectations: [String]) -> String {
       enumerated(expectations.map { "`\(clipped($0))`" }, limit: alike.isEmpty ? .max : 4)
@@ -122,6 +128,16 @@ extension ViolationReport {
     let others = elsewhere.isEmpty ? "" : ", and other runs break \(listed(elsewhere))"
     return "\(clause); \(listed(here)) \(here.count == 1 ? "does" : "do") not hold\(others)"
   }
+}
+
+extension Ending {
+  fileprivate var words: String? {
+    guard isAccepted else { return "the request was not accepted" }
+    return node.map { "accepted work ends at `\(clipped($0))`" }
+  }
+
+  /// Follows a headline.
+  fileprivate var label: String { isAccepted ? node.map { " at \(clipped($0))" } ?? "" : ", not accepted" }
 }
 
 extension [Problem] {

@@ -19,7 +19,7 @@ extension SearchReport {
     }
     return leavesOutRounds
       ? "a run without faults never settles: faults were injected in its first cycle only, and run briefly"
-      : "a bound was reached before every fault was tried"
+      : (isBounded ? nil : roundsLeftWords) ?? "a bound was reached before every fault was tried"
   }
 
   var faultWords: String {
@@ -36,7 +36,7 @@ extension SearchReport {
     let orders = "\(counted(races.orders, "order")) of reads and writes"
     if omissions[.counterValue] > 0 { return "\(orders), at the values of a counter that are near its thresholds" }
     if let holds = races.holds { return "\(orders): all with up to \(counted(holds, "hold")), and none with more" }
-    guard isComplete else { return "\(orders) before the search ended" }
+    guard isComplete, rounds.hasFinished(.deepRaces) else { return "\(orders) before the search ended" }
     return races.orders == 1 ? "the reads and writes have only 1 order" : "all \(orders)"
   }
 }

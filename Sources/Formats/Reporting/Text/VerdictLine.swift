@@ -14,7 +14,7 @@ struct VerdictLine {
     let part = isLast ? report : report.only(graph)
     let reservations = isLast && !report.blindSpotWords.isEmpty ? report.blindSpotWords : graph.reservationWords
     self.init(of: part, subject: graph.file, [graph.expectationWords].compactMap(\.self) + reservations)
-    if graph.isOpen, part.isComplete { details.append("cut short") }
+    if graph.isOpen, part.isComplete { details.append(graph.search?.rounds.stop?.verdictWords ?? "cut short") }
     if part.verdict == .pass, let weakest = graph.limits?.weakestWords { details.append(weakest) }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
   }
@@ -25,6 +25,7 @@ struct VerdictLine {
     guard word == .incomplete, report.isComplete else { return }
     if report.unjudgedCount > 0 { details.append("\(counted(report.unjudgedCount, "expectation")) not tested") }
     if case let open = report.graphs.count(where: \.isOpen), open > 0 { details.append("\(open) cut short") }
+    details += report.stopWords
   }
 
   /// The verdict of a whole check, of however many graphs.
@@ -45,6 +46,7 @@ struct VerdictLine {
     if passes, report.hasInfrastructure, problems.contains(where: { $0.isOpen && $0.severity == .warning }) {
       details.append("only errors fail, unless you pass --fail-on warning")
     }
+    if let bound = report.boundWords { details.append(bound) }
     if !report.isComplete { details.append("stopped before the end") }
     word = report.verdictWord
   }
@@ -113,6 +115,16 @@ struct VerdictLine {
   }
 }
 
+extension SearchRounds.Stop {
+  var verdictWords: String? {
+    switch self {
+    case .size: "too many races for a full search, use --depth faults"
+    case .failure: "stopped early"
+    case .depth, .limit: nil
+    }
+  }
+}
+
 extension GraphReport {
   fileprivate var expectationWords: String? {
     guard !expectations.isEmpty else { return nil }
@@ -123,4 +135,9 @@ extension GraphReport {
     if unjudgedCount > 0 { return "\(total - unjudgedCount) of \(all) hold\(untested)" }
     return total == 1 ? "the one expectation holds" : "all \(all) hold"
   }
+}
+
+extension Report {
+  /// Why searches left rounds of their own accord, each reason once.
+  var stopWords: [String] { graphs.compactMap { $0.search?.rounds.stop?.verdictWords }.withoutRepeats }
 }

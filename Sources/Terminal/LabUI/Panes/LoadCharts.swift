@@ -9,11 +9,11 @@ import Tracing
 /// Up to three charts of a run under load: responses in time, backlog and utilisation.
 struct LoadCharts {
   private let series: [LoadChart]
-  private let state: AppState
+  @Boxed private var state: AppState
 
   /// Charts the selected node or channel if possible, else a watched one, else the load report's default.
   init(_ state: AppState) {
-    self.state = state
+    _state = Boxed(wrappedValue: state)
     let all = state.history.load?.charts ?? []
     let watched = state.history.watches.flatMap { $0.expression.split(separator: " ") }.compactMap {
       FactName(String($0))?.place

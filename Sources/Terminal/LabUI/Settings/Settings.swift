@@ -1,4 +1,5 @@
 import Primitives
+public import Results
 public import Screen
 
 /// One thing about the lab that a person may choose. All of them are about how it looks and behaves, none about what is
@@ -110,6 +111,8 @@ public struct Settings: Sendable {
   private var choices: [Setting: Choice] = [:]
   /// In the order in which they were read.
   public private(set) var gradings: [Grading] = []
+  /// How deep a project's checks search. Like the gradings, it is no setting of the lab.
+  public internal(set) var depth: (value: SearchDepth, place: SettingMistake.Place)?
   /// In the order in which they were read, one for each owner at most.
   public private(set) var keyChoices: [KeyChoice] = []
 

@@ -1,3 +1,5 @@
+import Primitives
+import Results
 public import Screen
 
 extension Settings {
@@ -29,6 +31,11 @@ extension Settings {
       take(Grading(code: entry.path[1], word: word, place: key))
       return nil
     }
+    if entry.path == ["depth"] || entry.path == ["check", "depth"] {
+      let word = entry.value.word.flatMap { Spelling.value($0, among: SearchDepth.allCases.map(\.rawValue)) }
+      depth = word.flatMap(SearchDepth.init).map { ($0, key) }
+      return depth == nil ? SettingMistake(message: "`depth` is \"faults\" or \"full\"", place: place) : nil
+    }
     // Ignored, it would leave a gate weaker than its owner thinks.
     if entry.path == ["keys"] || entry.path == ["rules"] {
       return SettingMistake(message: "write `[\(entry.path[0])]` on a line, and its entries below it", place: key)
@@ -37,7 +44,7 @@ extension Settings {
       let known = Setting.allCases.map(\.rawValue)
       return SettingMistake(
         message: "there is no setting `\(entry.path.joined(separator: "."))`",
-        hint: Self.hint(for: entry.path[0], among: known + ["keys", "rules"]), place: key
+        hint: Self.hint(for: entry.path[0], among: known + ["keys", "rules", "depth"]), place: key
       ).ignored
     }
     guard let word = setting.word(of: entry.value) else {

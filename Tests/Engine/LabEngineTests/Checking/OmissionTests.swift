@@ -72,7 +72,8 @@ struct OmissionTests {
   @Test func `a path that a bound kept the search from is counted`() throws {
     let text = Self.calls.replacing(
       "{effect: charge}", with: "{choose: {card: [{effect: card}], cash: [{effect: cash}]}}")
-    #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 1)
+    // One has not run at all, and the other has had no faults.
+    #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 2)
   }
 
   @Test(arguments: [(1, 0), (2, 1), (4, 11)])
@@ -88,7 +89,7 @@ struct OmissionTests {
     let search = try search(Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))) {
       $0.faults = 0
     }
-    #expect(search.runs == 10 + FaultSearch.mostCombinations && search.tally.omissions[.branchCombination] > 0)
+    #expect(search.runs == 10 + BranchRun.mostCombinations && search.tally.omissions[.branchCombination] > 0)
   }
 
   @Test func `every combination of branches is judged`() throws {

@@ -28,8 +28,7 @@ struct OrderedRunTests {
     let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
     var generator = SeededGenerator(seed: seed)
     func pick<Element>(_ all: [Element]) -> Element { all[Int(generator.next(below: UInt64(all.count)))] }
-    var branches = BranchVariations()
-    let path = ExecutionPath(.init(), number: 0, setup, branches: &branches) { .goOn }
+    let path = ExecutionPath(.init(), number: 0, setup) { .goOn }
     let fault = pick(path.sites).offer.fault
     var base = OrderedRun(setup.start([fault], .none))
     let snapshots = (0..<300).map { step in
@@ -67,8 +66,7 @@ struct OrderedRunTests {
 
   private func search(_ design: Graph, seed: UInt64, reusesRuns: Bool) -> (summary: String, work: Int) {
     let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
-    var branches = BranchVariations()
-    let sites = ExecutionPath(.init(), number: 0, setup, branches: &branches) { .goOn }.sites
+    let sites = ExecutionPath(.init(), number: 0, setup) { .goOn }.sites
       .filter { !$0.offer.isLong && $0.offer.fault.length != nil }
     let faults = seed.isMultiple(of: 2) ? [] : [sites[Int(seed) % sites.count].offer.fault]
     var run = setup.start(faults, .none)

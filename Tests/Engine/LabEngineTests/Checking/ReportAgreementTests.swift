@@ -118,7 +118,9 @@ import Tracing
     #expect(
       violations.map(\.complaint) == [
         "`counter` never finishes the message in `clicks` for site-1, which stays stored; `eventually total` does not "
-          + "hold, and other runs break `eventually copy`"
+          + "hold, and other runs break `eventually copy`",
+        "`archive` never finishes the message in `clicks` for site-1, which stays stored; `eventually copy` does not "
+          + "hold",
       ])
   }
 

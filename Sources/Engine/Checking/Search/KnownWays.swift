@@ -1,0 +1,93 @@
+import Primitives
+public import Results
+
+/// The ways in which a failure arose in an earlier check. Baselines and `diff` ask it whether the failure is now worse.
+public struct KnownWays: Equatable, Codable, Sendable {
+  /// Mildest first.
+  public let ways: [FailureWay]
+  /// The last round that the earlier check finished. What a later round finds may have been there before.
+  public let lastRound: SearchRound
+
+  public init(_ ways: [FailureWay], through lastRound: SearchRound) {
+    self.ways = ways
+    self.lastRound = lastRound
+  }
+
+  /// Those of the violations in a search that are the same failure as this one; nil if it finished no round.
+  public init?(of violation: ViolationReport, in search: SearchReport) {
+    guard let lastRound = SearchRound.allCases.last(where: search.rounds.hasFinished) else { return nil }
+    var ways: [FailureWay] = []
+    for found in search.violations.filter(violation.isSameFailure).flatMap(\.ways).mildestFirst
+    where !ways.contains(where: { $0.covers(found) }) {
+      ways.append(found.way)
+    }
+    self.init(ways, through: lastRound)
+  }
+
+  /// The mildest way of a violation that is new or needs less than before, with its run; nil if there is none.
+  public func worsening(of violation: ViolationReport) -> (change: Worsening, witness: WayWitness)? {
+    let new = violation.ways.first { found in found.round <= lastRound && !ways.contains { $0.covers(found) } }
+    guard let new else { return nil }
+    let now = new.way
+    let mildest = ways.first { $0.variant == now.variant } ?? ways.first
+    let harsher =
+      ways.first { ($0.kind, $0.variant, $0.places) == (now.kind, now.variant, now.places) }
+      ?? mildest.flatMap { now.cause < $0.cause || now.kind == .always && $0.kind == .noFault ? $0 : nil }
+    return (Worsening(was: harsher ?? mildest, now: now, isMilder: harsher != nil || ways.isEmpty), new)
+  }
+}
+
+extension FailureWay {
+  static let branchPrefix = "branch "
+
+  /// True if a team that accepts this way has accepted the other one too.
+  fileprivate func covers(_ found: WayWitness) -> Bool {
+    let other = found.way
+    // Where work ends after a fault depends on its timing, if that work fails anyway or is also in a race.
+    let isVariantAccidental = other.kind == .anyFault || kind == .always && other.needsFault
+    guard variant == other.variant || isVariantAccidental, cause <= other.cause else { return false }
+    if needsFault { return other.kind == .anyFault || kind == other.kind && places == other.places }
+    // What needs no fault also shows with further requests, and in runs with a fault, whose branches are not recorded.
+    let required = places.filter { other.cause == .noFault || !$0.hasPrefix(Self.branchPrefix) }
+    return required.allSatisfy(found.load.contains) && (kind == .always || other.kind != .always)
+  }
+}
+
+extension WayWitness {
+  /// The round by whose end a search has made this run.
+  fileprivate var round: SearchRound {
+    let holds = run.faults.count(where: \.isHold)
+    if way.needsFault { return holds == 0 ? .longFaults : .racesAfterFaults }
+    return holds == 0 ? .noFault : holds == 1 ? .simpleRaces : .deepRaces
+  }
+}
+
+extension [WayWitness] {
+  /// A way comes before those that it covers.
+  var mildestFirst: [WayWitness] {
+    sorted {
+      ($0.way.cause, $0.way.kind.caseIndex, $0.load.count) < ($1.way.cause, $1.way.kind.caseIndex, $1.load.count)
+    }
+  }
+}
+
+extension ViolationReport {
+  /// True if one entry of a baseline stands for both.
+  package func isSameFailure(as other: ViolationReport) -> Bool {
+    isSameAnomaly(as: other) && breaksRidesOut == other.breaksRidesOut && other.isEvidence != true
+  }
+
+  /// Makes another of its runs the one that reports show. That run has yet to be traced.
+  package mutating func show(_ witness: WayWitness) {
+    let run = witness.run
+    guard faults != run.faults || choices != run.choices || same != run.same || starts != run.starts else { return }
+    faults = run.faults
+    choices = run.choices
+    same = run.same
+    starts = run.starts
+    steps = witness.steps
+    seed = nil
+    path = nil
+    trace = []
+  }
+}

@@ -1,0 +1,96 @@
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Searching
+
+/// Tells apart the causes of one anomaly: variants for the report, and ways for a baseline.
+extension SearchSummary {
+  /// Which of these repeat the best run of their anomaly is known only once all shards are joined.
+  func variants(in tally: SearchTally) -> [FoundViolation] {
+    tally.variants.entries.map { _, finding, standing in
+      var report = violation(finding)
+      report.isVariant = true
+      return FoundViolation(
+        thing: "\(finding.thing.text) \(report.mechanism.rawValue) \(report.variantName)", distance: 0,
+        standing: standing, first: standing.place, violation: report)
+    }
+  }
+
+  /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
+  func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
+    guard options.notesWays else { return [] }
+    let texts = FaultText(graph: graph)
+    return tally.ways(of: things, in: graph).map { found in
+      let finding = found.finding
+      var run = RunSpecification(faults: finding.faults.map(texts.named))
+      run.choices = finding.choices
+      run.same = finding.same?.map { graph[$0] }
+      if !finding.starts.isEmpty { run.starts = graph.names(ofStarts: finding.starts) }
+      let load = load(of: finding) + found.branches.sorted().map { FailureWay.branchPrefix + $0 }
+      let variant = finding.mechanism(in: graph).variantName(areSymmetric ? nil : finding.ending(in: graph))
+      var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)
+      if way.needsFault { way.places = areSymmetric ? [] : found.targets.map(graph.owner).withoutRepeats.sorted() }
+      if way.needsFault, areSymmetric { way.kind = .anyFault }
+      return FoundRun(
+        key: "\(way.kind.rawValue) \(way.places) \(variant) \(load)", standing: finding.standing,
+        value: WayWitness(way, load: load, run: run, steps: finding.steps))
+    }
+  }
+
+  /// Names the default start and fields too, because they depend on the order of the file.
+  private func load(of finding: SearchTally.Finding) -> [String] {
+    let load = graph.usualLoad(sharing: finding.same, starts: finding.starts)
+    let usual = graph.workflow.start.flatMap(graph.startHandler).map(EntryPoint.Source.handler)
+    let starts =
+      load.starts.isEmpty
+      ? graph.workflow.entryPoints.filter { $0.source == usual }.map(\.name) : graph.names(ofStarts: load.starts)
+    return starts.sorted() + (load.count > 1 ? load.same.map { "same \(graph[$0])" }.sorted() : [])
+  }
+
+  /// Each thing once, in the order of the faults that show them; then its variants that need another edit.
+  static func best(of found: [FoundViolation]) -> [ViolationReport] {
+    let best = found.grouped(by: \.thing).map { $0.dropFirst().reduce($0[0]) { $0.joined(with: $1) } }
+      .sorted { $0.first.precedes($1.first) }
+    let primary = best.filter { !$0.violation.isVariant }
+    var listed = primary.map(\.violation)
+    let variants = best.map(\.violation).filter(\.isVariant)
+    for variant in variants.filter({ $0.ending?.node != nil }) + variants.filter({ $0.ending?.node == nil })
+    where !listed.contains(where: variant.repeats) {
+      listed.append(variant)
+    }
+    for (position, found) in primary.enumerated() where found.violation.isEvidence != true {
+      let siblings =
+        [position] + (primary.count..<listed.count).filter { found.violation.isSameFailure(as: listed[$0]) }
+      for witness in FoundRun.mildest(of: found.ways).mildestFirst {
+        listed[siblings.first { listed[$0].variantName == witness.way.variant } ?? position].ways.append(witness)
+      }
+      guard siblings.count(where: { listed[$0].ending != nil }) < 2 else { continue }
+      for sibling in siblings { listed[sibling].ending = nil }
+    }
+    return listed
+  }
+}
+
+extension ViolationReport {
+  fileprivate var variantName: String { mechanism.variantName(ending) }
+
+  /// True if this variant says nothing that the other violation does not.
+  fileprivate func repeats(_ other: ViolationReport) -> Bool {
+    guard isSameFailure(as: other) else { return false }
+    // Damage that needs no fault also shows in the runs with one, which then is not its cause.
+    let isIncidental =
+      other.cause <= .race && [.lostWrites, .shortRetention].contains(mechanism)
+      || other.mechanism == .race && (other.cause == .noFault || faults.contains(where: \.isHold))
+    let endsAlike = ending == other.ending || ending?.node == nil && ending?.isAccepted == other.ending?.isAccepted
+    return other.mechanism == mechanism && endsAlike || isIncidental && !other.isVariant
+  }
+}
+
+extension Mechanism {
+  /// As `FailureWay.variant`. Baselines store these words.
+  fileprivate func variantName(_ ending: Ending?) -> String {
+    guard let ending else { return self == .usual || self == .race ? "" : rawValue }
+    return ending.isAccepted ? ending.node.map { "ends at \($0)" } ?? "" : "not accepted"
+  }
+}

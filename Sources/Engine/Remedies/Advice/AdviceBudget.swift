@@ -1,0 +1,25 @@
+public import Results
+
+/// The work that all advice on one check may take, with its search for a fix (docs/runtime.md#what-would-help).
+///
+/// It is counted in simulator actions, because a time limit would make reports nondeterministic.
+public struct AdviceBudget: Sendable {
+  /// Negative once the last run has exceeded it.
+  public internal(set) var left: Int
+
+  /// For small designs; about a second.
+  private static let least = 1_500_000
+  /// The trials of one run, without their fault searches.
+  static let trialsOfRun = 600_000
+  /// Added for an overload, each of whose trials repeats the whole load.
+  static let overload = 4_000_000
+
+  /// As much as the check's own search took.
+  public init(after report: GraphReport) {
+    left = max(report.search?.actions ?? 0, Self.least)
+    if report.scenarios.contains(where: { !$0.passed && $0.isOverloaded }) { left += Self.overload }
+  }
+
+  /// What the next of so many problems may use. The first ones matter most, and most need far less.
+  func share(among count: Int) -> Int { max(0, count > 1 ? left / 2 : left) }
+}

@@ -1,0 +1,23 @@
+import Reporting
+import Results
+
+extension Progress {
+  var words: String {
+    if let round {
+      let place = total > 0 ? ", \(min(runs + 1, total)) of \(total)" : ""
+      return "\(round.words)\(place), \(tried) runs" + (states > 0 ? ", \(states) states" : "")
+    }
+    let what =
+      switch part {
+      case .scenarios: "scenario"
+      case .search: "section"
+      case .seeds: "schedule"
+      case .replay: "saved run"
+      case .interleavings: "interleavings"
+      case .load, .rules, .budgets, .spans: part.rawValue
+      }
+    let place = total > 0 ? "\(min(runs + 1, total)) of \(total)" : "\(runs) actions deep"
+    let tried = self.tried > runs + 1 ? ", \(self.tried) runs" : ""
+    return "\(what) \(place)\(tried)" + (states > 0 ? ", \(states) states" : "")
+  }
+}

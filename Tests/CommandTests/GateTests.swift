@@ -1,0 +1,145 @@
+import Foundation
+import Testing
+
+/// A known failure that gets worse is new, and one cause hides no other.
+///
+/// Method: the real program writes the baseline of a flawed design, and then checks an edit of it.
+@Suite struct GateTests {
+  private static let mail = """
+    channels:
+      orders: {kind: topic, dlq: true, redrive: shop}
+    nodes:
+      web: {kind: client, do: [{publish: orders, event: created}, {publish: orders, event: paid}]}
+      mailer: {trigger: orders, do: [{when: paid, effect: mail}]}
+    expect: {once: [mail]}
+    """
+  private static let alwaysDoubled = mail.replacing("when: paid, ", with: "")
+  private static let keyed = mail.replacing("effect: mail", with: "effect: mail, key: id")
+  private static let slower = "# moved\n" + mail.replacing("{trigger", with: "{latency: 20ms, trigger")
+  /// A lost start leaves the row queued, and so does a run that gives up on the encoder.
+  private static let twoCauses = """
+    rows:
+      film: {by: film_id, states: [queued, ready, failed], initial: queued}
+    nodes:
+      web: {kind: client, do: [{call: studio, key: film_id}]}
+      studio: {work: durable, do: [{reply: accepted}, {call: encoder, retry: 3}, {write: film, to: ready}]}
+      encoder: {do: [{compute: encode}]}
+    expect: {ends: {film: [ready, failed]}}
+    """
+  private static let oneCause = twoCauses.replacing(
+    "retry: 3", with: "retry: 3, on_error: [{write: film, to: failed}, {stop: gave up}]")
+  private static let gate = ["check", "design.yaml", "--baseline", "known.json"]
+
+  private let folder: Folder
+
+  init() throws { folder = try Folder() }
+
+  private func run(_ arguments: [String]) throws -> Program { try Program.run(arguments + ["--quiet"], in: folder.url) }
+
+  private func edit(_ before: String, to after: String) throws {
+    try folder.write("before.yaml", before)
+    try folder.write("design.yaml", before)
+    try #require(try run(["check", "design.yaml", "--write-baseline", "known.json"]).status == 0)
+    try folder.write("design.yaml", after)
+  }
+
+  @Test func `a failure that needs less than before fails in every format, and after a merge`() throws {
+    try edit(Self.mail, to: Self.alwaysDoubled)
+    for number in 1...2 { _ = try run(Self.gate + ["--shard", "\(number)/2", "--output", "\(number).json"]) }
+    for format in ["text", "json", "sarif", "junit", "github", "markdown", "concise"] {
+      let check = try run(Self.gate + ["--format", format])
+      #expect(check.status == 1 && check.output.contains("was: after a crash; now: always"), "\(check.output)")
+      #expect(try run(["merge", "1.json", "2.json", "--format", format]).output == check.output)
+    }
+    for format in ["text", "json"] {
+      let diff = try run(["diff", "before.yaml", "design.yaml", "--format", format, "--budget", "10m"])
+      #expect(diff.status == 1 && diff.output.contains("was: after a crash; now: always"))
+    }
+  }
+
+  @Test(arguments: [(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)])
+  func `a harmless edit or an improvement stays known`(before: String, after: String) throws {
+    try edit(before, to: after)
+    #expect(try run(Self.gate).status == 0)
+    #expect(try !run(["diff", "before.yaml", "design.yaml", "--budget", "10m"]).output.contains("a run shows it"))
+  }
+
+  @Test func `a new way fails, with a run that the old design survives`() throws {
+    try edit(Self.oneCause, to: Self.twoCauses)
+    let check = try run(Self.gate)
+    #expect(check.status == 1 && check.output.contains("now: also after a crash at `encoder`"))
+    let look = try #require(check.output.firstMatch(of: /look: headway lab design.yaml (.*)/)).1
+    let options = try Program.words(of: String(look))
+    #expect(try run(["run", "design.yaml"] + options).status == 1)
+    #expect(try run(["run", "before.yaml"] + options).status == 0)
+  }
+
+  @Test(arguments: [(mail, 0), (slower, 0), (alwaysDoubled, 1)] as [(String, Int32)])
+  func `a baseline without causes knows that its failure took a fault`(design: String, status: Int32) throws {
+    try edit(Self.mail, to: design)
+    try folder.write("known.json", folder.text("known.json").replacing("\"causes\"", with: "\"ignored\""))
+    #expect(try run(Self.gate).status == status)
+  }
+
+  @Test func `a failure on one branch does not accept it on another`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{choose: {rare: [{call: mailer}, {call: mailer}], usual: [{call: mailer}], none: [{compute: x}]}}]}
+        mailer: {do: [{effect: mail}]}
+      expect: {at_most_once: [mail]}
+      """
+    try edit(design, to: design.replacing("usual: [", with: "usual: [{call: mailer}, "))
+    let check = try run(Self.gate + ["--format", "concise"])
+    #expect(check.status == 1 && check.output.contains("now: also with no fault (web, branch api/usual)"))
+  }
+
+  @Test(
+    arguments: [
+      (mail, mail.replacing("event: created", with: "event: paid"), 1),
+      (keyed.replacing("{once", with: "{at_most_once"), mail, 1),
+      (mail.replacing("{once", with: "{once: [], eventually"), mail, 0),
+    ] as [(String, String, Int32)])
+  func `diff fails for a new failure, unless only the expectations changed`(old: String, new: String, status: Int32)
+    throws
+  {
+    try edit(old, to: new)
+    let diff = try run(["diff", "before.yaml", "design.yaml", "--budget", "10m"])
+    #expect(diff.status == status && diff.output.contains("a run shows it") == (status == 1), "\(diff.output)")
+  }
+
+  @Test func `a damaged cause is refused at its place`() throws {
+    try edit(Self.mail, to: Self.mail)
+    try folder.write("known.json", folder.text("known.json").replacing("\"crash\"", with: "\"crush\""))
+    let check = try run(Self.gate)
+    #expect(check.status == 2 && check.messages.contains("known.json") && check.messages.contains("a kind of fault"))
+  }
+
+  @Test func `each cause has an entry, and accepted work comes first`() throws {
+    try edit(Self.oneCause, to: Self.twoCauses)
+    let entries = try run(["check", "design.yaml", "--format", "concise"]).output.split(separator: "\n")
+    try #require(entries.count == 2)
+    #expect(entries[0].contains("accepted work ends at `studio`") && entries[1].contains("was not accepted"))
+    #expect(try run(["check", "before.yaml", "--format", "concise"]).output.split(separator: "\n").count == 1)
+  }
+
+  @Test func `one lost message is one entry`() throws {
+    try folder.write(
+      "design.yaml",
+      """
+      rows:
+        order: {by: order_id, states: [open, paid], initial: open}
+      channels:
+        orders: {kind: queue, dlq: true, redrive: shop}
+        payments: {kind: topic, dlq: true, redrive: shop}
+      nodes:
+        web: {kind: client, do: [{send: orders}]}
+        payment: {trigger: orders, do: [{effect: charge, key: order_id}, {publish: payments, await: false}]}
+        shop: {trigger: payments, do: [{write: order, to: paid}]}
+      expect: {at_most_once: [charge], implies: [{if: charge, then: {order: paid}}]}
+      """)
+    let output = try run(["check", "design.yaml", "--logs", "ideal"]).output
+    #expect(output.contains("error[STATE]") && !output.contains("error[PARTIAL]"), "\(output)")
+    #expect(output.contains("PARTIAL of `payment`, by the same fault"))
+  }
+}

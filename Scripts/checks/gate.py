@@ -80,7 +80,8 @@ class Gate:
 
     def new_failures(self, design: Design) -> list[str]:
         """Without the findings of rules, which would catch many mistakes by themselves."""
-        new = [found for found in self.violations(design, "--baseline") if not (found.get("known") or found["declared"])]
+        violations = self.violations(design, "--baseline")
+        new = [found for found in violations if not (found.get("known") or found["declared"])]
         return [f"{found['code']} {found['subject']} ({found.get('worse', 'new')})" for found in new]
 
 

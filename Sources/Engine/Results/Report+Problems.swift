@@ -156,17 +156,17 @@ extension [Problem] {
       guard let found = self[index].violation, self[index].suppression != .declared else { return false }
       return found.isMissingWork && found.faults.withoutHolds.count == 1
     }
-    var hosts: [Int: Int] = [:]
+    var hostOfViolation: [Int: Int] = [:]
     for alike in losses.grouped(by: { self[$0].violation?.faults }) {
       let host = alike.first { self[$0].violation?.code == .state } ?? alike[0]
       for other in alike.map({ self[$0] }) where other.diagnostic == nil && other.suppression == self[host].suppression
       {
         if let found = other.violation, self[host].violation?.isSameLoss(as: found) == true {
-          hosts[other.index] = host
+          hostOfViolation[other.index] = host
         }
       }
     }
-    return merging { if case .violation = $0.source { hosts[$0.index] } else { nil } }
+    return merging { if case .violation = $0.source { hostOfViolation[$0.index] } else { nil } }
   }
 
   private func merging(into host: (Problem) -> Int?) -> [Problem] {

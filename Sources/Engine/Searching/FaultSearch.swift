@@ -22,7 +22,7 @@ struct FaultSearch {
   private let options: SearchOptions
   private let crew: any Crew
 
-  /// The runs of the last three rounds for each order with up to two holds. Applications have 2 to 8.
+  /// The runs of the last three rounds for each order with up to two holds. It can be off by a factor of four.
   private static let deepRunsPerOrder = 5
 
   /// - Parameter setups: one for each load, all of one design.

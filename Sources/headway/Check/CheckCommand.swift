@@ -195,8 +195,9 @@ struct CheckCommand: ParsableCommand {
   }
 
   private static func note(onDeepRuns runs: Int, of file: String) -> String {
-    "note: single faults and simple races show no new failure in \(file); deeper races, and faults together with races, "
-      + "take roughly \(thousands(runs / 10_000 * 10_000)) more runs. `--depth faults` stops here"
+    let rounded = runs / 10_000 * 10_000
+    return "note: single faults and simple races show no new failure in \(file). The other rounds may take "
+      + "\(thousands(rounded / 2)) to \(thousands(rounded * 4)) runs; `--depth faults` stops here"
   }
 
   /// Announces problems as they are found, unless a baseline may accept them.

@@ -2,6 +2,7 @@ public import ArgumentParser
 import LabUI
 public import Results
 
+/// `--depth`, with the default of the project.
 struct DepthOption: ParsableArguments {
   @Option(
     help: ArgumentHelp(

@@ -8,8 +8,8 @@ import Simulation
 /// The search of one load, which pauses after each round. It finds the execution paths and their races, and leaves
 /// their faults to `PathFaults`.
 ///
-/// In a design with rows, `RaceSearch` reorders each run without faults. An order that reaches a new branch is a further
-/// path.
+/// In a design with rows, `RaceSearch` reorders each run without faults. An order that reaches a new branch is a
+/// further path.
 final class PathSearch {
   private struct Path {
     let plan: BranchVariations.Plan

@@ -122,4 +122,6 @@ def shows(report: Json, violation: Json) -> bool:
     is_clean_failure = violation["code"] == "LOST" and has_given_up and bool(violation["expectations"])
     # The expectations are those of all runs with this violation, so one run may break only some.
     breaks = not violation["expectations"] or any(name in run["violated"] for name in violation["expectations"])
-    return breaks and ((violation["code"], violation["subject"]) in anomalies or is_clean_failure)
+    # A missed `rides_out` is named after the result of a request, which need not be an anomaly.
+    is_missed_limit = any(name.startswith("rides_out") for name in violation["expectations"])
+    return breaks and ((violation["code"], violation["subject"]) in anomalies or is_clean_failure or is_missed_limit)

@@ -13,7 +13,7 @@ extension SearchSummary {
       report.isVariant = true
       return FoundViolation(
         thing: "\(finding.thing.text) \(report.mechanism.rawValue) \(report.variantName)", distance: 0,
-        standing: standing, first: standing.place, violation: report)
+        standing: standing, first: finding.first, violation: report)
     }
   }
 

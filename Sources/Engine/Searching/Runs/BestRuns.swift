@@ -12,6 +12,15 @@ package struct BestRuns<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     if standing.isBetter(than: entries[position].standing) { entries[position] = (key, value(), standing) }
   }
 
+  /// Keeps what `join` makes of the known value and this one, whichever run is better.
+  mutating func keep(
+    _ value: Value, for key: Key, _ standing: SearchTally.Standing, joining join: (Value, Value) -> Value
+  ) {
+    let joined = positions[key].map { (position: $0, value: join(entries[$0].value, value)) }
+    keep(value, for: key, standing)
+    if let joined { entries[joined.position].value = joined.value }
+  }
+
   mutating func merge(_ other: BestRuns, adjusting adjust: (inout Value) -> Void) {
     for var entry in other.entries {
       adjust(&entry.value)

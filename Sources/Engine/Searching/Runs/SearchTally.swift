@@ -240,7 +240,7 @@ package struct SearchTally: Sendable {
       keep(finding)
       guard finding.standing.faults <= 1 else { continue }
       let variant = Variant(thing: finding.thing, mechanism: finding.mechanism(in: graph), ending: finding.ending)
-      if finding.anomaly != nil { variants.keep(finding, for: variant, finding.standing) }
+      if finding.anomaly != nil { keep(finding, as: variant) }
       if run.path == nil, !run.isRandom { ways.keep(finding, for: Way(variant, in: run, graph), finding.standing) }
     }
     let standing = Standing(run)
@@ -334,7 +334,7 @@ package struct SearchTally: Sendable {
     for state in other.stateList { note(state: state) }
     for finding in other.found { keep(finding.sharing(same)) }
     for finding in other.byReader { keepForReader(finding.sharing(same)) }
-    variants.merge(other.variants) { $0.same = same ?? $0.same }
+    for entry in other.variants.entries { keep(entry.value.sharing(same), as: entry.key) }
     ways.merge(other.ways) { $0.same = same ?? $0.same }
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
@@ -361,15 +361,11 @@ package struct SearchTally: Sendable {
       found.append(finding)
       return
     }
-    var kept = found[position]
-    let expectations = (kept.expectations + finding.expectations).withoutRepeats
-    let first = finding.first.precedes(kept.first) ? finding.first : kept.first
-    let conditions = FaultCondition.union(kept.conditions, finding.conditions)
-    if finding.standing.isBetter(than: kept.standing) { kept = finding }
-    kept.conditions = conditions
-    kept.expectations = expectations
-    kept.first = first
-    found[position] = kept
+    found[position] = found[position].joined(with: finding)
+  }
+
+  private mutating func keep(_ finding: Finding, as variant: Variant) {
+    variants.keep(finding, for: variant, finding.standing) { $0.joined(with: $1) }
   }
 
   /// Puts a smaller run in the place of the one that is kept.
@@ -401,6 +397,15 @@ extension FaultCondition {
 }
 
 extension SearchTally.Finding {
+  /// The better of two runs, with what both break and need.
+  fileprivate func joined(with other: Self) -> Self {
+    var best = other.standing.isBetter(than: standing) ? other : self
+    best.conditions = FaultCondition.union(conditions, other.conditions)
+    best.expectations = (expectations + other.expectations).withoutRepeats
+    best.first = other.first.precedes(first) ? other.first : first
+    return best
+  }
+
   package func subject(in graph: Graph) -> String {
     anomaly?.subject.name(in: graph) ?? failure?.subject.map { graph[$0].name } ?? graph.name
   }

@@ -88,7 +88,8 @@ import Testing
     #expect(report.search?.rounds.left.contains(round) == true)
   }
 
-  @Test(arguments: Sweep.sample(UInt64(0)..<40), [nil, 0, 60] as [Int?])
+  /// Seed 1 has a variant that different faults show in different shards.
+  @Test(arguments: [0, 1] + Sweep.sample(UInt64(2)..<40), [nil, 0, 60] as [Int?])
   func `shards of a design with rows find what one search finds`(seed: UInt64, optionalRuns: Int?) throws {
     let loaded = load(seed == 0 ? Self.shop : RandomStates.text(seed: seed, isTiny: true))
     let options = options(optionalRuns == nil ? .full : .faults, optionalRuns: optionalRuns)

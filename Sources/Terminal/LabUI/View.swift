@@ -23,7 +23,8 @@ public func view(_ state: AppState, into grid: inout Grid) {
   let hints = state.lessonHints ?? state.layerHints ?? state.hints.map(\.hint)
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
-  WhatIfPanel(state)?.draw(into: &grid, in: layout.dock ?? layout.outcomes ?? layout[state.single] ?? grid.bounds)
+  WhatIfPanel(state)?.draw(
+    into: &grid, in: layout.dock ?? layout.split?.outcomes ?? layout[state.single] ?? grid.bounds)
   // On a narrow screen the panel covers the first rows of a notice, and this one must not be missed.
   if state.notice == state.storageTrouble { drawNotice(of: state, in: layout.notice, into: &grid) }
   if let (popup, space) = state.card.map({ state.place($0, in: layout) }) {

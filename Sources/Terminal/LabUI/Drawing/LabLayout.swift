@@ -26,9 +26,8 @@ struct LabLayout {
   private var hasHeadline: Bool
   /// The rows that a map without a border gives up for the progress of its request.
   private var progressRows = 0
-  /// Of a split screen: the graph of the other design, and how the two end.
-  private(set) var other: Rect?
-  private(set) var outcomes: Rect?
+  /// Nil while one design has the screen.
+  private(set) var split: SplitLayout?
   var keyBar: Rect
   var notice: Rect
 
@@ -46,6 +45,8 @@ struct LabLayout {
       progressRows = hasHeadline ? (state.view.showsMap ? 1 : 0) : state.progressWords?.isActive == true ? 3 : 0
     }
     placePanes(in: rest, state)
+    tabs = state.offeredTabs(among: tabs)
+    mainTabs = state.offeredTabs(among: mainTabs)
     mapLimit = mapLimit ?? inside(.graph)
   }
 
@@ -124,10 +125,6 @@ struct LabLayout {
   /// The main pane's borders, headline and legend.
   private static let rowsAroundDrawing = 4
 
-  /// The rows that a drawing may have without taking any from the story: what the header, the footer and a dock of
-  /// eight rows leave.
-  static func rowsBesideStory(_ height: Int) -> Int { height - 3 - 8 - rowsAroundDrawing }
-
   /// From this width on, the inspector stands beside the pane of the dock.
   static func hasRoomForInspector(_ width: Int) -> Bool { width >= 140 }
 
@@ -154,10 +151,12 @@ struct LabLayout {
       timeRows = 1 + spare
     }
     if area.height < 27, state.showsStory, state.focus != .time {
-      // A story needs its lines more than the headline, the timeline, a list of nodes or a margin does.
-      let drawn = state.showsDrawing ? state.drawing?.height ?? 0 : 0
-      let rows = state.view == .run ? max(9, area.height - 12, drawn + Self.rowsAroundDrawing - 1) : main.height
-      (main, lower) = area.cut(top: min(main.height, rows))
+      // A story needs its lines more than the headline or the timeline.
+      if state.view == .run {
+        (lower, main) = area.cut(bottom: min(max(5, state.dockRows ?? 10), area.height - 8))
+        mapLimit = main.inset(by: 1)
+        spareRows = 0
+      }
       timeRows = 0
       hasHeadline = state.view != .run
     }
@@ -187,16 +186,9 @@ struct LabLayout {
   }
 
   private mutating func placeSplit(in rest: Rect, _ state: AppState) {
-    let outcomeRows = rest.height >= 18 && (state.graph.logAlone == nil || state.logView.showsAnatomy) ? 7 : 5
-    // Above a lesson on a low screen, two maps need all rows.
-    let hasOutcomes = rest.height >= 18 || state.graph.logAlone != nil
-    let rows = state.single != .graph ? max(7, rest.height / 4) : hasOutcomes ? outcomeRows : 0
-    let (strip, upper) = rest.cut(bottom: hasBorders ? rows : 3)
-    let (time, above) = upper.cut(bottom: state.size >= .narrow && !state.logView.showsAnatomy ? 1 : 0)
-    let (own, other) = above.cut(left: above.width / 2)
-    (panes, self.other) = ([(.graph, own)] + (time.isEmpty ? [] : [(.time, time)]), other)
-    guard !strip.isEmpty else { return }
-    if hasBorders { dock = strip }
-    if state.single == .graph { outcomes = strip } else { panes.append((state.focus, strip)) }
+    let split = SplitLayout(in: rest, state)
+    self.split = split
+    panes = split.panes
+    dock = split.dock
   }
 }

@@ -86,24 +86,6 @@ extension AppState {
   /// True at the last step of a run that was cut before it came to rest.
   var isAtBound: Bool { history.isCut && moment.step >= history.tip }
 
-  /// False where the list stands in for the drawing: by choice, or because the screen is small.
-  var showsDrawing: Bool { !look.isList && size >= .narrow && !scene.isCramped && !lacksRoomForNumbers && !crowdsStory }
-
-  private var crowdsStory: Bool {
-    size >= .standard && height < 30 && lesson == nil && look.zoom == nil && split == nil && !isEnlarged && showsStory
-      && drawing?.height ?? 0 > LabLayout.rowsBesideStory(height)
-  }
-
-  /// On a small screen, numbers of an explanation that fit in no top border would float between the boxes.
-  private var lacksRoomForNumbers: Bool {
-    guard width < 100, look.zoom == nil, view == .run, let drawing, drawing.zoom == 1 else { return false }
-    let boxes = explainedPath.compactMap(scene.box).filter(drawing.boxes.indices.contains)
-    return boxes.contains { box in
-      let numbers = 2 * boxes.count { $0 == box } - 1
-      return drawing.title(of: box).count + numbers > drawing.room(of: box).width
-    }
-  }
-
   /// The nearest notable step after, or before, this one. Where a log is looked at, its commits matter too.
   func notableStep(after: Bool) -> Int? {
     let notable = history.notableStep(after: after, moment.step)

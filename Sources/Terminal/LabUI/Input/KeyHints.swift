@@ -21,9 +21,9 @@ extension AppState {
   private var wantedActions: [Action] {
     let isBroken = moment.properties.contains { $0.verdict == .violated }
     let step: Action = playback.isPlaying ? .playPause : refusal(of: .stepForward) == nil ? .stepForward : .stepBack
+    if let actions = splitActions(step: step) { return actions }
     return switch focus {
     case .graph where split?.counterpart.remedy != nil: [.open, .sideBySide, step, .tip]
-    case .graph where split?.counterpart.isCell == true: [.compareEdge, step, .playPause, .tip].withoutRepeats
     case .graph where view.showsCoupling:
       (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix]) + [.nextView]
     case .graph where logView.showsAnatomy: [.nextView, step, .faultMenu, .sideBySide]
@@ -50,7 +50,7 @@ extension AppState {
   /// What the key does now, where its usual name does not say that.
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
-    if action == .compareEdge, split?.counterpart.isCell == true { return "back to the card" }
+    if let name = splitHintName(of: action) { return name }
     if action == .nextView, graph.logAlone != nil { return logView.showsAnatomy ? "lanes" : "anatomy" }
     if action == .restoreRule, logView.restoredRule != nil { return "without the rule" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }

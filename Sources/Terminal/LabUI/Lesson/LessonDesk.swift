@@ -122,6 +122,9 @@ extension AppState {
   /// True while the learner is guessing: the timeline and the charts then end at the current step.
   var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
 
+  /// The tabs that a strip shows, of the panes that share its place.
+  func offeredTabs(among panes: [Pane]) -> [Pane] { panes }
+
   public var isInChallenge: Bool { lesson?.play.step.challenge != nil }
 
   /// True if what the lesson shows would be cut beside its panel.

@@ -43,6 +43,9 @@ extension AppState {
     return why.story.lines.map { $0.place ?? why.story.lines.compactMap(\.place).first ?? selection }
   }
 
+  /// The position in `explainedPath` of the story's selected line.
+  var selectedStoryLine: Int? { explainedPath.isEmpty ? nil : StoryPane(self).cursor }
+
   /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
   mutating func add(advised explanation: Explanation) {
     let why = panes.story.why

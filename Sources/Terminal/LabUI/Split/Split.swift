@@ -151,7 +151,7 @@ extension AppState {
     other.showBoundaries(boundaries != nil)
     other.coupling = coupling?.other.map { CouplingState(study: $0) }
     other.selection = other.graph.node(named: name(of: selection)).map { .node($0) } ?? other.selection
-    other.sideArea = layout.other?.inset(by: layout.hasBorders ? 1 : 0)
+    other.sideArea = layout.split?.other.inset(by: layout.hasBorders ? 1 : 0)
     other.refreshDrawing()
     other.keepSelectionVisible()
     self.split?.others = [other]

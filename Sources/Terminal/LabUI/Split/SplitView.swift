@@ -22,7 +22,7 @@ struct SplitView {
   }
 
   func draw(into grid: inout Grid) {
-    if let area = layout.other {
+    if let area = layout.split?.other {
       let inner = framed(area, state.splitTitles?.other ?? "", into: &grid)
       if let obstacle, !state.logView.showsAnatomy {
         let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
@@ -33,7 +33,7 @@ struct SplitView {
         drawGraph(of: split.other, into: &grid, in: inner)
       }
     }
-    if let area = layout.outcomes {
+    if let area = layout.split?.outcomes {
       drawOutcomes(into: &grid, in: framed(area, state.logView.showsAnatomy ? "Costs" : "Outcomes", into: &grid))
     }
   }

@@ -55,7 +55,7 @@ extension AppState {
   mutating func pick(_ draft: FaultDraft) -> [Command] {
     guard draft.point == nil else {
       sentPrompts.append(Prompt(.planFault, text: draft.text))
-      notice = "planned \(draft.text) on a new branch; \(keys.keyName(of: .tip)) shows how it ends"
+      notice = "planned \(draft.text) in a new run; \(keys.keyName(of: .tip)) shows how it ends"
       return (isAtEnd ? [.go(to: 0)] : []) + [.plan(draft.text)]
     }
     let (question, answers) = answers(to: draft)

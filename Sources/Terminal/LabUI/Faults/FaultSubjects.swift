@@ -2,7 +2,9 @@ import LabEngine
 import LabGraph
 import Primitives
 import ProgressGraph
+import Results
 import Stepping
+import Tracing
 
 /// What each kind of thing can suffer.
 extension FaultMenuBuilder {
@@ -45,10 +47,11 @@ extension FaultMenuBuilder {
     addRestart(of: "\(name)/broker", isDown: gone != nil)
     addPartitions(of: .channel(channel))
     addHealing(of: .channel(channel), .channel(name))
+    let delivers = sendsLater { $0.from == .channel(channel) && $0.content == .delivery }
     for (way, word, fault) in Self.messageWays {
       add(
         way, "\(word) the next record", .message(fault, .channel(channel)),
-        refusal: isTable ? "a table is read; it sends nothing" : nil)
+        refusal: isTable ? "a table is read; it sends nothing" : delivers ? nil : Self.noLaterMessage)
     }
     refuse([.slow, .clock], because: "only for nodes")
     refuse([.unsynced], because: "\(machine) has no disk; replicas of logs can fail to sync")
@@ -100,15 +103,13 @@ extension FaultMenuBuilder {
     add(
       .heal, "heal it", detail: "heal \(link.written), both ways", .heal(link),
       refusal: cut == nil ? "this edge is not partitioned" : nil)
-    for (way, word, fault) in Self.messageWays {
-      // What comes out of a channel is what its consumer sees.
-      for hop in edge.hops.reversed() {
-        let to = written(hop.to)
-        add(
-          way, "\(word) the next message to \(to)",
-          .message(fault, .link(from: end(hop.from), to: end(hop.to))))
-      }
+    let calls = edge.hops.filter { hop in
+      state.edges.contains { $0.from == hop.from && $0.to == hop.to && $0.isAnswered }
     }
+    // What comes out of a channel is what its consumer sees.
+    addNextMessages(
+      edge.hops.reversed().map { ($0.from, $0.to, "message to \(written($0.to))") }
+        + calls.map { ($0.to, $0.from, "reply from \(written($0.to))") })
     sortByWay()
   }
 
@@ -160,24 +161,47 @@ extension FaultMenuBuilder {
 
   private mutating func addMessageFaults(from place: Edge.End) {
     let callers = state.edges.filter { $0.to == place && $0.isAnswered }.map(\.from)
-    let targets = (state.edges.filter { $0.from == place }.map(\.to) + callers).withoutRepeats
+    let outgoing = state.edges.filter { $0.from == place }
+    let targets = (outgoing.map(\.to) + callers).withoutRepeats
+    let callees = outgoing.filter(\.isAnswered).map(\.to)
     // What is on the wire comes before what will be.
-    if let flight = state.moment.inFlight.last(where: { $0.from == place }) {
+    let sent = state.moment.inFlight.last { $0.from == place }
+    let awaited = state.moment.inFlight.last { $0.to == place && $0.isReply && callees.contains($0.from) }
+    func addFaults(of flight: Flight?) {
+      guard let flight else { return }
       for (way, word, fault) in Self.messageWays where way != .reorder {
         let text = "\(word) the \(state.graph.words(for: flight))"
         add(way, text, detail: "it is in flight now", .message(fault, flight.code, text: text))
       }
     }
+    addFaults(of: sent)
     guard !targets.isEmpty else {
       return refuse(Self.messageWays.map(\.way), because: "\(state.name(of: place)) sends nothing")
     }
+    addNextMessages(
+      targets.map { (place, $0, "\(callers.contains($0) ? "reply" : "message") to \(state.name(of: $0))") }
+        + callees.map { ($0, place, "reply from \(state.name(of: $0))") })
+    addFaults(of: awaited)
+  }
+
+  /// Leaves out the links on which the run sends nothing more: their faults would never strike.
+  private mutating func addNextMessages(_ links: [(from: Edge.End, to: Edge.End, words: String)]) {
+    let open = links.filter { link in sendsLater { $0.from == link.from && $0.to == link.to } }
+    if open.isEmpty { refuse(Self.messageWays.map(\.way), because: Self.noLaterMessage) }
     for (way, word, fault) in Self.messageWays {
-      for target in targets {
-        add(
-          way, "\(word) the next \(callers.contains(target) ? "answer" : "message") to \(state.name(of: target))",
-          .message(fault, .link(from: end(place), to: end(target))))
+      for link in open {
+        add(way, "\(word) the next \(link.words)", .message(fault, .link(from: end(link.from), to: end(link.to))))
       }
     }
+  }
+
+  private static let noLaterMessage = "this run sends no later message here; step back first"
+
+  /// True also where the run is too long to have kept its messages.
+  private func sendsLater(where matches: (Passage) -> Bool) -> Bool {
+    let step = state.moment.step
+    return state.history.tracedSteps != nil
+      || state.history.traffic.passages.contains { $0.sent.number > step && matches($0) }
   }
 
   private mutating func addInstances(of node: NodeID) {
@@ -193,12 +217,28 @@ extension FaultMenuBuilder {
   private mutating func addPoison(of node: NodeID) {
     let name = graph[node].name
     let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }
-    for id in steps {
+    let open = steps.filter(beginsLater)
+    for id in open {
       let handler = graph[graph[id].handler].name.map { $0 + "/" } ?? ""
       let label = handler + graph[id].label
       add(.poison, "poison: the next trigger fails at \(label) each time", .poison(id))
     }
-    if steps.isEmpty { add(.poison, "poison a step", detail: "", nil, refusal: "\(name) has no step of its own") }
+    guard open.isEmpty else { return }
+    refuse(
+      [.poison], because: steps.isEmpty ? "\(name) has no step of its own" : "\(name) begins no later step in this run")
+  }
+
+  /// True also where the run is too long to have kept its attempts.
+  private func beginsLater(_ step: StepID) -> Bool {
+    guard state.history.tracedSteps == nil, let requests = state.moment.requests else { return true }
+    let now = state.moment.step
+    let verb = graph[step].verb
+    let hasEntries = verb.ownEffect != nil || verb.callee != nil || verb.output != nil
+    return requests.attempts.entries.contains { entry in
+      if hasEntries { return entry.step == step && entry.start.step > now }
+      guard entry.handler == graph[step].handler, entry.end.step > now else { return false }
+      return entry.start.step > now || requests.progress(of: entry.root).marks[step] == .notReached
+    }
   }
 
   private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {

@@ -9,7 +9,7 @@ extension AppState {
   /// in a row need no answer between them.
   mutating func ask(about faults: LabSession.AddedFault) {
     let earlier = enumerated(faults.earlier, limit: 3)
-    notice = "\(faults.name) as well as \(earlier), on a new branch; \(keys.keyName(of: .undo)) goes back"
+    notice = "\(faults.name) as well as \(earlier), in a new run; \(keys.keyName(of: .undo)) goes back"
     // A lesson says which faults it wants, and its card must stay in sight.
     guard faults.canStandAlone, layers.isEmpty, lesson == nil else { return }
     var menu = Menu(

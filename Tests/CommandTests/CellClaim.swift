@@ -20,7 +20,7 @@ struct CellClaim {
   /// Blocked work is retried for thousands of lines.
   private static let mostLines = 400
   private static let results = [
-    "work done": ["done"], "only late": ["done"], "work refused": ["refused"], "work undone": ["undone"],
+    "work done": ["done"], "work waits": ["done"], "work refused": ["refused"], "work undone": ["undone"],
     "work lost": ["lost"], "work given up": ["failed"], "dead letter": ["parked"], "work blocked": ["waiting"],
     "work half done": ["partial"], "a step is skipped": ["partial"], "message expires": ["lost", "partial"],
   ]

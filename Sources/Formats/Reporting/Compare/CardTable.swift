@@ -231,6 +231,6 @@ extension OutageLimit {
       let noticed = request.circumstance == .strayDeadLetter ? "work done, but a dead letter" : request.cellWords
       return "\(after(unnoticed)): \(noticed)"
     }
-    return bound == .none ? "only late, however long" : "only late, up to \(length.roundedDown) or more"
+    return bound == .none ? "work waits, none is lost" : "work waits, for \(length.roundedDown) or more"
   }
 }

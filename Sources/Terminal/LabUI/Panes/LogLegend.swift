@@ -12,6 +12,11 @@ struct LogLegend {
     ("ISR", "in-sync replicas"), ("LAC", "last add confirmed"),
   ]
 
+  /// The help lists them too: on a map, the same squares mean something else.
+  static func entryMarks(_ glyphs: GlyphSet) -> [(short: String, long: String)] {
+    [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "stored"), ("~", "not synced")]
+  }
+
   /// Explains what is visible: the table of entries, the boxes above the lanes, or both.
   func lines(width: Int, hasTable: Bool, hasBoxes: Bool) -> [StyledLine] {
     let picture = log.picture
@@ -22,7 +27,7 @@ struct LogLegend {
       entries.append((String(term), "term"))
     }
     if hasBoxes {
-      entries += [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "stored"), ("~", "not synced")]
+      entries += Self.entryMarks(glyphs)
       if log.ordersPointers { entries.append((glyphs.pick("↗", "^"), "pointer")) }
       entries += [(MessageLabel.Plane.data, "data"), (.control, "control")].map { (String($0.stroke(glyphs)), $1) }
     }
@@ -34,5 +39,20 @@ struct LogLegend {
       lines[lines.count - 1].append(" \(long)  ", Style(.muted))
     }
     return lines
+  }
+}
+
+extension AppState {
+  /// The marks that the help explains while the main pane shows replicas; nil in the other views.
+  var logMarkLegend: [Menu.Item]? {
+    guard view == .replicas else { return nil }
+    let others: [(short: String, long: String)] = [
+      (glyphs.pick("✗", "x"), "lost"), (glyphs.pick("★", "*"), "orders entries"), ("/", "cut off"),
+      (String(MessageLabel.Plane.data.stroke(glyphs)), "data"),
+      (String(MessageLabel.Plane.control.stroke(glyphs)), "control"), ("f", "fault"), ("h", "fault healed"),
+    ]
+    return (LogLegend.entryMarks(glyphs) + others).map { mark, meaning in
+      .heading(TextWidth.padded(mark, to: 5, glyphs: glyphs) + meaning, Style(.accent))
+    }
   }
 }

@@ -18,6 +18,13 @@ struct LoadView {
     if let channel = load.channels.first(where: { $0.overload != nil }) {
       let text = " The backlog of \(channel.name) reaches \(thousands(channel.mostWaiting)) and does not drain in time."
       line.append(text, Style(.bad, bold: true))
+    } else if let afterwards = load.afterwards, afterwards > .start,
+      let channel = load.channels.max(by: { $0.mostWaiting < $1.mostWaiting }), channel.undrained >= .seconds(1)
+    {
+      // Answers alone would hide that accepted work still waits.
+      let text = " \(thousands(channel.mostWaiting)) wait in \(channel.name), up to \(channel.oldest.rough)."
+      line.append(text, Style(.warning))
+      if TextWidth.of(line.text, glyphs: state.glyphs) > state.width - 3 { line.pieces.removeFirst() }
     }
     return line
   }
@@ -63,7 +70,7 @@ struct LoadView {
     let bad = Style(.bad, bold: true)
     func share(_ outcomes: LoadReport.Outcomes) -> String { "\(100 * outcomes.inTime / max(1, outcomes.started))%" }
     guard let afterwards = load.afterwards, afterwards > .start, let since = answers.periods.last?.outcomes,
-      since.started > 0
+      since.started > 0, answers.whole.outcomes.inTime < answers.whole.outcomes.started
     else {
       let all = answers.whole.outcomes
       let isMet = answers.overload == nil && Double(all.inTime) >= answers.share * Double(all.started)

@@ -121,9 +121,14 @@ struct WaterfallReader {
 
   private mutating func readMessageFault(_ event: TraceEvent) {
     guard let row = event.cause.flatMap({ rowOfEvent[$0] }), let fate = Self.messageFaults[event.verb] else { return }
-    var noun = "message"
-    if case .message(let message) = event.subject, message.kind == .reply { noun = "reply" }
     mark(row, .fault, event)
+    let kind: MessageKind? = if case .message(let message) = event.subject { message.kind } else { nil }
+    // The channel still has the record, and "lost" would read as lost for good.
+    if kind == .delivery, [.dropped, .lost, .undeliverable].contains(event.verb) {
+      return note(row, "a delivery failed", .trouble)
+    }
+    let nouns: [MessageKind?: String] = [.request: "call", .reply: "reply", .ack: "ack", .stored: "receipt"]
+    let noun = nouns[kind] ?? "message"
     note(row, "\(noun) \(fate)", .trouble)
   }
 

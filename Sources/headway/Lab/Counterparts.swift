@@ -1,10 +1,13 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import LabUI
 import LogBench
+import Primitives
 import ProgressGraph
 import Results
 import Stepping
+import Text
 
 /// Finds and opens designs to show beside the one that is open in the lab.
 enum Counterparts {
@@ -33,8 +36,10 @@ enum Counterparts {
   }
 
   /// Beside a log alone, `path` names a protocol. Both lose their leader, unless the session has a fault already.
-  static func open(_ path: String, following session: inout LabSession, _ options: RunOptions) throws(CommandFailure)
-    -> Counterpart
+  ///
+  /// - Parameter choosesRun: true if the command line names no run, so that two designs get an outage and traffic.
+  static func open(_ path: String, following session: inout LabSession, _ options: RunOptions, choosesRun: Bool = false)
+    throws(CommandFailure) -> Counterpart
   {
     var log: LogOpening?
     if session.graph.logAlone != nil {
@@ -48,7 +53,38 @@ enum Counterparts {
         mistake.map { "\(path):\($0.span.line):\($0.span.column): \($0.message)" } ?? "'\(path)' cannot be executed")
     }
     let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(loaded))
-    return Counterpart(other, file: loaded.file, following: session)
+    let counterpart = Counterpart(other, file: loaded.file, following: session)
+    guard choosesRun, log == nil, session.isOnStandardRun else { return counterpart }
+    return contrast(counterpart, with: &session, options) { Interruption.signal == nil ? .goOn : .stop }
+  }
+
+  /// Moves both designs to a run in which they differ: an outage under traffic, or else a scenario or a suspect.
+  ///
+  /// - Parameter prefersOutage: false to try the outage last, as for an edit that is meant to end one of the suspects.
+  static func contrast(
+    _ other: Counterpart, with session: inout LabSession, suspects: [RunSpecification] = [],
+    prefersOutage: Bool = true, _ options: RunOptions, pace: () -> Pace
+  ) -> Counterpart {
+    let outage = session.outage(sharedWith: other.session, pace: pace)
+    let differs = outage?.differs == true
+    let found =
+      differs && prefersOutage
+      ? nil : Lab.run(differingIn: session.graph, and: other.session.graph, suspects: suspects, options, pace: pace)
+    session.start(found ?? outage?.plan ?? .calm(of: session.graph))
+    var result = Counterpart(other.session, file: other.file, following: session)
+    if found == nil, outage != nil { result.preview = LabSession.sharedOutage.upperBound }
+    session.go(before: result.preview ?? .start)
+    if found == nil, !differs { result.remark = remark(onEqual: session.graph, and: other.session.graph) }
+    return result
+  }
+
+  /// A fault of a part that only one design has was not tried on both, and may well tell them apart.
+  private static func remark(onEqual own: Graph, and other: Graph) -> String {
+    let names = [own, other].map { $0.nodes.map(\.name) + $0.channels.map(\.name) }
+    let unshared = names[0].filter { !names[1].contains($0) } + names[1].filter { !names[0].contains($0) }
+    return unshared.isEmpty
+      ? "the two end alike in each scenario, crash and outage that was tried"
+      : "only one design has \(enumerated(unshared, limit: 3)), so faults there are not compared"
   }
 
   private static let mostRead = 200
@@ -64,6 +100,6 @@ enum Counterparts {
 
 extension ArgumentHelp {
   static var beside: ArgumentHelp {
-    ArgumentHelp("Show this second design side by side, under the same faults.", valueName: "graph")
+    ArgumentHelp("Compare with this design, under the same faults or else an outage.", valueName: "graph")
   }
 }

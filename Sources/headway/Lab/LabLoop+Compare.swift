@@ -11,43 +11,44 @@ import Tracing
 /// Comparisons in the lab: another design beside this one, and the decision card.
 extension LabLoop {
   func openBeside(_ path: String) {
-    compare("running \(path)") { [options = design.options] session throws(CommandFailure) in
+    compare("running \(path)", isEdit: false) { [options = design.options] session throws(CommandFailure) in
       try Counterparts.open(path, following: &session, options)
     }
   }
 
   func compareWithFile() {
     guard let original = state.whatIf.design, let graph = original.graph else { return }
-    compare("running both designs") { [options = design.options] session in
+    compare("running both designs", isEdit: true) { [options = design.options] session in
       let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(original))
       return Counterpart(other, file: "before the edits", following: session)
     }
   }
 
-  /// Opens on the present run if the two designs differ in it, and otherwise looks for one in which they do.
+  /// Keeps a run that the user has chosen, or that an edit changes. Otherwise it looks for one in which the two differ.
   private func compare(
-    _ words: String, _ open: @escaping @Sendable (inout LabSession) throws(CommandFailure) -> Counterpart
+    _ words: String, isEdit: Bool,
+    _ open: @escaping @Sendable (inout LabSession) throws(CommandFailure) -> Counterpart
   ) {
     // A lesson asks about the run that it has set up.
     let searches = room == nil && session.graph.logAlone == nil
     let suspects = [checked, setAside?.checked].flatMap { $0?.report.labProblems.compactMap(\.run) ?? [] }
+    let isChosen = !state.showsFoundRun && !session.isOnStandardRun
+    let departure = state.departure
     begin(words) { [session, options = design.options] work in
       var copy = session
       var other: Counterpart
       do throws(CommandFailure) { other = try open(&copy) } catch {
         return .event(.rejected(error.message ?? "this design cannot be executed", place: nil))
       }
-      if searches, !other.differs {
-        let plan = Lab.run(differingIn: copy.graph, and: other.session.graph, suspects: suspects, options) {
+      if searches, isEdit ? !other.differs(from: copy) : !isChosen || other.obstacle != nil {
+        let obstacle = isChosen ? other.obstacle : nil
+        other = Counterparts.contrast(other, with: &copy, suspects: suspects, prefersOutage: !isEdit, options) {
           work.pace()
         }
-        if let plan {
-          copy.start(plan)
-          other = Counterpart(other.session, file: other.file, following: copy)
-        }
-        other.seemsEqual = plan == nil
+        other.departure = departure
+        other.remark = other.remark ?? obstacle.map { "your run does not fit both designs: \($0)" }
       }
-      return copy.point.branch == session.point.branch ? .event(.beside(other)) : .session(copy, then: .beside(other))
+      return copy.point == session.point ? .event(.beside(other)) : .session(copy, then: .beside(other))
     }
   }
 

@@ -21,7 +21,7 @@ struct RecordCommand: ParsableCommand {
         headway record checkout.yaml --scenario payment-dies -o run.html     one page that steps and plays
         headway record checkout.yaml --fault '{crash: pay, after: work}' --output crash.cast
         headway record checkout-crash-pay.json --output crash.cast      a branch saved in the lab
-        headway record checkout.yaml --beside queued.yaml --scenario payment-dies --output both.cast
+        headway record checkout.yaml --beside queued.yaml --output both.html     two designs under one outage
         headway record checkout.yaml --step 37 --still svg --output crash.svg
       """)
 
@@ -57,7 +57,7 @@ struct RecordCommand: ParsableCommand {
   @Option(
     parsing: .unconditional, help: ArgumentHelp("Begin at this step.", valueName: "n"), transform: ShowCommand.parseStep
   )
-  var step: Int = 0
+  var step: Int?
 
   @Option(help: ArgumentHelp("Write only a still image of that step.", valueName: "format"))
   var still: Still?
@@ -84,11 +84,16 @@ struct RecordCommand: ParsableCommand {
     let delivery = try Delivery(to: output, colour: .never, sparing: &files)
     let request = try request()
     var session = try request.session(of: path)
-    let other = try beside.map { try Counterparts.open($0, following: &session, request.options) }
-    guard step <= session.history.tip else {
+    let namesRun = scenario != nil || !fault.isEmpty || !sharing.isEmpty || request.isSavedRun
+    var other = try beside.map {
+      try Counterparts.open($0, following: &session, request.options, choosesRun: !namesRun)
+    }
+    guard step ?? 0 <= session.history.tip else {
       throw CommandFailure(message: "the run ends at step \(session.history.tip)", status: 64)
     }
-    session.go(to: step)
+    // A still of two designs shows the end of their outage.
+    if step != nil || still == nil { other?.preview = nil }
+    if other?.preview == nil { session.go(to: step ?? 0) }
     let state = try state(of: session, beside: other, request)
     guard let still else {
       let pace = { () -> Pace in Interruption.signal == nil ? .goOn : .stop }
@@ -122,7 +127,7 @@ struct RecordCommand: ParsableCommand {
 
   /// Of the run's first violation, with the step at which it happens.
   private func explanation(of session: LabSession, _ loaded: LoadedGraph) -> (Explanation, Int)? {
-    guard let first = session.firstViolation, still == nil || first <= step else { return nil }
+    guard let first = session.firstViolation, still == nil || first <= session.point.step else { return nil }
     let properties = session.moment(at: LabPoint(branch: session.point.branch, step: first)).properties
     guard let broken = properties.first(where: { $0.verdict == .violated }) else { return nil }
     let explanation = session.explain(.property(broken.name), advisingOn: loaded) {

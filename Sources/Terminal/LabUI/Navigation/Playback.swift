@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import ProgressGraph
 import Reporting
 import Screen
 import Stepping
@@ -17,6 +18,8 @@ public struct Playback: Equatable, Sendable {
   /// The number of animation frames shown since the last simulation step; less than `framesPerStep`.
   public var frame = 0
   var framesPlayed = 0
+  /// How far two designs are on the way to their next stop, as a share of the frames of their whole run.
+  fileprivate var remainder = 0
   /// The factor by which the current simulation step is played more slowly than usual.
   var stretch = 1
   /// True if this side of a split screen is paused until the other side's run catches up in simulated time.
@@ -55,12 +58,14 @@ extension AppState {
 
   /// The playback speed with its unit. Under load it is the simulated time that passes in a second.
   var speedText: String {
+    if let frames = framesOfPair { return "\(max(1, frames / Playback.rate))s for the run" }
     guard let length = history.chartedLength else { return "\(playback.stepsPerSecond) steps/s" }
     return "\(SimDuration.microseconds(Int64(Double(length.microseconds) / playback.secondsUnderLoad)).rough) per s"
   }
 
   /// About how long it takes to play the rest of the run.
   var secondsToPlay: Int {
+    if let frames = framesOfPair { return frames / Playback.rate }
     guard history.load == nil else { return Int(playback.secondsUnderLoad.rounded(.up)) }
     return (history.tip - moment.step + (split?.other.history.tip ?? 0)) / playback.stepsPerSecond
   }
@@ -73,7 +78,7 @@ extension AppState {
 
   mutating func playOrPause() {
     playback.isPlaying.toggle()
-    playback.clock = history.load == nil ? nil : moment.time
+    playback.clock = history.load == nil && framesOfPair == nil ? nil : moment.time
     playback.stretch = stretch
     playback.frame = playback.framesPerStep / 2
   }
@@ -81,6 +86,8 @@ extension AppState {
   mutating func tick() -> [Command] {
     guard playback.isPlaying else { return [] }
     playback.framesPlayed += 1
+    if split?.rewindsToPlay == true { return goTogether(to: 0) }
+    if let split, let frames = framesOfPair { return play(split, inFrames: frames) }
     if let length = history.chartedLength { return followClock(over: length) }
     (playback.clock, playback.stretch) = (nil, stretch)
     playback.frame += 1
@@ -90,12 +97,24 @@ extension AppState {
     return [.go(to: min(history.tip, moment.step + playback.stepsPerFrame))]
   }
 
+  /// How many frames the whole run of two designs takes: at the default speed 15 seconds, or less for a few steps.
+  private var framesOfPair: Int? {
+    guard let split, graph.logAlone == nil else { return nil }
+    return max(1, (split.traffic == nil ? min(75, split.stops.count) : 75) * Playback.rate / playback.stepsPerSecond)
+  }
+
+  /// Gives each stop the same time. By the clock, a queue that has filled for a minute would drain within one frame.
+  private mutating func play(_ split: Split, inFrames frames: Int) -> [Command] {
+    let (passed, remainder) = (playback.remainder % frames + split.stops.count).quotientAndRemainder(dividingBy: frames)
+    playback.remainder = remainder
+    guard passed > 0 else { return [] }
+    let present = split.stops.indices.lastOfPrefix { split.stops[$0] <= split.position } ?? 0
+    return goTogether(to: split.stops[min(present + passed, split.stops.count - 1)])
+  }
+
   /// Advances a run under load by one frame's share of its length: it has too many steps to count them.
   private mutating func followClock(over length: SimDuration) -> [Command] {
     let frames = playback.secondsUnderLoad * Double(Playback.rate)
-    if let split {
-      return goTogether(to: split.position + Int(Double(history.tip + split.other.history.tip) / frames) + 1)
-    }
     // After a jump, the clock starts again from the present step.
     let before = playback.clock.flatMap { $0 >= moment.time && step(at: $0) == moment.step ? $0 : nil } ?? moment.time
     let now = before + .microseconds(Int64(Double(length.microseconds) / frames) + 1)

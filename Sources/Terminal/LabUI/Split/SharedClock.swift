@@ -4,6 +4,8 @@ import Primitives
 struct SharedClock: Sendable {
   /// For each position on the merged timeline, from start to end, the step that each of the two runs has reached.
   private(set) var steps = [(own: 0, other: 0)]
+  /// The time of each position.
+  private var instants = [SimInstant.start]
 
   /// Merges two runs, given the simulated time of each of their steps, starting at step 0.
   init(own: [SimInstant], other: [SimInstant]) {
@@ -14,8 +16,12 @@ struct SharedClock: Sendable {
       if next.own == instant { step.own += 1 }
       if next.other == instant { step.other += 1 }
       steps.append(step)
+      instants.append(instant)
     }
   }
+
+  /// The last position before an instant.
+  func position(before instant: SimInstant) -> Int { instants.indices.lastOfPrefix { instants[$0] < instant } ?? 0 }
 
   /// The position on the merged timeline at which the first run reaches `step`. Its last step maps to the very end.
   func position(ofOwn step: Int) -> Int {

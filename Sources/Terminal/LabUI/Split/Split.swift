@@ -1,67 +1,50 @@
-import Checking
 import LabEngine
 import LabGraph
-import LogBench
+public import Primitives
 import ProgressGraph
-public import Remedies
 import Screen
-public import Stepping
+import Stepping
 import Tracing
 
-/// The second design of a split screen, simulated under the same load and faults as one run of the first design.
-public struct Counterpart: Sendable {
-  public let file: String
-  /// The edit that turned the first design into this one; nil for an independent design.
-  public let remedy: DesignEdit?
-  /// The simulation session of the second design, initially at the start of its run.
-  public var session: LabSession
-  /// The index, in the first design's history, of the run whose load and faults this design repeats.
-  let branch: Int
-  /// Why the first design's faults cannot be applied to this second design; nil if they can.
-  private(set) var obstacle: String?
-  let runs: (own: ComparedRun, other: ComparedRun)
-
-  /// Of two logs alone.
-  private(set) var costs: (own: BenchMeasures, other: BenchMeasures)?
-  /// Of both maps, for the run of a cell of a decision card.
-  private(set) var cellTitles: (own: String, other: String)?
-  /// True if the lab has searched and found no run in which the two differ.
-  public var seemsEqual = false
-  /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
-  public init(_ session: LabSession, file: String, remedy: DesignEdit? = nil, following own: LabSession) {
-    (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
-    do { try self.session.mirror(own) } catch { obstacle = error.message }
-    runs = (own.comparedRun, self.session.comparedRun)
-    if let first = own.graph.logCosts, let second = session.graph.logCosts { costs = (first, second) }
-  }
-
-  /// Shows the run that `session` has, whose faults need not fit the first design.
-  public init(cell session: LabSession, titles: (own: String, other: String), beside own: LabSession) {
-    (self.file, self.remedy, self.session, branch) = (titles.other, nil, session, own.point.branch)
-    runs = (own.comparedRun, session.comparedRun)
-    cellTitles = titles
-  }
-
-  public var isCell: Bool { cellTitles != nil }
-  public var differs: Bool { obstacle == nil && runs.own.differs(from: runs.other) }
-}
-
-/// Two designs played side by side in the same simulated time. The keyboard controls the first; the second follows.
+/// Two designs played in the same simulated time. The keyboard controls the first; the second follows.
 public struct Split: Sendable {
-  public fileprivate(set) var counterpart: Counterpart
+  @Boxed public fileprivate(set) var counterpart: Counterpart
   fileprivate let clock: SharedClock
   /// The current position on the timeline that both designs share, as an index into `clock.steps`.
   fileprivate(set) var position = 0
   /// The UI state of the second design. Always one element: it is an array because a struct cannot contain itself.
   fileprivate var others: [AppState]
+  /// Nil for two logs, and for a few requests.
+  let traffic: TrafficChart?
+  /// The positions at which playback shows a frame, ascending. The last is the end.
+  let stops: [Int]
+  /// Nil for two logs.
+  fileprivate(set) var stack: StackLayout?
+  /// The run from which the lab has moved to show the two designs.
+  fileprivate var departure: Counterpart.Departure?
+  /// True while it stands where the lab has opened it, in the middle of the run.
+  fileprivate var isPreview = false
 
+  fileprivate init(_ counterpart: Counterpart, _ other: AppState, instants: [[SimInstant]]) {
+    let clock = SharedClock(own: instants[0], other: instants[1])
+    let traffic = counterpart.obstacle == nil ? TrafficChart(counterpart.designs.map(\.tally), instants: instants) : nil
+    self.counterpart = counterpart
+    self.clock = clock
+    self.traffic = traffic
+    others = [other]
+    let chosen = traffic?.stops.map(clock.position(before:))
+    stops = chosen.map { Set($0 + [0, clock.steps.count - 1]).sorted() } ?? Array(clock.steps.indices)
+  }
+
+  /// Playback then begins at the start.
+  var rewindsToPlay: Bool { isPreview || isOver }
   var other: AppState { others[0] }
   var isOver: Bool { position == clock.steps.count - 1 }
 
   /// The position on the shared timeline after a user action; nil if the action does not move through time.
   func position(after action: Action) -> Int? {
     let targets: [Action: Int] = [
-      .stepForward: position + 1, .playPause: position + 1, .stepBack: position - 1, .firstStep: -1,
+      .stepForward: position + 1, .playPause: isOver ? 0 : position + 1, .stepBack: position - 1, .firstStep: -1,
       .tip: clock.steps.count,
     ]
     return targets[action]
@@ -79,15 +62,29 @@ extension AppState {
       return Menu.Item(
         key: Self.digit(rank), label: label, detail: design.summary, effect: .command(.openBeside(design.path)))
     }
-    guard graph.logAlone == nil else { return Menu(title: "Compare with", items: items) }
-    items.append(Menu.Item(key: .character("+"), label: "another file ...", effect: .prompt(Prompt(.designPath))))
-    return Menu(title: "Side by side with", items: items)
+    if graph.logAlone == nil {
+      items.append(Menu.Item(key: .character("+"), label: "another file ...", effect: .prompt(Prompt(.designPath))))
+    }
+    return Menu(title: "Compare with", items: items)
   }
 
+  /// Closing returns to the run and the story that the lab had left for the comparison.
   mutating func toggleSplit() -> [Command] {
-    defer { split = nil }
-    if split?.counterpart.remedy != nil, panes.story.why != nil { focus = .story }
-    return split == nil ? [.listCounterparts] : []
+    guard let closed = split.take() else { return [.listCounterparts] }
+    playback.isPlaying = false
+    if let departure = closed.departure, let row = departure.row {
+      focus(on: .story)
+      return [.show(departure.point)] + openProblem(row)
+    }
+    if panes.story.why != nil { focus(on: .story) }
+    return closed.departure.map { [.show($0.point)] } ?? []
+  }
+
+  /// True if the run on the screen is one that the check has found, and not one that the user has chosen or made.
+  public var showsFoundRun: Bool { problems.selected.map { $0.problem != nil || $0.question != nil } ?? false }
+
+  package var departure: Counterpart.Departure {
+    Counterpart.Departure(point: LabPoint(branch: history.current, step: moment.step), row: problems.cursor)
   }
 
   mutating func show(_ counterpart: Counterpart) {
@@ -98,11 +95,16 @@ extension AppState {
     let instants = counterpart.obstacle == nil ? other.history.branches[other.history.current].instants : []
     if split == nil { (focus, isEnlarged) = (.graph, false) }
     if split == nil, graph.logAlone != nil { logView.showsAnatomy = true }
-    split = Split(
-      counterpart: counterpart, clock: SharedClock(own: history.branches[counterpart.branch].instants, other: instants),
-      others: [other])
+    var opened = Split(counterpart, other, instants: [history.branches[counterpart.branch].instants, instants])
+    opened.departure = counterpart.departure
+    if let instant = counterpart.preview {
+      opened.position = opened.clock.position(before: instant)
+      opened.isPreview = true
+      if view == .run { selection = counterpart.designs.first?.faulted.first ?? selection }
+    }
+    split = opened
     if counterpart.isCell, !playback.isPlaying { playOrPause() }
-    if counterpart.seemsEqual { notice = "no scenario, crash or outage that was tried tells these two apart" }
+    if let remark = counterpart.remark { notice = remark }
   }
 
   /// Says which map is which, also where both designs have one name.
@@ -122,6 +124,7 @@ extension AppState {
     guard let steps = split?.clock.steps else { return [] }
     let position = min(max(0, position), steps.count - 1)
     split?.position = position
+    split?.isPreview = false
     return [.go(to: steps[position].own)]
   }
 
@@ -130,13 +133,14 @@ extension AppState {
     guard var split, !isSplitBehind else { return }
     if split.clock.steps[split.position].own != moment.step {
       split.position = split.clock.position(ofOwn: moment.step)
+      split.isPreview = false
     }
     split.counterpart.session.go(to: split.clock.steps[split.position].other)
     split.others[0].moment = split.counterpart.session.moment
     self.split = split
   }
 
-  /// Copies size, zoom, selection and playback from the first design to the other.
+  /// Copies size, view, selection and playback from the first design to the other.
   mutating func refreshSplit() {
     playback.isHeld = false
     guard let split else { return }
@@ -145,15 +149,29 @@ extension AppState {
     var other = split.other
     (other.width, other.height, other.glyphs, other.playback) = (width, height, glyphs, playback)
     (playback.isHeld, other.playback.isHeld) = (now.own == next.own, now.other == next.other)
-    (other.map.look.zoom, other.map.look.isList) = (look.zoom, look.isList)
+    other.view = view
     other.map.look.overlay = look.overlay
     other.logView.showsAnatomy = logView.showsAnatomy
     other.showBoundaries(boundaries != nil)
     other.coupling = coupling?.other.map { CouplingState(study: $0) }
-    other.selection = other.graph.node(named: name(of: selection)).map { .node($0) } ?? other.selection
-    other.sideArea = layout.split?.other.inset(by: layout.hasBorders ? 1 : 0)
-    other.refreshDrawing()
-    other.keepSelectionVisible()
+    other.selection = other.graph.counterpart(of: selection, in: graph) ?? other.selection
+    other.sideArea = layout.split?.other?.inset(by: layout.hasBorders ? 1 : 0)
+    other.refreshViews()
     self.split?.others = [other]
+    if let area = layout.split?.picture, view.showsMap { refreshStack(of: split, in: area) }
+  }
+
+  /// Lays the maps out again if their room has changed, or they lack the selection.
+  private mutating func refreshStack(of split: Split, in area: Rect) {
+    let designs = split.counterpart.designs
+    var room = PairLayout(in: area, self).room
+    room.pinned = split.stack?.room.pinned
+    var stack = split.stack.flatMap { $0.room == room ? $0 : nil } ?? StackLayout(designs, in: room)
+    let name = designs[0].name(of: selection)
+    if room.pinned != name, !stack.maps[0].boxes.contains(where: { $0.place == selection }) {
+      room.pinned = name
+      stack = StackLayout(designs, in: room)
+    }
+    self.split?.stack = stack
   }
 }

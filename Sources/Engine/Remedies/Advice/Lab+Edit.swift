@@ -12,7 +12,9 @@ extension Lab {
     guard let draft = Draft(loaded) else { return nil }
     let goal = RunGoal(failure, pace: pace)
     let advice = goal.advice(on: draft, against: [symptom], steps: steps)
+    let edited = advice.remedies.isEmpty ? nil : goal.advised
+    let settled = edited?.settled(ending: symptom.code, since: draft, failure.options, pace: pace)
     guard pace() == .goOn else { return nil }
-    return (advice, advice.remedies.isEmpty ? nil : goal.advised.map { DesignEdit($0) })
+    return (advice, settled.map { DesignEdit($0) })
   }
 }

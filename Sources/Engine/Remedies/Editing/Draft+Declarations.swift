@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import Documents
 import GraphFile
@@ -5,7 +6,9 @@ import Infrastructure
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
+import Tracing
 
 extension Draft {
   /// The indices of the entries under the file's `allow` key that suppress no finding in this report.
@@ -33,6 +36,22 @@ extension Draft {
       idle.count == graph.waivers.count && !idle.isEmpty
       ? [.remove(.path([]), "allow")] : idle.reversed().map { .remove(.path(["allow"]), String($0)) }
     return performing(outcomes + waivers) ?? self
+  }
+
+  /// The same after edits against one anomaly, from the rules and the scenarios alone.
+  func settled(ending code: AnomalyCode, since original: Draft, _ options: RunOptions, pace: @escaping () -> Pace)
+    -> Draft
+  {
+    var report = Lab.lint(loaded, RuleOptions())
+    // A long load takes seconds, which only one that declares this anomaly is worth.
+    for scenario in graph.scenarios {
+      guard let outcome = scenario.outcome, !scenario.load.isCharted || outcome.contains(code),
+        let plan = Lab.plan(graph, scenario: scenario.name, faults: [])
+      else { continue }
+      report.scenarios += Lab.run(loaded, plan, options, isTold: false) { _ in pace() }.scenarios
+    }
+    let kept = original.idleWaivers(in: Lab.lint(original.loaded, RuleOptions()))
+    return settled(by: report, keeping: kept, except: AcceptanceCriteria.undeclared(in: report).map(\.source))
   }
 }
 

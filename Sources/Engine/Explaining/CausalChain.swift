@@ -24,6 +24,8 @@ public struct CausalChain: Equatable, Sendable {
       case blocker
       /// A message in a cycle of work.
       case loop
+      /// In a chain that leads to no anomaly.
+      case survival(SurvivalRole)
     }
 
     /// The last of these go first when a chain is too long.
@@ -88,18 +90,27 @@ public struct CausalChain: Equatable, Sendable {
     keep(faults + below.filter(graph.isOpenWait).map { Link(position: $0, rank: .cause) })
   }
 
-  /// No one request leads to an overload, so the last that fails at its subject, or that it delivers, stands for all.
+  /// How one request gets through the faults of a run.
+  ///
+  /// - Parameter subject: the effect or node whose protection matters most.
+  public init(through run: [TraceEvent], about subject: String?) {
+    trace = run
+    let events = SurvivalEvents(in: run, about: subject)
+    root = events.root
+    keep(faultLinks() + events.links)
+  }
+
+  /// No one request leads to an overload, so the first that fails at its subject stands for all.
   private mutating func addOverload(_ anomaly: AnomalyReport) {
     let faults = faultLinks(anomaly.origin?.necessaryFaults)
-    let last = trace.lastIndex {
-      $0.isOne(of: .gaveUp, .shed, .delivered) && [$0.node, $0.links.callee].contains(anomaly.subject)
+    let failure = trace[(faults.first?.position ?? 0)...].firstIndex {
+      $0.isOne(of: .gaveUp, .shed) && [$0.node, $0.links.callee].contains(anomaly.subject)
     }
-    let ancestors = last.map { CausalGraph(trace).ancestors(of: [$0]) } ?? []
-    let failure = ancestors.first { trace[$0].isOne(of: .gaveUp, .shed) }
-    let retry = ancestors.first { trace[$0].isOne(of: .retrying) }
-    let delivery = last.flatMap { trace[$0].isOne(of: .delivered) ? $0 : nil }
-    root = last.flatMap { trace[$0].root }
-    keep(faults + [failure, retry, delivery].compactMap { $0.map { Link(position: $0) } })
+    let delivery = trace.lastIndex { $0.isOne(of: .delivered) && $0.node == anomaly.subject && $0.step <= anomaly.step }
+    let request = (failure ?? delivery).flatMap { trace[$0].root }
+    let retry = failure.flatMap { trace[$0...].firstIndex { $0.isOne(of: .retrying) && $0.root == request } }
+    root = request
+    keep(faults + [failure ?? delivery, retry].compactMap { $0.map { Link(position: $0) } })
   }
 
   private mutating func keep(_ all: [Link]) {

@@ -43,6 +43,9 @@ public indirect enum AppEvent: Sendable {
   case decided(DecisionCard)
   /// The result of `Command.fixProblem`.
   case fixed(Problem, ProblemFix?)
+  case tried(TriedFix)
+  /// The check of the design with the previewed fix has finished.
+  case fixChecked(GraphReport)
   /// The state of the background check, and its findings if they changed.
   case checking(ProblemList.Status, found: [ViolationReport]?)
   /// The background check has finished.
@@ -94,8 +97,8 @@ public indirect enum Command: Equatable, Sendable {
   case check(faults: Int)
   /// Shows the run of a violation that the last check found.
   case showFinding(Int)
-  /// Runs a failing scenario, and shows its first violation.
-  case showScenario(Int)
+  /// Runs a scenario, or else the calm run, and shows its first violation or its end.
+  case showScenario(Int?)
   /// Runs what a report names, and goes to this anomaly or else to the end.
   case showRun(RunSpecification, Riddle?)
   case crash(NodeID)
@@ -103,6 +106,8 @@ public indirect enum Command: Equatable, Sendable {
   case change(EditCommand)
   /// Searches for the edit that ends the problem at this position of the list; nil for the first that is open.
   case fixProblem(Int?)
+  /// Searches for the edit that ends the problem of the story, and tries it.
+  case findFix
   /// Runs the design without the pending edits beside this one.
   case compareWithFile
   /// Makes the decision card.

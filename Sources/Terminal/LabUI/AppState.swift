@@ -26,6 +26,8 @@ public struct AppState: Sendable {
   public var showsUnicode = true
   /// False for a run that holds its design itself.
   public var isEditable = false
+  /// True if the command line has changed the design.
+  public var isAltered = false
   /// True while the design's file says something else than the lab runs.
   public internal(set) var isFileChanged = false
   /// Why the changed file cannot be loaded.
@@ -85,6 +87,12 @@ public struct AppState: Sendable {
   public var isInspecting = false
   @Boxed public internal(set) var problems = ProblemList()
   public var opening = Opening.over
+  var storyDocking = StoryDocking.closed
+  @Boxed var fixPreview: FixPreview? = nil
+  /// The check of the previewed design, once it has finished.
+  @Boxed var fixTally: ProblemTally? = nil
+  /// Of the lab inside a `FixPreview`.
+  @Boxed var shownFix: ShownFix? = nil
   /// The latest; it may be that of another step or node.
   var crashPreview: CrashPreview?
   /// Nil while one design has the screen.
@@ -162,7 +170,9 @@ public struct AppState: Sendable {
   }
 
   /// How long to wait for input before a tick is due; nil while nothing moves.
-  public var frameMilliseconds: Int? { playback.isPlaying ? playback.frameMilliseconds : nil }
+  public var frameMilliseconds: Int? {
+    playback.isPlaying ? playback.frameMilliseconds : previewScreen?.frameMilliseconds
+  }
 
   public var size: ScreenSize { ScreenSize(width: width, height: height) }
 

@@ -22,62 +22,72 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     }
     state.refresh()
   }
-  switch event {
-  case .input(let input): return state.take(input)
-  case .tick: return state.tick()
-  case .session(let history, let moment): state.move(to: moment, of: history)
-  case .offers(let subject, let offers): state.open(.menu(state.menu(subject, offers)))
-  case .compared(let old, let new, let difference):
-    state.lesson?.open(.compare)
-    state.open(.menu(state.differenceMenu(old, new, difference)))
-  case .comparedBranches(let old, let new, let difference):
-    state.lesson?.open(.compare)
-    state.open(.menu(state.differenceMenu(ofBranch: old, and: new, difference)))
-  case .counterparts(let designs): state.openBelow(.menu(state.menu(ofCounterparts: designs)))
-  case .beside(let counterpart):
-    state.show(counterpart)
-    state.followInSplit()
-  case .rejected(let message, let place): state.reject(message, at: place)
-  case .explained(let explanation):
-    state.lesson?.open(.why)
-    let why = DockedExplanation(explanation)
-    state.panes.story.show(why)
-    state.openBelow(.menu(state.menu(why)))
-  case .docked(let explanation): if !state.focus.isInStrip { state.panes.story.show(DockedExplanation(explanation)) }
-  case .advised(let explanation): state.add(advised: explanation)
-  case .addedFault(let fault): state.ask(about: fault)
-  case .decided(let card): state.show(card)
-  case .remedied(let plan): state.add(plan)
-  case .fixed(let problem, let fix): state.offer(fix, for: problem)
-  case .checking(let status, let found):
-    state.problems.status = status
-    if let found { state.problems.show(found) }
-  case .listed(let report): return state.list(report)
-  case .checked(let report): state.show(report)
-  case .measured(let study): state.show(study)
-  case .studied(let study): if !state.refreshMenu(of: study) { state.openBelow(.menu(state.menu(study))) }
-  case .studyGrew(let study): _ = state.refreshMenu(of: study)
-  case .lesson(let play, let turn): state.turn(to: play, turn)
-  case .searched(let lines): state.openBelow(.menu(AppState.searchPage(lines)))
-  case .found(let finding): state.selectCulprit(of: finding)
-  case .shrunk(let shrinking): state.openBelow(.menu(state.menu(shrinking)))
-  case .busy(let words): state.busy = words
-  case .fileChanged(let isChanged):
-    state.isFileChanged = isChanged
-    state.fileErrors = []
-    if isChanged { state.notice = "" }
-  case .fileBroken(let errors): state.fileErrors = errors
-  case .previewed(let preview): state.crashPreview = preview
-  case .crashed(let failure): state.openStory(of: failure)
-  case .redesigned(let sequels, let command): state.tell(sequels, command: command)
-  case .upgraded(let sequels): state.tell(upgraded: sequels)
-  case .storage(let trouble): (state.storageTrouble, state.notice) = (trouble, trouble ?? "saving works again")
-  case .told(let message), .failed(let message): state.notice = message
-  }
-  return []
+  if let commands = state.handleInPreview(event) { return commands }
+  return state.handle(event)
 }
 
 extension AppState {
+  fileprivate mutating func handle(_ event: AppEvent) -> [Command] {
+    switch event {
+    case .input(let input): return take(input)
+    case .tick: return tick()
+    case .session(let history, let moment): move(to: moment, of: history)
+    case .offers(let subject, let offers): open(.menu(menu(subject, offers)))
+    case .compared(let old, let new, let difference):
+      lesson?.open(.compare)
+      open(.menu(differenceMenu(old, new, difference)))
+    case .comparedBranches(let old, let new, let difference):
+      lesson?.open(.compare)
+      open(.menu(differenceMenu(ofBranch: old, and: new, difference)))
+    case .counterparts(let designs): openBelow(.menu(menu(ofCounterparts: designs)))
+    case .beside(let counterpart):
+      show(counterpart)
+      followInSplit()
+    case .rejected(let message, let place): reject(message, at: place)
+    case .explained(let explanation):
+      lesson?.open(.why)
+      let why = DockedExplanation(explanation)
+      panes.story.show(why)
+      openBelow(.menu(menu(why)))
+    case .docked(let explanation): return dock(explanation)
+    case .advised(let explanation): add(advised: explanation)
+    case .addedFault(let fault): ask(about: fault)
+    case .decided(let card): show(card)
+    case .remedied(let plan): add(plan)
+    case .fixed(let problem, let fix): offer(fix, for: problem)
+    case .tried(let fix): preview(fix)
+    case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
+    case .checking(let status, let found):
+      problems.status = status
+      if let found { problems.show(found) }
+    case .listed(let report): return list(report)
+    case .checked(let report): show(report)
+    case .measured(let study): show(study)
+    case .studied(let study): if !refreshMenu(of: study) { openBelow(.menu(menu(study))) }
+    case .studyGrew(let study): _ = refreshMenu(of: study)
+    case .lesson(let play, let news): turn(to: play, news)
+    case .searched(let lines): openBelow(.menu(AppState.searchPage(lines)))
+    case .found(let finding): selectCulprit(of: finding)
+    case .shrunk(let shrinking): openBelow(.menu(menu(shrinking)))
+    case .busy(let words): busy = words
+    case .fileChanged(let isChanged):
+      isFileChanged = isChanged
+      fileErrors = []
+      if isChanged { notice = "" }
+    case .fileBroken(let errors): fileErrors = errors
+    case .previewed(let preview): crashPreview = preview
+    case .crashed(let failure): openStory(of: failure)
+    case .redesigned(let sequels, let command): tell(sequels, command: command)
+    case .upgraded(let sequels): tell(upgraded: sequels)
+    case .storage(let trouble): (storageTrouble, notice) = (trouble, trouble ?? "saving works again")
+    case .told(let message): notice = message
+    case .failed(let message):
+      notice = message
+      abandonOpening()
+    }
+    return []
+  }
+
   fileprivate mutating func refresh() {
     refreshCoupling()
     refreshSplit()
@@ -90,7 +100,8 @@ extension AppState {
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { panes.lanes.followStep() }
-    if history.current != self.history.current { leaveBranch() }
+    if history.current != self.history.current { leaveBranch(isNew: history.current >= self.history.branches.count) }
+    if busy.isEmpty { panes.runs.isOpening = false }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
@@ -98,14 +109,24 @@ extension AppState {
     for pane in [Pane.properties, .progress] where state(of: pane).cursor(in: self) > 0 { send(.scroll(0), to: pane) }
   }
 
-  private mutating func leaveBranch() {
-    // The list of outages keeps its line while it opens their runs.
-    if panes.story.why != nil || openedProblem != nil { panes.story = StoryState() }
-    if !focus.isAboutProblems { problems.select(row: nil) }
+  private mutating func leaveBranch(isNew: Bool) {
+    panes.story = StoryState()
+    if !panes.runs.isOpening || !busy.isEmpty { problems.select(row: nil) }
+    if isNew, storyDocking != .covered, bottom == .events, !focus.isInStrip, focus != .inspector { dockStory() }
+  }
+
+  /// The run of the selected row will not come, so the cursor returns to the run that is shown.
+  private mutating func abandonOpening() {
+    guard panes.runs.isOpening else { return }
+    panes.runs = RunsPane()
+    problems.select(row: nil)
   }
 
   fileprivate mutating func take(_ input: TerminalInput) -> [Command] {
-    if takesControl(input) { opening = .over }
+    if takesControl(input) {
+      if opening == .onProblem { abandonOpening() }
+      opening = .over
+    }
     switch input {
     case .key(let key):
       notice = ""
@@ -125,6 +146,8 @@ extension AppState {
   /// Someone who only looks and quits leaves no session behind.
   private func takesControl(_ input: TerminalInput) -> Bool {
     switch input {
+    // An early Enter must not cancel the story that it was meant for.
+    case .key(let key) where keys.action(for: key) == .open && isAwaitingStory: false
     case .key(let key): key == .escape || ![.close, .quitNow, .quitKeepingScreen].contains(keys.action(for: key))
     case .mouse, .pasted: true
     case .resized, .closed: false
@@ -146,23 +169,33 @@ extension AppState {
       return []
     }
     // Escape never ends the program: it is also what a cut-off key sequence looks like.
-    if key == .escape {
-      if isSplitBehind { split = nil }
-      if !busy.isEmpty { return [.letGo] }
-      if split?.counterpart.remedy != nil { return toggleSplit() }
-      if split?.counterpart.isCell == true { return returnToCard() }
-      if !isEnlarged, find.isEmpty, selectedEdge == nil {
-        (isInspecting, focus, bottom) = (false, .graph, .events)
-        panes.story.show(nil)
-      }
-      isEnlarged = false
-      find = ""
-      selectedEdge = nil
-      if view == .replicas { selectedMessage = nil }
-      return []
-    }
+    if key == .escape { return escape() }
     defer { noteViews() }
     return perform(action)
+  }
+
+  /// Closes the innermost thing that is open. The story is what remains.
+  private mutating func escape() -> [Command] {
+    if isSplitBehind { split = nil }
+    guard busy.isEmpty else {
+      abandonOpening()
+      return [.letGo]
+    }
+    if split?.counterpart.isCell == true { return returnToCard() }
+    if !isEnlarged, find.isEmpty, selectedEdge == nil {
+      if split != nil, lesson == nil, focus == .graph { return toggleSplit() }
+      (isInspecting, focus, bottom) = (false, .graph, .events)
+      if storyDocking == .closed || explainedAnomaly == nil { panes.story.show(nil) }
+      if storyDocking != .closed, split == nil {
+        if view != .replicas || selectedMessage == nil { switchView(to: .run) }
+        focus(on: .story)
+      }
+    }
+    isEnlarged = false
+    find = ""
+    selectedEdge = nil
+    if view == .replicas { selectedMessage = nil }
+    return []
   }
 
   /// The actions that are only passed on.
@@ -172,11 +205,8 @@ extension AppState {
     .suspend: .suspend, .quitNow: .interrupt,
   ]
 
-  /// These lead to another run or another selection, which the story is not about.
-  private static let leavingStory: Set<Action> = [
-    .faultMenu, .faultList, .inputMenu, .chooseNext, .scenarioMenu, .branchMenu, .lastBranch, .undo, .redo, .nextPlace,
-    .nextEdge,
-  ]
+  /// These select something on the map, which then needs the arrows.
+  private static let leavingStory: Set<Action> = [.nextPlace, .nextEdge]
 
   mutating func perform(_ action: Action) -> [Command] {
     if let refusal = refusal(of: action) {
@@ -201,7 +231,7 @@ extension AppState {
 
   private mutating func carryOut(_ action: Action) -> [Command] {
     switch action {
-    case .playPause: playOrPause()
+    case .playPause: return play()
     case .stepForward: return seek(moment.step + 1)
     case .stepBack: return seek(moment.step - 1)
     case .nextNotable, .previousNotable: return seek(notableStep(after: action == .nextNotable))
@@ -268,6 +298,12 @@ extension AppState {
     return []
   }
 
+  private mutating func play() -> [Command] {
+    let isReplay = replaysStory
+    playOrPause()
+    return isReplay ? [.go(to: 0)] : []
+  }
+
   /// With pending edits, the selection may not be in the file.
   private mutating func openEditor() -> [Command] {
     unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
@@ -275,15 +311,13 @@ extension AppState {
 
   private static let menus: [Action: @Sendable (AppState) -> Menu] = [
     .bookmarks: { $0.bookmarkMenu() }, .compare: { $0.comparisonMenu() }, .faultMenu: { $0.faultMenu() },
-    .scenarioMenu: { $0.scenarioMenu() }, .branchMenu: { $0.branchMenu() }, .palette: { $0.palette() },
+    .scenarioMenu: { $0.runPicker(.scenarios) }, .branchMenu: { $0.runPicker(.own) }, .palette: { $0.palette() },
     .help: { $0.help() }, .settings: { $0.settingsMenu() }, .copy: { $0.copyMenu() }, .export: { $0.exportMenu() },
   ]
 
   private mutating func openSelection() -> [Command] {
     if focus == .graph, let witness { return open(witness) }
-    guard focus == .graph, let remedy = split?.counterpart.remedy else { return send(.open, to: focus) }
-    review(remedy)
-    return []
+    return isAwaitingStory ? [] : send(.open, to: focus)
   }
 
   private mutating func fitMap() {
@@ -298,8 +332,8 @@ extension AppState {
 
   private mutating func focusPane(of action: Action) -> [Command] {
     if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
-    guard focus == .problems, problems.cursor == nil || panes.story.why == nil else { return [] }
-    return openProblem(problems.cursor ?? problems.worst ?? 0)
+    guard action == .focusProblems, problems.cursor == nil, let worst = problems.worst else { return [] }
+    return open(run: .problem(worst))
   }
 
   private mutating func enlarge() {
@@ -318,8 +352,10 @@ extension AppState {
 
   mutating func focus(on pane: Pane) {
     guard graph.logAlone == nil || Pane.ofLogAlone.contains(pane) else { return }
-    focus = pane
+    focus = pane == .runs && graph.logAlone == nil ? .problems : pane
+    if focus.isAboutProblems { dockStory() }
     if pane.isInStrip {
+      if storyDocking == .docked { storyDocking = .covered }
       bottom = pane
       if !LabLayout.hasRoomForInspector(width) { isInspecting = false }
       panes.story.show(nil)
@@ -358,7 +394,7 @@ extension AppState {
   }
 
   private mutating func cycleFocus(by direction: Int) {
-    let panes = graph.logAlone == nil ? Pane.allCases : Pane.ofLogAlone
+    let panes = graph.logAlone == nil ? Pane.allCases.filter { $0 != .runs } : Pane.ofLogAlone
     let position = panes.firstIndex(of: focus) ?? 0
     focus(on: panes[(position + direction + panes.count) % panes.count])
   }

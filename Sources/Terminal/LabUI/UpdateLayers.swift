@@ -87,7 +87,7 @@ extension AppState {
       recent = [action] + recent.filter { $0 != action }.prefix(4)
       return perform(action)
     case .intervene(let intervention):
-      notice = "on a new branch from step \(moment.step); \(keys.keyName(of: .undo)) goes back"
+      notice = "a new run from step \(moment.step); \(keys.keyName(of: .undo)) goes back"
       return [.intervene(intervention)]
     case .command(let command): return [command]
     case .pick(let draft): return pick(draft)
@@ -98,6 +98,7 @@ extension AppState {
       open(.menu(menu))
       return []
     case .show(let point): return jump(to: point)
+    case .pickRun(let id): return pick(run: id)
     case .renameBranch(let position):
       layers.append(.prompt(Prompt(.branchName(position), text: history.branches[position].name)))
       return []

@@ -10,6 +10,7 @@ import Stepping
 
 /// Draws the state into a grid of its size. A pure function: the same state gives the same cells.
 public func view(_ state: AppState, into grid: inout Grid) {
+  if let fixed = state.previewScreen { return view(fixed, into: &grid) }
   grid = Grid(width: grid.width, height: grid.height)
   guard state.size > .tiny else {
     viewTiny(state, into: &grid)
@@ -164,7 +165,13 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
         : "the design's file has changed: \(key) reloads it")
     line.append(words, Style(.warning, bold: true))
   } else if state.focus.isAboutProblems, state.showsStory {
-    line.append(state.size < .standard ? state.heading(of: .story) : state.graph.summary, Style(.muted))
+    let hints = state.overflowingHints.map(\.hint)
+    guard hints.isEmpty else { return KeyBar(hints).draw(into: &grid, in: area, glyphs: state.glyphs) }
+    if state.size < .standard {
+      line.append(state.heading(of: .story), Style(.muted))
+    } else if !state.explainedPath.isEmpty, state.shownFix == nil {
+      line.append(state.graph.summary, Style(.muted))
+    }
   } else if let broken = state.moment.properties.first(where: { $0.verdict == .violated }) {
     let place = broken.step.map { " at step \($0)" } ?? ""
     let key = state.keys.keyName(of: .explain)

@@ -13,7 +13,9 @@ struct DepthOption: ParsableArguments {
   var depth: SearchDepth?
 
   /// Nil if neither the command line nor the project names one.
-  var chosen: SearchDepth? { depth ?? (try? ConfigFiles.ofProject.get())?.depth?.value }
+  var chosen: SearchDepth? { depth ?? Self.ofProject }
+
+  static var ofProject: SearchDepth? { (try? ConfigFiles.ofProject.get())?.depth?.value }
 }
 
 extension SearchDepth: ExpressibleByArgument {}

@@ -33,8 +33,8 @@ struct LabCommand: ParsableCommand {
       The lab opens on the worst problem, or on the story of the run that you name; --step 0 starts at the beginning. \
       It reloads the design whenever you save the file.
 
-      The session is saved as you work: a design reopens as you left it, with every branch. If the design has changed \
-      since, your branches are rerun on it, and the lab shows their new outcomes.
+      The session is saved as you work: a design reopens as you left it, with all your runs. If the design has changed \
+      since, they are repeated on it, and the lab shows their new outcomes.
 
       `headway keys` lists what the keys do.
       """)
@@ -156,12 +156,11 @@ struct LabCommand: ParsableCommand {
       opening.lab.session.takeOver($0).contains(where: \.isImpossible) ? $0 : nil
     }
     opening.lab.takeOver(
-      left.session, screen: left.state.memory, keptIn: left.keeper?.path, isBrief: left.successor?.followsSave == true)
+      left.session, screen: left.state.memory, keptIn: left.keeper?.path)
     let loop = again.loop(opening, path, screen)
     loop.unplacedSession = opening.lab.dropped.isEmpty ? unplaced : unplaced ?? left.session
     loop.takeOver(from: left)
-    // An edit of the old design is no counterpart of the new one.
-    if let other = left.state.split?.counterpart, other.remedy == nil, !other.isCell {
+    if let other = left.state.split?.counterpart, !other.isCell {
       loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
     }
     return loop
@@ -177,6 +176,7 @@ struct LabCommand: ParsableCommand {
     if let view = view.view { loop.state.switchView(to: view) }
     if isAltered {
       let settings = start.changes.asked.map(\.written).joined(separator: ", ")
+      loop.state.isAltered = true
       loop.state.whatIf.missingFile = "--with has changed the design; open the lab without it to edit the file"
       loop.state.notice = "running with \(settings); the file is not changed"
     }

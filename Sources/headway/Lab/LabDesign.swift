@@ -27,10 +27,11 @@ struct LabDesign: Sendable {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
+    checking.depth = DepthOption.ofProject ?? .full
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) },
-      earlyStop: EarlyStop()
+      earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { status in
       work.pace("checking: \(status.words)")
     }

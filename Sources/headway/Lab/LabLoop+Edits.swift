@@ -2,7 +2,9 @@ import LabEngine
 import LabUI
 import ProgressGraph
 import Results
+import SessionText
 import Stepping
+import Text
 import Tracing
 
 /// Pending edits: the lab runs and checks the edited design in the place of its file's.
@@ -39,10 +41,10 @@ extension LabLoop {
     }
     state = state.following(graph, history: session.history, moment: session.moment)
     handle(.session(session.history, session.moment))
-    if let beside, beside.remedy == nil, !beside.isCell {
+    if let beside, !beside.isCell {
       handle(.beside(Counterpart(beside.session, file: beside.file, following: session)))
     }
-    if let checked { handle(.listed(checked.report)) } else { startFirstCheck() }
+    startFirstCheck()
   }
 
   func keepEdits() {
@@ -60,14 +62,22 @@ extension LabLoop {
     session = LabSession(graph, .calm(of: graph), design.options, sources: PlaceSources(design.loaded))
     guard history.listed.reduce(0, { $0 + history.branches[$1].tip }) <= Self.mostStepsCarriedOver else {
       setAside?.isCarriedOver = false
-      state.notice = "your branches are too long to rerun after each edit; writing the file reruns them"
+      state.notice = "your runs are too long to rerun after each edit; writing the file reruns them"
       return
     }
     let sequels = session.takeOver(old)
     guard !old.faults.isEmpty, let shown = history.listed.firstIndex(of: history.current).map({ sequels[$0] }) else {
       return
     }
-    state.notice = "\(shown.name) \(shown.words)"
+    guard !shown.isImpossible else {
+      state.notice = "the edited design cannot repeat the run that was shown"
+      return
+    }
+    let failures = session.ending.failures.map(\.plainWords)
+    state.notice =
+      session.history.isCut
+      ? "this run is now cut off at a limit"
+      : failures.isEmpty ? "this run breaks no expectation now" : "this run now shows \(enumerated(failures, limit: 3))"
   }
 
   /// Gives the edit panel the checks of the edited and the unedited design.

@@ -47,8 +47,15 @@ extension LabLoop {
   func takeOver(from left: LabLoop) {
     state.takeOverWrites(of: left.state)
     lastFailures = left.lastFailures
-    guard let successor = left.successor, successor.followsSave else { return }
-    state.opening = left.state.opening == .onProblem ? .awaitingCheck : left.state.opening
+    if let check = left.fixCheck, let report = check.report, check.design.text == design.loaded.text {
+      checked = (1, report)
+    }
+    guard let successor = left.successor, successor.followsSave else {
+      // After a fix, or its undoing, the story goes on with the worst problem that is left.
+      if left.state.previewedEdit != nil || left.state.focus.isAboutProblems { state.opening = .awaitingCheck }
+      return
+    }
+    state.opening = left.state.opening == .onProblem || left.state.isOnVerdict ? .awaitingCheck : left.state.opening
     if let edits = successor.edits {
       state.restoreEdits(edits)
       followEdits()

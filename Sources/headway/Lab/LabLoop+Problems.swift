@@ -20,6 +20,7 @@ extension LabLoop {
 
   /// In a lesson, the list would give the answers away.
   func startFirstCheck() {
+    if let checked { return handle(.listed(checked.report)) }
     guard room == nil, (1...Self.mostNodesCheckedOnOpening).contains(session.graph.nodes.count) else {
       if state.opening == .awaitingCheck { state.opening = .over }
       return
@@ -98,28 +99,9 @@ extension LabLoop {
     state.opening = .onRun
   }
 
-  /// Explains the problem that the screen is about, if the present run has it.
-  func resumeStory() {
-    guard room == nil, state.opening != .awaitingCheck,
-      state.openedProblem != nil || state.focus.isAboutProblems && session.firstFailure != nil
-    else { return }
-    if state.openedProblem.flatMap(session.step) == nil { handle(.found(session.firstFailure)) }
-    if let problem = state.openedProblem { explain(problem, takesKeys: false) }
-  }
-
-  func explain(_ riddle: Riddle, takesKeys: Bool) {
-    begin("looking for the cause", givesWay: !takesKeys) { [session] work in
-      .explained(session.explain(riddle) { work.pace() }, branch: session.point.branch, takesKeys: takesKeys)
-    }
-  }
-
-  /// Finding the edit repeats the run many times, so the explanation is shown first.
-  func advise(on explanation: Explanation) {
-    guard case .violation = explanation.question, !state.isInChallenge else { return }
-    begin("looking for a fix", givesWay: true) { [session, design] work in
-      var advised = explanation
-      session.advise(on: &advised, of: design.loaded) { work.pace() }
-      return .event(.advised(advised))
+  func explain(_ riddle: Riddle) {
+    begin("looking for the cause") { [session] work in
+      .explained(session.explain(riddle) { work.pace() }, branch: session.point.branch)
     }
   }
 }

@@ -35,7 +35,7 @@ extension LabLoop {
     }
   }
 
-  private static func pace(_ words: String, _ work: SideWork) -> @Sendable (Int) -> Pace {
+  static func pace(_ words: String, _ work: SideWork) -> @Sendable (Int) -> Pace {
     let start = ProgressLine.milliseconds()
     return { runs in
       let left = searchSeconds - (ProgressLine.milliseconds() - start) / 1_000
@@ -45,18 +45,9 @@ extension LabLoop {
 
   func carryOut(_ command: EditCommand) {
     switch command {
-    case .run(let edit, let title): run(edit, as: title)
+    case .run(let edit): tryFix(edit)
     case .write(let edit): write(command) { path throws(CommandFailure) in try edit.write(beside: path) }
     case .revert(let edit): write(command) { path throws(CommandFailure) in try edit.revert(beside: path) }
-    }
-  }
-
-  private func run(_ remedy: DesignEdit, as title: String) {
-    let loaded = remedy.design
-    guard let graph = loaded.graph else { return }
-    begin("running both designs") { [session, options = design.options] _ in
-      let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(loaded))
-      return .event(.beside(Counterpart(other, file: title, remedy: remedy, following: session)))
     }
   }
 

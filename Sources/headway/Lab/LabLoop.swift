@@ -54,6 +54,9 @@ final class LabLoop {
   /// The runs behind the views of coupling.
   var measuring: SideWork?
   var previewing: RunningPreview?
+  /// What the story pane waits for.
+  var telling: (wanted: StoryWork, work: SideWork)?
+  var fixCheck: FixCheck?
   /// The latest design of a challenge, and its judge until that has a verdict.
   var judging: (design: LoadedGraph, work: SideWork?)?
   private var studied: LoadStudy?
@@ -107,7 +110,6 @@ final class LabLoop {
       state.notice = "your edits to an earlier version of the file are in \(path)"
     }
     if state.whatIf.pendingText == nil { startFirstCheck() } else { followEdits() }
-    resumeStory()
     while true {
       lookAfterFile()
       lookAfterChallenge()
@@ -121,12 +123,14 @@ final class LabLoop {
         if let setAside, !setAside.isCarriedOver { session = setAside.session }
         return ending
       }
+      lookAfterStory()
+      lookAfterFixCheck()
       lookAfterCrashPreview()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
       let isIdle =
         work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
-        && judging?.work == nil
+        && judging?.work == nil && telling == nil && fixCheck?.work == nil
       let wait = [frameWait, isIdle ? nil : Self.sideWorkWait, file?.patience].compactMap(\.self).min()
       var input = terminal.next(within: wait, or: file?.watch?.descriptor)
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
@@ -171,7 +175,7 @@ final class LabLoop {
     guard BaseDirectories.current.state == nil, setAside != nil || session.history.branches.count > 1 else {
       return nil
     }
-    return "no home folder is known, so branches and pending edits are not saved; set HOME or XDG_STATE_HOME"
+    return "no home folder is known, so your runs and pending edits are not saved; set HOME or XDG_STATE_HOME"
   }
 
   /// One thing that happens, and what it means to the lesson.
@@ -191,7 +195,7 @@ final class LabLoop {
       // The session begins here: only what differs from this is worth saving.
       keeper?.keep(session, screen: screen, now: Self.milliseconds(), isPlaying: false)
       // The run of the worst problem must not arrive after the user's first key.
-      if opening == .onProblem, state.openedProblem == nil { work.take()?.letGo() }
+      if opening == .onProblem { work.take()?.letGo() }
     }
     followEdits()
     for command in commands { perform(command) }
@@ -199,7 +203,9 @@ final class LabLoop {
 
   /// Stops all work on the design, and forgets its results.
   func dropResults() {
-    for running in [work, checking?.work, measuring, previewing.take()?.work] { running?.letGo() }
+    for running in [work, checking?.work, measuring, previewing.take()?.work, telling.take()?.work, fixCheck?.work] {
+      running?.letGo()
+    }
     (work, checking, measuring) = (nil, nil, nil)
     (checked, studied, remedies) = (nil, nil, nil)
   }
@@ -230,6 +236,7 @@ final class LabLoop {
     case .lesson(let wish): return carryOut(wish)
     case .change(let command): return carryOut(command)
     case .fixProblem(let position): return fixProblem(at: position)
+    case .findFix: return findFix()
     case .compareWithFile: return compareWithFile()
     case .decide(let connection): return decide(connection)
     case .playCell: return playCell()
@@ -239,7 +246,7 @@ final class LabLoop {
     case .toggleBookmark: session.toggleBookmark()
     case .renameBranch(let position, let name):
       guard session.rename(position, to: name) else {
-        return handle(.rejected("another branch is called \(name)", place: nil))
+        return handle(.rejected("another run is called \(name)", place: nil))
       }
     case .deleteBranch(let position): _ = session.delete(position)
     case .watch(let text):
@@ -324,7 +331,7 @@ final class LabLoop {
       var copy = session
       guard copy.keepLastFault() else { return .event(.failed("this fault cannot be injected alone")) }
       copy.showEffect()
-      return .session(copy, then: .told("this fault alone, on a new branch"))
+      return .session(copy, then: .told("this fault alone, as a new run"))
     }
   }
 
@@ -356,8 +363,7 @@ final class LabLoop {
   private func performBeside(_ command: Command) {
     let (session, design) = (session, design)
     switch command {
-    case .explain(let riddle):
-      explain(riddle, takesKeys: true)
+    case .explain(let riddle): explain(riddle)
     case .check(let faults): requestCheck(faults: faults)
     case .study:
       if let studied { return handle(.studied(studied)) }
@@ -389,7 +395,7 @@ final class LabLoop {
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
       .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell,
-      .toggleRule:
+      .toggleRule, .findFix:
       preconditionFailure("this is done at once")
     }
   }
@@ -404,7 +410,7 @@ final class LabLoop {
   private func lookAfterSplit() {
     guard work?.givesWay != false, state.isSplitBehind, let other = state.split?.counterpart else { return }
     begin("running \(other.file)") { [session] _ in
-      .event(.beside(Counterpart(other.session, file: other.file, remedy: other.remedy, following: session)))
+      .event(.beside(Counterpart(other.session, file: other.file, following: session)))
     }
   }
 
@@ -442,15 +448,8 @@ final class LabLoop {
       session.adopt(copy)
       handle(.session(session.history, session.moment))
       if let then { handle(then) }
-      if case .found? = then { resumeStory() }
-      if case .crashed? = then { resumeStory() }
-    case .event(let event):
-      handle(event)
-      if case .advised(let explanation) = event, explanation.advice != nil, state.isExplaining { offerRemedies() }
-    case .explained(let explanation, let branch, let takesKeys):
-      guard branch == session.point.branch else { break }
-      handle(takesKeys ? .explained(explanation) : .docked(explanation))
-      advise(on: explanation)
+    case .event(let event): handle(event)
+    case .explained(let explanation, let branch): if branch == session.point.branch { handle(.explained(explanation)) }
     case .remedied(let plan):
       remedies = plan
       handle(.remedied(plan))

@@ -18,8 +18,8 @@ final class SideWork: Sendable {
     case checked(GraphReport, faults: Int)
     case studied(LoadStudy)
     case remedied(FixPlan)
-    /// An explanation without its fix yet. `takesKeys` is false where the user only moved to a problem.
-    case explained(Explanation, branch: Int, takesKeys: Bool)
+    /// An explanation without its fix yet.
+    case explained(Explanation, branch: Int)
     case lesson(LessonCopy)
     case judged(ChallengeVerdict?)
   }

@@ -32,9 +32,8 @@ import Testing
   @Test(arguments: [(160, 48), (80, 24), (60, 16)])
   func `the first screen has the story, and Enter tries and then writes its fix`(columns: Int, rows: Int) throws {
     let lab = try open(columns: columns, rows: rows)
-    try lab.show("Enter try the fix", "Why was charge done twice?", "retry: 2", "Fix, line 3", "key:")
-    try lab.show("≠ clean", after: "\r")
-    try lab.show("Write this to shop.yaml?", after: "\r")
+    try lab.show("Enter try the fix", "Why was charge done twice?", "retry: 2", "Fix, line 3")
+    try lab.show("recognizes the repeat", "key:", after: "\r")
     try lab.show("wrote shop.yaml", after: "\r")
     #expect(try Program.run(["check", "shop.yaml"], in: folder.url).status == 0)
   }
@@ -48,7 +47,7 @@ import Testing
 
   @Test func `a design that passes opens on what it survives`() throws {
     try folder.write("shop.yaml", Self.keyed)
-    try open().show("What does it survive?", "check: PASS", "If pay is down for over")
+    try open().show("What does it survive?", "shop.yaml  PASS", "rides out")
   }
 
   @Test func `the screen stays after a key`() throws {
@@ -140,7 +139,8 @@ import Testing
 }
 
 extension PseudoTerminal {
-  fileprivate func show(_ texts: String..., after keys: String = "") throws {
+  /// Types the keys, and waits until the lab shows all texts and has nothing left to do.
+  func show(_ texts: String..., after keys: String = "") throws {
     if !keys.isEmpty { try wait(for: "step ") }
     type(keys)
     try wait(until: "shows \(texts)") { texts.allSatisfy(screen.text.contains) }

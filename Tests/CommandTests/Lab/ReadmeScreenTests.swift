@@ -11,7 +11,7 @@ import Testing
     let opening = [design, "--scenario", "payment-reply-is-lost"]
     let run = opening + ["--step", "83", "--check", "--size", "160x48"]
     let terminal = try PseudoTerminal(["lab"] + opening, columns: 160, rows: 48)
-    try terminal.wait(for: "5 known problems")
+    try terminal.wait(for: "KNOWN: 5 problems")
     try terminal.wait(for: "Enter try the fix")
     try terminal.settleWholly()
     #expect(!terminal.screen.text.contains("…"), "\(terminal.screen.text)")

@@ -61,7 +61,7 @@ import Testing
     _ = update(&state, .listed(Lab.lint(loaded, RuleOptions())))
     #expect(state.text.contains("✗ shop: dual write") && !state.text.contains("no checked run fails"))
     state.focus = .problems
-    _ = state.openProblem(0)
+    _ = state.open(run: .problem(0))
     #expect(state.text.contains("design.yaml:1:") && state.text.contains("headway explain HW201"))
     #expect(state.name(of: state.selection) == "shop")
   }

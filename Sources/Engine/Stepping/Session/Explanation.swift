@@ -23,6 +23,8 @@ public struct Explanation: Equatable, Sendable {
     /// Nor did the run put it to the test.
     case notJudged(String, reason: String)
     case wait(String)
+    /// How the run goes as a whole.
+    case course
     /// The answer needs events after this step, which the branch has not kept.
     case untraced(after: Int)
   }
@@ -31,6 +33,7 @@ public struct Explanation: Equatable, Sendable {
       case anomaly(AnomalyReport)
       /// `target` is what the work at the place waits for, if any.
       case wait(Edge.End, step: Int, target: String?)
+      case course(RunEnding, about: String?)
     }
 
     public let topic: Topic
@@ -47,6 +50,10 @@ public struct Explanation: Equatable, Sendable {
   @Boxed public var edit: DesignEdit?
   /// Of a violation, where attempts met at a row.
   public var race: Race?
+  /// Of an overload.
+  public var load: LoadReport?
+  /// Of a record that its log has lost: when it was acknowledged, and when its last copy went.
+  public var copies: [RecordCopies] = []
 
   public init(_ question: Question) {
     self.question = question
@@ -61,6 +68,7 @@ public struct Explanation: Equatable, Sendable {
     case .anomaly(let anomaly):
       chain = CausalChain(to: anomaly, in: trace)
       race = anomaly.code == .overload ? nil : Race(in: trace, about: anomaly.failure.members)
+    case .course(_, let subject): chain = CausalChain(through: trace, about: subject)
     case .wait(let place, let step, _):
       chain = CausalChain(toWaitAt: place, after: Array(trace.prefix { $0.step <= step }))
     }

@@ -1,4 +1,4 @@
-import LabEngine
+public import LabEngine
 public import Results
 public import Tracing
 
@@ -43,6 +43,8 @@ public struct LabHistory: Equatable, Sendable {
   public var logStory = LogStory()
   /// False if every log of the design is a default, which its author has not asked about.
   public var namesProtocol = true
+  /// Indexed like `branches`: what each has run from the start, or nil for one that leaves another.
+  public var plans: [RunPlan?] = []
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

@@ -1,4 +1,5 @@
 import Checking
+import Explaining
 import GraphNodes
 public import LabEngine
 import LogBench
@@ -37,6 +38,8 @@ extension LabSession {
       anomaly.origin?.necessaryFaults = necessary
       guard pace() == .goOn else { return Explanation(.violation(name)) }
       var explanation = Explanation(.violation(name), about: .anomaly(anomaly), in: branch.trace, of: graph)
+      if anomaly.code == .overload { explanation.load = branch.load }
+      explanation.copies = copies(behind: anomaly, of: explanation.evidence?.chain.root)
       if let loaded { advise(on: &explanation, of: loaded, pace: pace) }
       return explanation
     case .place(let place):

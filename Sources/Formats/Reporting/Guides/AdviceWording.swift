@@ -38,7 +38,7 @@ extension FailureID {
 }
 
 extension Advice.Obstacle {
-  var words: String {
+  package var words: String {
     switch self {
     case .poison(let step): "\(step.words) fails on every attempt, until its input or its code is fixed"
     case .noUndo(let step): "\(step.words) has no `undo` that takes it back when a later step fails"

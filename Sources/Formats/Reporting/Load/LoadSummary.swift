@@ -1,5 +1,5 @@
 import Primitives
-import Results
+package import Results
 import Text
 
 /// The summary that replaces the trace of a run under load: charts, tables and conclusions.
@@ -114,7 +114,8 @@ struct LoadSummary {
     guard let afterwards = load.afterwards else { return [] }
     let answers = load.mainAnswers.filter { $0.isExpected || load.triggers >= 100 }
     return answers.compactMap { sentence(on: $0, afterwards) } + load.channels.compactMap(sentence) + unlimitedLine
-      + (answers.contains { $0.overload == .metastable || $0.overload == .tooMuchLoad } ? cause : [])
+      + (answers.contains { $0.overload == .metastable || $0.overload == .tooMuchLoad }
+        ? [load.bottleneck].compactMap { $0.map { $0.words + "." } } : [])
   }
 
   private func sentence(on answers: LoadReport.Answers, _ afterwards: SimInstant) -> String? {
@@ -156,24 +157,22 @@ struct LoadSummary {
         + "which breaks no expectation."
     ]
   }
-
-  /// A sentence that compares offered load and capacity at the node with the largest backlog.
-  private var cause: [String] {
-    guard let node = load.nodes.max(by: { $0.lineTime < $1.lineTime }), node.lineTime > load.length,
-      let end = load.periodEnds.last, node.refused == 0
-    else { return [] }
-    let sent = load.calls.filter { $0.to == node.name }.reduce(0) { $0 + ($1.sent.last ?? 0) }
-    guard sent > 0, let places = node.places else { return [] }
-    let offered = rate(sent, in: end - (load.periodEnds.dropLast().last ?? .start))
-    let capacity = rate(node.ended * places, in: node.busyTime)
-    let vain = node.inVain > 0 ? ", \(percent(node.inVain, of: node.ended)) of it for callers that have given up" : ""
-    return [
-      "`\(clipped(node.name))` receives \(offered) and can process \(capacity)\(vain)."
-    ]
-  }
 }
 
 extension LoadReport {
+  /// The node with the largest backlog, and a clause that compares its offered load with its capacity.
+  package var bottleneck: (name: String, words: String)? {
+    guard let node = nodes.max(by: { $0.lineTime < $1.lineTime }), node.lineTime > length, let end = periodEnds.last,
+      node.refused == 0
+    else { return nil }
+    let sent = calls.filter { $0.to == node.name }.reduce(0) { $0 + ($1.sent.last ?? 0) }
+    guard sent > 0, let places = node.places else { return nil }
+    let offered = rate(sent, in: end - (periodEnds.dropLast().last ?? .start))
+    let capacity = rate(node.ended * places, in: node.busyTime)
+    let vain = node.inVain > 0 ? ", \(percent(node.inVain, of: node.ended)) of it for callers that have given up" : ""
+    return (node.name, "`\(clipped(node.name))` receives \(offered) and can process \(capacity)\(vain)")
+  }
+
   /// The average fraction of the node's concurrency limit that was in use; nil if its concurrency is unlimited.
   func utilisation(of node: Node) -> Double? { node.places.map { mean(node.busyTime) / Double($0) } }
 

@@ -7,18 +7,16 @@ import Text
 /// How long each part of a design may be down, and what happens then. `check` and `coupling` print it.
 package struct LimitTable {
   package struct Row: Sendable {
-    let places: String
+    package let places: String
     let length: String
     /// The shorter limit of a channel that has a backlog, if it has one.
     let backlog: String?
-    let consequence: String
+    package let consequence: String
     /// Of its first place.
     package let run: RunSpecification
     let ink: Ink
-    /// The whole row in one line.
-    package var sentence = ""
 
-    var lengths: [String] { [length, backlog].compactMap(\.self) }
+    package var lengths: [String] { [length, backlog].compactMap(\.self) }
   }
 
   package let rows: [Row]
@@ -36,16 +34,11 @@ package struct LimitTable {
       let first = group[0]
       let lengths = [first.lengthWords, group[group.count - 1].lengthWords].withoutRepeats
       let isUniform = group.allSatisfy { $0.consequence == first.consequence }
-      var row = Row(
+      return Row(
         places: group.map(\.label).joined(separator: ", "), length: lengths.joined(separator: "-"),
         backlog: group.filter { $0.bound == .none }.compactMap(\.retention).min().map { "backlog: \($0.roundedDown)" },
         consequence: isUniform ? first.consequence : group.map(\.request).generalWords, run: first.run,
         ink: first.bound == .result && first.request.result != .refused ? .warning : .plain)
-      let length = row.length + (row.backlog.map { " (\($0))" } ?? "")
-      let condition =
-        first.bound != .result ? ", it rides out \(length)" : first.isNegligible ? "" : " for over \(length)"
-      row.sentence = "If \(group.map(\.label).joined(separator: " or ")) is down\(condition): \(row.consequence)."
-      return row
     }
   }
 

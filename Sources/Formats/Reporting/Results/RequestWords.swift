@@ -98,7 +98,7 @@ extension [RequestReport] {
   }
 
   /// The headline of a single request, or the count of each result; nil without requests.
-  var headline: String? {
+  package var headline: String? {
     guard let first else { return nil }
     guard count > 1 || first.count > 1 else { return first.headline }
     return Text.enumerated(

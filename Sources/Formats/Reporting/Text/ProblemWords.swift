@@ -137,7 +137,7 @@ extension Ending {
   }
 
   /// Follows a headline.
-  fileprivate var label: String { isAccepted ? node.map { " at \(clipped($0))" } ?? "" : ", not accepted" }
+  package var label: String { isAccepted ? node.map { " at \(clipped($0))" } ?? "" : ", not accepted" }
 }
 
 extension [Problem] {

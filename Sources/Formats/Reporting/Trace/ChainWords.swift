@@ -50,6 +50,7 @@ struct ChainWords {
     case .loop: line.text = "\(action(event)) in turn"
     case .slowAttempt: line.text = "\(node) works longer than the lease"
     case .blocker: line.text = "the message of \(name(of: event.root)) blocks \(node)"
+    case .survival(let role): return SurvivalWords(words: self).line(link, as: role)
     }
     return line
   }

@@ -42,6 +42,11 @@ public struct Story: Equatable, Sendable {
     self.init(title: ending.title, lines: chain.trace.isEmpty ? [] : causes + [last])
   }
 
+  /// A line for each link.
+  package static func lines(of chain: CausalChain, in graph: Graph) -> [Line] {
+    chain.links.map(ChainWords(chain, graph: graph).line)
+  }
+
   /// - Parameter target: what the place waits for, if its chain does not show that.
   package static func lines(
     ofWaitAt place: Edge.End, for target: String?, at step: Int, _ chain: CausalChain, in graph: Graph

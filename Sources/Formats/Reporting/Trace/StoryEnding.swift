@@ -19,10 +19,10 @@ struct StoryEnding {
   }
 
   var line: Story.Line {
-    let last = chain.trace.last { anomaly.code == .overload || $0.root == chain.root }
+    let last = chain.trace.last { $0.root == chain.root }
     return Story.Line(
       text: AccountWording(account: account, subject: subject, about: "", count: anomaly.count, story: self).brief,
-      step: (event ?? last)?.step ?? 0,
+      step: anomaly.code == .overload ? anomaly.step : (event ?? last)?.step ?? 0,
       place: event?.place ?? words.place(named: account.worker ?? anomaly.subject) ?? standing.last?.place,
       kind: .anomaly)
   }
@@ -59,7 +59,12 @@ struct StoryEnding {
 
   var subject: String { enumerated(members.map(shortName), limit: 3) }
   var request: String { words.name(of: chain.root) }
-  var isChannel: Bool { if case .channel = words.place(named: anomaly.subject) { true } else { false } }
+  var isChannel: Bool { namesChannel(anomaly.subject) }
+
+  private func namesChannel(_ name: String) -> Bool {
+    if case .channel = words.place(named: name) { true } else { false }
+  }
+
   var staleWrite: String? { event.map { "\(words.worker($0)) overwrites \(subject) for \(request)" } }
   var secondBranch: String? { action.map { "\($0) as well" } }
   private var action: String? { event.map(words.action) }
@@ -79,6 +84,9 @@ struct StoryEnding {
       .withoutRepeats
     let kept = enumerated(nouns, limit: 3) + (done.count == 1 ? " stays" : " stay")
     let missing = members.count > 1 ? members.filter { !done.contains($0) } : skipped
+    if !missing.isEmpty, missing.allSatisfy(namesChannel) {
+      return "\(kept), but no message reaches \(enumerated(missing.map(shortName), limit: 3))"
+    }
     return kept
       + (missing.isEmpty ? ", and the rest is never done" : " without \(enumerated(missing.map(shortName), limit: 3))")
   }

@@ -13,7 +13,7 @@ struct LabLayout {
   var hasBorders: Bool
   /// The panes that share the strip at the bottom, one of them visible.
   private(set) var tabs: [Pane] = []
-  /// The panes that share the main pane on a screen that is too narrow for the problems.
+  /// The panes that share the main pane on a screen that is too low for a dock.
   private(set) var mainTabs: [Pane] = []
   /// The strip at the bottom, which also shows docked menus; nil where one pane has the whole screen.
   private(set) var dock: Rect?
@@ -109,6 +109,7 @@ struct LabLayout {
   func area(of menu: Menu) -> Rect? {
     switch menu.placement {
     case .floating: return nil
+    case .runs: return self[.story] == nil ? nil : self[.problems]
     case .dock:
       guard let dock else { return nil }
       let top = self[.time]?.y ?? dock.y
@@ -160,13 +161,15 @@ struct LabLayout {
       timeRows = 0
       hasHeadline = state.view != .run
     }
+    // The story has the same marks in words.
+    if timeRows == 1, state.focus.isAboutProblems { timeRows = 0 }
     let (time, strip) = lower.cut(top: timeRows)
-    let hasList = area.width >= 100 && state.lesson == nil
-    let (list, dock) = strip.cut(left: hasList ? min(48, area.width * 3 / 10) : 0)
-    let showsList = !hasList && (state.focus == .problems || state.focus == .runs)
-    panes = [(showsList ? state.focus : .graph, main)] + (time.isEmpty ? [] : [(.time, time)])
-    if hasList { panes.append((state.focus == .runs ? .runs : .problems, list)) }
-    if !hasList, state.lesson == nil { mainTabs = [.graph, .problems] }
+    let hasList = state.lesson == nil && (area.width >= 100 || state.leavesRoomForRuns)
+    let listWidth = state.isPickingRun ? area.width * 11 / 20 : max(26, area.width * 3 / 10)
+    let (list, dock) = strip.cut(left: hasList ? min(48, listWidth) : 0)
+    panes = [(!hasList && state.focus == .problems && state.lesson != nil ? .problems : .graph, main)]
+    if !time.isEmpty { panes.append((.time, time)) }
+    if hasList { panes.append((.problems, list)) }
     place(dock: dock, state)
   }
 
@@ -176,7 +179,8 @@ struct LabLayout {
     tabs = (isBeside ? [] : [.inspector]) + Pane.allCases.filter(\.isInStrip)
     if state.moment.logs.isEmpty || !state.showsLogs, state.bottom != .log { tabs.removeAll { $0 == .log } }
     let pane = state.showsStory ? .story : state.bottom
-    let isInspecting = state.focus == .inspector || state.isInspecting && state.fileErrors.isEmpty
+    let isInspecting =
+      !state.isPickingRun && (state.focus == .inspector || state.isInspecting && state.fileErrors.isEmpty)
     guard isBeside, isInspecting else {
       let hasFocus = state.focus.isInStrip || state.focus.isAboutProblems
       return panes.append((isInspecting && !hasFocus ? .inspector : pane, dock))
@@ -190,5 +194,14 @@ struct LabLayout {
     self.split = split
     panes = split.panes
     dock = split.dock
+  }
+}
+
+extension AppState {
+  /// On a narrow screen, only a story shares the dock with the list of runs.
+  fileprivate var leavesRoomForRuns: Bool {
+    isPickingRun
+      || showsStory && shownFix == nil && fileErrors.isEmpty && !showsEditPanel && !isExplaining
+        && (focus.isAboutProblems || !isInspecting)
   }
 }

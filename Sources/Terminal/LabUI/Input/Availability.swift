@@ -12,10 +12,11 @@ extension AppState {
   func refusal(of action: Action) -> String? {
     if let split, let target = split.position(after: action) { return split.refusal(toGoTo: target) }
     if graph.logAlone != nil, Self.needingDesign.contains(action) { return "this needs a design, and a log runs alone" }
+    if action == .playPause, replaysStory { return nil }
     switch action {
     case .stepForward, .tip, .playPause, .nextNotable, .nextChange:
       if isAtBound { return "the run was cut off here by a limit" }
-      if moment.step >= history.tip { return "this is the end of the branch" }
+      if moment.step >= history.tip { return "this is the end of the run" }
       if action == .nextNotable, notableStep(after: true) == nil { return "no later notable event" }
       if action == .nextChange, changeStep(after: true) == nil { return "\(name(of: selection)) has no later event" }
       return nil
@@ -29,7 +30,7 @@ extension AppState {
     case .bookmarks: return history.bookmarks.isEmpty ? "no bookmark is set" : nil
     case .viewBack: return views.earlier.isEmpty ? "no earlier position to return to" : nil
     case .viewForward: return views.later.isEmpty ? "nothing to go forward to" : nil
-    case .lastBranch: return views.lastBranch == nil ? "no other branch was visited" : nil
+    case .lastBranch: return views.lastBranch == nil ? "no other run was visited" : nil
     case .compare:
       return comparisons.isEmpty ? "there is only this one step" : nil
     case .faster: return playback.speed + 1 < Playback.speeds.count ? nil : "this is the highest speed"
@@ -65,7 +66,7 @@ extension AppState {
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
     case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
-      return isAtBound ? "the run was cut off here by a limit: step back to start a branch" : nil
+      return isAtBound ? "the run was cut off here by a limit: step back to change it" : nil
     case .whatIf, .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,

@@ -3,27 +3,42 @@ import Primitives
 import ProgressGraph
 import Screen
 import Stepping
+import Text
 
 extension AppState {
   /// What the key bar shows, the most useful first. Every hint works when it is shown.
   var hints: [(action: Action, hint: KeyBar.Hint)] {
     let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).withoutRepeats.filter { refusal(of: $0) == nil }
-      .prefix(5)
+      .prefix(hasTwoHintRows ? .max : 5)
     // Whoever sees only a few hints must see how to get help and how to leave.
     let first = width < 60 ? 1 : width < 80 ? 2 : working.count
     return (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap { action in
       guard let binding = keys.binding(of: action), let key = binding.keys.first else { return nil }
-      let pair: String? = key == .down ? glyphs.pick("↑↓", "Down") : key == .right ? glyphs.pick("←→", "Right") : nil
-      return (action, KeyBar.Hint(key: pair ?? key.name, name: hintName(of: action) ?? binding.name))
+      return (action, KeyBar.Hint(key: hintName(of: key), name: hintName(of: action) ?? binding.name))
     }
+  }
+
+  /// Beside a story, the hints that do not fit go on in the status line.
+  private var hasTwoHintRows: Bool { size >= .standard && lesson == nil && split == nil && focus.isAboutProblems }
+
+  /// The hints of the status line.
+  var overflowingHints: [(action: Action, hint: KeyBar.Hint)] {
+    guard hasTwoHintRows, layerHints == nil else { return [] }
+    let all = hints
+    return Array(all.dropFirst(KeyBar(all.map(\.hint)).placed(in: width, glyphs: glyphs).count))
+  }
+
+  /// One arrow stands for its pair.
+  func hintName(of key: Key) -> String {
+    key == .down ? glyphs.pick("↑↓", "Down") : key == .right ? glyphs.pick("←→", "Right") : key.name
   }
 
   private var wantedActions: [Action] {
     let isBroken = moment.properties.contains { $0.verdict == .violated }
     let step: Action = playback.isPlaying ? .playPause : refusal(of: .stepForward) == nil ? .stepForward : .stepBack
+    let runs: Action = isBroken ? .explain : problems.rows.isEmpty ? .check : .focusProblems
     if let actions = splitActions(step: step) { return actions }
     return switch focus {
-    case .graph where split?.counterpart.remedy != nil: [.open, .sideBySide, step, .tip]
     case .graph where view.showsCoupling:
       (witness == nil ? [] : [.open]) + (view == .matrix ? [.listView, .sideBySide] : [.matrix]) + [.nextView]
     case .graph where logView.showsAnatomy: [.nextView, step, .faultMenu, .sideBySide]
@@ -34,9 +49,10 @@ extension AppState {
     case .graph where lesson != nil: [step, .nextNotable, .tip, isBroken ? .explain : .faultMenu, .faultMenu, .whatIf]
     case .graph where selectedEdge != nil && lesson == nil: [.compareEdge, step, .nextEdge, .faultMenu, .whatIf]
     case .graph, .inspector:
-      [step, .playPause, isBroken ? .explain : problems.rows.isEmpty ? .check : .focusProblems, .faultMenu, .whatIf]
-        .withoutRepeats
-    case .problems, .story: (StoryPane(self).offer == nil ? [] : [.open]) + [.right, .down, .focusGraph, .whatIf]
+      [step, .playPause, .faultMenu, runs, view == .run ? .nextView : .whatIf]
+    case .problems, .story:
+      (StoryPane(self).offer == nil ? [] : [.open]) + [.down, .right, .playPause, .faultMenu, .nextView, .sideBySide]
+        + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf]
     case .runs: [.down, .branchMenu, .undo]
     case .time: [step, .firstStep, .tip]
     case .log: [step, .faultMenu, .enlargePane]
@@ -54,13 +70,13 @@ extension AppState {
     if action == .nextView, graph.logAlone != nil { return logView.showsAnatomy ? "lanes" : "anatomy" }
     if action == .restoreRule, logView.restoredRule != nil { return "without the rule" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
+    if action == .nextView { return view == .run ? "coupling" : "next view" }
     if focus.isAboutProblems {
-      return action == .open ? StoryPane(self).offer?.name : [.down: "problem", .right: "line"][action]
+      if action == .open { return StoryPane(self).offer?.name }
+      if action == .faultMenu { return "break \(clipped(name(of: selection), to: 12))" }
+      return [.down: "run", .right: "step", .sideBySide: "compare", .scenarioMenu: "scenarios"][action]
     }
-    if focus == .graph, split?.counterpart.remedy != nil {
-      return [.open: "write the fix", .sideBySide: "back"][action]
-    }
-    return [.down: "branch", .right: "select"][action]
+    return [.down: "run", .right: "select", .faultMenu: "break"][action]
   }
 
   /// A pane's tab: the key that focuses it, and its name.
@@ -71,14 +87,13 @@ extension AppState {
   func heading(of pane: Pane) -> String {
     if pane == .story { return StoryPane(self).title }
     if pane == .graph, logView.showsAnatomy { return "Anatomy" }
-    let count = pane == .problems && problems.errorCount > 0 ? " (\(problems.errorCount))" : ""
-    return (pane == .graph && graph.logAlone != nil ? view.title : pane.title) + count
+    return pane == .graph && graph.logAlone != nil ? view.title : pane.title
   }
 
   /// The key bar while a menu or a prompt is open.
   var layerHints: [KeyBar.Hint]? {
     switch layers.last {
-    case nil: whatIfHints
+    case nil: previewHints ?? whatIfHints
     case .decision: cardHints
     case .menu(let menu) where !menu.page.isEmpty:
       pageHints(of: menu)

@@ -30,7 +30,8 @@ extension AppState {
   }
 
   private mutating func click(at point: Point, _ layout: LabLayout) -> [Command] {
-    if layout.keyBar.contains(point), !whatIf.isOpen {
+    if layout.keyBar.contains(point) || layout.notice.contains(point), !showsEditPanel {
+      let hints = layout.keyBar.contains(point) ? hints : overflowingHints
       let placed = KeyBar(hints.map(\.hint)).placed(in: layout.keyBar.width, glyphs: glyphs)
       return placed.firstIndex { $0.columns.contains(point.x) }.map { perform(hints[$0].action) } ?? []
     }

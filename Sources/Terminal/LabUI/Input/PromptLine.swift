@@ -19,7 +19,7 @@ struct PromptLine {
     case .answer: "your answer: "
     case .editValue(let question): question.label + (question.label.hasSuffix("?") ? " " : ": ")
     case .newDesign: "file of the new design: "
-    case .branchName: "name of the branch: "
+    case .branchName: "name of the run: "
     }
   }
 

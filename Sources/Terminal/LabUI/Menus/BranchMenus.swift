@@ -35,37 +35,6 @@ extension AppState {
 
   // MARK: Menus
 
-  func branchMenu() -> Menu {
-    let listed = history.listed
-    let deleted = history.branches.indices.filter { history.branches[$0].isDeleted }
-    let widest = history.branches.map { TextWidth.of($0.name, glyphs: glyphs) }.max() ?? 0
-    let items = (listed + deleted).map { position in
-      let branch = history.branches[position]
-      var label = TextWidth.padded(branch.name, to: min(widest, width / 3), glyphs: glyphs)
-      if let origin = branch.origin { label += "  from \(history.branches[origin.branch].name) at step \(origin.step)" }
-      label += "  \(branch.tip) steps"
-      if !branch.codes.isEmpty { label += "  " + branch.codes.joined(separator: " ") }
-      if branch.isDeleted { label += "  (deleted; Enter restores it)" }
-      let isCurrent = position == history.current
-      var item = Menu.Item(
-        keyName: isCurrent ? "*" : " ", label: label, detail: branch.detail, effect: .command(.switchBranch(position)),
-        refusal: isCurrent ? "this branch is shown already" : nil)
-      if !branch.isDeleted { item.verbs = verbs(for: position, isOnly: listed.count == 1) }
-      return item
-    }
-    return Menu(title: "Branches", items: items, cursor: listed.firstIndex(of: history.current) ?? 0)
-  }
-
-  private func verbs(for position: Int, isOnly: Bool) -> [Menu.Verb] {
-    var verbs = [Menu.Verb(key: .character("r"), name: "rename", effect: .renameBranch(position))]
-    if !isOnly { verbs.append(Menu.Verb(key: .character("d"), name: "delete", effect: .deleteBranch(position))) }
-    if position != history.current {
-      verbs.append(
-        Menu.Verb(key: .character("c"), name: "compare", effect: .command(.compareBranches(history.current, position))))
-    }
-    return verbs
-  }
-
   func bookmarkMenu() -> Menu {
     let items = history.bookmarks.enumerated().map { rank, point in
       let isHere = point == currentView.point
@@ -89,12 +58,5 @@ extension AppState {
   private func sign(at point: LabPoint) -> String {
     guard point.branch == history.current else { return history.branches[point.branch].summary }
     return history.events.last { $0.step <= point.step }.map { $0.sentence } ?? ""
-  }
-}
-
-extension BranchSummary {
-  /// What makes it differ, and how it ended in other versions.
-  fileprivate var detail: String {
-    (earlier.map { "was \($0.words)" } + [summary]).filter { !$0.isEmpty }.joined(separator: "; ")
   }
 }

@@ -18,27 +18,7 @@ extension AppState {
       notice = "the check is done; \(keys.keyName(of: .check)) lists what it found"
       return
     }
-    open(.menu(menu(report)))
-  }
-
-  /// What a check found: each violation opens as a branch, at its step.
-  func menu(_ report: GraphReport) -> Menu {
-    var list = ProblemList()
-    list.show(report)
-    var items = list.rows.filter { $0.position != nil }.map(\.item)
-    let search = report.search
-    if items.isEmpty {
-      let isAll = !report.isOpen && report.reservationWords.isEmpty && report.expectations.allSatisfy(\.holds)
-      let runs = "\(search?.runs ?? 0) runs \(search?.races == nil ? "with one fault each" : "with races and faults")"
-      items = [Menu.Item(label: isAll ? "all expectations hold" : "nothing fails", effect: nil, refusal: runs)]
-    }
-    items += list.rows.dropFirst(list.errorCount == 0 ? 1 : 0).filter { $0.position == nil }.map(\.item)
-    items.append(
-      Menu.Item(
-        key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",
-        effect: .command(.check(faults: 2))))
-    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", cut short")" } ?? ""
-    return Menu(title: "What the check found: \(extent)", items: items)
+    open(.menu(runPicker(.problems)))
   }
 
   /// Selects who did at this step what a finding is about: `DUP email` was done by somebody. Where nobody did anything,
@@ -47,7 +27,9 @@ extension AppState {
     if focus.isInStrip, finding != nil { focus = .graph }
     if finding != openedProblem { panes.story = StoryState(about: finding) }
     let subject = if case .anomaly(_, let subject)? = finding { subject } else { "" }
-    if case .anomaly(let code, _)? = finding { problems.select(FailureID(code, subject)) }
+    panes.story.openingStep = moment.step
+    panes.runs.isOpening = false
+    if opening == .onProblem { renewWriteMark() }
     let anomaly = history.events.first { $0.step == moment.step && $0.kind == .anomaly }
     let named = places.first { name(of: $0) == subject }
     let doer = graph.steps.first { $0.label == subject }.map { Edge.End.node(graph[$0.handler].node) }

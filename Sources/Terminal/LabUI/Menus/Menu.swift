@@ -16,6 +16,7 @@ public struct Menu: Sendable {
     case menu(Menu)
     case prompt(Prompt)
     case show(LabPoint)
+    case pickRun(RunID)
     case renameBranch(Int)
     case deleteBranch(Int)
     /// Selects what a difference is about, in the pane that shows it.
@@ -74,7 +75,7 @@ public struct Menu: Sendable {
 
   /// Where it is drawn. On a screen without that place it floats.
   public enum Placement: Sendable {
-    case floating, dock
+    case floating, dock, runs
   }
 
   public var title: String

@@ -119,6 +119,8 @@ extension AppState {
       return (popup, space(besideLessonFor: menu, in: layout))
     }
     popup.isDocked = true
+    // The story pane has the room for it.
+    if menu.placement == .runs { popup.footer = "" }
     return (popup, area)
   }
 }

@@ -83,21 +83,4 @@ extension AppState {
       label: binding.help, detail: binding.name,
       effect: .action(binding.action), refusal: refusal(of: binding.action))
   }
-
-  func scenarioMenu() -> Menu {
-    // A file may have a calm scenario of its own, with a load of its own.
-    let isNamed = graph.scenarios.contains { $0.name == "calm" }
-    var items = [
-      Menu.Item(
-        key: .character("0"), label: isNamed ? "no scenario" : "calm", detail: "default load, no fault",
-        effect: .command(.startScenario(nil)))
-    ]
-    for (position, scenario) in graph.scenarios.enumerated() {
-      let summary = scenario.summary.isEmpty ? scenario.faults.map(\.text).joined(separator: " ") : scenario.summary
-      items.append(
-        Menu.Item(
-          key: Self.digit(position), label: scenario.name, detail: summary, effect: .command(.startScenario(position))))
-    }
-    return Menu(title: "Run a scenario", items: items)
-  }
 }

@@ -3,6 +3,7 @@ import Remedies
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 import Text
 
@@ -14,7 +15,7 @@ extension AppState {
   func fixItems(for explanation: Explanation) -> [Menu.Item] {
     guard let advice = explanation.advice else { return [] }
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
-      return wrapped(advice.sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
+      return wrapped(advice.withoutEdit, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
     }
     let file = edit.patch.file.split(separator: "/").last ?? ""
     // A long name would push the keys out of a narrow dock.
@@ -22,7 +23,7 @@ extension AppState {
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
     let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
     var item = item(
-      running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.brief)")
+      running: edit, label: "\(name)  \(place)  \(edit.brief)")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
     return [item]
   }
@@ -41,9 +42,7 @@ extension AppState {
   mutating func pressAmongFixes(_ key: Key, in menu: Menu) -> [Command]? {
     let edits = menu.items.compactMap(\.reviewedEdit)
     guard key == Self.writeKey, let first = edits.first else { return nil }
-    // After trying one beside the design, that is the one to write, unless the cursor was moved to another.
-    let (selected, tried) = (menu.selected?.reviewedEdit ?? first, edits.first { $0 == split?.counterpart.remedy })
-    review(selected == first ? tried ?? first : selected)
+    review(menu.selected?.reviewedEdit ?? first)
     return []
   }
 
@@ -54,11 +53,11 @@ extension AppState {
       return plan.holds ? [] : [.heading(none + (isCut ? " headway fix --budget 5m searches on." : ""), Style(.muted))]
     }
     let fixes = plan.offers.enumerated().map { position, fix in
-      var item = item(running: DesignEdit(fix), as: "remedy \(position + 1)", label: "\(fix.sizeWords): \(fix.title)")
+      var item = item(running: DesignEdit(fix), label: "\(fix.sizeWords): \(fix.title)")
       (item.key, item.keyName) = (Self.digit(position), String(position + 1))
       let remarks =
         fix.changes.assumptions.map { "Assumes that \($0). " } + fix.priceWords.prefix(1).map { "Price: \($0). " }
-      item.detail = "Enter runs it beside this one, p accepts it in parts. " + remarks.joined()
+      item.detail = "Enter tries it, p accepts it in parts. " + remarks.joined()
       item.verbs.append(Menu.Verb(key: .character("p"), name: "pick parts", effect: .edit(.pick(fix.parts))))
       return item
     }
@@ -72,8 +71,8 @@ extension AppState {
       + fixes + (names.isEmpty ? [] : [.heading("Still open: \(names)", Style(.warning))])
   }
 
-  private func item(running edit: DesignEdit, as title: String, label: String) -> Menu.Item {
-    var item = Menu.Item(label: label, effect: .command(.change(.run(edit, title: title))), hint: "try it")
+  private func item(running edit: DesignEdit, label: String) -> Menu.Item {
+    var item = Menu.Item(label: label, effect: .command(.change(.run(edit))), hint: "try it")
     item.verbs = [
       Menu.Verb(key: Self.writeKey, name: isEditable ? "write it" : "show it", effect: .edit(.review(edit)))
     ]
@@ -81,7 +80,7 @@ extension AppState {
   }
 
   private static func name(of defect: Defect) -> String {
-    let anomaly = AnomalyCode(rawValue: defect.code)?.headline(of: defect.subject)
+    let anomaly = AnomalyCode(rawValue: defect.code).map { FailureID($0, defect.subject).plainWords }
     let name = anomaly ?? (defect.code.isEmpty ? defect.subject : "\(defect.code) at \(defect.subject)")
     switch defect.source {
     case .scenario(let scenario): return "\(name) in \(scenario)"

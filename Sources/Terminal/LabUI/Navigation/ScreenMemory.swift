@@ -21,6 +21,7 @@ extension AppState {
     if case .anomaly(let code, let subject)? = openedProblem, showsStory {
       words.append("story=\(code.rawValue) \(subject)")
     }
+    if storyDocking == .docked { words.append("docked") }
     if logView.showsAnatomy { words.append("anatomy") }
     if boundaries != nil { words.append("boundaries") }
     if isEnlarged { words.append("enlarged") }
@@ -51,6 +52,7 @@ extension AppState {
         let code = AnomalyCode(rawValue: String(value.prefix { $0 != " " }))
         panes.story = StoryState(
           about: code.map { .anomaly($0, subject: String(value.dropFirst($0.rawValue.count + 1))) })
+      case "docked": if graph.logAlone == nil { storyDocking = .docked }
       case "anatomy": logView.showsAnatomy = graph.logAlone != nil
       case "boundaries": showBoundaries(graph.logAlone == nil)
       case "enlarged": isEnlarged = true
@@ -60,6 +62,7 @@ extension AppState {
     }
     // Last, because a view takes the focus.
     focus = Pane.allCases.first { words.contains("focus=\($0.rawValue)") } ?? focus
+    if focus == .runs || focus.isAboutProblems { focus(on: focus) }
     let pan = look.pan
     refreshDrawing()
     // Making the drawing anew shows the selection; where the person had it is closer to what was left.

@@ -10,17 +10,18 @@ public enum Pane: Int, CaseIterable, Sendable {
   case lanes = 6
   case properties = 7
   case progress = 8
+  /// The list of runs, beside their story.
   case problems = 9
-  /// These have no digit; Tab reaches them.
+  /// The same list for a log alone, which has no story pane.
   case runs = 10
   case story = 11
 
-  var title: String { "\(self)".capitalizedFirst }
+  var title: String { "\(self == .problems ? .runs : self)".capitalizedFirst }
 
   /// A log alone has no work to show in the others.
   static let ofLogAlone: [Pane] = [.graph, .time, .log, .events, .properties, .runs]
 
-  /// These two work as one: the story is that of the selected problem.
+  /// These two work as one: the story is that of the selected run.
   public var isAboutProblems: Bool { self == .problems || self == .story }
 
   /// Shares the strip at the bottom with others.

@@ -12,8 +12,7 @@ extension AppState {
     case .lanes: panes.lanes
     case .properties: panes.properties
     case .progress: panes.progress
-    case .problems: problems
-    case .runs: panes.runs
+    case .problems, .runs: panes.runs
     case .story: panes.story
     }
   }
@@ -33,8 +32,7 @@ extension AppState {
     case .lanes: panes.lanes.handle(input, in: lab)
     case .properties: panes.properties.handle(input, in: lab)
     case .progress: panes.progress.handle(input, in: lab)
-    case .problems: problems.handle(input, in: lab)
-    case .runs: panes.runs.handle(input, in: lab)
+    case .problems, .runs: panes.runs.handle(input, in: lab)
     case .story: panes.story.handle(input, in: lab)
     }
   }
@@ -59,7 +57,7 @@ extension AppState {
     case .action(let action): return perform(action)
     case .seek(let step): return seek(step)
     case .show(let point): return jump(to: point)
-    case .openProblem(let row): return openProblem(row)
+    case .openRun(let id): return open(run: id)
     case .pass(let input, let pane): return send(input, to: pane)
     case .select(let wanted):
       select(wanted)

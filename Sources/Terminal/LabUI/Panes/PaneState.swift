@@ -48,13 +48,12 @@ enum PaneRequest {
   /// Selects the next (1) or previous (-1) edge of the selection.
   case selectEdge(Int)
   case selectReplica(MachineID)
-  /// Shows a row of the problems.
-  case openProblem(Int)
+  case openRun(RunID)
   case pass(PaneInput, to: Pane)
   case notice(String)
 }
 
-/// The states of all panes but the main one and the problems.
+/// The states of all panes but the main one.
 struct PaneStates: Sendable {
   var inspector = InspectorPane.State()
   var time = TimelinePane.State()
@@ -63,7 +62,7 @@ struct PaneStates: Sendable {
   var lanes = LanesPane.State()
   var properties = PropertiesPane.State()
   var progress = ProgressPane.State()
-  var runs = RunsPane.State()
+  var runs = RunsPane()
   var story = StoryState()
 }
 

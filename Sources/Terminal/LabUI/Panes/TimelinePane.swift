@@ -97,7 +97,7 @@ struct TimelinePane {
   }
 
   private func nameWidth(in area: Rect) -> Int {
-    area.width >= 60 ? min(area.width / 3, TextWidth.of(history.branches[history.current].name, glyphs: glyphs)) : 0
+    area.width >= 60 ? min(area.width / 3, TextWidth.of(state.name(ofRun: history.current), glyphs: glyphs)) : 0
   }
 
   /// Draws one line: ruler, marks and cursor, with the name of the branch at the right.
@@ -112,7 +112,7 @@ struct TimelinePane {
     let nameWidth = nameWidth(in: area)
     if nameWidth > 0 {
       grid.write(
-        history.branches[history.current].name, at: Point(x: end + label(ofTip: history.current).count + 2, y: area.y),
+        state.name(ofRun: history.current), at: Point(x: end + label(ofTip: history.current).count + 2, y: area.y),
         style: Style(.title), limit: nameWidth, glyphs: glyphs)
     }
   }

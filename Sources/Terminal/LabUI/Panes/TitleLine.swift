@@ -15,8 +15,8 @@ struct TitleLine {
   /// The most important first, each with its place from the left.
   private let parts: [(place: Int, line: StyledLine)]
   private let status: [StyledLine]
-  /// Nil while no expectation is decided. The long form is shown only where it displaces nothing.
-  private let verdict: (short: StyledLine, long: StyledLine)?
+  /// That of the design, the longest form first. A longer one is shown only where it leaves room for the file.
+  private let verdicts: [StyledLine]
   private let view: LabView
   /// Empty for a log alone.
   private let views: [LabView]
@@ -27,9 +27,6 @@ struct TitleLine {
     (view, viewKey, glyphs) = (state.view, state.keys.keyName(of: .nextView), state.glyphs)
     views = state.graph.logAlone == nil ? state.offeredViews : []
     let history = state.history
-    let branch = state.machineNames(history.branches[history.current].name)
-    let listed = history.listed
-    let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]
     // One file holds each design of a lesson in turn.
     let file =
@@ -42,43 +39,22 @@ struct TitleLine {
     if let rule = state.logView.restoredRule { parts.append((6, StyledLine("with \(rule)", Style(.good, bold: true)))) }
     parts.append((1, StyledLine(file, Style(.title, bold: true))))
     parts.append((5, StyledLine("t=\(time)", Style(.muted))))
-    if listed.count > 1, !state.focus.isAboutProblems {
-      parts.append((3, StyledLine("branch \(branch) \(number)/\(listed.count)")))
-    } else if !state.isFileChanged, let check = state.problems.verdictLine {
-      parts.insert((2, check), at: parts.count - 1)
+    let isBroken = state.moment.properties.contains { $0.verdict == .violated }
+    if isBroken, !views.isEmpty, !state.focus.isAboutProblems {
+      parts.insert((6, StyledLine("this run fails", Style(.bad, bold: true))), at: parts.count - 1)
     }
-    if state.seed != 1 { parts.append((2, StyledLine("seed \(state.seed)", Style(.muted)))) }
+    if state.seed != 1 { parts.append((3, StyledLine("seed \(state.seed)", Style(.muted)))) }
     if !state.moment.activeFaults.isEmpty {
       parts.append((6, StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true))))
     }
     self.parts = parts + (state.playback.isPlaying ? [(7, StyledLine(state.speedText, Style(.muted)))] : [])
-    let properties = state.moment.properties.filter { $0.verdict != .observed }
-    let broken = properties.filter { $0.verdict == .violated }.count
-    // What only the end of the run decides does not hold yet.
-    let held = properties.filter { $0.verdict == .holds }.count
-    let total = counted(properties.count, "expectation")
-    let hold = held == 1 ? "holds" : "hold"
-    if views.isEmpty {
-      verdict =
-        broken > 0
-        ? (StyledLine("BROKEN", Style(.bad, bold: true)), StyledLine("INVARIANT BROKEN", Style(.bad, bold: true))) : nil
-    } else if state.focus.isAboutProblems {
-      verdict = nil
-    } else if broken > 0 {
-      let style = Style(.bad, bold: true)
-      verdict = (StyledLine("\(broken) broken", style), StyledLine("\(broken) of \(total) broken", style))
-    } else if held > 0, held < properties.count {
-      // A fraction would read as if the others had failed.
-      verdict = (StyledLine("\(held) \(hold)"), StyledLine("\(held) \(hold), \(properties.count - held) not tested"))
-    } else if held > 0 {
-      verdict = (StyledLine("\(held)/\(properties.count) \(hold)"), StyledLine("\(held) of \(total) \(hold)"))
-    } else {
-      verdict = nil
-    }
+    let invariant = isBroken ? ["INVARIANT BROKEN", "BROKEN"].map { StyledLine($0, Style(.bad, bold: true)) } : []
+    verdicts = views.isEmpty ? invariant : state.verdictLines
     let isAtTip = state.split?.isOver ?? (state.moment.step == history.tip)
     let bound = StyledLine(state.width < 80 ? "cut" : "cut at a limit", Style(.warning, bold: true))
     let modes = [
-      state.whatIf.isOpen ? "EDITING" : nil, state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT END" : nil,
+      state.whatIf.isOpen ? "EDITING" : nil,
+      state.playback.isPlaying ? "PLAYING" : isAtTip && state.shownFix == nil ? "AT END" : nil,
     ]
     let edits = StyledLine("+\(counted(state.whatIf.editCount, "edit"))", Style(.warning, bold: true))
     status =
@@ -89,7 +65,7 @@ struct TitleLine {
   /// The names of the views at the right end, after the key that switches between them. They appear once the user has
   /// left the first, and a narrow header has room only for the current one.
   private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
-    guard area.width >= 80, !views.isEmpty else { return nil }
+    guard area.width >= 80, !views.isEmpty, view != .run || area.width >= 100 else { return nil }
     let isCompact = (120..<160).contains(area.width)
     let shown = area.width >= 120 ? views : [view]
     let titles = view == .run ? ["views"] : shown.map { isCompact && $0 == .safety ? "Safe?" : $0.title }
@@ -115,33 +91,20 @@ struct TitleLine {
 
   private func drawPosition(into grid: inout Grid, in area: Rect) {
     let width = { (line: StyledLine) in TextWidth.of(line.text, glyphs: glyphs) + 2 }
-    var lasting = status
-    if let verdict {
-      let others: Int = (parts.map(\.line) + status).map(width).reduce(1, +)
-      lasting.append(others + width(verdict.long) <= area.width ? verdict.long : verdict.short)
-    }
-    var kept: [(place: Int, line: StyledLine)] = []
-    var used = 1 + lasting.map(width).reduce(0, +)
+    var used = 1 + status.map(width).reduce(0, +)
+    let needed = used + parts.prefix(2).map { width($0.line) }.reduce(0, +)
+    let verdict = verdicts.first { needed + width($0) <= area.width } ?? verdicts.last
+    var kept: [(place: Int, line: StyledLine)] = verdict.map { [(2, $0)] } ?? []
+    used += verdict.map(width) ?? 0
     for part in parts {
-      guard used + width(part.line) <= area.width || kept.isEmpty else { break }
+      guard used + width(part.line) <= area.width || part.place == parts[0].place else { break }
       kept.append(part)
       used += width(part.line)
     }
     var x = area.width > 30 ? area.x + 1 : area.x
-    for line in kept.sorted(by: { $0.place < $1.place }).map(\.line) + lasting where x < area.maxX {
+    for line in kept.sorted(by: { $0.place < $1.place }).map(\.line) + status where x < area.maxX {
       grid.write(line, at: Point(x: x, y: area.y), limit: area.maxX - x, glyphs: glyphs)
       x += width(line)
     }
-  }
-}
-
-extension ProblemList {
-  fileprivate var verdictLine: StyledLine? {
-    guard status == .finished, let verdict = summary?.verdict else { return nil }
-    guard errorCount > 0 else {
-      return StyledLine("check: \(verdict.rawValue)", Style(verdict == .pass ? .good : .warning, bold: true))
-    }
-    let isKnown = !rows.contains { $0.mark == .violated && $0.problem?.isOpen == true }
-    return StyledLine(counted(errorCount, isKnown ? "known problem" : "problem"), Style(.bad, bold: true))
   }
 }

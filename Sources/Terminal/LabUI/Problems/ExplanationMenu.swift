@@ -35,16 +35,28 @@ extension AppState {
     var why = DockedExplanation(explanation)
     why.firstStep = step
     panes.story.show(why)
+    refreshDrawing()
+  }
+
+  /// Shows the story of the present run. A run that was opened for its failure moves on to the story's last line.
+  mutating func dock(_ explanation: Explanation) -> [Command] {
+    guard !focus.isInStrip else { return [] }
+    panes.story.show(DockedExplanation(explanation))
+    guard panes.story.openingStep.take() == moment.step, let last = panes.story.steps.last, last > moment.step else {
+      return []
+    }
+    return [.go(to: last)]
   }
 
   /// The places of the causal lines, for the map to number.
   var explainedPath: [Edge.End] {
     guard let why = panes.story.why, moment.step >= why.firstStep else { return [] }
-    return why.story.lines.map { $0.place ?? why.story.lines.compactMap(\.place).first ?? selection }
+    guard let first = why.story.lines.compactMap(\.place).first else { return [] }
+    return why.story.lines.reduce(into: []) { path, line in path.append(line.place ?? path.last ?? first) }
   }
 
   /// The position in `explainedPath` of the story's selected line.
-  var selectedStoryLine: Int? { explainedPath.isEmpty ? nil : StoryPane(self).cursor }
+  var selectedStoryLine: Int? { explainedPath.isEmpty ? nil : panes.story.cursor(at: moment.step) }
 
   /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
   mutating func add(advised explanation: Explanation) {
@@ -52,7 +64,8 @@ extension AppState {
     guard why?.explanation.question == explanation.question,
       why?.explanation.evidence?.topic == explanation.evidence?.topic
     else { return }
-    let advised = DockedExplanation(explanation)
+    var advised = DockedExplanation(explanation)
+    advised.isAdvised = true
     panes.story.show(advised)
     for (position, layer) in layers.enumerated() {
       guard case .menu(let older) = layer, older.isExplanation else { continue }
@@ -80,7 +93,7 @@ extension AppState {
           effect: .command(.explain(.place(selection)))))
     }
     var menu = Menu(title: story.title, items: items, cursor: cursor)
-    (menu.placement, menu.isExplanation, menu.awaitsRemedies) = (.dock, true, explanation.advice != nil)
+    (menu.placement, menu.isExplanation, menu.awaitsRemedies) = (.dock, true, why.isAdvised)
     return menu
   }
 

@@ -1,9 +1,12 @@
+import LabEngine
 import Primitives
 import ProgressGraph
 import Remedies
+import Reporting
 import Results
 import Screen
 public import Stepping
+import Tracing
 
 /// How far the lab is in choosing its own first screen.
 public enum Opening: Sendable {
@@ -16,7 +19,21 @@ public enum Opening: Sendable {
   case over
 }
 
-/// Opening problems and their stories.
+/// Whether the dock tells the story of whichever run is shown.
+enum StoryDocking {
+  case closed, docked
+  /// The user has asked for another pane. Esc brings the story back.
+  case covered
+}
+
+/// What the story pane is waiting for.
+public enum StoryWork: Equatable, Sendable {
+  case story(branch: Int, Riddle?)
+  /// The fix for `AppState.explanation`, which this title tells from another of the same run.
+  case advice(branch: Int, title: String)
+}
+
+/// Opening runs and their stories.
 extension AppState {
   /// The anomaly whose story is shown, or is to be shown.
   public var openedProblem: Riddle? { panes.story.problem }
@@ -28,8 +45,44 @@ extension AppState {
 
   /// True if the Story pane has the dock.
   var showsStory: Bool {
-    if focus == .story || !fileErrors.isEmpty && !focus.isInStrip || opening == .awaitingCheck { return true }
-    return focus == .problems && problems.cursor != nil || panes.story.why.map { moment.step >= $0.firstStep } == true
+    if focus.isAboutProblems || !fileErrors.isEmpty && !focus.isInStrip || opening == .awaitingCheck { return true }
+    if storyDocking == .docked || isPickingRun && lesson == nil { return true }
+    return panes.story.why.map { moment.step >= $0.firstStep } == true
+  }
+
+  public var explanation: Explanation? { panes.story.why?.explanation }
+
+  public var missingStory: StoryWork? {
+    if let why = panes.story.why {
+      guard case .violation = why.explanation.question, !why.isAdvised, !isInChallenge else { return nil }
+      return .advice(branch: history.current, title: why.story.title)
+    }
+    guard focus.isAboutProblems || storyDocking == .docked, graph.logAlone == nil, split == nil, !focus.isInStrip,
+      opening != .awaitingCheck, !panes.runs.isOpening, describedRow == nil
+    else { return nil }
+    return .story(branch: history.current, openedProblem)
+  }
+
+  /// The selected row, if the story pane describes it because it has no run.
+  var describedRow: ProblemRow? { problems.selected.flatMap { $0.command == nil ? $0 : nil } }
+
+  /// True if the story is about the design as a whole, so that a changed design has to choose its story anew.
+  public var isOnVerdict: Bool { focus.isAboutProblems && describedRow != nil }
+
+  /// True while the lab is still choosing or reading the story that it opens on.
+  var isAwaitingStory: Bool { opening != .over && panes.story.why == nil && describedRow == nil }
+
+  /// True if playing starts from the beginning, because the story has been told to its end.
+  var replaysStory: Bool {
+    guard !playback.isPlaying, split == nil, moment.step > 0, storyDocking == .docked else { return false }
+    return moment.step >= (focus.isAboutProblems ? panes.story.steps.last ?? history.tip : history.tip)
+  }
+
+  /// In a lesson, the story would give the answers away.
+  mutating func dockStory() {
+    guard lesson == nil, graph.logAlone == nil else { return }
+    storyDocking = .docked
+    isInspecting = false
   }
 
   /// Shows the story of the present run, with the keys.
@@ -37,28 +90,40 @@ extension AppState {
     problems.select(row: nil)
     selectCulprit(of: problem)
     focus(on: .story)
+    refreshDrawing()
   }
 
   mutating func list(_ report: GraphReport) -> [Command] {
     problems.show(report)
-    if case .anomaly(let code, let subject)? = openedProblem { problems.select(FailureID(code, subject)) }
+    if case .anomaly(let code, let subject)? = openedProblem, isRunOfProblem(history.current) {
+      problems.select(FailureID(code, subject))
+    }
     guard opening == .awaitingCheck, let worst = problems.worst else { return [] }
     opening = .onProblem
     focus(on: .story)
-    return openProblem(worst)
+    return open(run: .problem(worst))
   }
 
   /// Moves the cursor of the list, and shows the run of the row that it lands on.
-  mutating func openProblem(_ position: Int) -> [Command] {
-    problems.select(row: position)
-    guard let row = problems.selected else { return [] }
+  mutating func open(run id: RunID) -> [Command] {
     playback.isPlaying = false
     isInspecting = false
-    if let command = row.command { return [command] }
-    // The map must not go on showing the failure of another row.
-    panes.story = StoryState()
-    if let place = places.first(where: { name(of: $0) == row.problem?.subject }) { reveal(place) }
-    return (busy.isEmpty ? [] : [.letGo]) + (moment.step > 0 ? [.go(to: 0)] : [])
+    problems.select(row: nil)
+    panes.runs = RunsPane(chosen: id, isOpening: true)
+    switch id {
+    case .scenario(let position): return [.showScenario(position)]
+    case .own(let branch):
+      panes.runs.isOpening = false
+      let step = graph.logAlone == nil ? history.branches[branch].tip : moment.step
+      return (busy.isEmpty ? [] : [.letGo]) + [.show(LabPoint(branch: branch, step: step))]
+    case .problem(let position):
+      problems.select(row: position)
+      if let command = problems.selected?.command { return [command] }
+      // The map must not go on showing the failure of another row.
+      panes.story = StoryState()
+      if let place = places.first(where: { name(of: $0) == problems.selected?.problem?.subject }) { reveal(place) }
+      return [.showScenario(nil)]
+    }
   }
 
   /// Returns false for a key that does not answer the selected question.

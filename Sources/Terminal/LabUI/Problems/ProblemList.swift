@@ -25,7 +25,9 @@ public struct ProblemList: Sendable {
   private(set) var summary: CheckSummary?
   /// Nil while no row is open.
   private(set) var cursor: Int?
-  private var tally: ProblemTally?
+  /// By name, once the check has finished. For lookup only.
+  private(set) var scenarioMarks: [String: PropertyStatus.Verdict] = [:]
+  private(set) var tally: ProblemTally?
   /// That of the design before its file was last saved.
   private var former: ProblemTally?
 
@@ -75,6 +77,7 @@ public struct ProblemList: Sendable {
     status = .finished
     summary = CheckSummary(report)
     tally = now
+    scenarioMarks = Dictionary(report.scenarios.map { ($0.name, $0.mark) }) { first, _ in first }
   }
 
   /// Remembers what the design had before its file changed.
@@ -120,6 +123,13 @@ public struct ProblemList: Sendable {
     gaps += report.reservationWords.map { ($0, "headway check says more") }
     if report.isOpen || report.search == nil { gaps.append(("search incomplete", "headway check says why")) }
     return gaps.map { ProblemRow(.note($1), .open, $0) }
+  }
+}
+
+extension ScenarioReport {
+  fileprivate var mark: PropertyStatus.Verdict {
+    if !violated.isEmpty || !passed && isComplete { return .violated }
+    return !isComplete ? .open : outcome.isEmpty ? .holds : .observed
   }
 }
 

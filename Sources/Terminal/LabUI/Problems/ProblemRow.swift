@@ -5,10 +5,11 @@ import Remedies
 import Reporting
 import Results
 import Screen
+import SessionText
 import Stepping
 import Text
 
-/// One line of the Problems pane.
+/// One finding of the check, in the list of runs.
 struct ProblemRow: Sendable {
   indirect enum Subject: Sendable {
     /// The check has found no error.
@@ -32,15 +33,12 @@ struct ProblemRow: Sendable {
 
   init(_ problem: Problem, position: Int?) {
     self.init(
-      .problem(problem, position: position), problem.severity == .error ? .violated : .observed, problem.headline)
+      .problem(problem, position: position), problem.severity == .error ? .violated : .observed, problem.plainWords)
   }
 
   init(_ question: OpenQuestion) {
-    let (code, subject) = (question.failure.code, clipped(question.failure.subject))
     let label =
-      question.isRepeatedCall
-      ? "\(subject) is called twice"
-      : code == .orphan ? "\(subject) fails, yet work is done" : code.headline(of: subject)
+      question.isRepeatedCall ? "\(clipped(question.failure.subject)) is called twice" : question.failure.plainWords
     self.init(.question(question), .open, label)
   }
 
@@ -59,13 +57,14 @@ struct ProblemRow: Sendable {
 
   var style: Style { Style(mark == .violated ? .bad : mark == .holds ? .good : .warning) }
 
-  /// The same line in the menu of the check.
-  var item: Menu.Item {
-    let note = if case .note(let text) = subject { text } else { problem?.message }
-    return Menu.Item(
-      key: command == nil ? nil : position.flatMap(AppState.digit),
-      label: label + (problem?.suppression == .declared ? " (known)" : ""),
-      detail: problem?.runWords ?? (question == nil ? "" : "no expectation forbids this"),
-      effect: command.map { .command($0) }, refusal: command == nil ? note : nil, style: style)
+  /// Nil for the verdict.
+  var detail: String? {
+    switch subject {
+    case .verdict: nil
+    case .problem(let problem, _):
+      (problem.suppression == .declared ? "known; " : "") + (problem.runWords ?? problem.message)
+    case .question: "no expectation forbids this"
+    case .note(let text): text
+    }
   }
 }

@@ -10,13 +10,15 @@ import Stepping
 import Text
 import Tracing
 
-/// Says why the selected problem happens and what fixes it, or what a design without errors survives.
+/// Tells the selected run and what fixes it, or what a design without errors survives.
 struct StoryPane {
   struct Line {
     var text: StyledLine
     var step: Int?
     var place: Edge.End?
     var run: RunSpecification?
+    /// Of its rows after the first.
+    var indent = 3
   }
 
   private(set) var title = "Story"
@@ -25,10 +27,8 @@ struct StoryPane {
   /// What Enter does.
   private(set) var offer: (name: String, request: PaneRequest)?
   /// What stays in sight below the lines, the longest form first.
-  private var endings: [StyledLine] = []
+  private var endings: [[StyledLine]] = []
   @Boxed private var lab: AppState
-
-  private static let mostEvents = 7
 
   init(_ lab: AppState) {
     self.lab = lab
@@ -36,15 +36,22 @@ struct StoryPane {
     if !lab.fileErrors.isEmpty {
       title = "The file has errors; the map shows its last good version"
       for error in lab.fileErrors { add(error) }
-    } else if lab.focus.isAboutProblems, let row = lab.problems.selected, row.command == nil {
-      describe(row)
+    } else if lab.isPickingRun, let item = lab.card?.selected {
+      title = String(item.label.drop { $0 == " " })
+      add(item.detail.capitalizedFirst)
+      cursor = nil
+      return
+    } else if let fix = lab.shownFix {
+      tell(fix)
     } else if let why = lab.panes.story.why {
       tell(why.story)
-      addFix(of: why.explanation)
+      addFix(of: why)
+    } else if let row = lab.describedRow {
+      describe(row)
     } else if lab.opening == .awaitingCheck {
       add("Trying faults. The worst problem opens here, unless you press a key first.", Style(.muted))
     } else {
-      tellRun()
+      add("Reading the run ...", Style(.muted))
     }
     if lab.openQuestion != nil { askQuestion() }
     cursor = cursor.flatMap { lines.indices.contains($0) ? $0 : nil }
@@ -55,60 +62,44 @@ struct StoryPane {
   private mutating func tell(_ story: Story) {
     let now = lab.moment.step
     title = story.title
-    var step = 0
-    for (position, line) in story.lines.enumerated() {
-      // The last line of missing work has no event of its own.
-      step = max(step, line.step)
+    for (position, (line, step)) in zip(story.lines, lab.panes.story.steps).enumerated() {
       var text = StyledLine("\(position + 1). ", Style(.accent, bold: true))
       text.append(lab.machineNames(line.text), step > now ? Style(.muted, dim: true) : line.kind.style)
       if step > now { text.append("  (later)", Style(.muted, dim: true)) }
       lines.append(Line(text: text, step: step, place: line.place))
     }
-    if cursor.flatMap({ lines.dropFirst($0).first })?.step != now { cursor = lines.lastIndex { $0.step ?? 0 <= now } }
+    cursor = lab.panes.story.cursor(at: now)
   }
 
-  /// For a run that nobody has explained: its faults, what they led to, and its verdict.
-  private mutating func tellRun() {
-    let history = lab.history
-    let branch = history.branches[history.current]
-    let marks =
-      branch.marks.prefix(Self.mostEvents)
-      + branch.marks.dropFirst(Self.mostEvents).filter { $0.kind == .anomaly }.prefix(1)
-    let events = marks.compactMap { mark in history.events.first { $0.step == mark.step && $0.kind == mark.kind } }
-    let fails = history.failingBranches.contains(history.current)
-    let verdict = fails ? "an expectation is broken" : history.isCut ? "the run is cut off" : "no expectation is broken"
-    let last = Story.Line(
-      text: "in the end, " + verdict + (branch.codes.isEmpty ? "" : " (\(branch.outcome))"), step: history.tip,
-      place: nil,
-      kind: fails ? .anomaly : .note)
-    let steps = events.map { Story.Line(text: $0.sentence, step: $0.step, place: $0.place, kind: $0.kind) }
-    tell(Story(title: "What happens in \(branch.name)?", lines: steps.grouped(by: \.text).map { $0[0] } + [last]))
-    endings = lab.graph.scenarios.filter { $0.name == branch.name }.map { StyledLine($0.summary, Style(.muted)) }
-    // A scenario also fails if it shows less than it declares.
-    if let problem = lab.problems.selected?.problem, problem.scenario?.name == branch.name {
-      endings = [StyledLine(problem.message.capitalizedFirst + ".", Style(.bad, bold: true))]
-    }
+  private mutating func tell(_ fix: ShownFix) {
+    if let story = lab.panes.story.why?.story { tell(story) }
+    if let obstacle = fix.obstacle { add("This run cannot be repeated with the fix: \(obstacle).", Style(.warning)) }
+    title = fix.title
+    endings = fix.descriptions
   }
 
-  private mutating func addFix(of explanation: Explanation) {
-    guard case .violation = explanation.question, !lab.isInChallenge else { return }
-    offer = (explanation.advice == nil ? "look for fixes" : "search further", .action(.explain))
-    guard let advice = explanation.advice else { return }
-    let help = advice.help.filter { $0 != "`" }
-    guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
-      endings = [help.capitalizedFirst + ".", "No edit was found."].map { StyledLine($0, Style(.muted)) }
+  private mutating func addFix(of why: DockedExplanation) {
+    guard !lab.isInChallenge else { return }
+    let explanation = why.explanation
+    guard case .violation = explanation.question else {
+      endings = lab.selectedScenario.map { [[StyledLine($0.summary, Style(.muted))], []] } ?? []
+      // A scenario also fails if it shows less than it declares.
+      guard case .course = explanation.question, let problem = lab.problemOfStory else { return }
+      endings = [[StyledLine(problem.message.capitalizedFirst + ".", Style(.bad, bold: true))]]
+      offer = ("find a fix", .command(.findFix))
       return
     }
-    offer = ("try the fix", .command(.change(.run(edit, title: "with the fix"))))
-    let caveat = advice.remedies.compactMap(\.assumption).first.map { ", if \($0.filter { $0 != "`" })" } ?? ""
-    let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
-    endings = ["\(name), line \(line): \(help).", "\(name), line \(line)\(caveat): \(edit.brief)"].map {
-      StyledLine($0, Style(.good, bold: true))
+    guard let advice = explanation.advice, let edit = explanation.edit else {
+      endings = explanation.advice.map { [[StyledLine($0.withoutEdit, Style(.muted))], []] } ?? []
+      offer = ("find a fix", .command(.findFix))
+      return
     }
+    offer = ("try the fix", .command(.change(.run(edit))))
+    endings = advice.descriptions(of: edit).map { [StyledLine($0, Style(.good, bold: true))] }
   }
 
   private mutating func askQuestion() {
-    endings = [StyledLine("Nothing forbids this. Is it acceptable?  y allow  n forbid", Style(.warning, bold: true))]
+    endings = [[StyledLine("Nothing forbids this. Is it acceptable?  y allow  n forbid", Style(.warning, bold: true))]]
     offer = nil
   }
 
@@ -122,16 +113,36 @@ struct StoryPane {
     case .question: break
     case .problem(let problem, let position):
       add(problem)
-      offer = position.map { ("find a fix", .command(.fixProblem($0))) }
+      offer = position == nil ? nil : ("find a fix", .command(.findFix))
     }
   }
 
   private mutating func add(_ summary: CheckSummary) {
-    title = summary.verdict == .pass ? "What does it survive?" : "What has the check shown?"
+    title = summary.verdict == .pass ? "PASS. What does it survive?" : "What has the check shown?"
     add(summary.sentence, Style(summary.verdict == .pass ? .good : .warning, bold: true))
-    lines += summary.limits.map { Line(text: StyledLine($0.sentence.filter { $0 != "`" }), run: $0.run) }
+    addTable(of: summary.limits)
     for remark in summary.remarks { add(remark.capitalizedFirst.filter { $0 != "`" } + ".", Style(.muted)) }
     offer = cursor.flatMap { lines.dropFirst($0).first?.run }.map { ("run this outage", .command(.showRun($0, nil))) }
+  }
+
+  /// A narrow pane has no room for a third column, which then wraps below the others.
+  private mutating func addTable(of limits: [LimitTable.Row]) {
+    guard !limits.isEmpty else { return }
+    let room = lab.area(of: .story).width
+    let glyphs = lab.glyphs
+    let heading = ["if down", "rides out", "after that"]
+    let rows = limits.map { [$0.places, $0.lengths.joined(separator: "; "), $0.consequence.filter { $0 != "`" }] }
+    let widths = (0..<2).map { column in
+      min(room / 4, ([heading] + rows).map { TextWidth.of($0[column], glyphs: glyphs) }.max() ?? 0)
+    }
+    func text(_ cells: [String]) -> String {
+      zip(cells, widths).map { cell, width in
+        cell + String(repeating: " ", count: 2 + max(0, width - TextWidth.of(cell, glyphs: glyphs)))
+      }.joined() + cells[2]
+    }
+    add(text(heading), Style(.muted))
+    let indent = room < 50 ? 3 : widths[0] + widths[1] + 4
+    lines += zip(rows, limits).map { Line(text: StyledLine(text($0)), run: $1.run, indent: indent) }
   }
 
   private mutating func add(_ problem: Problem) {
@@ -149,9 +160,13 @@ struct StoryPane {
 
   /// The wrapped rows, each with its line, the area that they scroll in, and the rows below that.
   private func page(in area: Rect) -> (list: ScrolledList, owners: [Int], area: Rect, ending: [StyledLine]) {
-    func rows(of line: StyledLine) -> [StyledLine] { line.wrapped(to: area.width - 2, indent: 3, glyphs: lab.glyphs) }
-    let all = lines.enumerated().flatMap { position, line in rows(of: line.text).map { (position, $0) } }
-    let forms = endings.map(rows)
+    func rows(of line: StyledLine, indent: Int = 3) -> [StyledLine] {
+      line.wrapped(to: area.width - 2, indent: indent, glyphs: lab.glyphs)
+    }
+    let all = lines.enumerated().flatMap { position, line in
+      rows(of: line.text, indent: line.indent).map { (position, $0) }
+    }
+    let forms = endings.map { $0.flatMap { rows(of: $0) } }
     var ending = forms.first { all.count + $0.count <= area.height } ?? forms.last ?? []
     // What is still too long runs out of its last row, where the cut shows.
     while ending.count > max(1, area.height / 2, area.height - all.count), let rest = ending.popLast() {
@@ -175,12 +190,5 @@ struct StoryPane {
     for (y, row) in zip(top..., page.ending) {
       grid.write(row, at: Point(x: page.area.x, y: y), limit: page.area.width, glyphs: lab.glyphs)
     }
-  }
-}
-
-extension DesignEdit {
-  /// `in pay: + key: order_id`.
-  var brief: String {
-    (places.isEmpty ? "" : "in \(places.joined(separator: ", ")): ") + summary.joined(separator: ", ")
   }
 }

@@ -12,10 +12,13 @@ struct DockedExplanation: Sendable {
   let story: Story
   /// A recording shows it only once the failure has happened.
   var firstStep = 0
+  /// True once the search for a fix has ended, with or without one.
+  var isAdvised = false
 
   init(_ explanation: Explanation) {
     self.explanation = explanation
     story = Story(explanation)
+    isAdvised = explanation.advice != nil
   }
 }
 
@@ -26,12 +29,25 @@ struct StoryState: PaneState {
   private(set) var problem: Riddle?
   /// Nil until the user moves it; the present step then decides.
   private(set) var line: Int?
+  /// The step at which the run was opened, until its story has come.
+  var openingStep: Int?
 
   init(about problem: Riddle? = nil) { self.problem = problem }
 
   mutating func show(_ new: DockedExplanation?) {
     if new?.story != why?.story { line = nil }
     why = new
+  }
+
+  /// The step of each line. The last line of missing work has no event of its own.
+  var steps: [Int] {
+    (why?.story.lines ?? []).reduce(into: []) { steps, line in steps.append(max(steps.last ?? 0, line.step)) }
+  }
+
+  /// The selected line of the story; nil before its first.
+  func cursor(at step: Int) -> Int? {
+    let steps = steps
+    return line.flatMap { steps.dropFirst($0).first } == step ? line : steps.lastIndex { $0 <= step }
   }
 
   mutating func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {

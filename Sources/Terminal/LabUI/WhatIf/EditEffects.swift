@@ -4,6 +4,7 @@ import ProgressGraph
 import Remedies
 import Reporting
 import Results
+import SessionText
 
 /// The coupling of one node before and after edits.
 struct CouplingChange: Sendable {
@@ -40,6 +41,8 @@ struct ProblemTally: Sendable {
   /// How many faults at a time the check tried.
   let faults: Int
 
+  /// The errors that `check` reports.
+  let errorCount: Int
   /// With the open questions.
   private let warnings: [String]
   /// The expectations that were put to the test, and how many anomalies and findings the file accepts.
@@ -47,11 +50,13 @@ struct ProblemTally: Sendable {
   private let accepted: Int
 
   init(_ report: GraphReport, faults: Int) {
-    warnings = report.labWarnings.map(\.headline) + OpenQuestion.all(in: report).map { ProblemRow($0).label }
+    warnings = report.labWarnings.map(\.plainWords) + OpenQuestion.all(in: report).map { ProblemRow($0).label }
     tested = report.expectations.filter { $0.notJudged == nil }.map(\.name)
     accepted = report.problems.count(where: \.isWaived) + (report.search?.incidents ?? []).count { $0.because != nil }
     self.faults = faults
-    var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(\.headline)
+    errorCount = report.labProblems.count { $0.severity == .error }
+    var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(
+      \.plainWords)
     // An edit that only keeps an expectation from being tested has fixed nothing.
     if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
     self.names = names

@@ -3,7 +3,7 @@ import Results
 import Screen
 
 extension AppState {
-  /// Shows the diff of an edit. Nothing else offers to write the design's file, so nothing is written unseen.
+  /// Shows the diff of an edit. It offers to write it.
   public mutating func review(_ edit: DesignEdit) {
     // An edit that was found for the edited design is written together with the pending ones.
     let edit = whatIf.hasEdits ? whatIf.draft?.adopting(edit, "")?.edit ?? edit : edit

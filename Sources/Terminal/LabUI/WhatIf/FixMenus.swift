@@ -3,6 +3,7 @@ import Remedies
 import Reporting
 import Results
 import Screen
+import SessionText
 import Text
 
 /// Menus that add a fix, or a part of a remedy, to the pending edits.
@@ -12,7 +13,7 @@ extension AppState {
   /// - Parameter fix: nil if no edit was found.
   mutating func offer(_ fix: ProblemFix?, for problem: Problem) {
     guard beginEditing(), let draft = whatIf.draft else { return }
-    var menu = Menu(title: "Fix: \(problem.headline)", items: [])
+    var menu = Menu(title: "Fix: \(problem.plainWords)", items: [])
     if let fix, let edited = draft.adopting(fix.edit, fix.title) {
       menu.page.add([StyledLine("Fixes: \(Self.names(of: fix.ends))", Style(.good, bold: true))])
       if !fix.adds.isEmpty { menu.page.add([StyledLine("Adds: \(Self.names(of: fix.adds))", Style(.bad, bold: true))]) }
@@ -54,6 +55,6 @@ extension AppState {
   }
 
   private static func names(of problems: [Problem]) -> String {
-    problems.map(\.headline).withoutRepeats.joined(separator: "; ")
+    problems.map(\.plainWords).withoutRepeats.joined(separator: "; ")
   }
 }

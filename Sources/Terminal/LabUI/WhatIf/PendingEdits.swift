@@ -22,9 +22,11 @@ extension AppState {
     (next.playback.speed, next.playback.isAnimated, next.isMouseOn) = (playback.speed, playback.isAnimated, isMouseOn)
     (next.whatIf, next.lesson, next.layers, next.notice) = (whatIf, lesson, layers, notice)
     (next.recent, next.sentPrompts) = (recent, sentPrompts)
+    next.isAltered = isAltered
     next.fileErrors = fileErrors
     next.dockRows = dockRows
     next.logView = logView
+    next.refreshDrawing()
     next.keepSelectionVisible()
     return next
   }
@@ -37,7 +39,7 @@ extension AppState {
   }
 
   var editedPlaces: [Edge.End] {
-    guard let names = whatIf.stages.last?.editedNames, !names.isEmpty else { return [] }
+    guard let names = shownFix?.places ?? whatIf.stages.last?.editedNames, !names.isEmpty else { return [] }
     return places.filter { names.contains(name(of: $0)) }
   }
 

@@ -31,9 +31,9 @@ extension DesignEditor.Action {
 extension AppState {
   public mutating func toggleWhatIf() {
     guard beginEditing() else { return }
-    whatIf.isOpen.toggle()
+    whatIf.isOpen = !showsEditPanel
     // The panel covers the story, and its arrows select nodes.
-    if focus == .story { focus = .graph }
+    if focus.isAboutProblems { focus = .graph }
     opening = .over
     playback.isPlaying = false
     if !whatIf.isOpen, whatIf.hasEdits {
@@ -41,6 +41,9 @@ extension AppState {
     }
     refreshOffers()
   }
+
+  /// It makes room for the story while the list of runs has the arrows. Its letters still work.
+  var showsEditPanel: Bool { whatIf.isOpen && !focus.isAboutProblems && !isPickingRun }
 
   /// Returns false if the design cannot be edited.
   mutating func beginEditing() -> Bool {
@@ -69,13 +72,13 @@ extension AppState {
       guard key == .character("i") else { return [.fixProblem(problems.selected?.position)] }
       show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
     } else if key == .escape, busy.isEmpty {
-      toggleWhatIf()
+      if showsEditPanel { toggleWhatIf() } else { focus = .graph }
     } else if key == .character("u"), whatIf.hasEdits {
       takeBackEdit()
     } else if key == .character("w") {
       if whatIf.hasEdits { review(draft.edit) } else { notice = "there is no edit to write" }
     } else {
-      guard key == .enter, whatIf.hasEdits else { return nil }
+      guard key == .enter, whatIf.hasEdits, showsEditPanel else { return nil }
       toggleWhatIf()
       return [.compareWithFile]
     }
@@ -141,7 +144,7 @@ extension AppState {
     }
     // What waits below was made for the design without this edit.
     (layers, whatIf.isOpen) = ([], true)
-    if focus == .story { focus = .problems }
+    if focus.isAboutProblems { focus = .graph }
     opening = .over
     openParts()
   }
@@ -178,7 +181,7 @@ extension AppState {
 
   /// The key bar while the panel is open.
   var whatIfHints: [KeyBar.Hint]? {
-    guard whatIf.isOpen else { return nil }
+    guard showsEditPanel else { return nil }
     let uses = [("w", isEditable ? "write" : "diff"), ("u", "undo")]
     let moves = [
       ("Esc", "close"), ("arrows", "select"), (keys.keyName(of: .nextPlace), "next"),

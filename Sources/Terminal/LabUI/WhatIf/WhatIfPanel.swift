@@ -3,6 +3,7 @@ import Remedies
 import Reporting
 import Results
 import Screen
+import SessionText
 import Text
 
 /// The edit panel: what can be done at the selection, and what the edits so far have changed.
@@ -15,7 +16,7 @@ struct WhatIfPanel {
 
   /// Nil while it is closed, or a menu or an error has its place.
   init?(_ state: AppState) {
-    guard state.whatIf.isOpen, state.card?.placement != .dock, state.fileErrors.isEmpty,
+    guard state.showsEditPanel, state.card?.placement != .dock, state.fileErrors.isEmpty,
       let original = state.whatIf.stages.first,
       let stage = state.whatIf.stages.last
     else { return nil }
@@ -83,7 +84,7 @@ struct WhatIfPanel {
     var line = StyledLine()
     append("x", "fix", to: &line)
     append("i", "accept the risk:", to: &line)
-    line.append(problem.headline, Style(.bad))
+    line.append(problem.plainWords, Style(.bad))
     return line
   }
 

@@ -77,8 +77,8 @@ public enum EditStep: Sendable {
 
 /// What the terminal loop is asked to do with an edit.
 public enum EditCommand: Equatable, Sendable {
-  /// Runs the edited design beside the lab's own, under this title.
-  case run(DesignEdit, title: String)
+  /// Repeats the present run on the edited design.
+  case run(DesignEdit)
   case write(DesignEdit)
   /// Takes a written edit back.
   case revert(DesignEdit)

@@ -49,33 +49,30 @@ extension AppState {
     switch whatIf.writes.latest {
     case .write(let edit):
       news =
-        "wrote \(edit.patch.file) (\(keys.keyName(of: .undo)) restores it)"
+        "wrote \(edit.shortFileName) (\(keys.keyName(of: .undo)) restores it)"
         + (old.whatIf.isOpen ? "; editing has ended, \(keys.keyName(of: .whatIf)) resumes it" : "")
-      offer(.revert(edit), as: "restore \(edit.patch.file)", on: .undo)
     case .revert(let edit):
-      offer(.write(edit), as: "write the edit again", on: .redo)
-      news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
+      news = "restored \(edit.shortFileName) (\(keys.keyName(of: .redo)) writes the edit again)"
     case .run, nil: news = ""
     }
+    if !news.isEmpty, notice == Self.rerunNotice { notice = "" }
     notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
-  /// The list of rerun branches takes the keys, so it needs an item for the key that the notice names.
-  private mutating func offer(_ command: EditCommand, as label: String, on action: Action) {
-    guard lesson == nil, case .menu(var menu)? = layers.last else { return }
-    let key = keys.binding(of: action)?.keys.first
-    menu.items.append(Menu.Item(key: key, label: label, effect: .command(.change(command))))
-    layers[layers.count - 1] = .menu(menu)
+  /// A run that the lab opens by itself is no action of the user, so the write stays the latest.
+  mutating func renewWriteMark() {
+    if whatIf.writes.mark != nil { whatIf.writes.mark = sessionMark }
   }
 
   private var sessionMark: [String] {
-    history.listed.map { history.branches[$0].name } + history.bookmarks.map { "\($0.branch) \($0.step)" }
+    history.listed.filter { !isRunOfProblem($0) }.map { history.branches[$0].name }
+      + history.bookmarks.map { "\($0.branch) \($0.step)" }
   }
 
   /// What the undo key does; nil if there is nothing to undo.
   var undoCommand: Command? {
     guard !whatIf.hasEdits else { return history.canUndo ? .undo : nil }
-    let isWriteLatest = whatIf.writes.undone.isEmpty && whatIf.writes.mark == sessionMark
+    let isWriteLatest = (whatIf.writes.undone.isEmpty || focus.isAboutProblems) && whatIf.writes.mark == sessionMark
     if let edit = whatIf.writes.done.last, isWriteLatest || !history.canUndo { return .change(.revert(edit)) }
     return history.canUndo ? .undo : nil
   }
@@ -95,4 +92,8 @@ extension Graph {
   fileprivate var partNames: Set<String> {
     Set(nodes.map(\.name) + channels.map(\.name) + steps.compactMap(\.effect).map { self[$0] })
   }
+}
+
+extension DesignEdit {
+  fileprivate var shortFileName: Substring { patch.file.split(separator: "/").last ?? "" }
 }

@@ -1,0 +1,203 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+import Results
+
+/// What an event has done to carry a request through its run.
+public enum SurvivalRole: Hashable, Sendable {
+  /// A send whose message a channel keeps, or the start of a journal.
+  case kept
+  /// A write that is committed together with the message of this later send.
+  case outbox(send: Int)
+  /// The message stays in its channel between these two events. The second is a delivery.
+  case waiting(since: Int, until: Int)
+  case redelivery(last: Int)
+  case retry
+  /// The first effect after the work has started again.
+  case resumption
+  /// An event that speaks for itself.
+  case plain
+}
+
+/// Picks the events that say what kept one request's work, where it waited, and what started it again.
+struct SurvivalEvents {
+  typealias Link = CausalChain.Link
+
+  /// The request that the faults hit first, or else the slowest.
+  let root: UInt64?
+  private let trace: [TraceEvent]
+  /// The events of that request, ascending.
+  private let own: [Int]
+  private let faults: [Int]
+  private let subject: String?
+
+  /// A shorter pause is ordinary latency.
+  private static let shortestWait = SimDuration.milliseconds(500)
+
+  /// - Parameter subject: the effect or node whose protection matters most.
+  init(in trace: [TraceEvent], about subject: String?) {
+    self.trace = trace
+    self.subject = subject
+    faults = trace.indices.filter { trace[$0].kind == .fault }
+    let interrupted = Set(faults.flatMap { trace[$0].links.interrupted })
+    let guarded = trace.first { $0.preventsRepeat && $0.object == subject }
+    let hit =
+      trace.first { $0.links.work.map(interrupted.contains) == true }
+      ?? trace.dropFirst(faults.first ?? 0).first { $0.root != nil && $0.isDetour }
+    let root = guarded?.root ?? hit?.root ?? Self.slowest(in: trace)
+    self.root = root
+    own = trace.indices.filter { root != nil && trace[$0].root == root }
+  }
+
+  private static func slowest(in trace: [TraceEvent]) -> UInt64? {
+    func length(_ events: [Int]) -> SimDuration { trace[events[events.count - 1]].time - trace[events[0]].time }
+    let requests = trace.indices.filter { trace[$0].root != nil }.grouped { trace[$0].root }
+    return requests.max { length($0) < length($1) }.flatMap { trace[$0[0]].root }
+  }
+
+  var links: [Link] {
+    let restarts = redelivery + retries + journal + outbox + sweep
+    let turns = restarts + guards + setbacks
+    guard let last = (restarts.isEmpty ? turns : restarts).map({ $0.position }).max() else { return progress }
+    return turns + resumption(after: last).filter { link in !turns.contains { $0.position == link.position } }
+  }
+
+  private func link(_ position: Int, _ role: SurvivalRole, count: Int = 1, rank: Link.Rank = .essential) -> Link {
+    Link(position: position, role: .survival(role), count: count, rank: rank)
+  }
+
+  private func time(from first: Int, to last: Int) -> SimDuration { trace[last].time - trace[first].time }
+
+  // MARK: What keeps work and starts it again
+
+  /// The message that waited longest for its last delivery.
+  private var redelivery: [Link] {
+    let sends = own.filter { trace[$0].isOne(of: .sent, .published, .storedInvocation) }
+    let sendOfMessage = Dictionary(sends.map { (trace[$0].links.message, $0) }) { first, _ in first }
+    let messages = own.filter { trace[$0].isOne(of: .delivered) }
+      .grouped { [trace[$0].links.work, trace[$0].links.message] }
+      .map { deliveries in
+        let start = min(sendOfMessage[trace[deliveries[0]].links.message] ?? .max, deliveries[0])
+        return (start: start, deliveries: deliveries, wait: time(from: start, to: deliveries[deliveries.count - 1]))
+      }
+    let delayed = messages.filter { $0.deliveries.count > 1 || $0.wait >= Self.shortestWait }
+    guard let (start, deliveries, wait) = delayed.max(by: { $0.wait < $1.wait }), let last = deliveries.last else {
+      return []
+    }
+    let next = deliveries.dropFirst().first ?? last
+    var found = start < deliveries[0] ? [link(start, .kept, rank: .cause)] : []
+    if wait >= Self.shortestWait {
+      found.append(link(max(start, faults.last { $0 < next } ?? 0), .waiting(since: start, until: last)))
+    }
+    return found + [link(next, deliveries.count > 1 ? .redelivery(last: last) : .plain, count: deliveries.count - 1)]
+  }
+
+  private var retries: [Link] {
+    own.filter { trace[$0].isOne(of: .retrying) }.grouped { trace[$0].site }.suffix(2).map {
+      link($0[0], .retry, count: $0.count, rank: .cause)
+    }
+  }
+
+  /// The journal of a run that crashed or had to retry, and the restart after which that run goes on.
+  private var journal: [Link] {
+    for start in own where trace[start].isOne(of: .journaled) {
+      guard let work = trace[start].links.work else { continue }
+      let later = own.filter { $0 > start && trace[$0].links.work == work && !trace[$0].isAboutRecord }
+      if let crash = faults.first(where: { $0 > start && trace[$0].links.interrupted.contains(work) }),
+        let next = later.first(where: { $0 > crash })
+      {
+        let restart = trace.end(ofFault: crash).flatMap { $0 < next ? Link(position: $0) : nil }
+        return [link(start, .kept), restart ?? link(next, .plain)]
+      }
+      if later.contains(where: { trace[$0].isOne(of: .retrying, .compensating) }) {
+        return [link(start, .kept, rank: .cause)]
+      }
+    }
+    return []
+  }
+
+  /// A message that leaves long after the attempt that wrote it has ended.
+  private var outbox: [Link] {
+    for send in own where trace[send].isOne(of: .sent, .published) {
+      let event = trace[send]
+      let earlier = own.lazy.filter { $0 < send && trace[$0].place == event.place }
+      guard let write = earlier.last(where: { !trace[$0].isOne(of: .replied, .acknowledged) }),
+        trace[write].isOne(of: .wrote, .movedRow), time(from: write, to: send) >= Self.shortestWait,
+        faults.contains(where: { $0 < send })
+      else { continue }
+      return [link(write, .outbox(send: send)), link(send, .resumption)]
+    }
+    return []
+  }
+
+  private var sweep: [Link] {
+    guard let fault = faults.first,
+      let scan = trace[fault...].firstIndex(where: { $0.isOne(of: .scanned) && $0.count > 0 })
+    else { return [] }
+    let write = trace[..<scan].lastIndex { $0.isOne(of: .movedRow) && $0.subject == trace[scan].subject }
+    let effect = trace[scan...].firstIndex { $0.changesState && $0.root == trace[scan].root }
+    return [write, scan, effect].compactMap { $0.map { Link(position: $0, rank: .cause) } }
+  }
+
+  // MARK: What makes a repeat safe, and what goes wrong on the way
+
+  /// One repeat that is turned away, with the effect that it would have doubled.
+  private var guards: [Link] {
+    let all = own.filter { trace[$0].preventsRepeat }
+    func original(of skip: Int) -> Int? {
+      trace[..<skip].lastIndex { $0.changesState && $0.subject == trace[skip].subject }
+    }
+    let chosen =
+      all.first { trace[$0].object == subject }
+      ?? all.first { original(of: $0).map { trace[$0].isOne(of: .did) } == true } ?? all.last
+    guard let chosen else { return [] }
+    return [link(chosen, .plain)] + (original(of: chosen).map { [Link(position: $0, rank: .cause)] } ?? [])
+  }
+
+  private var setbacks: [Link] {
+    let failure = own.first { trace[$0].isOne(of: .gaveUp, .failed, .branchFailed, .timedOut, .shed) }
+    let others = own.filter {
+      trace[$0].isRepeat
+        || trace[$0].isOne(
+          of: .compensating, .parked, .discarded, .expired, .suspended, .redriven, .resumedRun, .rerun, .stopped,
+          .shortCircuited, .timerMissed)
+    }
+    let rollback = trace.firstIndex { $0.isOne(of: .rewound) }
+    let election = faults.first.flatMap { fault in
+      trace[fault...].firstIndex { $0.isOne(of: .becameLeader) && $0.place == trace[fault].place }
+    }
+    let plain = others.grouped { trace[$0].verb.tag }.map { $0[0] } + [rollback, election].compactMap { $0 }
+    return plain.map { link($0, .plain, rank: .cause) } + (failure.map { [Link(position: $0, rank: .cause)] } ?? [])
+  }
+
+  private func resumption(after position: Int) -> [Link] {
+    let effect = own.first { $0 > position && trace[$0].changesState && !trace[$0].isRepeat }
+    return effect.map { [link($0, .resumption, rank: .cause)] } ?? []
+  }
+
+  /// Of a request that nothing has turned from its path: its start, the end of a fault that it outlasts, its effects.
+  private var progress: [Link] {
+    guard let first = own.first, let last = own.last else { return [] }
+    let end = faults.first.flatMap(trace.end(ofFault:)).flatMap { $0 < last ? link($0, .plain) : nil }
+    var steps = own.filter { trace[$0].changesState }
+    if steps.isEmpty { steps = own.filter { trace[$0].isOne(of: .called) } }
+    let effects = steps.grouped { trace[$0].site }.map { $0[0] }.filter { $0 != first }
+    return [link(first, .plain, rank: .cause)] + [end].compactMap { $0 }
+      + effects.map { position in
+        let isMessage = trace[position].isOne(of: .sent, .published)
+        return position == effects.last
+          ? link(position, .resumption) : Link(position: position, rank: isMessage ? .standingEffect : .context)
+      }
+  }
+}
+
+extension TraceEvent {
+  fileprivate var preventsRepeat: Bool {
+    isOne(
+      of: .deduplicated, .attached, .replayed, .skipped, .outdated, .writeRefused, .blockedOnRow, .unserializable,
+      .deadlocked)
+  }
+
+  /// True if work fails here, is repeated, or is turned away.
+  package var isDetour: Bool { kind == .failure || isRepeat || preventsRepeat || isOne(of: .retrying, .leaseExpired) }
+}

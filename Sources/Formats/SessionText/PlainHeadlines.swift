@@ -1,0 +1,24 @@
+import Primitives
+import ProgressGraph
+import Reporting
+package import Results
+import Text
+
+/// Headlines for the lab's lists, where no sentence follows them.
+extension FailureID {
+  package var plainWords: String {
+    let name = clipped(subject)
+    if code == .lost { return "work lost in \(name)" }
+    if code == .stuck { return "work stuck in \(name)" }
+    if code == .orphan { return "\(name) fails, yet work is done" }
+    guard code == .saga || code == .partial else { return code.headline(of: name) }
+    return members.count > 1 ? "only \(members.count == 2 ? "one" : "some") of \(name)" : "\(name) stops halfway"
+  }
+}
+
+extension Problem {
+  package var plainWords: String {
+    guard let violation else { return headline }
+    return violation.failure.plainWords + (violation.ending?.label ?? "")
+  }
+}

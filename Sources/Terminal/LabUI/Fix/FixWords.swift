@@ -1,0 +1,30 @@
+import Primitives
+import Remedies
+import Reporting
+import Results
+import Text
+
+/// How a story names its fix.
+extension Advice {
+  /// The longest first.
+  func descriptions(of edit: DesignEdit) -> [String] {
+    let name = (remaining.isEmpty ? "Fix" : "Partial fix") + (edit.patch.hunks.first.map { ", line \($0.line)" } ?? "")
+    let purposes = enumerated(remedies.map(\.purpose).withoutRepeats)
+    return ["\(name): \(help).", "\(name): \(purposes) (\(edit.brief))", "\(name): \(purposes)"].map {
+      $0.filter { $0 != "`" }
+    }
+  }
+
+  /// Advice tries few edits, so it cannot say that there is none.
+  var withoutEdit: String {
+    let reason = obstacle.map { ": \($0.words)" } ?? ""
+    return "The quick search has no fix\(reason).".filter { $0 != "`" }
+  }
+}
+
+extension DesignEdit {
+  /// `in pay: + key: order_id`.
+  var brief: String {
+    (places.isEmpty ? "" : "in \(places.joined(separator: ", ")): ") + summary.joined(separator: ", ")
+  }
+}

@@ -1,0 +1,82 @@
+import Explaining
+import LabEngine
+import Primitives
+import ProgressGraph
+public import Remedies
+import Reporting
+import Results
+import Screen
+import SessionText
+public import Stepping
+import Text
+
+/// One run of a design, repeated with an edit that is not written yet.
+public struct TriedFix: Sendable {
+  public let edit: DesignEdit
+  /// What the user has to know before writing it, each as a sentence.
+  let cautions: [String]
+  @Boxed var session: LabSession
+  /// Nil if the run could not be repeated.
+  @Boxed private(set) var course: Explanation? = nil
+  /// Why not.
+  private(set) var obstacle: String?
+
+  /// - Parameter subject: that of the anomaly which the edit is against.
+  public init?(_ edit: DesignEdit, cautions: [String], repeating own: LabSession, about subject: String?) {
+    guard let graph = edit.design.graph else { return nil }
+    self.edit = edit
+    self.cautions = cautions
+    session = LabSession(graph, .calm(of: graph), own.options, sources: PlaceSources(edit.design))
+    do {
+      try session.mirror(own)
+      course = session.explainCourse(about: subject)
+    } catch {
+      obstacle = error.message
+    }
+    session.go(to: .max)
+  }
+}
+
+/// What the screen of the edited design says about its edit.
+struct ShownFix: Sendable {
+  let title: String
+  let obstacle: String?
+  /// The edit and what it replaces, the longest form first.
+  let descriptions: [[StyledLine]]
+  let places: [String]
+  /// Those of the design without the edit, which stay on the screen.
+  let runs: RunList
+
+  init(_ fix: TriedFix, of lab: AppState) {
+    obstacle = fix.obstacle
+    places = fix.edit.places
+    runs = RunList(lab)
+    let old = lab.explainedAnomaly?.failure
+    let ending = fix.session.ending
+    let isGone =
+      obstacle == nil && !ending.isCut && !ending.hasUnstruckFault
+      && !(ending.failures + ending.others).contains { $0 == old }
+    title =
+      switch old {
+      case let old? where isGone && old.code == .dup: "With the fix, \(clipped(old.subject)) is not repeated"
+      case .some, nil: "The same run with the fix"
+      }
+    let was = old == nil ? nil : lab.panes.story.why?.story.lines.last
+    descriptions = Self.describe(fix, was: was?.text, in: lab.graph)
+  }
+
+  private static func describe(_ fix: TriedFix, was: String?, in graph: Graph) -> [[StyledLine]] {
+    let edit = fix.edit
+    let before = was.map { [StyledLine("was: \($0)", Style(.muted))] } ?? []
+    let updated = zip(graph.scenarios, fix.session.graph.scenarios).filter { $0.outcome != $1.outcome }
+    let update = updated.isEmpty ? "" : "updates \(counted(updated.count, "scenario"))"
+    let place = edit.patch.hunks.first.map { "Line \($0.line), " } ?? ""
+    let words = place + [edit.brief, update].filter { !$0.isEmpty }.joined(separator: "; ")
+    let brief = [StyledLine(words, Style(.good, bold: true))]
+    let cautions = fix.cautions.map { StyledLine($0.filter { $0 != "`" }, Style(.warning)) }
+    let added = edit.patch.hunks.flatMap(\.added).map {
+      StyledLine("+ " + $0.drop { $0 == " " }.filter { !$0.isNewline }, Style(.good))
+    }
+    return [before + brief + added + cautions, before + brief + cautions, brief + cautions]
+  }
+}

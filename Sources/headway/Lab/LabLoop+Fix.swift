@@ -1,0 +1,88 @@
+import Checking
+import LabEngine
+import LabUI
+import Primitives
+import ProgressGraph
+import Remedies
+import Results
+import SessionText
+import Stepping
+import Text
+
+/// The fix of a story: finds it, repeats the run with it, and checks the edited design.
+extension LabLoop {
+  struct FixCheck {
+    let design: LoadedGraph
+    /// Nil once it has a report.
+    var work: SideWork?
+    @Boxed var report: GraphReport? = nil
+  }
+
+  func tryFix(_ edit: DesignEdit) {
+    let advice = state.explanation.flatMap { $0.edit == edit ? $0.advice : nil }
+    let remedy = remedies?.offers.first { DesignEdit($0) == edit }
+    let cautions = advice?.cautions ?? remedy?.changes.assumptions.map(caution) ?? []
+    begin("running the fix") { [session, subject = state.explainedAnomaly?.subject] _ in
+      .tried(TriedFix(edit, cautions: cautions, repeating: session, about: subject))
+    }
+  }
+
+  /// Takes the advice on this run if there is any, and otherwise searches as `headway fix` does.
+  func findFix() {
+    guard !state.isInChallenge else { return handle(.failed("in a challenge, the fix is yours to find")) }
+    let subject = state.explainedAnomaly?.subject
+    let unadvised = state.explanation.flatMap { $0.advice == nil ? $0 : nil }
+    begin("looking for a fix") { [session, design, checked, problem = state.problemOfStory] work in
+      if var explanation = unadvised {
+        session.advise(on: &explanation, of: design.loaded) { work.pace() }
+        if let edit = explanation.edit, let advice = explanation.advice {
+          return .tried(TriedFix(edit, cautions: advice.cautions, repeating: session, about: subject))
+        }
+      }
+      guard let (faults, report) = checked, faults == 1 else {
+        return .event(.failed("a wider search needs a finished check of single faults"))
+      }
+      guard let problem else {
+        return .event(.failed("no fix was found; make this run a scenario of the file for a wider search"))
+      }
+      let found = FixSearch.fix(
+        for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
+        pace: Self.pace("looking for a fix", work))
+      guard let fix = found else { return .event(.fixed(problem, nil)) }
+      return .tried(TriedFix(fix.edit, cautions: fix.cautions, repeating: session, about: subject))
+    }
+  }
+
+  func lookAfterFixCheck() {
+    guard let edited = state.previewedEdit?.design else { return fixCheck.take()?.work?.letGo() ?? () }
+    if fixCheck?.design !== edited {
+      fixCheck?.work?.letGo()
+      let fixed = LabDesign(loaded: edited, options: design.options, path: design.path)
+      let work = SideWork("checking") { [lastFailures] in
+        .checked(fixed.check(faults: 1, suspects: lastFailures, $0), faults: 1)
+      }
+      fixCheck = FixCheck(design: edited, work: work)
+    }
+    if case .checked(let report, _)? = fixCheck?.work?.result() { fixCheck = FixCheck(design: edited, report: report) }
+    if let report = fixCheck?.report, !state.isFixChecked { handle(.fixChecked(report)) }
+  }
+}
+
+private func caution(assuming claim: String) -> String { "Assumes that \(claim)." }
+
+extension Advice {
+  fileprivate var cautions: [String] { remedies.compactMap(\.assumption).withoutRepeats.map(caution) }
+}
+
+extension ProblemFix {
+  fileprivate var cautions: [String] {
+    (adds.isEmpty ? [] : ["Adds: \(enumerated(adds.map(\.plainWords).withoutRepeats, limit: 3))."])
+      + (isLastResort ? ["A last resort: it retries without end."] : []) + assumptions.map(caution)
+  }
+}
+
+extension SideWork.Result {
+  fileprivate static func tried(_ fix: TriedFix?) -> Self {
+    .event(fix.map(AppEvent.tried) ?? .failed("the edited design cannot be run"))
+  }
+}

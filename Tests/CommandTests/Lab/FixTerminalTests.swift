@@ -1,0 +1,114 @@
+import Foundation
+import LabTesting
+import Primitives
+import Testing
+
+/// Method: the real program on a pseudo-terminal. What its screen claims is compared with `headway check` on the file.
+@Suite(.serialized) struct FixTerminalTests {
+  private let folder: Folder
+  /// As the README has it.
+  private let shop: String
+
+  init() throws {
+    folder = try Folder()
+    let readme = try String(contentsOfFile: Repository.path("README.md"), encoding: .utf8)
+    shop = String(try #require(readme.firstMatch(of: /```yaml shop.yaml\n([^`]*)```/)).1)
+    try folder.write("shop.yaml", shop)
+  }
+
+  private func open(_ options: [String] = [], columns: Int = 120, rows: Int = 35) throws -> PseudoTerminal {
+    try PseudoTerminal(
+      ["lab", "shop.yaml"] + options, in: folder.url, columns: columns, rows: rows,
+      environment: ["XDG_STATE_HOME": folder.url.path + "/state"])
+  }
+
+  private func use(example: String) throws {
+    try folder.write("shop.yaml", String(contentsOfFile: Repository.path("Graphs/\(example).yaml"), encoding: .utf8))
+  }
+
+  private func file() throws -> String { try String(contentsOfFile: folder.url.path + "/shop.yaml", encoding: .utf8) }
+
+  private func verdict(in text: String) -> Substring? {
+    text.matches(of: /\b(?:PASS|FAIL|KNOWN|INCOMPLETE|ERROR)(?=[: ]|$)/.wordBoundaryKind(.simple)).last?.0
+  }
+
+  private func checkedVerdict() throws -> Substring? {
+    verdict(in: try Program.run(["check", "shop.yaml", "-q"], in: folder.url).output)
+  }
+
+  @Test(arguments: [(160, 48), (80, 24), (40, 10)])
+  func `four Enters take the shop to a PASS, and two undos take it back`(columns: Int, rows: Int) throws {
+    let lab = try open(columns: columns, rows: rows)
+    try lab.show("Enter try the fix")
+    for _ in 0..<4 {
+      #expect(verdict(in: lab.screen.lines[0]) == "FAIL", "\(lab.screen.text)")
+      try lab.show(after: "\r")
+    }
+    #expect(verdict(in: lab.screen.lines[0]) == "PASS" && lab.screen.text.contains("rides out"), "\(lab.screen.text)")
+    #expect(try checkedVerdict() == "PASS")
+    for _ in 0..<2 { try lab.show("restored shop.yaml", after: "u") }
+    #expect(try file() == shop)
+  }
+
+  @Test func `a fix that is only looked at leaves nothing behind`() throws {
+    let lab = try open()
+    try lab.show("Enter try the fix")
+    try lab.show("2 problems, 1 with this fix", "recognizes the repeat", "+ key", "was: ", after: "\r")
+    try lab.show("Why was", "Tab with the fix", after: "\t")
+    try lab.show("Enter try the fix", after: "\u{1B}")
+    try lab.show("with this fix", after: "\r")
+    lab.type("q")
+    #expect(try lab.waitForExit() == 0 && file() == shop)
+  }
+
+  @Test func `the fix of the README updates its scenario, and leaves four problems`() throws {
+    try use(example: "ticket-sales/retries-without-keys")
+    let lab = try open(["--scenario", "payment-reply-is-lost"])
+    try lab.show("Enter try the fix", "5 problems")
+    try lab.show("5 problems, 4 with this fix", "charge once", "updates 1 scenario", after: "\r")
+    try lab.show("wrote shop.yaml", ": 4 problems", after: "\r")
+    #expect(try verdict(in: lab.screen.lines[0]) == checkedVerdict())
+    #expect(try Program.run(["run", "shop.yaml", "--scenario", "payment-reply-is-lost"], in: folder.url).status == 0)
+  }
+
+  @Test func `an overload says why it lasts, and has a fix`() throws {
+    try use(example: "retry-storm/ask-again")
+    let lab = try open()
+    try lab.show("receives 24/s and can process 10/s", "Enter find a fix")
+    #expect(!lab.screen.text.contains("(later)"))
+    try lab.show("no problem with this fix", after: "\r")
+    try lab.show("PASS", after: "\r")
+    #expect(try checkedVerdict() == "PASS")
+  }
+
+  @Test(arguments: 1...UInt64(Sweep.count(20)))
+  func `under random keys and saves, the title has the verdict of check or none`(seed: UInt64) throws {
+    let half = shop.replacing("charge}", with: "charge, key: id}")
+    let sound = half.replacing("order}", with: "order, key: id}")
+    let known = shop + "scenarios: {lost: {faults: [{drop: shop -> web}], outcome: [DUP]}}\n"
+    let texts = [shop, half, sound, known, sound + "nodes: ["]
+    let keys = [
+      "\r", "\r", "\r", "\r", "\u{1B}OB", "\u{1B}OA", "\t", "u", "\u{12}", "1", "9", "S0", "G", "g", "fcc", "V",
+      "Wkid\r", "Wx", "\u{1B}", "\u{1B}", "e", "v",
+    ]
+    var chance = SeededGenerator(seed: seed)
+    var checked: [String: Substring?] = [:]
+    var shown: [Substring] = []
+    let lab = try open()
+    try lab.show("Enter try the fix")
+    for _ in 0..<80 {
+      if Int.random(in: 0..<5, using: &chance) == 0 {
+        try folder.write("shop.yaml", #require(texts.randomElement(using: &chance)))
+      } else {
+        lab.type(try #require(keys.randomElement(using: &chance)))
+      }
+      try lab.settleWholly()
+      guard let word = verdict(in: lab.screen.lines[0]) else { continue }
+      let text = try file()
+      if checked[text] == nil { checked[text] = try checkedVerdict() }
+      #expect(word == checked[text], "\(text)\n\(lab.screen.text)")
+      shown.append(word)
+    }
+    #expect(Set(shown).count > 1, "the title has to show verdicts for this to test anything")
+  }
+}

@@ -73,7 +73,9 @@ struct LabCommand: ParsableCommand {
     var opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
     let counterpart = try view.beside.map {
-      try Counterparts.open($0, following: &opening.lab.session, opening.request.options)
+      try Counterparts.open(
+        $0, following: &opening.lab.session, opening.request.options,
+        choosesRun: !describesRun && view.step == nil && !opening.request.isSavedRun)
     }
     // The engine is quick, but a person may have lost patience with a large graph.
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }

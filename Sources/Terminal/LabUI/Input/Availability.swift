@@ -11,6 +11,7 @@ extension AppState {
   /// Why an action does nothing now; nil where it works. Help, palette and key bar show what works.
   func refusal(of action: Action) -> String? {
     if let split, let target = split.position(after: action) { return split.refusal(toGoTo: target) }
+    if let refusal = refusalInPair(of: action) { return refusal }
     if graph.logAlone != nil, Self.needingDesign.contains(action) { return "this needs a design, and a log runs alone" }
     if action == .playPause, replaysStory { return nil }
     switch action {

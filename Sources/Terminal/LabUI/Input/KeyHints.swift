@@ -74,7 +74,7 @@ extension AppState {
     if focus.isAboutProblems {
       if action == .open { return StoryPane(self).offer?.name }
       if action == .faultMenu { return "break \(clipped(name(of: selection), to: 12))" }
-      return [.down: "run", .right: "step", .sideBySide: "compare", .scenarioMenu: "scenarios"][action]
+      return [.down: "run", .right: "step", .scenarioMenu: "scenarios"][action]
     }
     return [.down: "run", .right: "select", .faultMenu: "break"][action]
   }

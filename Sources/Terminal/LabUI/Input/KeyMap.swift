@@ -78,7 +78,7 @@ public struct KeyMap: Sendable {
     Binding(.viewBack, [.control("o")], "view back", "Return to the position before the last jump"),
     Binding(.viewForward, [.control("n")], "view forward", "Go forward again through your jumps"),
     Binding(.compare, [.character("D")], "diff", "Show what differs from another step or run"),
-    Binding(.sideBySide, [.character("=")], "side by side", "Run another design beside this one, with the same faults"),
+    Binding(.sideBySide, [.character("=")], "compare", "Play a second design side by side, under the same outage"),
     Binding(.faster, [.character("}")], "faster", "Play faster"),
     Binding(.slower, [.character("{")], "slower", "Play slower"),
   ]

@@ -44,6 +44,7 @@ extension AppState {
   }
 
   private mutating func clickPane(at point: Point, _ layout: LabLayout) -> [Command] {
+    if layout.split?.picture?.contains(point) == true { return send(.click(point), to: .graph) }
     guard let pane = layout.pane(at: point) else { return [] }
     let tabs = layout.tabs(with: pane)
     if let area = layout[pane], point.y == area.y, !tabs.isEmpty {

@@ -51,7 +51,7 @@ extension AppState {
       ).map(item)
       return working.isEmpty ? [] : [.heading(title)] + working
     }
-    let items = [.heading("Now")] + first + [.heading("Marks")] + markLegend + others
+    let items = [.heading("Now")] + first + [.heading("Marks")] + (logMarkLegend ?? markLegend) + others
     var menu = Menu(title: "Keys that work now", items: items, cursor: 1)
     menu.hasColumns = true
     // The border and the footer take four cells each way.

@@ -39,6 +39,7 @@ extension AppState {
 
   /// A view that replaces the map takes the arrows, and leaves the other keys to the map.
   private mutating func requestsOfView(on input: PaneInput, in lab: AppState) -> [PaneRequest] {
+    if let requests = requestsInPair(on: input) { return requests }
     guard let direction = input.direction else { return map.handle(input, in: lab) }
     switch view {
     case .run, .coupling, .safety: return map.handle(input, in: lab)

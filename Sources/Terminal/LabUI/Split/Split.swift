@@ -74,7 +74,7 @@ extension AppState {
     playback.isPlaying = false
     if let departure = closed.departure, let row = departure.row {
       focus(on: .story)
-      return [.show(departure.point)] + openProblem(row)
+      return [.show(departure.point)] + open(run: .problem(row))
     }
     if panes.story.why != nil { focus(on: .story) }
     return closed.departure.map { [.show($0.point)] } ?? []

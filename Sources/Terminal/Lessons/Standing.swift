@@ -9,9 +9,10 @@ public enum Standing: Equatable, Sendable {
     self = record?.isDone == true ? .done : play.map { .step($0.position + 1, of: lesson.steps.count) } ?? .new
   }
 
+  /// Empty for a lesson that is not begun.
   public var text: String {
     switch self {
-    case .new: "new"
+    case .new: ""
     case .done: "done"
     case .step(_, 1): "open"
     case .step(let number, let count): "\(number)/\(count)"

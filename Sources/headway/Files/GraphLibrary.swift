@@ -29,7 +29,7 @@ enum GraphLibrary {
 
 /// Everything that the gallery lists, found and not yet read.
 struct GalleryShelves {
-  private(set) var entries: [GalleryEntry] = []
+  private(set) var entries = [DemoDesign.entry]
   private(set) var folders: [GalleryFolder] = []
   /// What the list leaves out, in words; empty where it is whole.
   private(set) var remark = ""

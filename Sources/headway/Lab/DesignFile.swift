@@ -27,7 +27,7 @@ struct DesignFile {
   private var stamps: [Stamp?] = []
   /// When the latest write was noticed, in milliseconds; nil once it has been reported.
   private var writtenAt: Int64?
-  let watch: FolderWatch?
+  private(set) var watch: FolderWatch?
 
   /// An editor may write in several goes, and half a file can be a valid design.
   private static let quietMilliseconds = 60
@@ -43,14 +43,17 @@ struct DesignFile {
     writtenAt = 0
   }
 
-  /// How soon `news` has to be asked again; nil if the watch will say so.
-  var patience: Int? { writtenAt != nil ? Self.quietMilliseconds / 2 : watch == nil ? 200 : nil }
+  /// How soon `news` has to be asked again; nil if the watch will say so. A missing file may have no folder to watch.
+  var patience: Int? { writtenAt != nil ? Self.quietMilliseconds / 2 : watch == nil || stamps[0] == nil ? 200 : nil }
 
   /// Whether it says something else than the lab has; nil unless a write has ended since the last look.
   mutating func news(at now: Int64) -> Bool? {
     watch?.drain()
     let current = paths.map(Self.stamp)
-    if current != stamps { writtenAt = now }
+    if current != stamps {
+      writtenAt = now
+      if watch?.add(paths) == false { watch = nil }
+    }
     stamps = current
     guard let writtenAt, now - writtenAt >= Self.quietMilliseconds else { return nil }
     self.writtenAt = nil

@@ -12,11 +12,16 @@ final class FolderWatch {
     let descriptor = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
     guard descriptor >= 0 else { return nil }
     self.descriptor = descriptor
-    for path in paths + paths.compactMap(GraphPaths.real) {
-      let events = UInt32(IN_CLOSE_WRITE | IN_MOVED_TO | IN_CREATE | IN_DELETE)
-      guard inotify_add_watch(descriptor, GraphPaths.folder(of: path) + ".", events) >= 0 || errno == ENOENT else {
-        return nil
-      }
+    guard add(paths) else { return nil }
+  }
+
+  /// Watches the folders that have these files now. A watch ends with its folder, so a new one needs this again.
+  ///
+  /// - Returns: false if the system has no watch to spare.
+  func add(_ paths: [String]) -> Bool {
+    let events = UInt32(IN_CLOSE_WRITE | IN_MOVED_TO | IN_CREATE | IN_DELETE | IN_MOVE_SELF)
+    return (paths + paths.compactMap(GraphPaths.real)).allSatisfy {
+      inotify_add_watch(descriptor, GraphPaths.folder(of: $0) + ".", events) >= 0 || errno == ENOENT
     }
   }
 

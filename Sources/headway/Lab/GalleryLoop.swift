@@ -23,9 +23,11 @@ struct GalleryLoop {
       width: screen.terminal.width, height: screen.terminal.height)
     state.isMouseOn = screen.settings.isMouseOn
     state.notice = shelves.remark
-    // The user's own designs are listed first, and the cursor starts on them.
-    guard shelves.entries.first?.shelf != .folder else { return }
-    if let next = shelves.entries.firstIndex(where: { $0.shelf == .lessons && !isDone($0.path) }) { state.select(next) }
+    // The front door names the next lesson, and counts those that are done.
+    let lessons = state.entries.indices.filter { state.entries[$0].shelf == .lessons }
+    let next = lessons.first { !isDone(state.entries[$0].path) }
+    for lesson in lessons where lesson == next || isDone(state.entries[lesson].path) { read(lesson) }
+    if let selected = state.selected { read(selected) }
   }
 
   /// Read once: who has learned something sees it when they come back from it.
@@ -62,6 +64,7 @@ struct GalleryLoop {
   private mutating func read(_ position: Int) {
     let entry = state.entries[position]
     if case .log = entry.content { return }
+    if entry.shelf == .demo { return state.fill(position, with: DemoDesign.loaded) }
     guard entry.shelf != .lessons else { return state.fill(position, with: lesson(at: entry.path)) }
     switch GraphInput.read(.file(path: state.entries[position].path)) {
     case .text(let bytes, let file): state.fill(position, with: Lab.load(bytes, file: file))
@@ -120,8 +123,13 @@ struct GalleryLoop {
         for lesson in state.entries.indices where state.entries[lesson].shelf == .lessons { read(lesson) }
       }
       var left: LabLoop?
+      let demo = entry.shelf == .demo ? try DemoDesign() : nil
+      defer {
+        if demo != nil { left?.draftFile?.remove() }
+        demo?.remove()
+      }
       while case .changed = ending {
-        let lab = try open(entry.path, left)
+        let lab = try open(demo?.path ?? entry.path, left)
         if isNew, left == nil {
           lab.draftFile?.remove()
           lab.state.toggleWhatIf()
@@ -131,6 +139,8 @@ struct GalleryLoop {
         left = lab
       }
       guard case .quit = ending else { return ending }
+      // The lab may have written the design.
+      read(position)
       // The terminal may have another size by now, and the person another taste.
       (state.glyphs, state.isMouseOn) = (screen.glyphs, screen.settings.isMouseOn)
       _ = state.handle(.resized(width: terminal.width, height: terminal.height))

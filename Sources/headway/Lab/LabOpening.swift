@@ -43,7 +43,8 @@ struct LabOpening {
   /// is, and so does one that cannot be read.
   static func open(_ request: RunRequest, of path: String, _ wish: Wish) throws(CommandFailure) -> LabOpening {
     let designPath = request.isSavedRun || wish.isAltered ? nil : path
-    let earlier = wish.isFresh ? EarlierSessions() : EarlierSessions(of: request, at: designPath)
+    let isFresh = wish.isFresh || DemoDesign.isCopy(path)
+    let earlier = isFresh ? EarlierSessions() : EarlierSessions(of: request, at: designPath)
     var opening: LabOpening
     if let resumed = earlier.resumed {
       opening = resumed
@@ -141,7 +142,7 @@ private struct EarlierSessions {
       // Of a damaged file only the name tells whose it is; resuming it says what is wrong.
       if saved == nil, !isLatest, !ofThisText.contains(file) { continue }
       if let saved {
-        guard saved.options == request.options else { continue }
+        guard saved.options == request.options, !saved.isOfOtherFile(than: designPath) else { continue }
         guard texts.contains(saved.graphText) || saved.isOf(loaded, at: designPath) else { continue }
         guard texts.contains(saved.graphText) || saved.design.runsLike(loaded) else {
           if isLatest { ofOtherText = (file, saved) }
@@ -162,6 +163,16 @@ private struct EarlierSessions {
 }
 
 extension SavedSession {
+  /// True if its design is still in place, and is not this file. An equal text does not make two files one design.
+  fileprivate func isOfOtherFile(than path: String?) -> Bool {
+    // Each release unpacks its examples into a folder of its own, which must not cost their sessions.
+    func identity(_ path: String) -> Substring {
+      path.firstRange(of: "/headway/examples/").map { path[$0.upperBound...].drop { $0 != "/" } } ?? path[...]
+    }
+    guard let real = path.flatMap(GraphPaths.real), designPaths.contains(where: GraphPaths.exists) else { return false }
+    return !designPaths.contains { identity($0) == identity(real) }
+  }
+
   /// True for a session of this very file, whatever it said then. Where its place is unknown or gone, as in a checkout
   /// that was moved, the names of the file and of the design decide.
   fileprivate func isOf(_ loaded: LoadedGraph, at path: String?) -> Bool {

@@ -1,5 +1,6 @@
 import Documents
 import Glibc
+import LabEngine
 import Reporting
 import SessionText
 import Stepping
@@ -43,6 +44,26 @@ struct SessionFolder {
     }
     preconditionFailure("there is always another number")
   }
+
+  /// Removes the older sessions of one design that hold no work of the user. One that is open, damaged or of another
+  /// version stays.
+  func prune(stem: String, like session: SavedSession) {
+    guard !session.designPaths.isEmpty else { return }
+    let own = files(stem: stem).filter { file in
+      guard let saved = try? SessionFile.read(file) else { return false }
+      return saved.designPaths == session.designPaths && saved.options == session.options && saved.engine == version
+    }
+    for file in own.dropFirst(Self.sparedSessions) {
+      guard let lock = try? SessionFile(locking: file) else { continue }
+      // It is read again under the lock: another lab may have added work since.
+      withExtendedLifetime(lock) {
+        if (try? SessionFile.read(file))?.holdsWork == false { unlink(file) }
+      }
+    }
+  }
+
+  /// The latest ones stay, so that undoing a save finds its session.
+  private static let sparedSessions = 3
 
   private static func name(_ stem: String, _ key: UInt64) -> String {
     let digits = String(key, radix: 16)

@@ -7,6 +7,7 @@ struct SessionKeeper {
   private let loaded: LoadedGraph
   private var designPaths: [String]
   private let stem: String
+  private let isTemporary: Bool
   /// The session's file; nil until a new session is first saved.
   private var file: SessionFile?
   /// The Headway version that wrote the session's file, if it differs from the running version.
@@ -24,6 +25,7 @@ struct SessionKeeper {
     self.loaded = loaded.stored
     designPaths = designPath.flatMap(GraphPaths.real).map { [$0] } ?? []
     stem = GraphPaths.stem(of: designPath ?? loaded.file)
+    isTemporary = DemoDesign.isCopy(designPath)
   }
 
   /// Prepares to save further changes to a session that was resumed from a file.
@@ -43,12 +45,15 @@ struct SessionKeeper {
   ///   - now: the current time in milliseconds, from any fixed origin.
   ///   - isPlaying: true during playback, when the exact step does not matter and the session is saved once a second.
   mutating func keep(_ session: LabSession, screen: [String], now: Int64, isPlaying: Bool) {
-    guard !isPlaying || now - lastTime >= 1_000 else { return }
+    guard !isTemporary, !isPlaying || now - lastTime >= 1_000 else { return }
     lastTime = now
     var saved = session.saved(of: loaded, screen: screen)
     saved.designPaths = designPaths
     do throws(OutputFile.Failure) {
-      if file == nil { file = try SessionFolder()?.newFile(stem: stem, key: saved.key) }
+      if file == nil, let folder = SessionFolder() {
+        file = try folder.newFile(stem: stem, key: saved.key)
+        folder.prune(stem: stem, like: saved)
+      }
       if let otherVersion { try file?.migrate(from: otherVersion, to: saved) }
       otherVersion = nil
       try file?.keep(saved, keepsBeginning: keepsBeginning || trouble != nil)

@@ -16,8 +16,9 @@ enum CourseText {
       lines.append("\(title), \(lessons.reduce(0) { $0 + $1.minutes }) min")
       for lesson in lessons {
         let standing = Standing(in: lesson, records)
+        let number = lesson.number.map { ($0 < 10 ? " " : "") + String($0) } ?? ""
         let head =
-          "  " + (standing == .new ? "" : standing.text).padded(to: 5) + lesson.id.padded(to: nameWidth)
+          number.padded(to: 3) + standing.text.padded(to: 5) + lesson.id.padded(to: nameWidth)
           + (lesson.minutes < 10 ? " " : "") + "\(lesson.minutes) min  "
         let indent = head.count + 30 <= width ? head.count : 9
         let rest = wrapped(topic(of: lesson, records), to: max(10, width - indent))

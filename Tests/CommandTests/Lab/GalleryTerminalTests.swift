@@ -32,13 +32,29 @@ import Testing
       [], in: folder.url, environment: ["HEADWAY_LIBRARY": folder.url.appendingPathComponent("library").path])
     try terminal.wait(for: "Below this folder")
     try terminal.wait(for: "✗ broken")
-    #expect(terminal.screen.text.contains("My own"))
+    try terminal.press("j", until: "My own")
     terminal.type("/theirs\r")
     try terminal.wait(for: "V views")
     terminal.type("q")
-    try terminal.wait(for: "1 of 22 designs")
+    try terminal.wait(for: "1 of 23 match")
     terminal.type("qq")
     #expect(try terminal.waitForExit() == 0)
     #expect(terminal.hasModesOfBefore)
+  }
+
+  @Test func theDemoIsFixedByEnterAndBrokenAgainNextTime() throws {
+    let folder = try Folder()
+    let terminal = try PseudoTerminal([], in: folder.url, environment: ["TMPDIR": folder.url.path])
+    try terminal.wait(for: "> See a card charged twice")
+    for _ in 0..<2 {
+      try terminal.press("\r", until: "Why was charge done twice?")
+      for _ in 0..<2 {
+        terminal.type("\r")
+        try terminal.settleWholly()
+      }
+      try terminal.wait(for: "PASS")
+      try terminal.press("q", until: "Build your own")
+      #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path) == [])
+    }
   }
 }

@@ -36,7 +36,7 @@ import Testing
     return state
   }
 
-  /// Method: lessons come first, each with how far somebody is, and are found by what they are about.
+  /// Method: the lessons are behind one choice, each with how far somebody is, and are found by what they are about.
   @Test func lessonsAreListedWithTheirStanding() throws {
     let shelves = (1...3).map { GalleryEntry(.lessons, path: "\($0)", folder: "", name: "0\($0)-x") }
     let design = GalleryEntry(.library, path: "a.yaml", folder: "", name: "a")
@@ -46,10 +46,11 @@ import Testing
       state.fill(position, with: .lesson(lesson, standing: standing, try Checkout.graph()))
     }
     state.fill(3, with: Lab.load(Array(Self.outbox.utf8), file: "a.yaml"))
-    for part in ["4 of 4 lessons and designs", "done Break it", "2/4  Break it", "new  Break it"] {
+    #expect(state.text.contains("next: Break it (1 of 3 done)"))
+    #expect(press([.enter], on: &state).isEmpty)
+    for part in ["2 done Break it", "2 2/4  Break it", "2      Break it"] {
       #expect(state.text.contains(part), "\(part) is not in\n\(state.text)")
     }
-    state.select(1)
     #expect(press([.enter], on: &state) == [.open(1)])
     #expect(press(typed("/dual write") + [.enter], on: &state) == [.open(0)])
   }
@@ -60,14 +61,26 @@ import Testing
 
   private func typed(_ text: String) -> [Key] { text.unicodeScalars.map { .character($0) } }
 
-  @Test func shelvesFoldersSummariesAndErrorsAreListed() {
-    let text = Self.state(width: 160).text
-    for part in [
-      "Below this folder", "Library", "checkout  An order and its parts", "A checkout to be looked at", "✗ b  1:",
-      "mailer",
-    ] {
-      #expect(text.contains(part), "\(part) is not in\n\(text)")
+  @Test(arguments: [(40, 10), (80, 24), (160, 48)])
+  func theDoorLeadsToAListAndBack(width: Int, height: Int) {
+    var state = Self.state(width: width, height: height)
+    for part in ["Headway: ", "Below this folder", "> a", "✗ b", "Examples", "Build your own", "q quit"] {
+      #expect(state.text.contains(part), "\(part) is not in\n\(state.text)")
     }
+    #expect(!state.text.contains("…") && !state.text.contains("chain"))
+    #expect(press([.down, .down, .enter], on: &state).isEmpty)
+    #expect(state.text.contains("checkout  An order and its parts") && !state.text.contains("together"))
+    #expect(state.text.contains("A checkout to be looked at"))
+    #expect(press([.enter], on: &state) == [.open(2)])
+    #expect(press(typed("q"), on: &state).isEmpty && state.text.contains("> Examples"))
+    #expect(press([.down, .enter, .enter], on: &state) == [.create("design.yaml")])
+  }
+
+  @Test func manyOwnDesignsGetAList() {
+    let entries = (0..<9).map { GalleryEntry(.folder, path: "\($0).yaml", folder: "", name: "design-\($0)") }
+    var state = GalleryState(entries: entries, folders: [], glyphs: .unicode, width: 80, height: 24)
+    #expect(state.text.contains("6 more") && !state.text.contains("design-3"))
+    #expect(press(typed("jjj") + [.enter] + typed("G") + [.enter], on: &state) == [.open(8)])
   }
 
   /// Method: by name, by a word of the summary, and by concepts that no file names; the answer is what Enter opens.
@@ -121,6 +134,7 @@ import Testing
   @Test func helpRunsAndTheMouseSelects() throws {
     var state = Self.state()
     #expect(press(typed("?") + [.enter], on: &state) == [.open(0)])
+    _ = press([.down, .down, .enter, .down], on: &state)
     let row = try #require(state.drawn().lines().firstIndex { $0.contains("chain") })
     let click = TerminalInput.mouse(MousePress(.left, at: Point(x: 4, y: row)))
     #expect(state.handle(click).isEmpty)

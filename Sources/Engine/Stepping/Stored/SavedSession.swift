@@ -15,7 +15,7 @@ public struct SavedSession: Equatable, Sendable {
   public var engine: String
   /// As messages name it; opening a session reads no graph file.
   public var file: String
-  /// The files that it was opened from, whatever the current folder was: checkouts with one text share a session.
+  /// The files that it was opened from, whatever the current folder was. Up to 0.5.0, equal files shared a session.
   public var designPaths: [String] = []
   /// The graph as it was read, byte for byte.
   public var graphText: String

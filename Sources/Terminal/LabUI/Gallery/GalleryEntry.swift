@@ -7,8 +7,10 @@ public struct GalleryEntry: Sendable {
   /// The source of an entry, in the order of the list. The raw value is its heading.
   public enum Shelf: String, CaseIterable, Sendable {
     case folder = "Below this folder"
+    /// A design that is copied anew each time it is opened.
+    case demo = "Demo"
     case lessons = "Lessons"
-    case library = "Library"
+    case library = "Examples"
     case logs = "Replicated logs"
     case stories = "Stories in which a log fails"
     /// YAML below the current folder that does not look like a design.
@@ -48,6 +50,14 @@ public struct GalleryEntry: Sendable {
     guard case .lesson(let lesson, _, _) = content else { return fileName }
     return lesson.title
   }
+
+  /// Without the topic that follows the colon in the title of a lesson.
+  var shortName: String {
+    guard case .lesson(let lesson, _, _) = content, lesson.challenge == nil else { return name }
+    return String(name.prefix { $0 != ":" })
+  }
+
+  var isBroken: Bool { if case .broken = content { true } else { false } }
 
   /// How far somebody is in a lesson; empty for everything else.
   var standing: Standing? { if case .lesson(_, let standing, _) = content { standing } else { nil } }

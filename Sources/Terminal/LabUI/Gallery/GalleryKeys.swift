@@ -27,7 +27,7 @@ struct GalleryKey: Sendable {
     GalleryKey(.whatIf, .create, "new design", "Start a design in a new file"),
     GalleryKey(.find, .search, "search", "Search by name, summary or concept, such as outbox"),
     GalleryKey(.help, .help, "help", "List the keys that work here; Enter runs one"),
-    GalleryKey(.close, .close, "quit", "Clear the search, then quit (Esc only clears)"),
+    GalleryKey(.close, .close, "quit", "Clear the search, go back, then quit (Esc never quits)"),
     GalleryKey(.up, .rows(-1), "up", "Select the design above"),
     GalleryKey(.down, .rows(1), "down", "Select the design below"),
     GalleryKey(.pageUp, .rows(-10), "page up", "Ten designs up"),
@@ -52,13 +52,16 @@ extension GalleryState {
     if isSearching || help != nil {
       return [KeyBar.Hint(key: "Enter", name: help == nil ? "open" : "choose"), KeyBar.Hint(key: "Esc", name: "close")]
     }
-    return shownKeys.map { KeyBar.Hint(key: keys.keyName(of: $0.action), name: $0.name) }
+    return shownKeys.map {
+      KeyBar.Hint(key: keys.keyName(of: $0.action), name: $0.action == .close && !isAtDoor ? "back" : $0.name)
+    }
   }
 
   private var shownKeys: [GalleryKey] {
     GalleryKey.all.prefix { $0.action != .up }.filter {
-      keys.binding(of: $0.action)?.keys.isEmpty == false && (selected != nil || $0.action != .open)
+      keys.binding(of: $0.action)?.keys.isEmpty == false && (isAtDoor || selected != nil || $0.action != .open)
         && (selectedFolder?.table != nil || $0.action != .sideBySide)
+        && (width >= 60 || $0.action != .whatIf && $0.action != .sideBySide)
     }
   }
 
@@ -72,7 +75,7 @@ extension GalleryState {
     }
     // Escape never ends the program: it is also what a cut-off key sequence looks like.
     if key == .escape {
-      search(for: "")
+      goBack()
       return []
     }
     return perform(known.move)
@@ -81,8 +84,8 @@ extension GalleryState {
   private mutating func perform(_ move: GalleryKey.Move) -> [GalleryCommand] {
     switch move {
     case .rows(let rows): self.move(by: rows)
-    case .first: self.move(by: -visible.count)
-    case .last: self.move(by: visible.count)
+    case .first: self.move(by: -entries.count)
+    case .last: self.move(by: entries.count)
     case .open: return open()
     case .compare: openTable()
     case .create: prompt = Prompt(.newDesign, text: "design.yaml")
@@ -95,8 +98,8 @@ extension GalleryState {
     case .redraw: return [.redraw]
     case .suspend: return [.suspend]
     case .close:
-      if search.isEmpty { return [.quit(keepsScreen: false)] }
-      search(for: "")
+      if isAtDoor { return [.quit(keepsScreen: false)] }
+      goBack()
     case .interrupt: return [.interrupt]
     case .quitKeepingScreen: return [.quit(keepsScreen: true)]
     }
@@ -104,6 +107,13 @@ extension GalleryState {
   }
 
   private mutating func open() -> [GalleryCommand] {
+    switch choice?.effect {
+    case .create: return perform(.create)
+    case .list(let section):
+      enter(section)
+      return []
+    case .open, nil: break
+    }
     guard let selected else {
       notice = "nothing is selected"
       return []
@@ -130,7 +140,7 @@ extension GalleryState {
       isSearching = false
       search(for: "")
     case .enter:
-      isSearching = false
+      defer { isSearching = false }
       return open()
     case .up: move(by: -1)
     case .down: move(by: 1)
@@ -197,7 +207,9 @@ extension GalleryState {
     case .left:
       let layout = GalleryLayout(self)
       if layout.keyBar.contains(press.point) { return clickHint(at: press.point.x, in: layout.keyBar.width) }
-      guard let position = GalleryRows(self).entry(at: press.point, in: layout.list) else { return [] }
+      let rows = GalleryRows(self, width: layout.list.width)
+      guard let position = rows.entry(at: press.point, in: layout.list) else { return [] }
+      let cursor = isAtDoor ? doorCursor : cursor
       // The second click on an entry opens it.
       if position == cursor { return open() }
       move(by: position - cursor)

@@ -16,10 +16,28 @@ public enum GalleryCommand: Equatable, Sendable {
   case interrupt
 }
 
-/// The screen to begin at: every design within reach, to look at and to open.
+/// The screen to begin at: the front door, and behind it the lists of every design within reach.
 ///
 /// Owner: `press` and `click`; the terminal loop fills in what it has read.
 public struct GalleryState: Sendable {
+  /// A list behind the front door.
+  enum Section: Sendable {
+    case own, lessons, examples, logs
+
+    var shelves: [GalleryEntry.Shelf] {
+      switch self {
+      case .own: [.folder, .other]
+      case .lessons: [.lessons]
+      case .examples: [.library]
+      case .logs: [.logs, .stories]
+      }
+    }
+  }
+
+  /// Nil at the front door. A search covers all sections.
+  private(set) var section: Section?
+  /// A position among the choices of the front door.
+  private(set) var doorCursor = 0
   public private(set) var entries: [GalleryEntry]
   public let folders: [GalleryFolder]
   public var glyphs: GlyphSet
@@ -56,7 +74,14 @@ public struct GalleryState: Sendable {
   }
 
   /// The entry under the cursor, as a position; nil where nothing is listed.
-  public var selected: Int? { visible.indices.contains(cursor) ? visible[cursor] : nil }
+  public var selected: Int? {
+    isAtDoor ? choice?.entry : visible.indices.contains(cursor) ? visible[cursor] : nil
+  }
+
+  var isAtDoor: Bool { section == nil && search.isEmpty && !isSearching }
+
+  /// The choice under the cursor; nil behind the front door.
+  var choice: FrontDoor.Choice? { isAtDoor ? FrontDoor(self).choices[doorCursor] : nil }
 
   /// The next one to be read: what the cursor is on before the rest.
   public var nextUnread: Int? {
@@ -69,15 +94,12 @@ public struct GalleryState: Sendable {
     }
   }
 
-  var hasLessons: Bool { entries.contains { $0.shelf == .lessons } }
-
-  /// Begins where somebody goes on.
-  public mutating func select(_ position: Int) { cursor = visible.firstIndex(of: position) ?? cursor }
-
   /// Lists a new design first, and selects it.
   public mutating func insert(_ entry: GalleryEntry) {
     entries.insert(entry, at: 0)
     drawing = nil
+    section = nil
+    doorCursor = 0
     search(for: "")
   }
 
@@ -92,6 +114,7 @@ public struct GalleryState: Sendable {
 
   public mutating func fill(_ position: Int, with content: GalleryEntry.Content) {
     entries[position].content = content
+    if drawing?.entry == position { drawing = nil }
     // What was just read may answer the search; the cursor stays with what it is on.
     if !search.isEmpty { narrow(keeping: selected) }
     refreshDrawing()
@@ -122,7 +145,25 @@ public struct GalleryState: Sendable {
 
   // MARK: For the keys
 
-  mutating func move(by rows: Int) { cursor = min(max(0, cursor + rows), max(0, visible.count - 1)) }
+  mutating func move(by rows: Int) {
+    if isAtDoor {
+      doorCursor = (doorCursor + rows).clamped(toCount: FrontDoor(self).choices.count)
+    } else {
+      cursor = (cursor + rows).clamped(toCount: visible.count)
+    }
+  }
+
+  mutating func enter(_ section: Section) {
+    let entry = selected
+    self.section = section
+    narrow(keeping: entry)
+  }
+
+  /// Clears the search, or else returns to the front door.
+  mutating func goBack() {
+    if search.isEmpty { section = nil }
+    search(for: "")
+  }
 
   mutating func search(for text: String) {
     search = text
@@ -133,7 +174,9 @@ public struct GalleryState: Sendable {
 
   private mutating func narrow(keeping entry: Int?) {
     let words = search.lowercased().split(separator: " ").map(String.init)
-    let ranked = entries.indices.compactMap { position in
+    let shelves = words.isEmpty ? section?.shelves : nil
+    let listed = entries.indices.filter { shelves?.contains(entries[$0].shelf) ?? true }
+    let ranked = listed.compactMap { position in
       entries[position].rank(for: words).map { (rank: $0, position: position) }
     }
     visible = ranked.sorted { ($0.rank, $0.position) < ($1.rank, $1.position) }.map(\.position)
@@ -151,6 +194,7 @@ public struct GalleryState: Sendable {
     var drawing = fit(arrangement, width: space.width, height: space.height, glyphs: glyphs)
     // Nothing runs yet that the largest boxes could tell.
     if drawing.zoom > 2 { drawing = arrangement.drawing(zoom: 2, glyphs: glyphs, within: (space.width, space.height)) }
-    self.drawing = (selected, space, glyphs, drawing)
+    let isWhole = drawing.width <= space.width && drawing.height <= space.height
+    self.drawing = isWhole ? (selected, space, glyphs, drawing) : nil
   }
 }

@@ -1,11 +1,9 @@
 import GraphDrawing
 import LabGraph
-import Lessons
 import ProgressGraph
 public import Screen
-import Text
 
-/// Where everything is: a list, and beside it the selected design where there is room for both.
+/// Where everything is: a list, and beside or below it the selected design where there is room for both.
 struct GalleryLayout {
   var title: Rect
   /// Inside its border, if it has one.
@@ -19,7 +17,8 @@ struct GalleryLayout {
   var table: (area: Rect, lines: [StyledLine])?
   var keyBar: Rect
   var notice: Rect
-  static let wordRows = 5
+  /// What the preview says above its drawing.
+  var words: [StyledLine] = []
 
   private static let fewestDrawingRows = 12
   init(_ state: GalleryState) {
@@ -29,13 +28,29 @@ struct GalleryLayout {
     (keyBar, rest) = rest.cut(bottom: rest.height >= 3 ? 1 : 0)
     (title, rest) = rest.cut(top: rest.height >= 4 ? 1 : 0)
     list = rest
-    guard state.width >= 80, state.height >= 16 else { return }
-    // From 120 columns on there is room for the titles of the lessons.
-    let (left, right) = rest.cut(left: max(state.width >= 120 ? 68 : 38, state.width * 2 / 5))
-    let inner = right.inset(by: 1)
-    (listFrame, list) = (left, left.inset(by: 1))
-    (previewFrame, preview) = (right, inner)
-    let below = inner.cut(top: Self.wordRows).1
+    let frame: Rect
+    if state.isAtDoor {
+      let rows = GalleryRows(state, width: rest.width).rows.count + 1
+      guard state.selected != nil, state.width >= 60, rest.height - rows >= 4 else { return }
+      (list, frame) = rest.cut(top: rows)
+    } else {
+      guard state.width >= 80, state.height >= 16 else { return }
+      // From 120 columns on there is room for the titles of the lessons.
+      let hasTitles = state.width >= 120 && state.section == .lessons
+      // Examples have long headings and wide maps, so a narrow screen has the preview below them.
+      let isStacked = state.width < 120 && state.height >= 24 && state.section == .examples
+      let (first, second) =
+        isStacked ? rest.cut(top: rest.height / 2) : rest.cut(left: hasTitles ? 68 : max(38, state.width * 2 / 5))
+      listFrame = first
+      list = first.inset(by: 1)
+      frame = second
+    }
+    let inner = frame.inset(by: 1)
+    previewFrame = frame
+    preview = inner
+    words = Self.words(of: state).flatMap { $0.wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs) }
+    let below = inner.cut(top: min(inner.height, words.count)).1
+    guard below.height >= 3 else { return }
     drawing = below
     guard let lines = state.selectedFolder?.table?.styledLines(width: inner.width - 2, glyphs: state.glyphs),
       lines.count + Self.fewestDrawingRows <= below.height
@@ -44,61 +59,12 @@ struct GalleryLayout {
     table = (area.cut(left: 1).1, lines)
     drawing = above
   }
-}
 
-/// The lines of the list: entries, and headings where their shelf or folder changes.
-struct GalleryRows {
-  /// With the position in `visible` that a line stands for; nil for a heading.
-  private(set) var rows: [(position: Int?, line: StyledLine)] = []
-  private let cursor: Int?
-
-  init(_ state: GalleryState) {
-    let isAnswer = !state.search.isEmpty
-    var last: GalleryEntry?
-    for (position, index) in state.visible.enumerated() {
-      let entry = state.entries[index]
-      // Answers stand in the order in which they fit, each with its folder in its name.
-      if !isAnswer { rows += Self.headings(from: last, to: entry, state).map { (nil, $0) } }
-      var line = StyledLine(isAnswer ? entry.title : entry.name, Style(.plain, bold: position == state.cursor))
-      var margin = isAnswer ? "" : "  "
-      if case .broken = entry.content {
-        line = StyledLine("\(state.glyphs == .unicode ? "✗" : "x") \(entry.name)", Style(.bad))
-        margin = ""
-      }
-      if let standing = entry.standing {
-        // In a column of its own: which one comes next is seen at a glance.
-        let blanks = String(repeating: " ", count: max(1, 5 - standing.text.count))
-        let style = Style(standing == .done ? .good : .accent)
-        line.pieces.insert(StyledLine.Piece("\(standing.text)\(blanks)", style), at: 0)
-      }
-      line.pieces.insert(StyledLine.Piece(margin, .plain), at: 0)
-      line.append("  \(entry.summary)", Style(.muted, dim: true))
-      rows.append((position, line))
-      last = entry
-    }
-    cursor = rows.firstIndex { $0.position == state.cursor }
-  }
-
-  private static func headings(
-    from last: GalleryEntry?, to entry: GalleryEntry, _ state: GalleryState
-  ) -> [StyledLine] {
-    let isNewShelf = last?.shelf != entry.shelf
-    var lines: [StyledLine] = []
-    if isNewShelf { lines.append(StyledLine(entry.shelf.rawValue, Style(.accent, bold: true))) }
-    if isNewShelf || last?.folder != entry.folder, !entry.folder.isEmpty {
-      var line = StyledLine(entry.folder, Style(.title, bold: true))
-      let folder = state.folders.first { ($0.shelf, $0.name) == (entry.shelf, entry.folder) }
-      if let folder { line.append("  \(folder.summary)", Style(.muted)) }
-      lines.append(line)
-    }
-    return lines
-  }
-
-  var list: ScrolledList { ScrolledList(rows.map(\.line), cursor: cursor) }
-
-  /// The position in `visible` that lies under a cell.
-  func entry(at point: Point, in area: Rect) -> Int? {
-    list.line(at: point, in: area).flatMap { rows[$0].position }
+  private static func words(of state: GalleryState) -> [StyledLine] {
+    guard let entry = state.selected.map({ state.entries[$0] }) else { return [] }
+    let summary = StyledLine(entry.summary, Style(entry.isBroken ? .bad : .plain))
+    let concepts = StyledLine(state.isAtDoor ? "" : entry.concepts.joined(separator: ", "), Style(.accent))
+    return [summary, concepts].filter { !$0.text.isEmpty }
   }
 }
 
@@ -107,40 +73,38 @@ public func view(_ state: GalleryState, into grid: inout Grid) {
   grid.fill(grid.bounds, with: .blank)
   let layout = GalleryLayout(state)
   let glyphs = state.glyphs
-  let isSmall = grid.width < 30
-  var title = StyledLine(isSmall ? "headway" : " headway", Style(.title, bold: true))
-  let kinds = state.hasLessons ? "lessons and designs" : "designs"
-  title.append("  \(state.visible.count) of \(state.entries.count) \(kinds)", Style(.muted))
+  let listName = state.search.isEmpty ? state.section?.shelves[0].rawValue : nil
+  let topic = listName ?? "\(state.visible.count) of \(state.entries.count) match"
+  var title = StyledLine(grid.width < 30 ? "Headway" : " Headway", Style(.title, bold: true))
+  let slogan = grid.width < 48 ? "a lab for system designs" : FrontDoor.slogan
+  title.append(": " + (state.isAtDoor || layout.listFrame != nil ? slogan : topic), Style(.title))
   if layout.title.height > 0 { grid.write(title, at: Point(x: 0, y: 0), limit: grid.width, glyphs: glyphs) }
   if let frame = layout.listFrame {
-    let title = StyledLine(state.hasLessons ? "Lessons and designs" : "Designs", Style(.title, bold: true))
+    let title = StyledLine(" \(topic) ", Style(.title, bold: true))
     _ = Frame(title: title, isFocused: true).draw(into: &grid, in: frame, glyphs: glyphs)
   }
-  if state.visible.isEmpty {
+  if state.visible.isEmpty, !state.isAtDoor {
     let text = state.entries.isEmpty ? "there are no designs here" : "nothing matches \"\(state.search)\""
     let start = Point(x: layout.list.x, y: layout.list.y)
     grid.write(text, at: start, style: Style(.muted), limit: layout.list.width, glyphs: glyphs)
   } else {
-    GalleryRows(state).list.draw(into: &grid, in: layout.list, glyphs: glyphs)
+    GalleryRows(state, width: layout.list.width).list.draw(into: &grid, in: layout.list, glyphs: glyphs)
   }
   drawPreview(of: state, layout, into: &grid)
   KeyBar(state.hints).draw(into: &grid, in: layout.keyBar, glyphs: glyphs)
-  drawNotice(of: state, in: layout.notice, into: &grid)
+  drawNotice(of: state, layout, into: &grid)
   if let help = state.help { help.draw(into: &grid, glyphs: glyphs) }
 }
 
 private func drawPreview(of state: GalleryState, _ layout: GalleryLayout, into grid: inout Grid) {
   guard let frame = layout.previewFrame, let area = layout.preview else { return }
   let entry = state.selected.map { state.entries[$0] }
-  let title = StyledLine(entry?.title ?? "", Style(.title, bold: true))
+  let name = [entry?.title, entry?.shortName].compactMap(\.self).first { $0.count + 6 <= frame.width }
+  let title = StyledLine(name.map { " \($0) " } ?? "", Style(.title, bold: true))
   _ = Frame(title: title).draw(into: &grid, in: frame, glyphs: state.glyphs)
   guard let entry else { return }
-  let isBroken = if case .broken = entry.content { true } else { false }
   let width = area.width - 2
-  var lines = wrapped(entry.summary, to: width).prefix(isBroken ? area.height : 3)
-    .map { StyledLine($0, isBroken ? Style(.bad) : Style(.plain)) }
-  if entry.graph != nil { lines.append(StyledLine(entry.concepts.joined(separator: ", "), Style(.accent))) }
-  for (row, line) in lines.prefix(area.height).enumerated() {
+  for (row, line) in layout.words.prefix(area.height).enumerated() {
     grid.write(line, at: Point(x: area.x + 1, y: area.y + row), limit: width, glyphs: state.glyphs)
   }
   if let (area, lines) = layout.table { ScrolledList(lines).draw(into: &grid, in: area, glyphs: state.glyphs) }
@@ -152,7 +116,8 @@ private func drawPreview(of state: GalleryState, _ layout: GalleryLayout, into g
 /// What each box is and how its work is controlled: nothing runs here yet.
 private func faces(of drawing: Drawing, _ graph: Graph?) -> [Face] {
   drawing.diagram.boxes.map { box in
-    guard let graph else { return Face() }
+    // Small boxes are only as wide as their names.
+    guard let graph, drawing.zoom > 1 else { return Face() }
     switch box.id {
     case .node(let node):
       return Face(lines: [graph[node].kind.rawValue] + (graph[node].work == .none ? [] : [graph[node].work.rawValue]))
@@ -161,8 +126,9 @@ private func faces(of drawing: Drawing, _ graph: Graph?) -> [Face] {
   }
 }
 
-/// The last row: the search while it is typed, else the last message, else the whole summary of the selection.
-private func drawNotice(of state: GalleryState, in area: Rect, into grid: inout Grid) {
+/// The last row: the search while it is typed, else the last message, else a summary that no preview shows.
+private func drawNotice(of state: GalleryState, _ layout: GalleryLayout, into grid: inout Grid) {
+  let area = layout.notice
   guard area.height > 0 else { return }
   let x = area.width > 20 ? 1 : 0
   var line = StyledLine(state.notice, Style(.warning))
@@ -171,7 +137,7 @@ private func drawNotice(of state: GalleryState, in area: Rect, into grid: inout 
   } else if state.isSearching {
     line = StyledLine("/\(state.search)", Style(.plain, bold: true))
     line.append(" ", Style(reversed: true))
-  } else if state.notice.isEmpty {
+  } else if state.notice.isEmpty, layout.preview == nil, !state.isAtDoor {
     line = StyledLine(state.selected.map { state.entries[$0].summary } ?? "", Style(.muted))
   }
   grid.write(line, at: Point(x: x, y: area.y), limit: area.maxX - x, glyphs: state.glyphs)

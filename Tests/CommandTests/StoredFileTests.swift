@@ -80,7 +80,7 @@ import Tracing
     ("0.5.0", "config show", 0, "boundaries = [\"F8\"]"),
     ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
     ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
-    ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of"),
+    ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 4 of 8 Way C"),
   ])
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)
@@ -339,6 +339,11 @@ import Tracing
   @Test func twoCheckoutsKeepTheSessionThatTheyShare() throws {
     let stored = try StoredFiles("0.1.0")
     let text = try stored.text("shop.yaml")
+    // Up to 0.5.0, a session collected the paths of all equal files.
+    let file = "state/headway/sessions/shop-42da31c9e9280391.json"
+    var session = try SessionFileJSON.read(Array(stored.text(file).utf8))
+    session.designPaths = try ["a/shop.yaml", "b/shop.yaml"].map { try stored.folder.write($0, text) }
+    try stored.write(file, String(decoding: SessionFileJSON.bytes(of: session), as: UTF8.self))
     for (step, (path, comment)) in zip(3..., [("a/shop.yaml", ""), ("b/shop.yaml", ""), ("a/shop.yaml", "# Mine.\n")]) {
       let lab = try PseudoTerminal(["lab", stored.folder.write(path, comment + text)], environment: stored.environment)
       try lab.wait(for: "back at step \(step) of crash-web")

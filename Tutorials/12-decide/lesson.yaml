@@ -50,7 +50,7 @@ steps:
     hints:
       - Apply the edit first. The run then starts over.
       - After the edit, <scenarioMenu> lists the scenarios.
-      - Apply the edit. Then <scenarioMenu>, the line `newsletter-is-down`, <tip>.
+      - Apply the edit. Then <scenarioMenu>, the number beside `newsletter-is-down`, <tip>.
     solution: [apply, run newsletter-is-down, go end]
     done: >-
       The customer has an account at once, and `newsletter` gets the event when it is back. A fourth consumer
@@ -76,7 +76,7 @@ steps:
     hints:
       - "<scenarioMenu> lists the scenarios of the file."
       - "Run it, then <tip>. Look at what follows after `restarts`."
-      - "<scenarioMenu>, the line `sign-up-dies-halfway`, <tip>. After the restart there is no further call."
+      - "<scenarioMenu>, the number beside `sign-up-dies-halfway`, <tip>. After the restart there is no further call."
     solution: [run sign-up-dies-halfway, go end]
     done: >-
       The process is back, and it has forgotten that it was in the middle of something. The design is fast and loosely

@@ -1,27 +1,28 @@
 title: "Who is responsible: choreography beside orchestration"
-summary: One flow in two designs. The outlines show who restarts which work, and who can undo it.
+summary: One flow in two designs. The brackets show who restarts which work, and who can undo it.
 about: [choreography, orchestration, responsibility boundary, saga]
 minutes: 8
 needs: [orchestrate-durably, choreograph-honestly]
 design: choreography.yaml
 steps:
   - say: |
-      Both designs charge a card and ship a parcel. Each outline is one
+      Both designs charge a card and ship a parcel. Each bracket is one
       responsibility boundary: the work that one topic or journal restarts.
-    task: Compare the outlines. <boundaries> turns them off and on.
+    task: Compare the brackets. <boundaries> turns them off and on.
     view: boundaries
     beside: orchestration.yaml
     ask: Where do the charge and the parcel lie within one boundary?
     choices:
-      - {wrong: in the choreography, because: "There, `pay` and `ship` each have an outline of their own."}
+      - {wrong: in the choreography, because: "There, `pay` and `ship` each have a bracket of their own."}
       - {right: in the orchestration}
     hints:
-      - Look at `pay` and `ship` on each side.
-      - The left map has two outlines, and the right map one.
-      - It is the right map.
+      - Look at `pay` and `ship` in each design.
+      - The upper map has two brackets, and the lower map one.
+      - It is the lower map.
     done: >-
-      On the left, `pay` is done once it has published its event. On the right, `order` is not done until the parcel is.
-  - say: In this run, `pay` crashes right after the charge, on both sides.
+      In the choreography, `pay` is done once it has published its event. In the orchestration,
+      `order` is not done until the parcel is.
+  - say: In this run, `pay` crashes right after the charge, in both designs.
     task: Guess, then go to the end of both runs (<tip>).
     begin: [run pay-crashes]
     view: boundaries
@@ -35,9 +36,9 @@ steps:
       - {wrong: only the choreography, because: "`order` calls `pay` again."}
       - {right: both}
     hints:
-      - The crash is inside a boundary on both sides.
+      - The crash is inside a boundary in both designs.
       - Whatever owns a boundary starts its work again.
-      - Press <tip>, and look at `ship` on each side.
+      - Press <tip>, and look at `ship` in each design.
     solution: [go end]
     done: A crash does not tell the two apart. Each step has a reliable trigger and a key.
   - say: Now the parcel fails on every attempt. The card is already charged.
@@ -52,15 +53,15 @@ steps:
     choices:
       - {right: only the orchestration}
       - {wrong: only the choreography, because: "`pay` never hears of the failure."}
-      - {wrong: both, because: "On the left, the charge is outside the boundary that failed."}
+      - {wrong: both, because: "In the choreography, the charge is outside the boundary that failed."}
     hints:
       - A failure is known only inside its boundary.
       - Look for a step that is marked as undone.
-      - Press <tip>. On the left the event is parked, and the charge stays.
+      - Press <tip>. In the choreography the event is parked, and the charge stays.
     solution: [go end]
     done: >-
-      On the left a person has to act, unless you add a failure event for `pay`. The price on the right is that `order`
-      knows every step: a new one means changing it.
+      In the choreography a person has to act, unless you add a failure event for `pay`. The price of the
+      orchestration is that `order` knows every step: a new one means changing it.
 aha: Orchestrate the steps that must succeed or be undone together. Publish events for the rest.
 read:
   - {explain: responsibility boundary}

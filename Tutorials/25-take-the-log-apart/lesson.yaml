@@ -1,7 +1,7 @@
 title: "Take the log apart: six ways, and what each costs"
 summary: Every log orders, stores, decides and recovers. Seven protocols give those jobs to different machines.
 about: [disaggregation, control plane, data plane, segment, anatomy]
-minutes: 10
+minutes: 12
 needs: [roles-taken-apart, two-planes, order-here-data-there]
 steps:
   - say: |
@@ -18,7 +18,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `orders` of both logs.
-      - On the right, the computes order and the safekeepers store.
+      - In Multi-Paxos, the computes order and the safekeepers store.
     done: >-
       A compute has no disk, so a new one needs no copy of the log. The price is more machines, and something that
       starts it.
@@ -36,10 +36,31 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `decides` of both logs.
-      - On the right, that row names the controller.
+      - For Kafka, that row names the controller.
     done: >-
-      Appends go on while the controller is down. But after a crash they wait for its verdict, which takes a whole
-      session timeout.
+      Appends go on while the controller is down. The next step shows the price.
+  - say: After one second, each log loses its leader for good.
+    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
+    log: {protocol: raft}
+    beside: kafka
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Which log takes writes again first?
+    choices:
+      - {right: Raft}
+      - {wrong: Kafka, because: "Its brokers wait until the controller has given the leader up."}
+      - {wrong: both at once, because: "Raft's servers elect a leader themselves. Kafka's brokers cannot."}
+    hints:
+      - Somebody has to notice that the leader is gone.
+      - Raft's followers miss its heartbeats. In Kafka, only the controller decides.
+      - Press <tip>, and read when writes resume in each log.
+    solution: [go end]
+    done: >-
+      Raft waits for one election timeout, and Kafka for the controller's session timeout. Both are settings, so the
+      times are no benchmark.
   - say: |
       Way C cuts the log into a chain of segments. After a failure, the last one
       is closed, and a new one begins.
@@ -54,7 +75,7 @@ steps:
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `decides` of both logs.
-      - It names the metadata store on the left, and the MetaStore on the right.
+      - It names the metadata store for BookKeeper, and the MetaStore for the virtual log.
     done: >-
       These two have the same anatomy: a ledger is a loglet, and a fence is a seal. Only the chain needs
       consensus.
@@ -65,14 +86,14 @@ steps:
     log: {protocol: kafka}
     beside: object_log
     view: anatomy
-    ask: Does an entry pass through the machine that orders it on the right?
+    ask: In the object log, does an entry pass through the machine that orders it?
     choices:
       - {wrong: "yes", because: "The metadata service gets only a pointer."}
       - {right: "no"}
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `orderer` of both logs.
-      - On the right, it says `never sees the entry`.
+      - For the object log, it says `never sees the entry`.
     done: >-
       The orderer carries no data, and the store makes the copies. The price is a wait for each batch, and a
       second write.
@@ -85,33 +106,51 @@ steps:
     view: anatomy
     ask: What does that do to one append?
     choices:
-      - {right: "it takes more delays"}
-      - {wrong: "it takes fewer delays", because: "It needs a position first, and then one server after another."}
+      - {right: "it takes more round trips"}
+      - {wrong: "it takes fewer round trips", because: "It needs a position first, and then one server after another."}
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `append` under `Costs`.
-      - Raft takes 2 delays, and the sequenced log 8.
+      - Raft takes one round trip, and the sequenced log four.
     done: >-
       Each append is slower, but the sequencer carries no entries. A writer that dies with its position leaves a
       hole.
   - say: |
-      Way F takes the owner away. On the right, no broker leads: any of them takes
-      any append.
+      Way F takes the owner away. In the object log, no broker leads: any of them
+      takes any append.
     task: Compare the two logs.
     log: {protocol: kafka}
     beside: object_log
     view: anatomy
-    ask: Who recovers on the right when a broker crashes?
+    ask: Who recovers in the object log when a broker crashes?
     choices:
       - {wrong: "a controller", because: "There is no leader to elect."}
       - {right: "any other broker"}
     hints:
       - <nextView> switches between the anatomy and the lanes.
       - Compare the row `recovers` of both logs.
-      - On the right, that row names the brokers.
+      - For the object log, that row names the brokers.
     done: >-
-      A lost broker costs one retry, and no election. But every append needs the metadata service: the row
-      `if lost` is about that.
+      There is no leader to elect. But every append needs the metadata service.
+  - say: After one second, each log loses the broker that its client writes to.
+    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
+    log: {protocol: kafka}
+    beside: object_log
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Which log takes writes again first?
+    choices:
+      - {wrong: Kafka, because: "No other broker takes an append until the controller has made it the leader."}
+      - {right: the object log}
+    hints:
+      - Ask who may take the next append.
+      - In the object log, the client only has to try another broker.
+      - Press <tip>, and read when writes resume in each log.
+    solution: [go end]
+    done: A log without an owner needs no election. Its client goes on with another broker.
 aha: Ask of any log who orders, who stores, who decides and who recovers. Its costs follow from that.
 read:
   - {explain: disaggregation}

@@ -7,10 +7,11 @@ steps:
   - say: |
       `stock` serves ten requests a second, and gets six. After it paused for five
       seconds, the site stayed down. There is no money for more machines.
+      <nextView> leads from the charts to the map.
     task: Recover from the pause, and still survive one lost message.
     challenge: {counts: edits, par: 1, budget: 4}
     hints:
-      - <scenarioMenu> runs the scenario, and the Load view shows its backlog.
+      - The Load view shows the backlog of `stock`, which grows after the pause is over.
       - "`stock` works on requests whose callers have given up."
       - "Set `max_wait: 500ms` on `stock`."
     solution: [design solved.yaml, check]

@@ -23,7 +23,10 @@ public struct Lesson: Equatable, Sendable {
   }
 
   /// What the lesson is started by and its progress kept under; nobody else's.
-  public internal(set) var id: String
+  public var id: String
+  /// The real path of its folder, or `Lesson.course`. It tells lessons of one name apart.
+  public var source = Lesson.course
+  public static let course = "course"
   /// The number in its folder's name, which opens it too.
   public internal(set) var number: Int?
   public internal(set) var title = ""

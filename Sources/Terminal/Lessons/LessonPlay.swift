@@ -140,6 +140,14 @@ public struct LessonPlay: Sendable {
     return stage == .done ? nil : .reached
   }
 
+  /// Ends the scoring of a challenge.
+  ///
+  /// - Parameter score: the best one from before the solution was shown.
+  public mutating func noteSolutionSeen(keeping score: Int?) {
+    hasSeenSolution = true
+    bestScore = score
+  }
+
   /// Why the learner's guess was wrong, once the run has shown that.
   public var wrongGuess: String? {
     guard stage == .asked, let choice = guess.flatMap({ step.question?.choices[$0] }) else { return nil }
@@ -229,8 +237,9 @@ public struct LessonPlay: Sendable {
         throw LessonMistake(line: 1, "the log bench rejects this search: \(error.complaint)")
       }
     case .check where step.challenge?.unit == .edits:
-      try practice.carryOut(move, crew: crew, pace: pace)
-      take(ChallengeJudge(lesson)?.verdict(on: practice.design, crew: crew, pace: pace))
+      let judge = ChallengeJudge(lesson)
+      if judge?.excess(of: practice.design) == nil { try practice.carryOut(move, crew: crew, pace: pace) }
+      take(judge?.verdict(on: practice.design, crew: crew, pace: pace))
     case .answer: throw LessonMistake(line: 1, "there is no question here")
     case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .run, .branch, .undo, .redo,
       .select, .show, .check, .why, .finding:

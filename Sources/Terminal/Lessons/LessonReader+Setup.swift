@@ -7,7 +7,8 @@ import Primitives
 extension LessonReader {
   mutating func challenge(_ item: Item, of step: Item) -> Challenge? {
     expect(["counts", "par", "budget", "fixed", "fields", "answers_within", "without"], in: item, of: "a challenge")
-    guard let unit = item["counts"]?.text.flatMap(Challenge.Unit.init), let par = number("par", of: item, 1...100)
+    guard let unit = item["counts"]?.text.flatMap(Challenge.Unit.init(spelled:)),
+      let par = number("par", of: item, 1...100)
     else {
       report("a challenge needs `counts`, which is `edits` or `faults`, and a `par`", at: item)
       return nil
@@ -15,7 +16,7 @@ extension LessonReader {
     var challenge = Challenge(unit: unit, par: par, budget: number("budget", of: item, par...1_000) ?? 2 * par + 1)
     challenge.fixed = texts("fixed", of: item)
     challenge.fields = texts("fields", of: item)
-    challenge.forbidden = texts("without", of: item)
+    challenge.forbidden = texts("without", of: item).map(Challenge.folded)
     if let limit = item["answers_within"] {
       challenge.answersWithin = limit.text.flatMap { SimDuration(written: $0) }
       if challenge.answersWithin == nil { report("`answers_within` must be a duration, such as `100ms`", at: limit) }
@@ -40,7 +41,7 @@ extension LessonReader {
   }
 
   mutating func kind(_ key: String, of item: Item) -> BenchKind? {
-    let kind = item[key]?.text.flatMap { BenchKind(rawValue: $0) }
+    let kind = item[key]?.text.flatMap { BenchKind(spelled: $0) }
     if kind == nil {
       report("`\(key)` must be one of \(BenchKind.allCases.map(\.rawValue).joined(separator: ", "))", at: item)
     }
@@ -75,5 +76,13 @@ extension LessonReader {
       return nil
     }
     return number
+  }
+}
+
+extension CaseIterable where Self: RawRepresentable<String> {
+  /// Reads a word as designs do: in any case, and with `-` for `_`.
+  init?(spelled text: String) {
+    guard let word = Spelling.word(text, among: Self.allCases.map(\.rawValue)) else { return nil }
+    self.init(rawValue: word)
   }
 }

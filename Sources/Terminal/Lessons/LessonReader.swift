@@ -23,10 +23,24 @@ extension Lesson {
   public static func read(
     _ bytes: [UInt8], folder: String, designs: [File]
   ) -> (lesson: Lesson?, mistakes: [LessonMistake]) {
-    let (document, diagnostics) = YamlDocument.readForeign(bytes, file: fileName)
-    guard let document else {
-      return (nil, diagnostics.map { LessonMistake(line: $0.span.line, column: $0.span.column, $0.message) })
+    let (lesson, diagnostics) = decode(bytes, folder: folder, designs: designs)
+    guard lesson == nil else { return (lesson, []) }
+    let source = TextGuard.clean(bytes, file: fileName, isForeign: true).source
+    let causes = PastedText.explain(diagnostics, of: source) { decode($0, folder: folder, designs: designs).errors }
+    let mistakes = causes.map { cause in
+      // The hint for an empty file is about designs.
+      let hint = cause.code == DiagnosticCode.emptyFile.rawValue ? nil : cause.hint
+      return LessonMistake(
+        line: cause.span.line, column: cause.span.column, cause.message + (hint.map { "; " + $0 } ?? ""))
     }
+    return (nil, mistakes)
+  }
+
+  private static func decode(_ bytes: [UInt8], folder: String, designs: [File]) -> (
+    lesson: Lesson?, errors: [Diagnostic]
+  ) {
+    let (document, diagnostics) = YamlDocument.readForeign(bytes, file: fileName)
+    guard let document else { return (nil, diagnostics) }
     var reader = LessonReader(designs: designs)
     var lesson = reader.lesson(document, folder)
     var fingerprinter = Fingerprinter()
@@ -37,7 +51,11 @@ extension Lesson {
     lesson.contentHash = fingerprinter.value
     lesson.designHash = lesson.designs.first.map(LessonFingerprints.ofDesign) ?? 0
     let mistakes = reader.mistakes.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
-    return (mistakes.isEmpty ? lesson : nil, mistakes)
+    let errors = mistakes.map {
+      let span = SourceSpan(line: $0.line, column: $0.column, endLine: $0.line, endColumn: $0.column)
+      return Diagnostic(code: .wrongType, message: $0.message, span: span)
+    }
+    return (errors.isEmpty ? lesson : nil, errors)
   }
 }
 

@@ -4,6 +4,8 @@ public import Tracing
 /// How far somebody has come in a lesson, as it is kept while nobody looks.
 public struct LessonRecord: Equatable, Sendable {
   public var id: String
+  /// As `Lesson.source`; nil up to version 0.5.0.
+  public var source: String?
   /// Of the text that it is about: 0 once the lesson is reset.
   public var contentHash: UInt64
   /// Of the lesson's design and of what the step asks, by which the place is found in another text. Version 0.1.0 kept
@@ -39,6 +41,7 @@ extension LessonPlay {
       hints: hints, start: start, isDone: isDone || older?.isDone ?? false)
     (record.designHash, record.goalHash) = (lesson.designHash, step.goalHash)
     record.bestScore = [bestScore, older.flatMap(lesson.bestScore)].compactMap(\.self).min()
+    record.source = lesson.source
     record.hasSeenSolution = hasSeenSolution
     return record
   }
@@ -65,12 +68,20 @@ extension Lesson {
     record.designHash == designHash && record.goalHash == steps[0].goalHash ? record.bestScore : nil
   }
 
+  /// True if this lesson can take a record over without losing its place or its score.
+  public func continues(_ record: LessonRecord) -> Bool {
+    let isReset = record.contentHash == 0 && record.designHash ?? designHash == designHash
+    return (isReset || position(of: record) != nil) && bestScore(in: record) == record.bestScore
+  }
+
   fileprivate func position(of record: LessonRecord) -> Int? {
     if record.contentHash == contentHash { return record.position }
     // The learner works on a copy of the design, of which the goals of another design say nothing.
     guard record.contentHash != 0, record.designHash.map({ $0 == designHash }) ?? !isAboutOwn else { return nil }
     let same = steps.indices.filter { steps[$0].goalHash == record.goalHash }
-    let nearest = same.min { abs($0 - record.position) < abs($1 - record.position) }
+    // Added steps move the others back, so the later of two equally near steps is meant.
+    let candidates = steps.count > record.steps ? Array(same.reversed()) : same
+    let nearest = candidates.min { abs($0 - record.position) < abs($1 - record.position) }
     return nearest ?? (record.steps == steps.count ? record.position : nil)
   }
 }

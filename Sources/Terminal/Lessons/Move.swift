@@ -73,7 +73,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     switch self {
     case .step: "Go forward, one step or several"
     case .back: "Go back, one step or several"
-    case .go: "Go to a step of this branch"
+    case .go: "Go to a step of this run"
     case .next: "Go to the next notable event"
     case .previous: "Go to the previous notable event"
     case .until: "Go forward to the first step at which this is true"
@@ -83,7 +83,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     case .input: "Send an external trigger, timer or signal"
     case .choose: "Run the matching enabled action next"
     case .run: "Run the design from its start"
-    case .branch: "Show another branch"
+    case .branch: "Show another run"
     case .undo: "Undo the last action"
     case .redo: "Redo the last undone action"
     case .select: "Select a node or a channel"
@@ -169,7 +169,7 @@ extension Move {
   }
 
   static func view(_ text: String) throws(LessonMistake) -> View {
-    guard let view = View(rawValue: text) else {
+    guard let view = View(spelled: text) else {
       let known = View.allCases.map(\.rawValue).joined(separator: ", ")
       throw LessonMistake(line: 1, "there is no view `\(text)`; there are \(known)")
     }

@@ -155,7 +155,7 @@ extension Practice {
     while !isTrue(expression) {
       guard session.moment.step < session.history.tip else {
         session.go(to: start)
-        throw LessonMistake(line: 1, "`\(expression.text)` never becomes true on this branch")
+        throw LessonMistake(line: 1, "`\(expression.text)` never becomes true in this run")
       }
       session.go(to: session.moment.step + 1)
     }
@@ -200,7 +200,9 @@ extension Practice {
 
   mutating func run(_ name: String) throws(LessonMistake) {
     let scenarios = session.graph.scenarios.map(\.name)
-    let plan = Lab.plan(session.graph, scenario: name, faults: [])
+    let plan =
+      Lab.plan(session.graph, scenario: name, faults: [])
+      ?? session.planLosingLeader.flatMap { $0.name == name ? $0 : nil }
     guard let plan = plan ?? (name == "calm" ? .calm(of: session.graph) : nil) else {
       let known = (scenarios + ["calm"]).joined(separator: ", ")
       throw LessonMistake(line: 1, "there is no scenario `\(name)`; there are \(known)")
@@ -215,7 +217,7 @@ extension Practice {
       let position = session.history.branches.firstIndex(where: { [name, withCurrentNames(name)].contains($0.name) })
     else {
       let known = session.history.listed.map { session.history.branches[$0].name }.joined(separator: ", ")
-      throw LessonMistake(line: 1, "there is no branch `\(name)`; there are \(known)")
+      throw LessonMistake(line: 1, "there is no run `\(name)`; there are \(known)")
     }
     session.switchBranch(to: position)
   }

@@ -64,6 +64,11 @@ extension LabLoop {
   /// Judges each new design of a challenge beside the screen.
   func lookAfterChallenge() {
     guard ending == nil, let lesson = room?.play.lesson, lesson.challenge?.unit == .edits else { return }
+    // A challenge may open on its charts, but the node for the first edit is chosen on the map.
+    if state.whatIf.isOpen, setAside == nil, state.view == .load {
+      state.switchView(to: .run)
+      handle(.session(session.history, session.moment))
+    }
     if judging?.design !== design.loaded {
       judging?.work?.letGo()
       judging = (
@@ -72,6 +77,7 @@ extension LabLoop {
           .judged(ChallengeJudge(lesson)?.verdict(on: loaded, crew: SideWork.crew) { work.pace() })
         }
       )
+      room?.judgedAt = session.point
       take(verdict: nil)
     } else if case .judged(let verdict)? = judging?.work?.result() {
       judging?.work = nil
@@ -81,7 +87,23 @@ extension LabLoop {
 
   func take(verdict: ChallengeVerdict?) {
     room?.play.take(verdict)
+    room?.keepPlace()
     if let room { handle(.lesson(room.play, .judged)) }
+    // The learner may have moved on, or be looking at a fault of their own.
+    guard case .failed(_, _, let run?)? = verdict, session.point == room?.judgedAt, session.lineage.count == 1,
+      state.busy.isEmpty, state.layers.isEmpty
+    else { return }
+    show(failing: run)
+  }
+
+  /// Shows the run that the verdict tells, without moving the selection or the focus.
+  private func show(failing run: ChallengeVerdict.Run) {
+    let isOpening = session.history.branches.count == 1 && !state.whatIf.isOpen
+    session.start(run.plan)
+    let isUnderLoad = session.history.load != nil
+    session.go(to: isUnderLoad ? .max : run.failure.flatMap(session.step) ?? .max)
+    handle(.session(session.history, session.moment))
+    if isOpening, isUnderLoad { state.switchView(to: .load) }
   }
 
   func carryOut(_ wish: LessonWish) {
@@ -152,7 +174,14 @@ extension LabLoop {
   private func setUpStep() {
     if let replica = room?.practice.selectedReplica { state.select(replica: replica) }
     guard let play = room?.play, let name = play.step.beside else { return }
-    guard let file = play.lesson.design(named: name) else { return openBeside(name) }
+    guard let file = play.lesson.design(named: name) else {
+      guard let other = try? Counterparts.open(name, following: &session, design.options) else { return }
+      handle(.session(session.history, session.moment))
+      handle(.beside(other))
+      // Two logs open on their anatomy, unless the step has another view.
+      if let view = play.step.view { state.show(view) }
+      return handle(.lesson(play, nil))
+    }
     guard let other = Practice(Lab.load(file.bytes, file: name), design.options) else { return }
     handle(.beside(Counterpart(other.session, file: name, following: session)))
   }

@@ -22,7 +22,7 @@ struct LearnCommand: ParsableCommand {
         headway learn --new 'Idempotency keys'       a lesson of your own (docs/lessons.md)
         headway learn --check Tutorials/02-break-it  verifies that a lesson works
 
-      Your progress is saved: leave whenever you like, and come back to the same branch and step.
+      Your progress is saved: leave whenever you like, and come back to the same run and step.
       """)
 
   @Argument(help: ArgumentHelp("A lesson by its number or name, or a folder with one.", valueName: "lesson"))
@@ -69,15 +69,18 @@ struct LearnCommand: ParsableCommand {
     if let newTitle { return try LessonDraft(title: newTitle).write() }
     if checkAll { return try LessonProof.run(LessonFolder.course()) }
     guard let lesson, !list else {
-      if reset { return try forget(nil) }
-      return try tellCourse()
+      guard reset else { return try tellCourse() }
+      try progress()?.reset(nil)
+      return Console.message("all lessons are reset")
     }
     let folder = try LessonFolder.find(lesson)
     if check { return try LessonProof.run([folder]) }
+    let source = LessonFolder.source(of: folder)
     // Also for a lesson that cannot be read any more.
-    if reset, graph == nil { return try forget(LessonFolder.id(of: GraphPaths.real(folder) ?? folder)) }
-    let read = try about(graph, LessonFolder.read(folder))
-    if reset { return try forget(read.id) }
+    if reset, graph == nil { return try forget(LessonFolder.id(of: GraphPaths.real(folder) ?? folder), from: source) }
+    var read = try about(graph, LessonFolder.read(folder))
+    read.source = source
+    if reset { return try forget(read.id, from: source) }
     if hint || solution { return try tellHelp(read) }
     let room = try LessonRoom(read, isFresh: fresh, crew: Workers(jobs: Workers.processors))
     guard plain || !Console.isInteractive else { return try open(room) }
@@ -143,16 +146,23 @@ struct LearnCommand: ParsableCommand {
     try Console.output(CourseText.bytes(lessons, records, width: Console.style(of: 1, colour: .auto).width))
   }
 
-  private func forget(_ id: String?) throws {
-    try progress()?.reset(id)
-    Console.message(id.map { "'\($0)' is reset" } ?? "all lessons are reset")
+  private func forget(_ name: String, from source: String) throws {
+    if let file = progress(), let id = file.id(ofLesson: name, from: source) { try file.reset(id) }
+    Console.message("'\(name)' is reset")
   }
 
   private func tellHelp(_ lesson: Lesson) throws {
-    let record = progress()?.record(of: lesson.id)
+    let file = progress()
+    let lesson = file?.place(lesson) ?? lesson
+    let record = file?.record(of: lesson.id)
     var play = record.flatMap { LessonPlay(lesson, $0) } ?? LessonPlay(lesson, start: .init(branch: 0, step: 0))
     let step = play.step
     guard hint else {
+      if step.challenge != nil {
+        play.noteSolutionSeen(keeping: play.bestScore)
+        _ = try? file?.update(lesson.id) { play.record(after: $0) }
+        Console.message("you have seen the solution, so this challenge is not scored until --fresh")
+      }
       var lines = ["Step \(play.position + 1): \(filled(step.task))"] + step.solution.map { "  \($0.text)" }
       for case .design(let name) in step.solution where step.challenge != nil {
         lines.append(String(decoding: lesson.design(named: name)?.bytes ?? [], as: UTF8.self))

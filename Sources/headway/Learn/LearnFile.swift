@@ -127,6 +127,7 @@ struct LearnFile {
       writer.field("engine", version)
       writer.list("lessons", records) { writer, record in
         writer.field("id", record.id)
+        if let source = record.source { writer.field("source", source) }
         writer.field(hash: "content", record.contentHash)
         if let design = record.designHash { writer.field(hash: "design", design) }
         if let goal = record.goalHash { writer.field(hash: "goal", goal) }
@@ -159,6 +160,7 @@ struct LearnFile {
           start: LabPoint(
             branch: try fields.integer("branch", in: 0...most), step: try fields.integer("step", in: 0...most)),
           isDone: try fields.flag("done")))
+      records[records.count - 1].source = try? fields.string("source")
       records[records.count - 1].designHash = try? fields.hash("design")
       records[records.count - 1].goalHash = try? fields.hash("goal")
       records[records.count - 1].bestScore = try? fields.integer("score", in: 0...most)

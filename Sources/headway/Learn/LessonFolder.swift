@@ -41,6 +41,17 @@ enum LessonFolder {
     ((try? course()) ?? []).drop { id(of: $0) != lesson.id }.dropFirst().first.flatMap { try? read($0) }
   }
 
+  /// As `Lesson.source`.
+  static func source(of path: String) -> String {
+    let real = GraphPaths.real(path) ?? path
+    return ((try? course()) ?? []).contains { GraphPaths.real($0) == real } ? Lesson.course : real
+  }
+
+  /// Also for the id that a lesson has on the learner's own design.
+  static func isNameInCourse(_ name: String) -> Bool {
+    ((try? course()) ?? []).contains { name == id(of: $0) || name == id(of: $0) + "-own" }
+  }
+
   /// What a lesson of the course is called and its progress kept under.
   static func id(of path: String) -> String { Lesson.name(ofFolder: GraphPaths.name(of: path)).id }
 
@@ -63,7 +74,9 @@ enum LessonFolder {
   }
 
   private static func designs(in path: String) throws(InputFile.Failure) -> [Lesson.File] {
-    let names = try GraphPaths.entries(of: path).filter { $0.hasSuffix(".yaml") && $0 != Lesson.fileName }
+    let names = try GraphPaths.entries(of: path).filter {
+      ($0.hasSuffix(".yaml") || $0.hasSuffix(".yml")) && $0 != Lesson.fileName
+    }
     return try names.sorted().map { name throws(InputFile.Failure) in
       Lesson.File(name: name, bytes: try InputFile.read("\(path)/\(name)", limit: sizeLimit))
     }

@@ -4,6 +4,7 @@ import Lessons
 import Primitives
 import Results
 import Stepping
+import Tracing
 
 /// A lesson in progress, and all that is kept of it: how far the learner has come, the design they work on, and every
 /// branch that they made.
@@ -32,6 +33,8 @@ struct LessonRoom {
   let isNew: Bool
   /// True once the learner has asked for that lesson.
   var wantsNext = false
+  /// Where the learner stood when the judge of a challenge began.
+  var judgedAt: LabPoint?
   private(set) var keeper: SessionKeeper?
   private let file: LearnFile?
   /// What the file has of this lesson.
@@ -50,6 +53,7 @@ struct LessonRoom {
     self.crew = crew
     next = LessonFolder.lesson(after: lesson)
     let damage = file?.setAsideIfDamaged()
+    let lesson = file?.place(lesson) ?? lesson
     let record = file?.record(of: lesson.id)
     let old = isFresh ? nil : record.flatMap { LessonPlay(lesson, $0) }
     isNew = old == nil
@@ -57,7 +61,7 @@ struct LessonRoom {
     var path = file.flatMap { file in design.map { "\(file.folder)/lessons/\(lesson.id)/\($0.name)" } }
     var trouble = file == nil ? "no home folder is known: this lesson is not being saved" : nil
     if let design, let wanted = path, old == nil || !GraphPaths.exists(wanted) {
-      do throws(CommandFailure) { try Self.begin(design, at: wanted) } catch {
+      do throws(CommandFailure) { try Self.begin(design, of: lesson, at: wanted) } catch {
         (path, trouble) = (nil, "this lesson is not being saved: \(error.message ?? wanted)")
       }
     }
@@ -123,11 +127,24 @@ struct LessonRoom {
   }
 
   /// Puts the lesson's design in place of what is there; what the learner made of it stays beside it.
-  private static func begin(_ design: Lesson.File, at path: String) throws(CommandFailure) {
-    if let left = try? InputFile.read(path, limit: GraphInput.sizeLimit), left != design.bytes {
-      try write(left, to: path + ".before")
+  private static func begin(_ design: Lesson.File, of lesson: Lesson, at path: String) throws(CommandFailure) {
+    if let left = try? InputFile.read(path, limit: GraphInput.sizeLimit), left != design.bytes,
+      !GraphPaths.exists(path + ".before") || !lesson.designs.contains(where: { $0.bytes == left })
+    {
+      try backUp(left, beside: path)
     }
     try write(design.bytes, to: path)
+  }
+
+  /// Writes `NAME.before`. An earlier backup moves to `NAME.before-2`, or the next free number.
+  private static func backUp(_ bytes: [UInt8], beside path: String) throws(CommandFailure) {
+    let backup = path + ".before"
+    if let earlier = try? InputFile.read(backup, limit: GraphInput.sizeLimit), earlier != bytes,
+      let free = (2...).lazy.map({ "\(backup)-\($0)" }).first(where: { !GraphPaths.exists($0) })
+    {
+      try write(earlier, to: free)
+    }
+    try write(bytes, to: backup)
   }
 
   private static func write(_ bytes: [UInt8], to path: String) throws(CommandFailure) {
@@ -241,7 +258,7 @@ struct LessonRoom {
     if practice.replacements != count, let designPath, let pendingEdits,
       pendingEdits != Array(practice.design.text.utf8)
     {
-      keep(pendingEdits, at: designPath + ".before")
+      keep(pendingEdits, at: designPath, asBackup: true)
     }
     if case .lesson(_, .step) = news { keepDesignOfStep() }
   }
@@ -279,7 +296,7 @@ struct LessonRoom {
       let left = try? InputFile.read(designPath, limit: GraphInput.sizeLimit)
       if let left, !play.lesson.designs.contains(where: { $0.bytes == left }) {
         // The learner's design is not replaced without its backup.
-        guard keep(left, at: designPath + ".before") else { return }
+        guard keep(left, at: designPath, asBackup: true) else { return }
       }
       keepDesign(at: designPath)
       designText = practice.design.text
@@ -291,8 +308,10 @@ struct LessonRoom {
 
   /// A disk that is full ends the keeping, not the lesson.
   @discardableResult
-  private mutating func keep(_ bytes: [UInt8], at path: String) -> Bool {
-    do throws(CommandFailure) { try Self.write(bytes, to: path) } catch {
+  private mutating func keep(_ bytes: [UInt8], at path: String, asBackup: Bool = false) -> Bool {
+    do throws(CommandFailure) {
+      if asBackup { try Self.backUp(bytes, beside: path) } else { try Self.write(bytes, to: path) }
+    } catch {
       (designPath, keeper) = (nil, nil)
       designTrouble = "this lesson is no longer being saved: \(error.message ?? path)"
       return false
@@ -314,8 +333,13 @@ struct LessonRoom {
 
   /// Keeps how far the learner is, if that has changed. The session comes first: the step began on one of its branches.
   mutating func keepPlace() {
-    let (play, record) = (play, play.record(after: kept))
-    guard record != kept else { return }
+    guard play.record(after: kept) != kept else { return }
+    // `learn --solution` may have run in another terminal.
+    if kept?.hasSeenSolution == false, let stored = file?.record(of: play.lesson.id), stored.hasSeenSolution {
+      play.noteSolutionSeen(keeping: play.lesson.bestScore(in: stored))
+    }
+    let play = play
+    let record = play.record(after: kept)
     do throws(CommandFailure) {
       let damage = try file?.update(play.lesson.id) { play.record(after: $0) }
       (kept, placeTrouble) = (record, damage)

@@ -208,7 +208,7 @@ struct PlainLesson {
     switch turn {
     case .reached: play.stage == .asked ? tellQuestion() : tellDone()
     case .deadEnd(let text):
-      say("\(filled(text))\nYou are back where this step began; your attempt is kept as a branch.")
+      say("\(filled(text))\nYou are back where this step began; your attempt is kept as a run.")
     case nil: if let miss = play.nearMiss(in: room.practice) { say(miss) }
     }
   }
@@ -231,7 +231,7 @@ struct PlainLesson {
     switch move {
     case .show(let view): show(view)
     case .why: explain()
-    case .check: tellFindings()
+    case .check: if room.practice.check != nil || play.verdict == nil { tellFindings() }
     case .bench where room.practice.bench == nil: tellEvents(since: LabPoint(branch: 0, step: 0))
     case .bench:
       let outcome = room.practice.bench.map { BenchText.bytes(of: BenchOutcome($0), style: style) }

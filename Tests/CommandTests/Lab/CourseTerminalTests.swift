@@ -99,10 +99,13 @@ import Testing
       try terminal.wait(for: "step \(position + 1) of \(steps.count)")
       for deed in deeds { try perform(deed, on: terminal) }
       let isLast = position == steps.count - 1
-      try terminal.wait(for: isLast ? "n next lesson" : "n next step")
+      try terminal.wait(until: "has finished the step") { terminal.screen.text.contains(/Enter next|Right\.|Done\./) }
       try terminal.settle()
-      let panel = terminal.screen.text.contains("back to the lab") ? "" : "T"
-      terminal.type(panel + (isLast && next == nil ? "l" : "\r"))
+      for _ in 0..<8 where terminal.screen.text.contains(/Esc Enter|Enter read on/) {
+        terminal.type(terminal.screen.text.contains("Esc Enter") ? "\u{1B}" : "\r")
+        try terminal.settleWholly()
+      }
+      terminal.type(isLast && next == nil ? "Tl" : "\r")
     }
     if let next {
       try terminal.wait(for: next)

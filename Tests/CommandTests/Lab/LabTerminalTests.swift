@@ -27,7 +27,7 @@ import Testing
     try terminal.wait(for: "step 3/")
     #expect(terminal.screen.lines.allSatisfy { $0.count <= 40 })
     terminal.resize(columns: 160, rows: 48)
-    try terminal.wait(for: "7 Properties")
+    try terminal.press("5", until: "7 Properties")
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
     expectRestored(terminal)

@@ -14,7 +14,7 @@ import Testing
     try first.wait(for: "branch crash-shop")
     first.type("G")
     try first.wait(for: "Too early, nobody has paid.")
-    #expect(first.screen.text.contains("kept as the branch crash-shop."))
+    #expect(first.screen.text.contains("kept as the run crash-shop."))
     #expect(first.screen.text.contains("step 0/"))
     first.type("Th")
     try first.wait(for: "Hint 1: > goes to the charge.")

@@ -125,4 +125,9 @@ import Testing
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
   }
+
+  @Test(arguments: [("charge-once", "charge ×2"), ("calm-the-storm", "██")])
+  func `a challenge opens on its failing run`(challenge: String, mark: String) throws {
+    try PseudoTerminal(["learn", challenge], columns: 120, rows: 35).wait(for: mark)
+  }
 }

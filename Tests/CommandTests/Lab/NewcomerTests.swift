@@ -125,6 +125,7 @@ import Testing
 
   @Test func aClickOpensATab() throws {
     let lab = try lab([], 120, 40)
+    try lab.press("5", until: "8 Progress")
     let row = try #require(lab.screen.lines.firstIndex { $0.contains("8 Progress") })
     let place = "\u{1B}[<0;\(lab.screen.lines[row].prefix { $0 != "8" }.count + 3);\(row + 1)"
     try lab.press(place + "M" + place + "m", until: "nothing has started yet")

@@ -94,7 +94,7 @@ enum Teaching {
     (1, LessonPlay.Stage.open, "Th", LessonWish.hint), (1, .open, "Tp", .solution), (1, .open, "Ta", .again),
     (1, .open, "Ts", .search), (2, .open, "A", .apply), (2, .open, "TA", .apply), (2, .asked, "T2", .choose(1)),
     (2, .asked, "2", .choose(1)),
-    (0, .done, "Tn", .goOn), (2, .done, "Tn", .nextLesson),
+    (0, .done, "Tn", .goOn), (2, .done, "Tn", .nextLesson), (0, .done, "n", .goOn),
   ])
   func eachKeyAsksForWhatItSays(step: Int, stage: LessonPlay.Stage, keys: String, wish: LessonWish) throws {
     var state = try Teaching.state(try Teaching.play(step: step, stage))
@@ -174,5 +174,38 @@ enum Teaching {
     bindings[position].keys = [.function(9)]
     let line = LessonText(KeyMap(bindings)).line("Break `shop` with <faultMenu>.")
     #expect(line.text == "Break shop with F9.")
+  }
+
+  @Test(arguments: [(40, 10), (60, 16), (80, 24), (120, 35)])
+  func enterReadsAllOfTheTextAndThenGoesOn(width: Int, height: Int) throws {
+    var state = try Teaching.state(try Teaching.play(step: 2, .done), .reached, width: width, height: height)
+    var seen = ""
+    var commands: [Command] = []
+    for _ in 0..<12 where commands.isEmpty {
+      #expect(state.text.contains("Enter "), "\(state.text)")
+      seen += state.text
+      commands = Checkout.press([.enter], on: &state)
+    }
+    #expect(commands == [.lesson(.nextLesson)])
+    #expect(["Once.", "five", "Next: Break it", "explain ORPHAN"].allSatisfy(seen.contains))
+  }
+
+  @Test func enterInAnOpenStepKeepsTheMapAndNamesTheTask() throws {
+    var state = try Teaching.state(try Teaching.play())
+    #expect(Checkout.press([.enter], on: &state) == [] && state.focus == .graph)
+    #expect(state.notice.hasPrefix("to go on: Crash shop"))
+  }
+
+  @Test func aTabIsShownOnlyIfItIsNeededAndItsDigitIsNoAnswer() throws {
+    var state = try Teaching.state(try Teaching.play())
+    #expect(LabLayout(state).mainTabs == [])
+    _ = Checkout.press("51", on: &state)
+    #expect(LabLayout(state).mainTabs == [.graph, .events])
+    _ = update(&state, .lesson(try Teaching.play(step: 2, .asked), .reached))
+    #expect(!state.text.contains("1 Graph"))
+    var free = try Checkout.state()
+    #expect(!free.text.contains("6 Lanes"))
+    _ = Checkout.press("5", on: &free)
+    #expect(free.text.contains("6 Lanes"))
   }
 }

@@ -29,6 +29,14 @@ import Testing
     ("charge-once", ["{effect: charge}", "effect: charge # block style\n        key: order_id"], 1),
     ("charge-once", keyed + ["retry: 2", "retry: 5, timeout: 2s"], 3),
     ("calm-the-storm", ["concurrency: 1\n", "concurrency: 1\n    max_waiting: 5\n"], 1),
+    ("calm-the-storm", ["concurrency: 100", "concurrency: 2"], 1),
+    (
+      "every-order-ships",
+      [
+        "      - {write: order}\n", "", "    ack: before\n", "", "{effect: parcel}",
+        "{write: order, key: order_id}\n      - {effect: parcel, key: order_id}",
+      ], 5
+    ),
     (
       "fast-and-safe",
       keyed + [
@@ -55,6 +63,12 @@ import Testing
     ("calm-the-storm", ["concurrency: 1\n", "concurrency: 50\n"], "`concurrency` of `stock`"),
     ("one-coupon", ["{write: credit}", "{write: credit, key: coupon_id}"], "without `key`"),
     ("one-coupon", ["{write: redeemed, row: coupon_id}", "{write: redeemed}"], "must keep its work"),
+    ("one-coupon", ["concurrency: 4", "concurrency: 1"], "`concurrency` of `shop`"),
+    (
+      "calm-the-storm",
+      ["{write: reserved, key: order_id}", "{compute: idle}", "retry: 3}", "retry: 3}\n      - {write: reserved}"],
+      "`stock` must keep its work"
+    ),
     ("whole-trip", ["hotel.book, retry: 3", "hotel.book, undo: {call: flight.cancel}"], "does not undo `room`"),
   ])
   func `a design that promises or does less is refused`(name: String, edits: [String], reason: String) throws {
@@ -87,7 +101,7 @@ import Testing
   }
 
   @Test func `a failure has its story, and a slow or costly design fails too`() throws {
-    guard case .failed(_, let story)? = try verdict("charge-once", []) else {
+    guard case .failed(_, let story, _)? = try verdict("charge-once", []) else {
       throw LessonMistake(line: 1, "it did not fail")
     }
     #expect(story.count { $0.contains("charge") } >= 2)
@@ -122,5 +136,11 @@ import Testing
     let shown = try play("charge-once", "design solved.yaml", "check")
     #expect(shown.isDone && shown.bestScore == nil)
     #expect(try !play("lose-an-order", "check", "finding LOST", "go end").isDone)
+  }
+
+  @Test func `a design far above the budget is refused by its count`() throws {
+    let nodes = (0..<50).map { "  extra\($0): {do: [{compute: sum}]}\n" }.joined()
+    #expect(
+      try verdict("charge-once", ["nodes:\n", "nodes:\n" + nodes]) == .refused("this has 50 edits; the budget is 4"))
   }
 }

@@ -125,4 +125,16 @@ import Tracing
       #expect(!prose.contains(/`([AQSBo]\d|M)`/), "\(prose)")
     }
   }
+
+  /// Method: release 0.5.0 had only the six steps without a goal, several of which have one fingerprint.
+  @Test func `a learner keeps the place among the ways to take a log apart`() throws {
+    let lesson = try Self.lesson("25-take-the-log-apart")
+    for (old, new) in lesson.steps.indices.filter({ lesson.steps[$0].goal == nil }).enumerated() {
+      var record = LessonPlay(lesson, position: new, start: LabPoint(branch: 0, step: 0)).record(after: nil)
+      record.contentHash = 1
+      record.position = old
+      record.steps = 6
+      #expect(LessonPlay(lesson, record)?.position == new)
+    }
+  }
 }

@@ -71,4 +71,20 @@ import Testing
     #expect(Self.read(text).lesson == nil)
     #expect(!Self.read(text).mistakes.isEmpty)
   }
+
+  @Test(arguments: [
+    ("title: ", "title:\u{A0}", "non-breaking space"), ("title: ", "```yaml\ntitle: ", "Markdown code fence"),
+    ("  - say: Look", "\t- say: Look", "tab"),
+  ])
+  func `what pasting has left is named, as in a design`(old: String, new: String, cause: String) {
+    let mistakes = Self.read(Self.lesson.replacing(old, with: new)).mistakes
+    #expect(mistakes.count == 1 && mistakes[0].message.contains(cause), "\(mistakes)")
+  }
+
+  @Test func `words are read in any case`() throws {
+    let step = "{say: a, task: b, done: c, view: Load, challenge: {counts: Edits, par: 1, without: [Durable]}}"
+    let lesson = try #require(Self.read("{title: a, summary: b, aha: c, design: shop.yaml, steps: [\(step)]}").lesson)
+    #expect(
+      lesson.challenge?.unit == .edits && lesson.challenge?.forbidden == ["durable"] && lesson.steps[0].view == .load)
+  }
 }

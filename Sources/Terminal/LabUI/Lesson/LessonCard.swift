@@ -72,15 +72,13 @@ struct LessonCard {
     return page
   }
 
-  private var choices: [LessonStep.Question.Choice] {
-    play.stage == .asked || play.takesGuess ? play.step.question?.choices ?? [] : []
-  }
+  private var choices: [LessonStep.Question.Choice] { desk.choices }
 
   private var warning: String {
     switch desk.turn {
     case .deadEnd(let text, let branch):
       "\(text)\nYou are back where the step began."
-        + (branch.map { " Your attempt is kept as the branch \($0)." } ?? "")
+        + (branch.map { " Your attempt is kept as the run \($0)." } ?? "")
     case .answered(let answer, .wrong(let reason)): "No, it is not \"\(answer)\". \(reason ?? "Look again.")"
     case .trouble(let message): message
     case .step, .hint, .edited, .judged, .nearMiss, .reached, .answered(_, .right), .answered(_, .guessed), .solved:
@@ -189,7 +187,7 @@ struct LessonCard {
   }
 
   /// What Enter does in the panel; nil where it only returns the keys to the lab.
-  var mainOption: Option? {
+  private var mainOption: Option? {
     switch play.stage {
     case .open: play.step.search == nil && desk.edit.isEmpty ? nil : options.first { !$0.name.isEmpty }
     case .asked: choices.isEmpty ? options.first : nil
@@ -197,19 +195,34 @@ struct LessonCard {
     }
   }
 
+  /// What Enter does once the text is read. In the lab it never applies an edit, which could replace the learner's.
+  var enterOption: Option? {
+    guard !desk.hasKeys else { return mainOption }
+    return mainOption.flatMap { $0.key == Self.applyKey || play.stage == .done && !desk.isStepOver ? nil : $0 }
+  }
+
   /// The keys to show, as they have to be pressed now.
-  var hints: [KeyBar.Hint] {
-    var hints = options.filter { !$0.name.isEmpty }.map { KeyBar.Hint(key: $0.key.name, name: $0.name) }
+  ///
+  /// - Parameters:
+  ///   - enter: what has to be pressed for the lesson to get an Enter.
+  ///   - hasMore: true while there is text below the visible part.
+  func hints(enter: String, hasMore: Bool) -> [KeyBar.Hint] {
+    let onward = hasMore ? "read on" : enterOption?.name
+    var hints = onward.map { [KeyBar.Hint(key: enter, name: $0)] } ?? []
     if !choices.isEmpty {
-      hints.insert(KeyBar.Hint(key: "1-\(choices.count)", name: play.takesGuess ? "guess" : "answer"), at: 0)
+      hints.append(KeyBar.Hint(key: "1-\(choices.count)", name: play.takesGuess ? "guess" : "answer"))
     }
-    if desk.hasKeys { return hints + [KeyBar.Hint(key: panelKey, name: "back to the lab")] }
-    let first = hints.prefix(mainOption != nil || !choices.isEmpty ? 1 : 0).map { hint in
-      let isDirect = !choices.isEmpty || hint.key == Self.applyKey.name && keys.action(for: Self.applyKey) == nil
-      return isDirect ? hint : KeyBar.Hint(key: "\(panelKey) \(hint.key)", name: hint.name)
+    let others = options.filter { !$0.name.isEmpty && $0.name != onward }
+    if desk.hasKeys {
+      return hints + others.map { KeyBar.Hint(key: $0.key.name, name: $0.name) }
+        + [KeyBar.Hint(key: panelKey, name: "back to the lab")]
     }
-    let editor = desk.edit.isEmpty ? [] : [KeyBar.Hint(key: keys.keyName(of: .whatIf), name: "edit it yourself")]
-    return first + editor + (play.stage == .done ? [] : [KeyBar.Hint(key: panelKey, name: "hints and solution")])
+    if choices.isEmpty, let apply = others.first(where: { $0.key == Self.applyKey }) {
+      let prefix = keys.action(for: apply.key) == nil ? "" : panelKey + " "
+      hints.append(KeyBar.Hint(key: prefix + apply.key.name, name: apply.name))
+      hints.append(KeyBar.Hint(key: keys.keyName(of: .whatIf), name: "edit it yourself"))
+    }
+    return hints + (desk.isStepOver ? [] : [KeyBar.Hint(key: panelKey, name: play.stage == .done ? "more" : "hints")])
   }
 }
 

@@ -1,4 +1,5 @@
 public import Lessons
+public import Primitives
 import ProgressGraph
 import Stepping
 
@@ -40,7 +41,7 @@ public enum LessonTurn: Equatable, Sendable {
 ///
 /// Owner: `update`. `play` is replaced as a whole, like the session.
 public struct LessonDesk: Sendable {
-  public private(set) var play: LessonPlay
+  @Boxed public private(set) var play: LessonPlay
   /// What was opened since the step began.
   public private(set) var opened: [View] = []
   public private(set) var nearMiss: String?
@@ -55,17 +56,23 @@ public struct LessonDesk: Sendable {
   /// Rows of the text that are out of sight above.
   var passed = 0
   let design: String
+  private var neededViews: [View]
 
   /// Of the learner's copy.
   let path: String?
   /// - Parameter design: the text of the design that the lab runs.
   public init(_ play: LessonPlay, design: String, path: String? = nil, next: Lesson?) {
     self.path = path
-    (self.play, self.design, self.next, edit) = (play, design, next?.title, play.edit(of: design))
+    neededViews = play.step.neededViews
+    self.play = play
+    self.design = design
+    self.next = next?.title
+    edit = play.edit(of: design)
   }
 
   fileprivate mutating func turn(to play: LessonPlay, _ turn: LessonTurn?) {
     (self.play, edit) = (play, play.edit(of: design))
+    neededViews = play.step.neededViews
     guard let turn else { return }
     // News stands at the end of the text.
     switch turn {
@@ -84,6 +91,16 @@ public struct LessonDesk: Sendable {
     self.turn = turn
   }
 
+  /// The answers that digits give now.
+  var choices: [LessonStep.Question.Choice] {
+    play.stage == .asked || play.takesGuess ? play.step.question?.choices ?? [] : []
+  }
+
+  /// False for a solved challenge while the learner tries for a better score.
+  var isStepOver: Bool { play.stage == .done && (play.step.challenge == nil || play.verdict?.score != nil) }
+
+  func needs(_ view: View) -> Bool { neededViews.contains(view) || opened.contains(view) }
+
   mutating func open(_ view: View) {
     if !opened.contains(view) { opened.append(view) }
   }
@@ -91,7 +108,7 @@ public struct LessonDesk: Sendable {
 
 extension LabView {
   /// As lessons call it.
-  fileprivate var lessonView: View {
+  var lessonView: View {
     switch self {
     case .run: .graph
     case .coupling, .matrix: .coupling
@@ -121,9 +138,6 @@ extension Pane {
 extension AppState {
   /// True while the learner is guessing: the timeline and the charts then end at the current step.
   var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
-
-  /// The tabs that a strip shows, of the panes that share its place.
-  func offeredTabs(among panes: [Pane]) -> [Pane] { panes }
 
   public var isInChallenge: Bool { lesson?.play.step.challenge != nil }
 

@@ -1,7 +1,7 @@
 import Lessons
 import Screen
 
-/// The keys of the lesson's panel. It has them only after the learner asks for that, except for the digits of answers.
+/// The keys of the lesson's panel. It has them only after the learner asks for that, except for Enter and answers.
 extension AppState {
   /// Handles a key that is meant for the lesson; nil for one that is meant for the lab.
   mutating func pressInLesson(_ key: Key) -> [Command]? {
@@ -11,7 +11,14 @@ extension AppState {
       toggleLesson()
       return []
     }
+    if key == .enter, desk.hasKeys || lessonTakesEnter { return readOrGoOn(card) }
     guard desk.hasKeys else {
+      // `n` goes on as it does in the panel, unless the lab has a use for it.
+      if desk.isStepOver, isEnterFree, find.isEmpty, openQuestion == nil, keys.action(for: key) == .findNext,
+        let next = card.enterOption, next.key == key
+      {
+        return carryOut(next.effect)
+      }
       // While a question is open, the digits of its answers do not open panes.
       if let answer = card.answers.first(where: { $0.key == key }), !hasNumberedMenu, !whatIf.isOpen {
         return carryOut(answer.effect)
@@ -19,18 +26,62 @@ extension AppState {
       let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
       return applies ? applyEdit() : nil
     }
-    if let option = key == .enter ? card.mainOption : card.options.first(where: { $0.key == key }) {
-      // The result of a search is read with the lab's keys, and an edit is tried with them.
-      if case .command(.lesson(let wish)) = option.effect, wish == .search || wish == .apply { lesson?.hasKeys = false }
-      return carryOut(option.effect)
-    }
+    if let option = card.options.first(where: { $0.key == key }) { return take(option) }
     if scrollLesson(key) { return [] }
     if case .character(let digit) = key, ("0"..."9").contains(digit), desk.play.stage == .asked {
       notice = "there is no answer \(digit)"
       return []
     }
     lesson?.hasKeys = false
-    return key == .escape || key == .enter ? [] : nil
+    return key == .escape ? [] : nil
+  }
+
+  private mutating func take(_ option: LessonCard.Option) -> [Command] {
+    // The result of a search is read with the lab's keys, and an edit is tried with them.
+    if case .command(.lesson(let wish)) = option.effect, wish == .search || wish == .apply { lesson?.hasKeys = false }
+    return carryOut(option.effect)
+  }
+
+  /// False while a menu or the editor needs Enter, or a run or a fix that the learner has opened for the task.
+  var isEnterFree: Bool {
+    guard let lesson, !whatIf.isOpen else { return false }
+    if lesson.isStepOver { return !isInDialog }
+    return layers.isEmpty && (lesson.play.stage == .asked || !focus.isAboutProblems && focus != .runs)
+  }
+
+  /// True if Enter is the lesson's although the lab has the keys.
+  var lessonTakesEnter: Bool {
+    guard let lesson, isEnterFree else { return false }
+    if hasUnreadText || LessonCard(lesson, keys).enterOption != nil { return true }
+    // On the map, one Enter too many would put the inspector in its place.
+    return focus == .graph && view == .run && !lesson.needs(.inspector)
+      && !lesson.play.step.instructions.contains("<open>")
+  }
+
+  private var hasUnreadText: Bool {
+    lesson?.passed ?? 0 < LessonPanel(self)?.parts(in: lessonArea(in: LabLayout(self))).most ?? 0 || needsPanelAlone
+  }
+
+  /// A small screen has room for the text only while the panel has the keys.
+  private var needsPanelAlone: Bool {
+    size < .standard && lesson?.hasKeys == false && LessonPanel(self)?.parts(in: LabLayout(self).panel).most ?? 0 > 0
+  }
+
+  private mutating func readOrGoOn(_ card: LessonCard) -> [Command] {
+    if needsPanelAlone {
+      toggleLesson()
+    } else if hasUnreadText {
+      _ = scrollLesson(.pageDown)
+    } else if let option = card.enterOption {
+      return take(option)
+    } else if lesson?.hasKeys == true {
+      lesson?.hasKeys = false
+    } else {
+      // The next Enter reads the text again, but a question stays in sight.
+      if lesson?.play.stage != .asked { lesson?.passed = 0 }
+      notice = card.answers.isEmpty ? "to go on: \(card.task.text)" : "to go on, answer with 1-\(card.answers.count)"
+    }
+    return []
   }
 
   /// A low panel may have the changed lines out of sight, and then shows them first.
@@ -51,7 +102,7 @@ extension AppState {
 
   /// The key bar while the panel has the keys.
   var lessonHints: [KeyBar.Hint]? {
-    lesson.flatMap { $0.hasKeys && !isTyping ? LessonCard($0, keys).hints : nil }
+    lesson?.hasKeys == true && !isTyping ? LessonPanel(self)?.hints(in: lessonArea(in: LabLayout(self))) : nil
   }
 
   /// Where the panel is drawn. A screen that shows one pane at a time shows the panel alone while it has the keys.

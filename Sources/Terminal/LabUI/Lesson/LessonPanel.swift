@@ -8,10 +8,14 @@ struct LessonPanel {
   private let card: LessonCard
   private let desk: LessonDesk
   private let glyphs: GlyphSet
+  /// What has to be pressed for the lesson to get an Enter.
+  private let enter: String
 
   /// Nil where no lesson is open.
   init?(_ state: AppState) {
     guard let desk = state.lesson else { return nil }
+    let detour = state.layers.isEmpty && !state.whatIf.isOpen ? state.keys.keyName(of: .lesson) : "Esc"
+    enter = desk.hasKeys || state.isEnterFree ? "Enter" : "\(detour) Enter"
     (self.desk, card, glyphs) = (
       desk, LessonCard(desk, state.keys, hasEdits: state.whatIf.hasEdits, fileError: state.fileErrors.first?.message),
       state.glyphs
@@ -39,13 +43,23 @@ struct LessonPanel {
 
   private func hasBorder(_ area: Rect) -> Bool { area.height >= 6 }
 
+  func hints(in area: Rect) -> [KeyBar.Hint] { card.hints(enter: enter, hasMore: desk.passed < parts(in: area).most) }
+
   func parts(in area: Rect) -> Parts {
+    let whole = parts(in: area, hasMore: false)
+    return desk.passed < whole.most ? parts(in: area, hasMore: true) : whole
+  }
+
+  private func parts(in area: Rect, hasMore: Bool) -> Parts {
     let inner =
       hasBorder(area) ? Rect(x: area.x + 2, y: area.y + 1, width: area.width - 4, height: area.height - 2) : area
     let isTall = inner.height >= 16
     func rows(_ line: StyledLine) -> [StyledLine] { line.wrapped(to: inner.width, indent: 0, glyphs: glyphs) }
     var task = card.task
     if !hasBorder(area) { task.pieces.insert(.init("\(card.place) ", Style(.title, bold: true)), at: 0) }
+    if !hasBorder(area), !desk.hasKeys, let name = hasMore || desk.passed > 0 ? "read" : card.enterOption?.name {
+      task.append("  \(enter) \(name)", Style(.accent, bold: true))
+    }
     // A question and a result are the text itself, so a low panel does not repeat them.
     var footer =
       desk.play.stage == .open || desk.play.step.challenge != nil || isTall || !hasBorder(area) ? rows(task) : []
@@ -54,7 +68,7 @@ struct LessonPanel {
       let choices = StyledLine(pieces: guess.dropFirst().flatMap { $0.pieces + [.init("  ", .plain)] })
       footer = isTall ? guess.flatMap(rows) + [StyledLine()] + footer : rows(guess[0]) + rows(choices)
     }
-    if isTall { footer = [StyledLine()] + footer + [StyledLine()] + keyRows(in: inner.width) }
+    if isTall { footer = [StyledLine()] + footer + [StyledLine()] + keyRows(in: inner.width, hasMore: hasMore) }
     let heading =
       isTall
       ? rows(StyledLine(String(desk.play.lesson.title.trimmingPrefix("Challenge: ")), Style(.title, bold: true))) + [
@@ -66,9 +80,9 @@ struct LessonPanel {
       footerRows: footer)
   }
 
-  private func keyRows(in width: Int) -> [StyledLine] {
+  private func keyRows(in width: Int, hasMore: Bool) -> [StyledLine] {
     var rows: [StyledLine] = []
-    for hint in card.hints {
+    for hint in card.hints(enter: enter, hasMore: hasMore) {
       var entry = StyledLine(hint.key, Style(.accent, bold: true))
       entry.append(" \(hint.name)")
       if let last = rows.last, TextWidth.of("\(last.text)  \(entry.text)", glyphs: glyphs) <= width {
@@ -107,13 +121,12 @@ struct LessonPanel {
     let strong = Style(.accent, bold: true)
     let passed = min(desk.passed, parts.most)
     if passed > 0 { grid[area.maxX - 1, parts.text.y] = Cell(glyphs.upArrow, strong) }
-    var below = isTall || desk.hasKeys ? [] : card.hints
+    var below = isTall || desk.hasKeys ? [] : card.hints(enter: enter, hasMore: passed < parts.most)
     if passed < parts.most, !parts.text.isEmpty {
       grid[area.maxX - 1, parts.text.maxY - 1] = Cell(glyphs.downArrow, strong)
-      if passed == 0, below.first?.key == LessonCard.applyKey.name {
-        below[0] = KeyBar.Hint(key: below[0].key, name: "show the edit")
+      if passed == 0, let apply = below.firstIndex(where: { $0.key == LessonCard.applyKey.name }) {
+        below[apply] = KeyBar.Hint(key: below[apply].key, name: "show the edit")
       }
-      below.insert(KeyBar.Hint(key: desk.hasKeys ? "Space" : "\(card.panelKey) Space", name: "more"), at: 0)
     }
     guard !below.isEmpty else { return }
     let text = " " + below.map { "\($0.key) \($0.name)" }.joined(separator: "  ") + " "

@@ -35,15 +35,23 @@ extension AppState {
   }
 
   /// Those that have something to say, and the present one.
-  var offeredViews: [LabView] {
+  private var availableViews: [LabView] {
     LabView.allCases.filter {
-      $0 == view || lesson != nil || ($0 == .load ? history.load != nil : $0 != .replicas || showsLogs)
+      $0 == view || ($0 == .load ? history.load != nil : $0 != .replicas || showsLogs)
     }
+  }
+
+  /// The tabs of the title, which has none in the first view. A lesson shows only those of its step.
+  var offeredViews: [LabView] {
+    guard let lesson, view != .run else { return availableViews }
+    return availableViews.filter { $0 == .run || $0 == view || lesson.needs($0.lessonView) }
   }
 
   mutating func showNextView() {
     guard graph.logAlone == nil else { return logView.showsAnatomy.toggle() }
-    let views = offeredViews
+    // A challenge that opens on its charts has the map one key away.
+    if isInChallenge, view == .load { return switchView(to: .run) }
+    let views = availableViews
     switchView(to: views[((views.firstIndex(of: view) ?? 0) + 1) % views.count])
   }
 

@@ -1,9 +1,11 @@
+public import LabEngine
 import Primitives
+public import Stepping
 import Text
 
 /// What makes a lesson of one step a challenge: any solution counts, and has a score (docs/lessons.md#challenges).
 public struct Challenge: Equatable, Sendable {
-  public enum Unit: String, Sendable {
+  public enum Unit: String, CaseIterable, Sendable {
     /// The learner changes the design until its expectations and scenarios hold.
     case edits
     /// The learner injects faults until the step's goal is met.
@@ -24,6 +26,9 @@ public struct Challenge: Equatable, Sendable {
   /// Words that no fault, and no key or value that is added, may have.
   var forbidden: [String] = []
 
+  /// The form in which words are compared, since a design may spell them in several ways.
+  static func folded(_ word: String) -> String { word.lowercased().replacing("-", with: "_") }
+
   /// `3 edits`.
   public func words(for score: Int) -> String { counted(score, String(unit.rawValue.dropLast())) }
 
@@ -31,7 +36,7 @@ public struct Challenge: Equatable, Sendable {
   public var terms: String {
     let sentences = [
       "Par is \(words(for: par)), and the budget \(budget).",
-      unit == .edits ? "An edit changes one key. The goal, the clients and the capacity are given." : nil,
+      unit == .edits ? "An edit changes one setting. The goal, the clients and the capacity are given." : nil,
       fixed.isEmpty ? nil : "You cannot change \(enumerated(fixed.map { "`\($0)`" }, "or")).",
       forbidden.isEmpty ? nil : "Do it without \(enumerated(forbidden.map { "`\($0)`" }, "or")).",
     ]
@@ -50,7 +55,13 @@ public enum ChallengeVerdict: Equatable, Sendable {
   /// It breaks a rule of the challenge.
   case refused(String)
   /// With the story of a run that shows it, if there is one.
-  case failed(String, story: [String] = [])
+  indirect case failed(String, story: [String] = [], run: Run? = nil)
+
+  /// The run that a story tells.
+  public struct Run: Equatable, Sendable {
+    public let plan: RunPlan
+    public let failure: Riddle?
+  }
 
   public var score: Int? { if case .solved(let score) = self { score } else { nil } }
 }
@@ -61,7 +72,8 @@ extension LessonPlay {
     guard let challenge = step.challenge, let verdict else { return [] }
     switch verdict {
     case .refused(let reason): return ["Refused: \(reason)."]
-    case .failed(let reason, let story): return ["Not yet: \(reason)."] + story.enumerated().map { " \($0 + 1). \($1)" }
+    case .failed(let reason, let story, _):
+      return ["Not yet: \(reason)."] + story.enumerated().map { " \($0 + 1). \($1)" }
     case .solved(let score):
       let distance =
         score == challenge.par ? "par" : "\(abs(score - challenge.par)) \(score < challenge.par ? "under" : "over") par"

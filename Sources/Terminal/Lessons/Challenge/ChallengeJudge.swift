@@ -33,8 +33,10 @@ public struct ChallengeJudge: Sendable {
     guard let old = Self.parts(of: original), let new = Self.parts(of: design) else {
       return .refused("this is no graph file")
     }
-    if let objection = EditRules(challenge: challenge, old: old, new: new).objection { return .refused(objection) }
-    if let objection = Self.omission(in: new.graph, comparedWith: old.graph) {
+    if let excess = excess(of: design) { return excess }
+    let rules = EditRules(challenge: challenge, old: old, new: new)
+    if let objection = rules.objection { return .refused(objection) }
+    if let objection = Self.omission(in: new.graph, comparedWith: old.graph, except: rules.dispensableExpectations) {
       return .refused(objection)
     }
     var options = CheckOptions(run: RunOptions(), rules: RuleOptions())
@@ -42,6 +44,14 @@ public struct ChallengeJudge: Sendable {
     let report = Lab.check(design, options, crew: crew) { _ in pace() }
     let failure = Self.failure(in: report, of: new.graph, pace: pace) ?? slowness(of: new.graph, pace: pace)
     return pace() == .stop ? nil : failure ?? challenge.verdict(for: EditDistance.between(old.document, new.document))
+  }
+
+  /// Refuses a design so far above the budget that checking it would only cost time; nil for any other.
+  func excess(of design: LoadedGraph) -> ChallengeVerdict? {
+    guard let old = Self.parts(of: original), let new = Self.parts(of: design) else { return nil }
+    let score = EditDistance.between(old.document, new.document)
+    guard score > 2 * challenge.budget + 20 else { return nil }
+    return .refused("this has \(challenge.words(for: score)); the budget is \(challenge.budget)")
   }
 
   private static func parts(of design: LoadedGraph) -> (document: Item, graph: Graph)? {
@@ -61,20 +71,20 @@ public struct ChallengeJudge: Sendable {
 
   private static let mostForcedDecisions = 8
 
-  private static func omission(in edited: Graph, comparedWith graph: Graph) -> String? {
+  private static func omission(in edited: Graph, comparedWith graph: Graph, except names: [String]) -> String? {
     let branches = graph.steps.map { if case .choose(let choose) = $0.verb { choose.branches.count } else { 1 } }
     return (0..<(branches.max() ?? 1)).lazy.compactMap {
-      omission(in: calmRun(of: edited, branch: $0), comparedWith: calmRun(of: graph, branch: $0))
+      omission(in: calmRun(of: edited, branch: $0), comparedWith: calmRun(of: graph, branch: $0), except: names)
     }.first
   }
 
-  private static func omission(in new: LabSession, comparedWith old: LabSession) -> String? {
+  private static func omission(in new: LabSession, comparedWith old: LabSession, except names: [String]) -> String? {
     let effects = old.graph.steps.compactMap(\.verb.ownEffect).map { old.graph[$0] }
     if let effect = effects.first(where: { old.applications(of: $0) > 0 && new.applications(of: $0) == 0 }) {
       return "`\(effect)` no longer happens, even without a fault"
     }
     // A default names its steps in their order, and `once` may come to count by a field.
-    let kept = new.moment.properties.map(\.name)
+    let kept = new.moment.properties.map(\.name) + names
     let lost = old.moment.properties.filter { $0.verdict != .observed }.map(\.name).first { name in
       !kept.contains { words(in: $0).sorted() == words(in: name).sorted() || $0.hasPrefix(name + " ") }
     }
@@ -99,19 +109,31 @@ public struct ChallengeJudge: Sendable {
     }
     let others = Set(problems.map(\.headline)).count - 1
     let reason =
-      (problem.violation == nil ? problem.message : problem.headline)
+      summary(of: problem)
       + (others > 0 ? " (and \(counted(others, "more problem")))" : "")
     var session = calmRun(of: graph)
-    guard let plan = problem.run.flatMap(session.plan) else { return .failed(reason) }
+    let scenario = problem.scenario.flatMap { Lab.plan(graph, scenario: $0.name, faults: []) }
+    guard let plan = (problem.witness == nil ? scenario : nil) ?? problem.run.flatMap(session.plan) else {
+      return .failed(reason)
+    }
     session.start(plan)
     session.go(to: .max)
     guard let riddle = problem.violation.map({ Riddle.anomaly($0.code, subject: $0.subject) }) ?? session.firstFailure
     else {
       let events = session.history.events.filter { $0.kind == .fault || $0.kind == .effect || $0.kind == .anomaly }
-      return .failed(reason, story: events.prefix(6).map(\.sentence))
+      return .failed(reason, story: events.prefix(6).map(\.sentence), run: .init(plan: plan, failure: nil))
     }
     session.go(to: session.step(of: riddle) ?? .max)
-    return .failed(reason, story: Story(session.explain(riddle, pace: pace)).lines.map(\.text))
+    let story = Story(session.explain(riddle, pace: pace)).lines.map(\.text)
+    return .failed(reason, story: story, run: .init(plan: plan, failure: riddle))
+  }
+
+  private static func summary(of problem: Problem) -> String {
+    guard problem.violation == nil else { return problem.headline }
+    guard let scenario = problem.scenario, scenario.violated.count == 1,
+      case let words = scenario.violated[0].split(separator: " "), words.count > 1, words[0] == "answers"
+    else { return problem.message }
+    return "in the scenario `\(scenario.name)`, `\(words[1])` gets too few answers in time"
   }
 
   private func slowness(of graph: Graph, pace: @escaping () -> Pace) -> ChallengeVerdict? {
@@ -145,7 +167,7 @@ public struct ChallengeJudge: Sendable {
       case .heal, .healAll, .quiet, .withdraw, .skipped: nil
       }
     }
-    if let word = challenge.forbidden.first(where: faults.flatMap(Self.words).contains) {
+    if let word = challenge.forbidden.first(where: faults.map(Challenge.folded).flatMap(Self.words).contains) {
       return .refused("this challenge is to be solved without `\(word)`")
     }
     return challenge.verdict(for: faults.count)

@@ -45,7 +45,6 @@ struct EditRules {
     ("kind", { $0.kind == $1.kind }), ("latency", { $0.latency == $1.latency }),
     ("fails", { $0.failureShare == $1.failureShare }), ("managed", { $0.isManaged == $1.isManaged }),
     ("instances", { $0.instances == $1.instances }),
-    ("concurrency", { !$0.statesConcurrency || $0.concurrency == $1.concurrency }),
   ]
 
   private var changedGiven: String? {
@@ -55,6 +54,12 @@ struct EditRules {
       }
       if let given = Self.givens.first(where: { !$0.isSame(before, after) }) {
         return "you cannot change `\(given.key)` of `\(before.name)`"
+      }
+      // A lower limit is a design decision. But with one request at a time, no race for a row is left to solve.
+      let least = old.graph.steps.contains { $0.row != nil } ? min(2, before.concurrency) : 1
+      if before.statesConcurrency, after.concurrency > before.concurrency || after.concurrency < least {
+        let change = after.concurrency < least ? "take away the" : "raise the"
+        return "you cannot \(change) `concurrency` of `\(before.name)`"
       }
     }
     let added = new.graph.nodes.filter { old.graph.node(named: $0.name) == nil }
@@ -67,7 +72,7 @@ struct EditRules {
 
   /// What a step does for the business, without how it is protected.
   private struct Work: Equatable {
-    let node: String
+    var node: String
     let name: String
     /// Its duration, count, row and condition.
     let details: [String?]
@@ -97,8 +102,34 @@ struct EditRules {
     }
   }
 
+  /// Counts a plain write as its former node's if it has moved to a consumer of a channel that this node has always
+  /// sent to. That avoids a dual write, whereas any other move would take data from its owner.
+  private func withoutDeferrals(_ after: [Work], of before: [Work]) -> [Work] {
+    func targets(of name: String, in graph: Graph) -> [String] {
+      graph.edges().filter { $0.kind != .rpc && graph.name(of: $0.from) == name }.map { graph.name(of: $0.to) }
+    }
+    // Only the goal's own `all_or_none` still ties such a write to the rest.
+    let tied = (old.document["expect"]?["all_or_none"]?.children ?? []).flatMap(\.children).compactMap(\.text)
+    var after = after
+    for work in before
+    where work.isEffect && tied.contains(where: { work.name == "write: \($0)" }) && !after.contains(work) {
+      let consumers = targets(of: work.node, in: old.graph).flatMap { targets(of: $0, in: new.graph) }
+      if let moved = after.firstIndex(where: { $0.name == work.name && consumers.contains($0.node) }) {
+        after[moved].node = work.node
+      }
+    }
+    return after
+  }
+
+  /// The default expectations of nodes whose write has moved, which may have nothing left to compare.
+  var dispensableExpectations: [String] {
+    let after = Self.work(in: new.graph)
+    return Self.work(in: old.graph).filter { !after.contains($0) }.map { "all_or_none \($0.node)" }
+  }
+
   private var changedWork: String? {
-    let (before, after) = (Self.work(in: old.graph), Self.work(in: new.graph))
+    let before = Self.work(in: old.graph)
+    let after = withoutDeferrals(Self.work(in: new.graph), of: before)
     if let gone = before.first(where: { work in after.count { $0 == work } < before.count { $0 == work } }) {
       return "`\(gone.node)` must keep its work `\(gone.name)`; protect it, but do not remove or alter it"
     }
@@ -138,7 +169,7 @@ struct EditRules {
 
   private var forbiddenWord: String? {
     func count(_ word: String, in item: Item) -> Int {
-      (item.text?.lowercased() == word ? 1 : 0) + item.entries().count { $0.name == word }
+      (item.text.map(Challenge.folded) == word ? 1 : 0) + item.entries().count { Challenge.folded($0.name) == word }
         + item.children.reduce(0) { $0 + count(word, in: $1) }
     }
     // The ideal log never fails, and a cache skips the work.

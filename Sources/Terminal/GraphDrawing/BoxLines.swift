@@ -1,4 +1,3 @@
-public import Primitives
 import Screen
 
 /// One line of the design in a box: a step, or a note on the step above it.
@@ -14,16 +13,20 @@ public struct BoxLine: Hashable, Sendable {
   public var step: Int
   /// On the line of a write or an effect: its name.
   public var effect: String?
-  /// On the note that names the product of a channel: that channel.
-  public var channel: ChannelID?
   /// On a note: the timeout and retries that it states.
   var policy = ""
+  /// Of a call in a small box: without the space behind the arrow.
+  var shortText: String?
 
   /// The line for a box that is narrower than its text. The figures of a timeout and of retries are never what is cut.
   func fitted(to width: Int, glyphs: GlyphSet) -> BoxLine {
     func fits(_ text: String) -> Bool { TextWidth.of(text, glyphs: glyphs) <= width }
-    guard !policy.isEmpty, !fits(text) else { return self }
+    guard !fits(text) else { return self }
     var line = self
+    guard !policy.isEmpty else {
+      line.text = shortText ?? text
+      return line
+    }
     let words = policy.split(separator: " ").map { String($0.filter { $0 != "," }) }
     let signs = words.map { $0 == "retry" ? glyphs.pick("↻", "r") : $0 == "forever" ? glyphs.pick("∞", "*") : $0 }
     line.text = [policy, words.joined(separator: " ")].first(where: fits) ?? signs.joined(separator: " ")
@@ -31,11 +34,18 @@ public struct BoxLine: Hashable, Sendable {
   }
 }
 
+extension Diagram.Step {
+  /// What makes a repeat of it harmless.
+  fileprivate var keyWords: String? { key.map { "key \($0)" } ?? (kind == .other && !policy.isEmpty ? policy : nil) }
+}
+
 /// The wording of steps and labels at each zoom level.
 extension Detail {
   func lines(of box: Diagram.Box) -> [BoxLine] {
     guard zoom > 0 else { return [] }
-    return box.steps.enumerated().flatMap { zoom == 1 ? summary(of: $1, at: $0) : lines(of: $1, at: $0) }
+    return box.steps.enumerated().flatMap { position, step in
+      zoom == 1 ? summary(of: step, at: position, in: box) : lines(of: step, at: position, in: box)
+    }
   }
 
   /// The text on a link; empty for none.
@@ -43,48 +53,59 @@ extension Detail {
     guard labelLimit > 0 else { return "" }
     guard let step = link.step.map({ diagram.boxes[link.from].steps[$0] }) else { return link.label }
     guard zoom != 2 else { return "" }
-    guard step.kind == .message else { return zoom == 1 && step.isUsual ? "" : step.policy }
+    guard step.kind == .message else { return zoom == 1 ? "" : step.policy }
     let whole = "\(link.label) (\(step.policy))"
     return zoom == 1 || step.isUsual || link.label.isEmpty || width(whole) > labelLimit ? link.label : whole
   }
 
-  /// The smallest boxes show retries and effects in the rows that they happen to have.
-  private func summary(of step: Diagram.Step, at position: Int) -> [BoxLine] {
-    if let effect = step.effect { return [BoxLine(text: effect, role: .step, step: position, effect: effect)] }
-    guard !step.retries.isEmpty, labelLimit == 0 else { return [] }
-    return [BoxLine(text: step.retries, role: .note, step: position, policy: step.retries)]
+  /// A small box has the work of a step and none of its settings, except a key that is missing or was edited.
+  private func summary(of step: Diagram.Step, at position: Int, in box: Diagram.Box) -> [BoxLine] {
+    var lines: [BoxLine] = []
+    if let effect = step.effect {
+      lines.append(BoxLine(text: effect, role: .step, step: position, effect: effect))
+    } else if step.kind != .handler, step.id != nil, step.condition != "undo",
+      step.kind != .other || ["read", "scan", "wait", "signal"].contains(step.verb)
+        || box.showsKeys && step.verb == "with outbox"
+    {
+      var bare = step
+      bare.condition = ""
+      lines.append(BoxLine(text: text(of: bare), role: .step, step: position))
+      if step.kind != .other { lines[0].shortText = lines[0].text.filter { $0 != " " } }
+    }
+    if step.lacksKey, !lines.isEmpty { lines.append(BoxLine(text: "no key", role: .warning, step: position)) }
+    if box.showsKeys, let key = step.keyWords { lines.append(BoxLine(text: key, role: .note, step: position)) }
+    return lines
   }
 
-  private func lines(of step: Diagram.Step, at position: Int) -> [BoxLine] {
+  private func lines(of step: Diagram.Step, at position: Int, in box: Diagram.Box) -> [BoxLine] {
     guard zoom == 3 || step.kind != .handler else { return [] }
     let indent = String(repeating: " ", count: min(2, step.depth))
     var lines = [BoxLine(text: indent + text(of: step), role: .step, step: position, effect: step.effect)]
     if step.kind == .handler { lines[0].role = .note }
-    func note(_ text: String, _ role: BoxLine.Role = .note, channel: ChannelID? = nil) {
-      lines.append(BoxLine(text: indent + " " + text, role: role, step: position, channel: channel))
+    func note(_ text: String, _ role: BoxLine.Role = .note) {
+      lines.append(BoxLine(text: indent + " " + text, role: role, step: position))
     }
     let isBrief = savings.contains(.brief)
     let isOnLink = zoom == 3 && labelLimit > 0 && step.hasLink
-    if !isOnLink, !step.policy.isEmpty, zoom == 3 || !step.isUsual || step.kind == .message {
+    if !isOnLink, !step.policy.isEmpty, zoom == 3 && step.kind == .call || !step.isUsual {
       if step.kind == .call, width(lines[0].text + step.policy) < (zoom == 3 ? 20 : 12) {
         lines[0].text += " " + step.policy
       } else if !isBrief || !step.retries.isEmpty {
-        note(step.policy, channel: step.channel)
+        note(step.policy)
         if step.kind == .call { lines[1].policy = step.policy }
       }
     }
-    if step.isRelayed, !isBrief { note("via relay") }
     if step.lacksKey { note("no key", .warning) }
-    if let key = step.key, !isBrief { note("key \(key)") }
+    if let key = step.keyWords, box.showsKeys || !isBrief && step.key != nil { note(key) }
     return lines
   }
 
   private func text(of step: Diagram.Step) -> String {
     let verb =
       switch step.kind {
-      case .call where zoom == 2: glyphs.pick("→", ">") as String
-      case .message where zoom == 2: glyphs.pick("»", ">>") as String
-      case .effect where zoom == 2: ""
+      case .call where zoom < 3: glyphs.pick("→", ">") as String
+      case .message where zoom < 3: glyphs.pick("»", ">>") as String
+      case .effect where zoom < 3: ""
       case .call, .message, .effect, .handler, .other: step.verb
       }
     return [step.condition, verb, step.object].filter { !$0.isEmpty }.joined(separator: " ")

@@ -18,7 +18,7 @@ extension Diagram {
     var condition = ""
     /// In how many steps it is nested.
     var depth = 0
-    /// Of a call, `1s, retry 2`. Of a message, the product of its channel.
+    /// Of a call, `1s, retry 2`. Of a message, the product of its channel. Of a transaction, its `dedup`.
     public var policy = ""
     /// True if `policy` is the default.
     public var isUsual = true
@@ -27,13 +27,16 @@ extension Diagram {
     public var key: String?
     /// True if the effect must not happen twice, and nothing at its node prevents that.
     public var lacksKey = false
-    /// True for a message that goes through an outbox.
-    var isRelayed = false
+    /// True for an effect that must not happen twice.
+    public var isGuarded = false
+    /// True for a step of a saga that has a compensation.
+    var isUndoable = false
     /// The name of a write or an effect.
     public var effect: String?
-    var channel: ChannelID?
     /// True if a link starts at this step.
     var hasLink = false
+    /// True for a call whose link leads to a box that is left out.
+    public var callsHiddenBox = false
   }
 
   /// The lab's drawing of a graph: boxes have their steps, and links start at the steps that cause them.
@@ -60,6 +63,9 @@ extension Diagram {
       if omitted > 0 { steps.append(Step(kind: .other, verb: "", object: "+\(omitted) more")) }
       boxes[node.index].steps = steps
       boxes[node.index].instances = graph[node].instances
+    }
+    for box in boxes.indices {
+      if case .channel(let channel) = boxes[box].id { boxes[box] = Box(channel, in: graph) }
     }
   }
 
@@ -104,16 +110,17 @@ private struct StepReader {
     var step = wording(of: id)
     let parents = sequence(first: id) { graph[$0].parent }.dropFirst().map { graph[$0] }
     step.id = id
+    step.isUndoable = graph[id].undo != nil
     step.depth = parents.count
     step.condition = condition(of: id)
     if case .call(let call) = graph[id].verb { step.lacksKey = lacksKey(call) }
     step.key = graph[id].verb.identity.map { graph[$0] }
-    step.isRelayed = graph.isRelayed(id)
     guard let effect = graph[id].effect else { return step }
     step.effect = graph[effect]
+    step.isGuarded = guarded.contains(effect)
     let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }
     step.lacksKey =
-      guarded.contains(effect) && step.key == nil && !node.acceptsKeys && !isDeduplicated
+      step.isGuarded && step.key == nil && !node.acceptsKeys && !isDeduplicated
       && (node.work == .none || step.kind == .effect)
     if step.lacksKey, node.work == .idempotent {
       step.lacksKey = false
@@ -159,7 +166,7 @@ private struct StepReader {
     case .write(let name, _, _): other("write", graph[name] + transition)
     case .read(let name, _, _): other(graph[id].isScan ? "scan" : "read", graph[name] + transition)
     case .compute: other("compute")
-    case .transaction(_, let dedup): other("tx", dedup ? "dedup" : "")
+    case .transaction(_, let dedup): transaction(id, skipsRepeats: dedup)
     case .checkpoint: other("checkpoint")
     case .wait(let wait): other("wait", subject(of: wait))
     case .choose(let choose): other("choose", choose.branches.contains(where: \.steps.isEmpty) ? "or skip" : "one")
@@ -170,6 +177,15 @@ private struct StepReader {
     case .fail(let reason): other("fail", graph[reason])
     case .stop(let reason): other("stop", graph[reason])
     }
+  }
+
+  private func transaction(_ id: StepID, skipsRepeats: Bool) -> Diagram.Step {
+    let isOutbox = stepsOfHandler[graph[id].handler, default: []].contains {
+      graph[$0].parent == id && graph.isRelayed($0)
+    }
+    var step = Diagram.Step(kind: .other, verb: isOutbox ? "with outbox" : "transaction", object: "")
+    step.policy = skipsRepeats ? "skips repeats" : ""
+    return step
   }
 
   private func subject(of wait: Wait) -> String {
@@ -197,7 +213,7 @@ private struct StepReader {
   private func message(_ verb: String, to channel: ChannelID) -> Diagram.Step {
     var step = Diagram.Step(kind: .message, verb: verb, object: graph[channel].name)
     step.policy = graph[channel].product ?? graph[channel].kind.rawValue
-    (step.isUsual, step.channel) = (graph[channel].product == nil, channel)
+    step.isUsual = graph[channel].product == nil
     return step
   }
 }

@@ -1,6 +1,6 @@
 import Screen
 
-/// What a zoom level shows of a box: 0 a dot, 1 its name and state, 2 its steps in short form, 3 its steps in full.
+/// What a zoom level shows of a box: 0 a dot, 1 its name and work, 2 its steps in short form, 3 its steps in full.
 /// The level never changes which boxes and links there are.
 ///
 /// From level 1 on, every box is a frame with its name in the top border.
@@ -13,7 +13,7 @@ struct Detail: Sendable {
     static let cut = Savings(rawValue: 1)
     /// No labels on links. Timeouts and products are then written below their steps.
     static let unlabelled = Savings(rawValue: 2)
-    /// Below a step, only its retries or a missing key.
+    /// Below a step, only its retries or a missing key. A small box is only wide enough for its effects.
     static let brief = Savings(rawValue: 4)
     /// Links also end at the rows of the borders, so that a box needs two rows.
     static let flat = Savings(rawValue: 8)
@@ -21,6 +21,8 @@ struct Detail: Sendable {
     static let balanced = Savings(rawValue: 16)
     /// Columns become rows.
     static let topDown = Savings(rawValue: 32)
+    /// The later columns continue below the earlier ones.
+    static let wrapped = Savings(rawValue: 64)
   }
 
   /// The widths of a box, borders included.
@@ -35,6 +37,8 @@ struct Detail: Sendable {
   let zoom: Int
   let glyphs: GlyphSet
   var savings: Savings = []
+  /// At level 1, the most rows that a box gets for its work. With 0 it shows what its name and links leave room for.
+  var workRows = 0
   /// The cells that the drawing should fit in; nil for no limit.
   var space: (width: Int, height: Int)?
 
@@ -57,12 +61,25 @@ struct Detail: Sendable {
   var labelLimit: Int { zoom == 0 || savings.contains(.unlabelled) ? 0 : 24 }
 
   /// The rows of a box with this many lines of steps, borders included.
-  func height(lines: Int) -> Int {
+  func height(of box: Diagram.Box, lines: Int) -> Int {
     guard zoom > 0 else { return 1 }
-    guard zoom > 1 else { return 2 + borderRows }
+    let partitions = box.partitions > Self.mostPartitionRows ? 1 : box.partitions
+    guard zoom > 1 else {
+      if savings.contains(.flat) {
+        // Only a box that directs several others grows, beside the column of those.
+        let linked = min(workRows, box.steps.count { $0.hasLink && !$0.callsHiddenBox })
+        return linked > 1 ? 2 + linked : 2
+      }
+      let own = max(lines - box.steps.count(where: \.callsHiddenBox), partitions)
+      // The faults of a story need a row of their own.
+      return 2 + max(1, min(workRows, own + (box.numbersWidth > 0 && own < 3 ? 1 : 0)))
+    }
+    if partitions > 1, !savings.contains(.brief) { return 2 + partitions }
     // The state has a row of its own where there is room, and where links leave through the bottom border.
     return 2 + max(1, lines + (zoom == 3 || isTopDown ? 1 : 0))
   }
+
+  private static let mostPartitionRows = 4
 
   /// In cells. Anything longer is cut at every zoom.
   static let longestText = 48
@@ -70,15 +87,32 @@ struct Detail: Sendable {
   func widths(of box: Diagram.Box, lines: [BoxLine]) -> Widths {
     guard zoom > 0 else { return Widths(wished: 1, needed: 1, least: 1) }
     let heading = min(Self.longestText, width(box.heading))
-    let title = zoom == 1 ? min(Self.longestText, width(box.title)) : heading
-    // A step with an effect keeps room for ` ×2`.
-    let steps = lines.map { line in BoxLine.gutter + max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }
-    let longest = min(Self.longestText, steps.max() ?? 0)
-    let needed = zoom == 1 ? max(title, 5) : max(title, longest, width(box.caption ?? ""), 9)
-    let least = savings.contains(.cut) ? min(needed, 7) : needed
+    let title = (zoom == 1 ? min(Self.longestText, width(box.title)) : heading) + box.numbersWidth
+    let longest = width(of: lines, in: box)
+    var needed = zoom == 1 ? max(title, 5) : max(title, longest, width(box.caption ?? ""), Self.stateWidth)
+    var least = savings.contains(.cut) ? min(needed, 7) : needed
+    if workRows > 0 {
+      let isSaga = box.steps.contains(where: \.isUndoable)
+      let essential = lines.filter { $0.effect != nil || $0.role != .step || isSaga }
+      least = max(title, width(of: essential, in: box), box.numbersWidth > 0 ? Self.stateWidth : 6)
+      needed = savings.contains(.brief) ? least : max(least, longest, Self.stateWidth)
+    }
     // Four more cells let the top border hold the numbers of a story.
     let wished = max(needed, heading + 4, longest, zoom == 1 ? 12 : 18)
     return Widths(wished: wished + 2 * margin, needed: needed + 2 * margin, least: least + 2 * margin)
+  }
+
+  /// Enough for `restarted` and `work lost`.
+  private static let stateWidth = 9
+
+  private func width(of lines: [BoxLine], in box: Diagram.Box) -> Int {
+    let widths = lines.map { line in
+      if zoom == 1, line.role != .step { return width(line.text) }
+      // An effect keeps room for ` ×2`, and in a story for ` once`.
+      let suffix = box.numbersWidth > 0 && box.steps[line.step].isGuarded ? 5 : 3
+      return BoxLine.gutter + max(width(line.text), line.effect.map { width($0) + suffix } ?? 0)
+    }
+    return min(Self.longestText, widths.max() ?? 0)
   }
 
   func width(_ text: String) -> Int { TextWidth.of(text, glyphs: glyphs) }

@@ -1,5 +1,5 @@
-public import ProgressGraph
 public import Primitives
+public import ProgressGraph
 
 /// What is drawn: boxes and the links between them, without any position.
 ///
@@ -23,6 +23,14 @@ public struct Diagram: Hashable, Sendable {
     var instances = 1
     /// Where the node parks records, if no link shows it.
     public internal(set) var deadLetters: [ChannelID] = []
+    /// Of a channel in a map, which has rows for what they hold.
+    var partitions = 1
+    /// The cells that the top border keeps free behind the name, for the numbers of a story.
+    public var numbersWidth = 0
+    /// True if even a small box shows the keys of its steps.
+    public var showsKeys = false
+    /// True if the rows above and below it must stay free for an outline.
+    public var isOutlined = false
 
     public init(id: Edge.End, title: String, kind: Kind) {
       self.id = id
@@ -49,6 +57,10 @@ public struct Diagram: Hashable, Sendable {
     public var channel: ChannelID?
     /// The first step that causes it, as a position in the steps of `from`.
     public internal(set) var step: Int?
+    /// Of a link from a channel's box to a consumer in a map: that channel. Such links share a trunk too.
+    public internal(set) var source: ChannelID?
+    /// True if it stands for a path through boxes that are left out.
+    public internal(set) var isShortcut = false
 
     public init(
       from: Int, to: Int, kind: Edge.Kind, label: String = "", isOneWay: Bool = false, channel: ChannelID? = nil

@@ -93,7 +93,7 @@ public struct Drawing: Equatable, Sendable {
   /// The name of a box as its top border shows it. The number of instances goes before the name is cut.
   public func title(of box: Int) -> String {
     let (heading, width) = (diagram.boxes[box].heading, min(Detail.longestText, room(of: box).width))
-    let fits = TextWidth.of(heading, glyphs: glyphs) <= width
+    let fits = TextWidth.of(heading, glyphs: glyphs) + diagram.boxes[box].numbersWidth <= width
     return fits ? heading : TextWidth.cut(diagram.boxes[box].title, to: width, glyphs: glyphs)
   }
 

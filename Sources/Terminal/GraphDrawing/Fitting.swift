@@ -26,6 +26,25 @@ extension Arrangement {
     fitted(zoom: zoom, glyphs: glyphs, space) ?? scrolled(zoom: zoom, glyphs: glyphs, space)
   }
 
+  /// A map in small boxes that still have room for their work; nil if none fits.
+  ///
+  /// - Parameter allowsFlat: true to try boxes of two rows last, which have their work in the bottom border.
+  public func showingWork(in space: (width: Int, height: Int), glyphs: GlyphSet, allowsFlat: Bool = false) -> Drawing? {
+    let flat: Detail.Savings = [.flat, .unlabelled]
+    let shapes: [[Detail.Savings]] = [
+      [[], .unlabelled, [.unlabelled, .balanced]], [.wrapped, [.wrapped, .unlabelled, .brief]],
+      [[.topDown, .unlabelled]], allowsFlat ? [flat, flat.union(.balanced), flat.union([.wrapped, .brief])] : [],
+    ]
+    var detail = Detail(zoom: 1, glyphs: glyphs)
+    for choices in shapes {
+      for rows in [6, 4, 3, 2, 1] {
+        detail.workRows = rows
+        if let drawing = fitted(detail, trying: choices, space) { return drawing }
+      }
+    }
+    return nil
+  }
+
   /// What is tried at each zoom, in order.
   private static func savings(at zoom: Int) -> [Detail.Savings] {
     let turned: Detail.Savings = [.topDown, .unlabelled]
@@ -41,8 +60,16 @@ extension Arrangement {
   }
 
   private func fitted(zoom: Int, glyphs: GlyphSet, _ space: (width: Int, height: Int)) -> Drawing? {
-    var detail = Detail(zoom: zoom, glyphs: glyphs)
-    for savings in Self.savings(at: zoom) where balancedParts != nil || !savings.contains(.balanced) {
+    let isMap = diagram.boxes.contains { !$0.steps.isEmpty }
+    if isMap, zoom == 1, let drawing = showingWork(in: space, glyphs: glyphs, allowsFlat: true) { return drawing }
+    let wrapped: [Detail.Savings] = isMap && zoom == 2 ? [.wrapped, [.wrapped, .brief]] : []
+    return fitted(Detail(zoom: zoom, glyphs: glyphs), trying: Self.savings(at: zoom) + wrapped, space)
+  }
+
+  private func fitted(_ base: Detail, trying choices: [Detail.Savings], _ space: (width: Int, height: Int)) -> Drawing?
+  {
+    var detail = base
+    for savings in choices where balancedParts != nil || !savings.contains(.balanced) {
       (detail.savings, detail.space) = (savings, space)
       guard mayFit(detail) else { continue }
       let drawing = Drawing(self, detail)

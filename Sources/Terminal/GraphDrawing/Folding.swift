@@ -42,6 +42,10 @@ public struct Folding: Sendable {
       shown.append(
         group.map { Diagram.Box(id: box.id, title: "[+] \($0.name) (\(own.count))", kind: .group) } ?? box)
     }
+    for link in whole.links where link.kind == .rpc && boxes[link.to] == nil {
+      guard let from = boxes[link.from], let step = link.step, members[from].count == 1 else { continue }
+      shown[from].steps[step].callsHiddenBox = true
+    }
     let bundles = Bundles(whole, boxes: boxes, members: members)
     self.whole = whole
     self.shown = Diagram(boxes: shown, links: bundles.shown)

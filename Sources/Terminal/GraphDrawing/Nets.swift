@@ -29,7 +29,7 @@ extension Diagram {
     var nets: [Net] = []
     for (index, link) in links.enumerated() {
       let isLoop = link.from == link.to
-      if let channel = link.channel, !turned[index], !isLoop {
+      if let channel = link.channel ?? link.source, !turned[index], !isLoop {
         let trunk = Trunk(from: link.from, channel: channel, kind: link.kind)
         if let known = trunks[trunk], nets[known].targets.contains(link.to) == false {
           nets[known].targets.append(link.to)

@@ -2,7 +2,8 @@ extension Arrangement {
   /// False if the boxes alone exceed the space. No line is routed, so what cannot fit is not drawn in vain.
   func mayFit(_ detail: Detail) -> Bool {
     guard let space = detail.space else { return true }
-    let (width, height) = detail.isTopDown ? (space.height, space.width) : space
+    let length = detail.savings.contains(.wrapped) ? 2 * space.width : space.width
+    let (width, height) = detail.isTopDown ? (space.height, space.width) : (length, space.height)
     guard parts.allSatisfy({ $0.columns.count * detail.leastGap <= width + detail.leastGap }) else { return false }
     return parts(for: detail).allSatisfy { part in
       let frames = Sockets(part, nets: nets, diagram: diagram, detail: detail).frames

@@ -5,14 +5,15 @@ struct PartDrawing {
   private(set) var boxes: [(box: Int, rect: Rect)] = []
   private(set) var routes: [(link: Int, route: Route)] = []
   private(set) var labels: [Drawing.Label] = []
-  var width: Int { isTopDown ? place.height : place.width }
-  var height: Int { isTopDown ? place.width : place.height }
+  var width: Int { lineBreak?.width ?? (isTopDown ? place.height : place.width) }
+  var height: Int { lineBreak?.height ?? (isTopDown ? place.width : place.height) }
 
   private let part: Part
   private let nets: [Net]
   private let sockets: Sockets
   private let place: Placement
   private let isTopDown: Bool
+  private var lineBreak: LineBreak?
 
   init(_ part: Part, arrangement: Arrangement, texts: Labels, detail: Detail) {
     self.part = part
@@ -27,6 +28,32 @@ struct PartDrawing {
     placeBoxes()
     placeRoutes()
     placeLabels(texts: texts, detail: detail)
+    if detail.savings.contains(.wrapped), let space = detail.space, width > space.width {
+      wrap(within: space, padding: arrangement.diagram.boxes.contains(where: \.isOutlined) ? 1 : 0)
+    }
+  }
+
+  /// Takes the break with the fewest crossing links, and of those the last.
+  private mutating func wrap(within space: (width: Int, height: Int), padding: Int) {
+    let corners =
+      boxes.flatMap { [Point(x: $0.rect.x, y: $0.rect.y), Point(x: $0.rect.x, y: $0.rect.maxY - 1)] }
+      + routes.flatMap(\.route.points)
+    let gaps = part.gaps.indices.dropLast().filter { gap in
+      part.gaps[gap].count <= LineBreak.mostCrossings && !part.gaps[gap].contains { nets[$0.net].isLoop }
+    }
+    let breaks = gaps.sorted { (part.gaps[$0].count, $1) < (part.gaps[$1].count, $0) }.map { gap in
+      LineBreak(
+        at: place.columnX[gap] + place.columnWidth[gap], crossings: part.gaps[gap].indices.map { place.left(gap, $0) },
+        corners: corners, partWidth: place.width, padding: padding)
+    }
+    guard let chosen = breaks.first(where: { $0.width <= space.width && $0.height <= space.height }) else { return }
+    lineBreak = chosen
+    boxes = boxes.map { box, rect in
+      let corner = chosen.moved(Point(x: rect.x, y: rect.y))
+      return (box, Rect(x: corner.x, y: corner.y, width: rect.width, height: rect.height))
+    }
+    routes = routes.map { ($0.link, chosen.moved($0.route)) }
+    for label in labels.indices { labels[label].position = chosen.moved(labels[label].position) }
   }
 
   private mutating func placeBoxes() {

@@ -59,7 +59,7 @@ struct Placement {
         return column < last ? max(detail.leastGap, lanes + 1) : part.gaps[column].isEmpty ? 0 : lanes
       }
     }
-    let limit = detail.isTopDown || detail.zoom == 0 ? nil : detail.space?.width
+    let limit = detail.isTopDown || detail.zoom == 0 || detail.savings.contains(.wrapped) ? nil : detail.space?.width
     // One cell of line before the label and one behind it.
     var leads = labels.map { $0 > 0 ? $0 + 2 : 1 }
     // Rather than cut a text, lines turn right at their box. ASCII could not show which of them starts there.

@@ -81,7 +81,7 @@ struct Sockets: Sendable {
     }
     let rightEnd = place(free, from: top + (taken.max().map { $0 + 1 } ?? 0), apart: 0)
     let leftEnd = place(ends.left, from: top, apart: 0)
-    let rows = max(detail.height(lines: lines.count), max(leftEnd, rightEnd) + top)
+    let rows = max(detail.height(of: box, lines: lines.count), max(leftEnd, rightEnd) + top)
     return Frame(rows: rows, widths: detail.widths(of: box, lines: lines))
   }
 
@@ -94,7 +94,7 @@ struct Sockets: Sendable {
     let width = max(needed, (behindName ?? 1) + spans[0], 1 + spans[1])
     _ = place(ends.left, from: behindName ?? (width - spans[0] + 1) / 2, apart: 1)
     _ = place(ends.right, from: (width - spans[1] + 1) / 2, apart: 1)
-    let height = detail.height(lines: lines.count)
+    let height = detail.height(of: box, lines: lines.count)
     return Frame(rows: width, widths: Detail.Widths(wished: height, needed: height, least: height))
   }
 

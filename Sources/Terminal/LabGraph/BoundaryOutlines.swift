@@ -40,11 +40,7 @@ struct BoundaryOutlines {
         (area.x..<area.maxX).flatMap { [Point(x: $0, y: area.y), Point(x: $0, y: area.maxY - 1)] }
         + (area.y..<area.maxY).flatMap { [Point(x: area.x, y: $0), Point(x: area.maxX - 1, y: $0)] }
       let free = border.filter { space.contains($0) && grid[$0.x, $0.y] == .blank }
-      // A drawing as wide as its pane leaves only the pane's border.
-      let edge = border.filter {
-        $0.x == space.maxX && area.maxX - 1 == $0.x && (space.y..<space.maxY).contains($0.y) && $0.x < grid.width
-      }
-      for point in free + edge { grid[point.x, point.y] = Cell(Self.stroke(glyphs), style) }
+      for point in free { grid[point.x, point.y] = Cell(Self.stroke(glyphs), style) }
       let room = (area.x + 1..<area.maxX).prefix { free.contains(Point(x: $0, y: area.y)) }.count
       if room > 0 { grid.write(owner, at: Point(x: area.x + 1, y: area.y), style: style, limit: room, glyphs: glyphs) }
     }

@@ -44,10 +44,17 @@ package struct BoxProgress {
     }
   }
 
-  /// The marks in a row, for a box that has no room for its steps. If they are too many, those up to the latest.
-  func strip(width: Int) -> StyledLine.Piece? {
+  /// `◔ waiting`, for a box that has no room for any of its steps.
+  func summary(width: Int) -> StyledLine.Piece? {
+    guard mark != .notReached else { return nil }
+    let words = "\(mark.glyph(glyphs)) \(mark.rawValue)"
+    // Without parentheses, an ASCII mark would vanish in a border.
+    return .init(words.count <= width ? words : glyphs.pick(mark.glyph(glyphs), "(\(mark.glyph(glyphs)))"), mark.style)
+  }
+
+  /// The marks in a row. If they are too many, those up to the latest.
+  private func strip(width: Int) -> StyledLine.Piece? {
     guard !marks.isEmpty else { return nil }
-    // Without parentheses, ASCII marks would vanish in a border.
     let width = glyphs == .ascii ? max(1, width - 2) : width
     let end = max(width, (marks.lastIndex { $0 != .notReached } ?? 0) + 2)
     let text = marks.prefix(end).suffix(width).map { $0.glyph(glyphs) }.joined()

@@ -16,8 +16,6 @@ struct BoxText {
   private(set) var rows: [StyledLine.Piece?]
   /// The warnings that found no room.
   private(set) var unplaced: [StyledLine.Piece] = []
-  /// The channels whose fill is written in a row.
-  private(set) var gauged: [ChannelID] = []
   /// By row: true if nothing may cover it.
   private var isKept: [Bool]
   private let state: GraphState
@@ -33,8 +31,21 @@ struct BoxText {
       return
     }
     let shown = drawing.diagram.boxes[box]
-    let lines = (drawing.zoom > 1 ? drawing.lines[box] : summary(drawing.lines[box], of: shown)).prefix(
-      max(0, drawing.boxes[box].height - 2))
+    let inner = max(1, drawing.boxes[box].height - 2)
+    let pressure = shown.kind == .group ? nil : state.moment[shown.id].pressure
+    if case .channel(let channel) = shown.id, shown.kind != .group {
+      addContents(of: channel, story, innerRows: inner)
+      addState(of: shown, story, isSmall: drawing.zoom == 1, showsCount: false)
+      return
+    }
+    var lines = drawing.lines[box].prefix(inner)
+    if drawing.zoom == 1 {
+      let others = zip(story.alarms, story.effects).filter { $0.1 == nil || !fits($0.0.text) }
+      let free = max(room.height > 1 ? 1 : 0, room.height - others.count - (pressure?.lines.count ?? 0))
+      lines =
+        WorkLines(box: shown, story: story, state: state)
+        .choose(from: drawing.lines[box], rows: min(inner, free), hasSpareRow: free > inner, width: width)[...]
+    }
     for (row, line) in lines.enumerated() { rows[row] = piece(for: line) }
     var alarms: [StyledLine.Piece] = []
     for (alarm, effect) in zip(story.alarms, story.effects) {
@@ -48,39 +59,40 @@ struct BoxText {
     }
     let progress = BoxProgress(of: shown, in: state)
     if progress != nil { markSteps(of: shown, in: lines) }
-    let pressure = shown.kind == .group ? nil : state.moment[shown.id].pressure
     place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
     if shown.kind == .group {
       addTeam(state.scene.places(in: box))
     } else {
       if let progress, pressure?.lines.isEmpty != false {
-        add(progress, hasSteps: drawing.zoom > 1, isAlone: state.moment[shown.id].inHand <= 1)
+        add(progress, hasSteps: drawing.zoom > 1 || !lines.isEmpty, isAlone: state.moment[shown.id].inHand <= 1)
       }
-      addState(of: shown, story, isCharted: pressure?.lines.isEmpty == false)
+      addState(of: shown, story, isSmall: drawing.zoom == 1, showsCount: pressure?.lines.isEmpty != false)
     }
   }
 
   private func fits(_ text: String) -> Bool { TextWidth.of(text, glyphs: state.glyphs) <= width }
 
-  private mutating func piece(for line: BoxLine) -> StyledLine.Piece {
-    if let channel = line.channel, let gauge = state.gauge(of: channel) {
-      gauged.append(channel)
-      let style = state.moment[.channel(channel)].pressure?.style ?? Style(.accent)
-      return .init(fits("\(line.text) \(gauge)") ? "\(line.text) \(gauge)" : " " + gauge, style)
-    }
-    return switch line.role {
+  private func piece(for line: BoxLine) -> StyledLine.Piece {
+    switch line.role {
     case .step: .init(line.text, .plain)
     case .note: .init(line.text, Style(.muted))
     case .warning: .init(line.text, Style(.warning))
     }
   }
 
-  /// The smallest box has room for an effect or two: only whole names, and none of a branch that was not taken.
-  private func summary(_ lines: [BoxLine], of box: Diagram.Box) -> [BoxLine] {
-    lines.filter { line in
-      guard fits(Self.gutter + line.text), let id = box.steps[line.step].id else { return false }
-      return state.graph[id].parent == nil || state.request?.marks[id] != .notReached
+  /// Warnings take the rows of the partitions, but not the last row of the records.
+  private mutating func addContents(of channel: ChannelID, _ story: PlaceStory, innerRows: Int) {
+    let contents = state.moment.contents(of: channel)
+    let free = rows.count - story.alarms.count
+    if let contents, free > 0 || contents.count > 0 && rows.count > 1 {
+      let text = ChannelText(contents: contents, width: width, glyphs: state.glyphs)
+      let style = state.moment[.channel(channel)].pressure?.style ?? Style(contents.count > 0 ? .accent : .muted)
+      fill(with: text.rows(atMost: max(1, min(innerRows, free))), style)
+      isKept = rows.map { $0 != nil }
     }
+    place(story.alarms, then: [])
+    guard let count = contents?.deliveries, count > 1 else { return }
+    fill(with: Array(["delivery \(count)", "try \(count)"].filter(fits).prefix(1)), Style(.warning))
   }
 
   private static let gutter = String(repeating: " ", count: BoxLine.gutter)
@@ -88,10 +100,13 @@ struct BoxText {
   private mutating func markSteps(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
     guard let marks = state.request?.marks else { return }
     for (row, line) in lines.enumerated() {
-      guard let piece = rows[row], let step = box.steps[line.step].id else { continue }
-      // A warning or a gauge that has taken the row may need all of it.
-      guard piece.text == line.text || fits(Self.gutter + piece.text) else { continue }
+      guard var piece = rows[row], let step = box.steps[line.step].id else { continue }
       let isStep = line.role == .step
+      // A warning or a key may need all of its row.
+      guard isStep && !isKept[row] || fits(Self.gutter + piece.text) else { continue }
+      if let effect = line.effect, !isKept[row], marks[step].isDone, state.stepsDoneOnce.contains(step) {
+        piece.text = [line.text + " once", effect + " once"].first { fits(Self.gutter + $0) } ?? piece.text
+      }
       let prefix = isStep ? marks[step].glyph(state.glyphs) + " " : Self.gutter
       rows[row] = .init(prefix + piece.text, isStep && !isKept[row] ? marks[step].style : piece.style)
     }
@@ -112,7 +127,7 @@ struct BoxText {
   ///
   /// - Parameter isAlone: false if the node also has other work, whose count then keeps its row.
   private mutating func add(_ progress: BoxProgress, hasSteps: Bool, isAlone: Bool) {
-    var pieces = [hasSteps ? nil : progress.strip(width: width)]
+    var pieces = [hasSteps ? nil : progress.summary(width: width)]
     // The last row is the border, which the marks take only from a box that has no other.
     if let row = rows.dropLast().lastIndex(of: nil) { rows[row] = pieces.removeFirst() }
     if let lock = progress.lock {
@@ -145,7 +160,14 @@ struct BoxText {
       }
       let isWhole = pieces.count + parts.count <= open.count && parts.allSatisfy(fits)
       if !isWhole { unplaced.append(alarm) }
-      if isWhole || pieces.isEmpty { pieces += parts.prefix(open.count).map { .init($0, alarm.style) } }
+      if isWhole { pieces += parts.map { .init($0, alarm.style) } }
+    }
+    // The legend has the words, so that none are cut here.
+    if pieces.isEmpty, !open.isEmpty, let alarm = alarms.first {
+      let words = wrapped(alarm.text)
+      pieces = [
+        .init(words.count == 2 && words[1].first?.isNumber == true && fits(words[0]) ? words[0] : "!", alarm.style)
+      ]
     }
     pieces += load.prefix(open.count - pieces.count)
     for (row, piece) in zip(pieces.count <= free.count ? free : Array(open.suffix(pieces.count)), pieces) {
@@ -176,16 +198,17 @@ struct BoxText {
   }
 
   /// Work in progress has the last row, what the box is the first free one.
-  private mutating func addState(of box: Diagram.Box, _ story: PlaceStory, isCharted: Bool) {
+  private mutating func addState(of box: Diagram.Box, _ story: PlaceStory, isSmall: Bool, showsCount: Bool) {
     let status = state.moment[box.id]
     let last = rows.count - 1
-    var note = isCharted ? "" : status.note
-    if case .channel(let channel) = box.id { note = state.gauge(of: channel) ?? "" }
+    let isSelected = box.id == state.selection
+    // Beside an effect, a count of finished attempts reads as a count of that effect.
+    var note = showsCount && (status.inHand > 0 || isSelected && state.path.isEmpty) ? status.note : ""
     if !fits(note) { note = story.count?.text ?? "" }
     if status.inHand > 0, !note.isEmpty, rows[last] == nil { rows[last] = .init(note, Style(.accent)) }
     if rows.contains(nil), let replication = story.replication { fill(with: [replication], Style(.accent)) }
     var traits: [String] = []
-    for trait in state.traits(of: box) {
+    for trait in state.traits(of: box) where !isSmall || isSelected || trait == "guessed" {
       if let first = traits.first, fits("\(first), \(trait)") {
         traits[0] += ", " + trait
       } else {

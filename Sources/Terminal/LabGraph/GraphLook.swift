@@ -29,6 +29,8 @@ public struct GraphLook: Equatable, Sendable {
   public var dimsOthers = false
   public var hasMap = false
   public var overlay = Overlay.state
+  /// Where only a story is drawn: how many links around it are shown too.
+  public var linksAroundStory = 0
   public var extent = Extent()
   public init() {}
 }

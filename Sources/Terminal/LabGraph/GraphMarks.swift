@@ -24,13 +24,14 @@ struct GraphMarks {
     } else if story.isWorking, let spinner = state.spinner {
       canvas.put(spinner, at: corner, Style(.accent), into: &grid)
     }
-    for alarm in alarms.prefix(Self.mostAlarms) { place(alarm, of: title, beside: area, into: &grid) }
+    for alarm in alarms.prefix(Self.mostAlarms) {
+      // Between two boxes, a word could belong to either.
+      if drawing.zoom > 0 { addToLegend(alarm, of: title) } else { place(alarm, of: title, beside: area, into: &grid) }
+    }
   }
 
   /// Writes the status of a channel that is drawn as a line instead of a box.
-  ///
-  /// - Parameter showsFill: false if a box shows how full it is.
-  mutating func mark(link: Int, of channel: ChannelID, _ story: PlaceStory, showsFill: Bool, into grid: inout Grid) {
+  mutating func mark(link: Int, of channel: ChannelID, _ story: PlaceStory, into grid: inout Grid) {
     guard story.isWorking || !story.alarms.isEmpty else { return }
     let area = anchor(of: link)
     let head = Point(x: area.x - (area.width > 1 ? 1 : 0), y: area.y)
@@ -42,8 +43,11 @@ struct GraphMarks {
     if let sign = story.sign { put(sign, at: head, into: &grid) }
     guard story.isWorking else { return }
     if story.sign == nil, let spinner = state.spinner { canvas.put(spinner, at: head, Style(.accent), into: &grid) }
-    guard let words = story.replication ?? (showsFill ? state.gauge(of: channel) : nil) else { return }
-    _ = write(StyledLine.Piece(words, Style(.accent)), beside: area, into: &grid)
+    guard let words = story.replication ?? state.gauge(of: channel) else { return }
+    let name = state.graph[channel].name
+    if !write(.init(area.width > 1 ? words : "\(name) \(words)", Style(.accent)), beside: area, into: &grid) {
+      addToLegend(.init(words, Style(.accent)), of: name)
+    }
   }
 
   mutating func mark(_ fault: LinkFault, into grid: inout Grid) {
@@ -58,18 +62,20 @@ struct GraphMarks {
     place(fault.words, of: fault.ends, beside: Rect(x: cell.x, y: cell.y, width: 1, height: 1), into: &grid)
   }
 
-  /// Writes the numbers of an explanation's lines at the right end of the top border, or else just outside the box.
+  /// Writes the numbers of an explanation's lines at the right end of the top border, or else clear of the name.
   func number(box: Int, _ numbers: String, into grid: inout Grid) {
     let (area, piece) = (drawing.boxes[box], StyledLine.Piece(numbers, StoryPath.numberStyle))
     let x = area.maxX - 1 - numbers.count
     let isFree = drawing.zoom > 0 && x > drawing.titlePlace(in: area).x + width(drawing.title(of: box))
     guard isFree || !write(piece, beside: area, into: &grid) else { return }
-    put(piece, at: Point(x: isFree ? x : x + 1, y: area.y), into: &grid)
+    put(piece, at: Point(x: isFree ? x : x + 1, y: isFree ? area.y : area.maxY - 1), into: &grid)
   }
 
   func number(link: Int, _ numbers: String, into grid: inout Grid) {
     let (area, piece) = (anchor(of: link), StyledLine.Piece(numbers, StoryPath.numberStyle))
-    if !write(piece, beside: area, into: &grid) { put(piece, at: drawing.routes[link].points[0], into: &grid) }
+    if !write(piece, beside: area, into: &grid), numbers.count == 1 {
+      put(piece, at: drawing.routes[link].points[0], into: &grid)
+    }
   }
 
   private static let mostAlarms = 3

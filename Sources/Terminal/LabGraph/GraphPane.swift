@@ -68,10 +68,9 @@ package struct GraphPane {
     for case (let box, let story?) in stories.enumerated() {
       marks.mark(box: box, story, alarms: texts[box]?.unplaced ?? story.alarms, into: &grid)
     }
-    let gauged = Set(texts.flatMap { $0?.gauged ?? [] })
     for (link, channel) in channelLinks {
       let story = PlaceStory(of: [.channel(channel)], in: state)
-      marks.mark(link: link, of: channel, story, showsFill: !gauged.contains(channel), into: &grid)
+      marks.mark(link: link, of: channel, story, into: &grid)
     }
   }
 
@@ -100,7 +99,7 @@ package struct GraphPane {
   private func face(of box: Int, _ story: PlaceStory?, _ text: BoxText?) -> Face {
     guard let story else { return Face() }
     let place = drawing.diagram.boxes[box].id
-    if let overlay { return overlay.face(of: place) }
+    if let overlay { return overlay.face(of: place, width: drawing.room(of: box).width) }
     let isNear = isNear(box)
     let tone = isNear ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
     let rows = text?.rows ?? []
@@ -135,13 +134,13 @@ package struct GraphPane {
   private static let editStyle = Style(.good, bold: true)
 
   private var linkStyles: [Style] {
-    let edge = state.selectedEdge.flatMap { state.scene.link(of: $0) }
+    let edge = state.selectedEdge.map { state.scene.links(of: $0) } ?? []
     let (boxes, links) = (drawing.diagram.boxes, drawing.diagram.links)
     return links.indices.map { position in
       let link = links[position]
       let isSelected =
         state.selectedEdge == nil
-        ? link.channel.map { .channel($0) == state.selection } ?? false : position == edge
+        ? link.channel.map { .channel($0) == state.selection } ?? false : edge.contains(position)
       if isSelected { return Style(.selection, bold: true, reversed: true) }
       if faults.contains(where: { $0.isCut && $0.link == position }) { return Style(.bad, bold: true) }
       if overlay == nil, !state.path.isEmpty {
@@ -184,6 +183,10 @@ package struct GraphPane {
       line.append("\(BoundaryOutlines.stroke(glyphs)) responsibility boundary  ", Style(.good))
     }
     if !state.edited.isEmpty { line.append("+ edited  ", Self.editStyle) }
+    if drawing.diagram.links.contains(where: \.isShortcut) {
+      line.append("\(glyphs.pick("··", "..") as String) through others  ", Style(.muted))
+    }
+    if showsRecords { line.append("\(glyphs.stored) a message  ", Style(.accent)) }
     for mark in usedMarks {
       line.append("\(mark.glyph(glyphs)) \(mark.rawValue)  ", Style(mark.style.role))
     }
@@ -192,7 +195,7 @@ package struct GraphPane {
       ? [(.rpc, "─"), (.queue, "═"), (.topic, "┄"), (.schedule, "··")]
       : [(.rpc, "--"), (.queue, "=="), (.topic, "~~"), (.schedule, "..")]
     let links = drawing.diagram.links
-    for (kind, glyph) in kinds where links.contains(where: { $0.kind == kind }) {
+    for (kind, glyph) in kinds where links.contains(where: { $0.kind == kind && !$0.isShortcut }) {
       line.append("\(glyph) \(kind == .rpc ? "call" : kind.rawValue)  ", Style(Style.Role(kind)))
     }
     if links.contains(where: \.isOneWay) {
@@ -225,6 +228,13 @@ package struct GraphPane {
     }
     let full = line(showsAll: true)
     return TextWidth.of(full.text, glyphs: glyphs) <= width ? full : line(showsAll: false)
+  }
+
+  private var showsRecords: Bool {
+    drawing.zoom > 0
+      && drawing.diagram.boxes.contains { box in
+        if case .channel(let channel) = box.id { state.gauge(of: channel) != nil } else { false }
+      }
   }
 
   private var usedMarks: [StepMark] {

@@ -35,6 +35,8 @@ package final class GraphState {
   package var stepsPerSecond = 0
   /// The activity indicator's current symbol; nil without animation.
   package var spinner: Unicode.Scalar?
+  /// Read once a frame, because it takes a pass over the trace.
+  private(set) lazy var stepsDoneOnce = moment.stepsDoneOnce
 
   package init(
     _ graph: Graph, at moment: LabMoment, scene: GraphScene, look: GraphLook, glyphs: GlyphSet, selection: Edge.End

@@ -24,7 +24,7 @@ extension GraphState {
     func add(_ mark: FaultMark.Kind, from: Edge.End, to: Edge.End, _ words: String, sign: String, _ style: Style) {
       let (along, against) = (scene.link(from: from, to: to), scene.link(from: to, to: from))
       var text = words
-      if mark != .cut, along == nil, against != nil { text = "\(sign) reply" + words.dropFirst(sign.count) }
+      if mark != .cut, scene.isReply(from: from, to: to) { text = "\(sign) reply" + words.dropFirst(sign.count) }
       let names = [graph.name(of: from), graph.name(of: to)]
       let ends = mark == .cut ? names.sorted().joined(separator: ", ") : names.joined(separator: " -> ")
       guard !faults.contains(where: { $0.ends == ends && $0.sign == sign }) else { return }

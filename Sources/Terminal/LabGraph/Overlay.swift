@@ -73,10 +73,11 @@ package struct OverlayView {
   // MARK: Places
 
   /// A node that is not up says so below the label.
-  func face(of place: Edge.End) -> Face {
+  func face(of place: Edge.End, width: Int) -> Face {
     let mark = mark(of: place)
     let health = moment[place].health
     var lines = [mark.label.isEmpty ? "" : "\(mark.glyph) \(mark.label)"]
+    if lines[0].count > width { lines[0] = mark.label.count <= width ? mark.label : mark.glyph }
     if health != .up { lines.append("\(health.glyph(glyphs)) \(health.word)") }
     if !mark.label.isEmpty { lines += mark.words.dropFirst() }
     return Face(lines: lines, text: mark.style, border: mark.style, isSelected: place == selection)
@@ -99,8 +100,9 @@ package struct OverlayView {
 
   private func impact(on node: NodeID) -> OverlayMark {
     let impact = long.isEmpty ? .unaffected : long[node.index].impact
+    let label = impact == .starved ? "no work" : impact.label
     var mark = OverlayMark(
-      impact.glyph(isASCII: isASCII), impact.label, long.isEmpty ? [] : [impact.words()], impact.style)
+      impact.glyph(isASCII: isASCII), label, long.isEmpty ? [] : [impact.words()], impact.style)
     if impact <= .starved, coupling?.needed.contains(node) == true {
       mark = OverlayMark(glyphs.pick("△", "^"), "needed", ["must be up"] + mark.words, Style(.warning, bold: true))
     }
@@ -164,8 +166,14 @@ package struct OverlayView {
     let share = Int((needed.reduce(1) { $0 * report.graph[$1].availability } * 10_000).rounded())
     let percent = "\(share / 100).\(share / 10 % 10)\(share % 10)%"
     let opening = study.graph.outagePlaces.allSatisfy(study.isMeasured) ? "" : "Estimate. "
-    var line = StyledLine(opening + "A request needs \(needed.count) up: \(percent). ", Style(.title, bold: true))
-    line.append("Select a service to see what fails with it.", Style(.muted))
+    let needs =
+      switch needed.count {
+      case 0: "no other node"
+      case 1: "only \(report.graph[needed[0]].name), up \(percent)"
+      default: "\(needed.count) nodes, all up \(percent)"
+      }
+    var line = StyledLine(opening + "A request needs \(needs). ", Style(.title, bold: true))
+    line.append("Select one to see its outage.", Style(.muted))
     return line
   }
 

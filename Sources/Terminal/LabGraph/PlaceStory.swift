@@ -17,7 +17,7 @@ package struct PlaceStory {
   private(set) var effects: [String?] = []
   /// The most severe warning in one cell.
   private(set) var sign: StyledLine.Piece?
-  /// The work that runs or is done, in two cells.
+  /// The work that runs, in two cells.
   let count: StyledLine.Piece?
   let isWorking: Bool
   private let logs: [LogStatus]
@@ -33,7 +33,7 @@ package struct PlaceStory {
     let anomalies = moment.anomalies.filter { places.contains($0.place) }
     let inHand = places.reduce(0) { $0 + moment[$1].inHand }
     isWorking = inHand > 0 || logs.contains(where: \.isReplicating)
-    count = Self.count(of: places, inHand: inHand, in: state)
+    count = Self.count(inHand: inHand, in: state)
     for anomaly in anomalies where anomaly.isViolation { add(anomaly, glyphs) }
     for place in places { addOutages(of: place, isAlone: places.count == 1, in: state) }
     for log in logs where !moment.activeFaults.isEmpty {
@@ -90,13 +90,10 @@ package struct PlaceStory {
     }
   }
 
-  private static func count(of places: [Edge.End], inHand: Int, in state: GraphState) -> StyledLine.Piece? {
-    let number = { (count: Int) in count > 9 ? "9+" : String(count) }
-    if inHand > 0 {
-      return StyledLine.Piece(String(state.spinner ?? state.glyphs.pick("▸", "@")) + number(inHand), Style(.accent))
-    }
-    let done = places.reduce(0) { $0 + state.moment[$1].finished }
-    return done == 0 ? nil : StyledLine.Piece(state.glyphs.pick("✓", "+") + number(done), Style(.good))
+  private static func count(inHand: Int, in state: GraphState) -> StyledLine.Piece? {
+    guard inHand > 0 else { return nil }
+    let number = inHand > 9 ? "9+" : String(inHand)
+    return StyledLine.Piece(String(state.spinner ?? state.glyphs.pick("▸", "@")) + number, Style(.accent))
   }
 }
 

@@ -4,6 +4,7 @@ package import Primitives
 package import ProgressGraph
 import Results
 package import Screen
+package import Stepping
 import Text
 package import Tracing
 
@@ -14,11 +15,21 @@ package struct ProgressWords {
   private let request: RequestProgress
   private let graph: Graph
   private let glyphs: GlyphSet
+  /// Those of the request, without a channel that has lost records while its broker is away.
+  private let stores: [RequestProgress.Store]
+  private let lossyChannel: ChannelID?
   /// The work that the sentences are about; nil if no node has any.
   private let subject: RequestProgress.Work?
 
-  package init(_ request: RequestProgress, in graph: Graph, selection: Edge.End, glyphs: GlyphSet) {
+  package init(_ request: RequestProgress, in graph: Graph, at moment: LabMoment, selection: Edge.End, glyphs: GlyphSet)
+  {
     (self.request, self.graph, self.glyphs) = (request, graph, glyphs)
+    let lossy = request.stores.compactMap { store -> ChannelID? in
+      if case .channel(let channel) = store, moment.isInDoubt(channel) { channel } else { nil }
+    }
+    let stores = request.stores.filter { store in !lossy.contains { store == .channel($0) } }
+    self.stores = stores
+    lossyChannel = lossy.first
     // A client is selected when the lab opens, but its crash is not the design's concern.
     let served = request.works.filter { graph[$0.node].kind != .client }
     let own = served.filter { graph[$0.node].kind != .external && !$0.held.isFinished }
@@ -26,11 +37,11 @@ package struct ProgressWords {
     subject =
       served.last { .node($0.node) == selection } ?? own.last { $0.backing == .nothing }
       ?? own.reversed().max { graph[$0.handler].steps.count < graph[$1.handler].steps.count } ?? served.last
-      ?? (request.stores.isEmpty ? request.works.last : nil)
+      ?? (stores.isEmpty ? request.works.last : nil)
   }
 
   /// False before the request starts, and once nothing is left of it.
-  package var isActive: Bool { subject != nil || !request.stores.isEmpty || !request.destinations.isEmpty }
+  package var isActive: Bool { subject != nil || !stores.isEmpty || !request.destinations.isEmpty }
 
   /// The node of the design's own that has the request, or had it last.
   package var worker: NodeID? {
@@ -57,13 +68,14 @@ package struct ProgressWords {
 
   private var whereabouts: String {
     if let node = request.destinations.first { return "is on its way to \(graph[node].name)" }
+    if let lossyChannel { return "was in \(name(of: lossyChannel)), which has lost work" }
     let jobs = request.handlers.filter { $0.index < graph.handlers.count && graph[graph[$0].node].kind == .stream }
     if let job = jobs.first(where: { job in
-      !request.interrupted.contains(job) && graph[job].channels.contains { request.stores.contains(.channel($0)) }
+      !request.interrupted.contains(job) && graph[job].channels.contains { stores.contains(.channel($0)) }
     }) {
       return "waits for the checkpoint of \(graph[graph[job].node].name)"
     }
-    if !request.stores.isEmpty { return "waits for delivery from \(storeNames)" }
+    if !stores.isEmpty { return "waits for delivery from \(storeNames)" }
     if request.handlers.isEmpty { return "has not started" }
     guard let lost = request.interrupted.last(where: { $0.index < graph.handlers.count }) else {
       return "has no work left"
@@ -104,21 +116,21 @@ package struct ProgressWords {
 
   package var custody: [String] {
     if isPartlyStored { return ["\(glyphs.inMemory) Partly in memory only."] }
-    guard request.stores.isEmpty else {
-      return ["\(glyphs.stored) Stored in \(storeNames).", "\(glyphs.stored) In \(name(of: request.stores[0]))."]
+    guard stores.isEmpty else {
+      return ["\(glyphs.stored) Stored in \(storeNames).", "\(glyphs.stored) In \(name(of: stores[0]))."]
     }
     return ["\(glyphs.inMemory) Only \(subject == nil ? "on the network" : "in memory")."]
   }
 
-  package var custodyStyle: Style { Style(request.stores.isEmpty || isPartlyStored ? .warning : .good, bold: true) }
+  package var custodyStyle: Style { Style(stores.isEmpty || isPartlyStored ? .warning : .good, bold: true) }
 
   /// What is stored for one consumer does not bring back the work of another.
   private var isPartlyStored: Bool {
-    guard let subject, !request.stores.isEmpty, graph[subject.node].kind != .client else { return false }
+    guard let subject, !stores.isEmpty, graph[subject.node].kind != .client else { return false }
     return !request.isStored(subject) && !subject.held.isFinished
   }
 
-  private var storeNames: String { enumerated(request.stores.map(name), limit: 3) }
+  private var storeNames: String { enumerated(stores.map(name), limit: 3) }
 
   private func name(of store: RequestProgress.Store) -> String {
     switch store {

@@ -28,8 +28,12 @@ package struct StoryPath {
   }
 
   /// `1,4`: the lines that happen at one of these places; empty for none.
-  package func numbers(at own: [Edge.End]) -> String {
-    places.indices.filter { own.contains(places[$0]) }.map { String($0 + 1) }.joined(separator: ",")
+  package func numbers(at own: [Edge.End]) -> String { Self.numbers(at: own, in: places) }
+
+  /// More than three lines in a row are a range, `2-6`.
+  static func numbers(at own: [Edge.End], in places: [Edge.End]) -> String {
+    let runs = places.indices.split { !own.contains(places[$0]) }.map { $0.map { String($0 + 1) } }
+    return runs.flatMap { $0.count > 3 ? ["\($0[0])-\($0[$0.count - 1])"] : $0 }.joined(separator: ",")
   }
 
   /// The shortest way in either direction, because replies and timeouts run against the links.

@@ -90,12 +90,23 @@ struct DrawingChecker {
     }
   }
 
-  /// No link runs round the drawing: only one from a box to itself goes both forwards and backwards.
+  /// No link runs round the drawing: only a loop, or one at a line break, goes both forwards and backwards.
   private mutating func checkDirections() {
     for (index, route) in drawing.routes.enumerated() where links[index].from != links[index].to {
       let along = route.points.map { drawing.isTopDown ? $0.y : $0.x }
-      if along != along.sorted(), along != along.sorted(by: >) { complain("link \(index) turns back") }
+      if along != along.sorted(), along != along.sorted(by: >), !wraps(index) { complain("link \(index) turns back") }
     }
+  }
+
+  /// True if a link of a map runs back exactly once, on a row between its boxes that no connected box touches.
+  private func wraps(_ link: Int) -> Bool {
+    let route = drawing.routes[link]
+    let points = route.leaves == .left ? route.points.reversed() : route.points
+    let rows = zip(points, points.dropFirst()).filter { $0.x > $1.x }.map(\.0.y)
+    guard links.contains(where: { $0.step != nil }), !drawing.isTopDown, rows.count == 1 else { return false }
+    let connected = zip(drawing.boxes, drawing.diagram.distances(from: links[link].from)).filter { $1 != nil }
+    return points[0].y < rows[0] && rows[0] < points[points.count - 1].y
+      && !connected.contains { box, _ in (box.y..<box.maxY).contains(rows[0]) }
   }
 
   // MARK: Labels
@@ -255,7 +266,8 @@ struct DrawingChecker {
       let declared = walk.heads.compactMap { head in
         drawing.routes.indices.first { drawing.routes[$0].points.last == head.place }
       }.map { links[$0] }
-      if declared.count > 1, Set(declared.map(\.channel)).count > 1 || declared[0].channel == nil {
+      let channels = declared.map { $0.channel ?? $0.source }
+      if declared.count > 1, Set(channels).count > 1 || channels[0] == nil {
         complain("links that are no trunk share a line out of box \(walk.box)")
       }
     }

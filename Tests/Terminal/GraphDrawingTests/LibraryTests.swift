@@ -2,6 +2,7 @@ import Foundation
 import GraphDrawing
 import GraphFile
 import LabTesting
+import Primitives
 import ProgressGraph
 import Screen
 import Testing
@@ -25,6 +26,14 @@ import Testing
       }
       let map = fit(Arrangement(Diagram(mapOf: graph)), width: 126, height: 30, glyphs: .unicode)
       #expect(map.fits((126, 30)) && DrawingChecker.complaints(about: map).isEmpty, "the map of \(name)")
+      let linked = graph.channelIDs.filter { channel in map.diagram.links.contains { $0.channel == channel } }
+      let boxed = Arrangement(map.diagram.adding(channels: linked.map { Diagram.Box($0, in: graph) }))
+      // Low panes make chains wrap.
+      for space in [(58, 11), (78, 8), (118, 17)] {
+        guard let drawing = boxed.whole(in: space, glyphs: .unicode) else { continue }
+        let text = drawing.text().joined(separator: "\n")
+        #expect(DrawingChecker.complaints(about: drawing) == [], "\(name) with boxes for channels:\n\(text)")
+      }
     }
   }
 }

@@ -93,11 +93,11 @@ import Testing
     #expect(StoryPath(graph).isLit == drawing.diagram.links.map { $0.kind == .rpc })
   }
 
-  /// A chain that is too long for any pane; each three nodes are a team if `hasTeams`.
+  /// A chain that is too long for any pane; each nine nodes are a team if `hasTeams`.
   private func chain(hasTeams: Bool) -> String {
-    let nodes = (0..<15).map { number in
-      let step = number < 14 ? "{call: node\(number + 1)}" : "{write: row}"
-      return "  node\(number): {\(hasTeams ? "team: team\(number / 3), " : "")do: [\(step)]}\n"
+    let nodes = (0..<45).map { number in
+      let step = number < 44 ? "{call: node\(number + 1)}" : "{write: row}"
+      return "  node\(number): {\(hasTeams ? "team: team\(number / 9), " : "")do: [\(step)]}\n"
     }
     return "nodes:\n" + nodes.joined()
   }
@@ -110,7 +110,7 @@ import Testing
   }
 
   @Test func `without teams it scrolls, and counts what is broken out of sight`() throws {
-    let run = try session(["{crash: node14, at: 0s}"], of: chain(hasTeams: false))
+    let run = try session(["{crash: node44, at: 0s}"], of: chain(hasTeams: false))
     #expect(try map(of: state(of: run, width: 120, height: 35)).contains(" more, 1 broken"))
     var small = state(of: run, width: 80, height: 24)
     #expect(try map(of: small).contains("└─node1") && map(of: small).contains(" more, 1 broken"))

@@ -75,7 +75,7 @@ import Tracing
     let text = lab.state.text
     #expect(text.contains("If pay is down for 10m: 2 fail, mailer misses work."))
     #expect(text.contains("✗ fails (team sales)") && text.contains("○ misses work (team growth)"))
-    #expect(text.contains("│ ○ miss "))
+    #expect(text.contains("│ ○ no work "))
   }
 
   @Test func safetyIsSaidInWords() throws {

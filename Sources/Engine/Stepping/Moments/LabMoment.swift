@@ -37,6 +37,9 @@ public struct LabMoment: Equatable, Sendable {
   /// Each declared row, for the value that was written last. Empty in a run that is too long to be scanned.
   public var rows: [RowPicture] { rowPictures.value }
   var rowPictures = OnDemand<[RowPicture]>(known: [])
+  /// The writes and effects that have skipped a repeat, and done none. Empty in a run that is too long to be scanned.
+  package var stepsDoneOnce: [StepID] { skippedRepeats.value }
+  var skippedRepeats = OnDemand<[StepID]>(known: [])
   /// Equal exactly if the states of the run are.
   public var stateHash: UInt64 { fingerprint.value }
   var fingerprint = OnDemand<UInt64>(known: 0)
@@ -63,6 +66,8 @@ public struct PlaceStatus: Equatable, Sendable {
   public var inHand = 0
   /// Of a channel, the records that it has parked and not taken back.
   public var deadLetters = 0
+  /// Nil without a broker, and while it reads its log after a restart.
+  var contents: OnDemand<ChannelContents>?
   /// Attempts of a node that ended well.
   public var finished = 0
   /// Messages of work that are on their way to a node.

@@ -18,7 +18,7 @@ extension MomentReader {
 
   func note(_ count: WorkTally.NodeCount) -> String {
     if count.running > 0 { return "\(count.running) running" }
-    if count.finished > 0 { return "\(count.finished) done" }
+    if count.finished > 0 { return "\(count.finished) handled" }
     return count.failed > 0 ? "\(count.failed) failed" : ""
   }
 
@@ -167,7 +167,7 @@ extension MomentReader {
   }
 
   func note(of channel: ChannelID, in track: LabTrack) -> String {
-    waiting(in: channel, track).map { "\($0) waiting" } ?? ""
+    waiting(in: channel, track).map { $0 == 0 ? "empty" : "\($0) waiting" } ?? ""
   }
 
   /// How far each consumer of a topic has come: `mailer at 6, 3 behind`.

@@ -82,6 +82,11 @@ final class MomentReader: Sendable {
         return graph.rows.map { RowPicture.all(of: $0, in: graph, after: past) }.map { $0.pictures[$0.latest] }
       }
     }
+    if track.isTraced, branch.trace.count <= RowFacts.longestTrace {
+      moment.skippedRepeats = OnDemand { [self] in
+        SkippedRepeats.steps(in: branch.trace.prefix { $0.step <= now.track.step })
+      }
+    }
     moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }
@@ -101,6 +106,10 @@ final class MomentReader: Sendable {
     case .channel(let channel):
       status.inHand = deployment.brokers[channel.index].flatMap(track.backlog) ?? 0
       status.deadLetters = track.tally.channels[channel.index].parked
+      let broker = deployment.brokers[channel.index].flatMap { track.execution.simulator.cluster[$0].machine.broker }
+      if let broker, !broker.isRecovering {
+        status.contents = OnDemand { [lanes = broker.lanes] in ChannelContents(lanes) }
+      }
     }
   }
 

@@ -81,19 +81,32 @@ extension MapState {
 
   /// Shows one link less, or more, around the selection. From the whole graph it begins with the nearest three.
   mutating func showAround(_ change: Int, in lab: AppState) -> String {
-    guard let centre = scene.position(of: lab.selection) else { return "" }
+    if scene.followsStory, look.linksAroundStory + change >= 0 {
+      look.linksAroundStory += change
+      refresh(for: lab)
+      guard scene.folding.boxes.contains(nil) else { return "the whole graph" }
+      return look.linksAroundStory == 0
+        ? "only the story" : "the story, and what is within \(counted(look.linksAroundStory, "link")) of it"
+    }
+    guard let centre = centre(at: lab.selection) else { return "" }
     let farthest = scene.whole.distances(from: centre).compactMap { $0 }.max() ?? 0
     let links = look.extent.around.map { $0.links + change } ?? min(3, max(1, farthest - 1))
     look.extent.around = links > farthest ? nil : GraphLook.Around(centre: centre, links: links)
     refresh(for: lab)
-    let shown = scene.folding.boxes.count { $0 != nil }
+    let shown = scene.folding.boxes.prefix(scene.whole.boxes.count).count { $0 != nil }
     return look.extent.around == nil
-      ? "the whole graph"
+      ? scene.followsStory ? "the story" : "the whole graph"
       : "\(shown) of \(scene.whole.boxes.count) items, within \(links) of \(lab.name(of: lab.selection))"
   }
 
+  /// Distances count the links of the design's map, where a channel belongs to the node that fills it.
+  private func centre(at place: Edge.End) -> Int? {
+    scene.position(of: place) ?? scene.whole.links.first { $0.channel.map(Edge.End.channel) == place }?.from
+  }
+
   func neighbourhoodRefusal(isLess: Bool, in lab: AppState) -> String? {
-    guard let centre = scene.position(of: lab.selection) else {
+    if scene.followsStory, isLess ? look.linksAroundStory > 0 : scene.folding.boxes.contains(nil) { return nil }
+    guard let centre = centre(at: lab.selection) else {
       return "\(lab.name(of: lab.selection)) has no box in the drawing"
     }
     guard let around = look.extent.around else {
@@ -117,7 +130,9 @@ extension AppState {
       nodes, groups == 0 ? "" : "\(counted(groups, "group")) folded",
       hiddenBoxes == 0 ? "" : "\(hiddenBoxes) off screen",
     ]
+    let hasMore = scene.followsStory && scene.folding.boxes.contains(nil)
     return parts.filter { !$0.isEmpty }.joined(separator: ", ")
+      + (hasMore ? "; \(keys.keyName(of: .moreAround)) shows more" : "")
   }
 
   /// How many boxes have their name beyond the edges of the pane.

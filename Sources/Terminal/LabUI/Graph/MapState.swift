@@ -8,11 +8,12 @@ import Screen
 struct MapState: PaneState {
   var look = GraphLook()
   private(set) var scene: GraphScene
+  private var subject = MapSubject()
 
   init(of graph: Graph) {
     let diagram = Diagram(mapOf: graph)
     look.extent.groups = Self.initialGroups(of: graph, diagram)
-    scene = GraphScene(diagram, look.extent, teams: Self.teams(of: graph))
+    scene = GraphScene(diagram, of: graph, look.extent, teams: Self.teams(of: graph))
   }
 
   /// Makes the drawing anew if the space for it or the look has changed.
@@ -22,8 +23,25 @@ struct MapState: PaneState {
       look.extent.around?.centre = box
     }
     let layout = LabLayout(lab)
-    let space = !look.isList && lab.size >= .narrow ? lab.graphSpace(within: layout.mapLimit) : nil
-    scene.refresh(look, in: space, spareRows: layout.spareRows, glyphs: lab.glyphs)
+    let story = lab.view == .run && lab.split == nil ? lab.explainedPath : []
+    if story != subject.story { look.linksAroundStory = 0 }
+    subject.story = story
+    subject.edited = lab.editedPlaces
+    subject.needsMargin = lab.boundaries != nil
+    var possible = look
+    if lab.size < .narrow { possible.isList = true }
+    scene.refresh(
+      possible, in: lab.graphSpace(within: layout.mapLimit), spareRows: layout.spareRows, about: subject,
+      showing: wantedPlaces(in: lab), glyphs: lab.glyphs)
+  }
+
+  /// While the story has the keys, the selection may be left over from another run, and only its line counts.
+  private func wantedPlaces(in lab: AppState) -> [Edge.End] {
+    guard !subject.story.isEmpty else { return [] }
+    let line = Array(subject.story.dropFirst(lab.selectedStoryLine ?? 0).prefix(1))
+    guard !lab.focus.isAboutProblems else { return line }
+    let ends = lab.selectedEdge?.hops.flatMap { [$0.from, $0.to] } ?? []
+    return [lab.selection] + ends + line
   }
 
   func draw(_ lab: AppState, into grid: inout Grid, in area: Rect) { lab.drawView(into: &grid, in: area) }
@@ -61,7 +79,16 @@ struct MapState: PaneState {
       // A channel drawn as a link: left is who fills it, everything else who drains it.
       next = direction == .left ? link.from : link.to
     }
-    return next.map { .select(.place(drawing.diagram.boxes[$0].id)) }
+    return (next.map { drawing.diagram.boxes[$0].id } ?? hiddenNeighbour(of: lab.selection, isBefore: sign < 0))
+      .map { .select(.place($0)) }
+  }
+
+  /// The arrows lead out of a story's part of the map, along the links of the design.
+  private func hiddenNeighbour(of place: Edge.End, isBefore: Bool) -> Edge.End? {
+    guard scene.followsStory else { return nil }
+    let hops = scene.whole.links.flatMap { DrawnEdge($0, in: scene.whole).hops }
+    return hops.filter { (isBefore ? $0.to : $0.from) == place }.map { isBefore ? $0.from : $0.to }
+      .first { scene.box(of: $0) == nil }
   }
 
   private func click(at cell: Point, in lab: AppState) -> PaneRequest? {

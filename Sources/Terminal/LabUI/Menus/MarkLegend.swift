@@ -11,7 +11,7 @@ extension AppState {
       (String($0.glyph(glyphs)), $0.rawValue, $0.style)
     }
     let others: [(String, String, Style)] = [
-      (glyphs.pick("▮▯▯", "#.."), "backlog", Style(.accent)),
+      (glyphs.pick("p0 ■", "p0 #"), "in partition 0", Style(.accent)),
       (glyphs.pick("×2", "x2"), "done twice", Style(.bad)), ("!", "warning", Style(.warning)),
       ("?", "open question", Style(.warning)), ("1,3", "story lines", Style(.accent)), ("f", "fault", Style(.bad)),
       ("h", "fault healed", Style(.good)), (glyphs.pick("▲", "^"), "now", Style(.accent)),

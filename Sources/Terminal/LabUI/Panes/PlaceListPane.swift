@@ -58,7 +58,7 @@ struct PlaceListPane {
 
   /// Where the selection is; a place or an edge that is folded with others is where they are.
   func cursor(in rows: [Row]) -> Int? {
-    let link = state.selectedEdge.flatMap { state.scene.link(of: $0) }
+    let link = state.selectedEdge.flatMap { state.scene.links(of: $0).first }
     let box = state.scene.box(of: state.selection)
     return rows.firstIndex { $0.selects == state.selected } ?? rows.lastIndex { link != nil && $0.link == link }
       ?? rows.firstIndex { row in

@@ -39,7 +39,7 @@ extension AppState {
   }
 
   var progressWords: ProgressWords? {
-    requestProgress.map { ProgressWords($0, in: graph, selection: selection, glyphs: glyphs) }
+    requestProgress.map { ProgressWords($0, in: graph, at: moment, selection: selection, glyphs: glyphs) }
   }
 
   private func fitting(_ forms: [String], in room: Int) -> String {

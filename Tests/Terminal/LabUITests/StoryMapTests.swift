@@ -1,0 +1,184 @@
+import Checking
+import Foundation
+import GraphDrawing
+import LabEngine
+import LabGraph
+import LabTesting
+import Primitives
+import ProgressGraph
+import Results
+import Screen
+import Stepping
+import Testing
+
+@testable import LabUI
+
+/// Method: real stories are opened and stepped through by key, and the borders of boxes are read from the frame's text.
+@Suite struct StoryMapTests {
+  private static let designs: [String] = {
+    let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
+    let sample = Sweep.sample(all.filter { $0.hasSuffix(".yaml") }.sorted())
+    return (sample + ["marketplace/saga-in-memory.yaml", "three-logs/cheap.yaml"]).withoutRepeats
+  }()
+
+  private func load(_ name: String) throws -> LoadedGraph {
+    Lab.load(Array(try #require(TextFile.read(Repository.path("Graphs/" + name))).utf8), file: name)
+  }
+
+  @Test(arguments: designs)
+  func `the map has the selected line at 80x24, and the whole story at 120x35`(name: String) throws {
+    let loaded = try load(name)
+    let graph = try #require(loaded.graph)
+    for violation in Lab.check(loaded, CheckOptions()).search?.violations ?? [] {
+      let plan = try #require(Lab.plan(of: violation, in: loaded))
+      let lab = StoryLab(graph, plan, about: .anomaly(violation.code, subject: violation.subject))
+      try walk(through: lab, "\(violation.code.rawValue) \(violation.subject)")
+    }
+    for scenario in graph.scenarios {
+      try walk(
+        through: StoryLab(graph, try #require(Lab.plan(graph, scenario: scenario.name, faults: []))), scenario.name)
+    }
+  }
+
+  private func walk(through opened: StoryLab, _ run: String) throws {
+    var lab = opened
+    let path = lab.state.explainedPath
+    for (width, height) in [(80, 24), (120, 35)] {
+      lab.send(.resized(width: width, height: height))
+      for _ in path { lab.press("h") }
+      for line in path.indices {
+        try #require(lab.state.selectedStoryLine == line, "\(run)")
+        let map = lab.map
+        let missing = (width == 80 ? [line] : Array(path.indices)).filter {
+          !numbers(on: lab.state.name(of: path[$0]), in: map).contains($0 + 1)
+        }
+        #expect(missing.isEmpty, "\(run), line \(line + 1) at \(width)x\(height):\n\(map)")
+        lab.press("l")
+      }
+    }
+  }
+
+  /// The numbers in the top border that has this whole name between its corners.
+  private func numbers(on name: String, in map: String) -> [Int] {
+    let borders = map.split { "┌╭\n".contains($0) }.flatMap { $0.split(separator: "┬") }
+    return borders.flatMap { border -> [Int] in
+      let words = border.prefix { !"┐╮".contains($0) }.split { "─ ┴╨".contains($0) }
+      guard words.count == 2, words[0].prefix(while: { $0 != "[" }) == name else { return [] }
+      return words[1].split(separator: ",").flatMap { range -> [Int] in
+        let ends = range.split(separator: "-").compactMap { Int($0) }
+        return ends.count == 2 ? Array(ends[0]...ends[1]) : ends
+      }
+    }
+  }
+
+  private func lab(_ name: String, faults: [String] = [], scenario: String? = nil) throws -> StoryLab {
+    try lab(load(name), faults: faults, scenario: scenario)
+  }
+
+  private func lab(_ loaded: LoadedGraph, faults: [String] = [], scenario: String? = nil) throws -> StoryLab {
+    let request = Lab.plan(loaded, scenario: scenario, faults: faults, as: "--fault")
+    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
+    return StoryLab(try #require(loaded.graph), try #require(plan))
+  }
+
+  @Test func `keys lead from a story to the rest of a large design`() throws {
+    var lab = try lab("marketplace/saga-in-memory.yaml", faults: ["{drop: bank -> payout}"])
+    let story = lab.map
+    #expect(lab.state.text.contains("of 28 nodes; ) shows more") && story.contains("no key"), "\(story)")
+    #expect(!story.contains("[+]") && !story.contains("avalara"))
+    lab.press(")")
+    #expect(lab.map != story)
+    lab.press("(")
+    #expect(lab.map == story)
+    var widened = lab
+    for _ in 0..<12 { widened.press(")") }
+    #expect(widened.state.notice == "the whole graph is shown already")
+    lab.press("1")
+    for place in lab.state.places {
+      lab.state.selection = place
+      lab.send(.resized(width: 80, height: 24))
+      #expect(lab.map.contains(lab.state.name(of: place)), "\(lab.map)")
+    }
+    lab.press("a")
+    #expect(!lab.state.showsDrawing && !lab.state.scene.folding.boxes.contains(nil))
+  }
+
+  @Test(arguments: [
+    (", key: order_id", ["{drop: stripe -> shop}"], true), ("", ["{drop: stripe -> shop}"], false),
+    (", key: order_id", [], false),
+  ])
+  func `an effect says once only if a repeat was skipped`(key: String, faults: [String], isOnce: Bool) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 5s}]}
+        shop: {do: [{call: stripe, retry: 1}]}
+        stripe: {kind: external, do: [{effect: charge\(key)}]}
+      expect: {once: [charge]}
+      """
+    var lab = try lab(Lab.load(Array(text.utf8), file: "shop.yaml"), faults: faults)
+    #expect(lab.map.contains("charge once") == isOnce && !lab.map.contains("2 done"), "\(lab.map)")
+    lab.go(to: try #require(lab.session.history.events.first { $0.verb == .did }).step)
+    #expect(!lab.map.contains("once"))
+  }
+
+  @Test func `a topic shows each record once, in its partition`() throws {
+    let text = """
+      channels: {orders: {kind: topic, partitions: 2, key: order_id}}
+      nodes:
+        web: {kind: client, do: [{publish: orders}]}
+        pay: {trigger: orders, do: [{effect: charge}]}
+        ship: {trigger: orders, do: [{effect: parcel}]}
+      scenarios:
+        away: {load: 4, faults: [{down: pay, at: 0s, for: 1m}, {down: ship, at: 0s, for: 1m}]}
+      """
+    var lab = try lab(Lab.load(Array(text.utf8), file: "shop.yaml"), scenario: "away")
+    lab.send(.resized(width: 120, height: 35))
+    #expect(lab.map.contains("p0 ·") && !lab.map.contains("■"))
+    lab.go(to: try #require(lab.session.history.events.first { $0.verb == .accepting }).step)
+    let partitions = lab.map.split(separator: "\n").filter { $0.contains("p0 ") || $0.contains("p1 ") }
+    #expect(partitions.count == 2 && partitions.joined().count { $0 == "■" } == 4, "\(lab.map)")
+  }
+
+  @Test func `a record is not called stored beside its loss`() throws {
+    var lab = try lab("three-logs/cheap.yaml", scenario: "the-leader-goes-before-its-followers-came")
+    lab.press("4")
+    lab.send(.resized(width: 160, height: 48))
+    let text = lab.state.text
+    #expect(
+      text.contains("work lost") && !text.contains("Stored in clicks") && !text.contains("delivery from clicks"),
+      "\(text)")
+  }
+}
+
+/// A lab at 80x24 on the story of one run, which carries out the steps that keys ask for.
+private struct StoryLab {
+  @Boxed var session: LabSession
+  @Boxed var state: AppState
+
+  init(_ graph: Graph, _ plan: RunPlan, about finding: Riddle? = nil) {
+    var session = LabSession(graph, plan, RunOptions())
+    let problem = finding.flatMap(session.step) == nil ? session.firstFailure : finding
+    session.go(to: problem.flatMap(session.step) ?? .max)
+    var state = AppState(
+      graph: graph, file: "design.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
+      width: 80, height: 24)
+    state.openStory(of: problem)
+    if let problem { _ = update(&state, .docked(session.explain(problem))) }
+    self.session = session
+    self.state = state
+    go(to: session.moment.step)
+  }
+
+  var map: String { state.frame().cropped(to: state.area(of: .graph)).lines().joined(separator: "\n") }
+
+  mutating func press(_ keys: String) {
+    for case .go(let step) in Checkout.press(keys, on: &state) { go(to: step) }
+  }
+
+  mutating func send(_ input: TerminalInput) { _ = update(&state, .input(input)) }
+
+  mutating func go(to step: Int) {
+    session.go(to: step)
+    _ = update(&state, .session(session.history, session.moment))
+  }
+}

@@ -97,7 +97,10 @@ public struct CausalChain: Equatable, Sendable {
     trace = run
     let events = SurvivalEvents(in: run, about: subject)
     root = events.root
-    keep(faultLinks() + events.links)
+    var faults = faultLinks()
+    // A long list of faults must leave room for what the work did about them.
+    for position in faults.indices.dropFirst(2) { faults[position].rank = .context }
+    keep(faults + events.links)
   }
 
   /// No one request leads to an overload, so the first that fails at its subject stands for all.

@@ -56,10 +56,14 @@ struct SurvivalEvents {
   }
 
   var links: [Link] {
-    let restarts = redelivery + retries + journal + outbox + sweep
+    // Where a sweep has started the work again, the redelivery before it has achieved nothing.
+    let sweep = sweep
+    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + outbox
+    let guards = guards
     let turns = restarts + guards + setbacks
-    guard let last = (restarts.isEmpty ? turns : restarts).map({ $0.position }).max() else { return progress }
-    return turns + resumption(after: last).filter { link in !turns.contains { $0.position == link.position } }
+    guard let last = turns.map({ $0.position }).max() else { return progress }
+    let isTold = !sweep.isEmpty || guards.contains { trace[$0.position].object == subject }
+    return turns + (isTold ? [] : resumption(after: last))
   }
 
   private func link(_ position: Int, _ role: SurvivalRole, count: Int = 1, rank: Link.Rank = .essential) -> Link {
@@ -135,8 +139,8 @@ struct SurvivalEvents {
       let scan = trace[fault...].firstIndex(where: { $0.isOne(of: .scanned) && $0.count > 0 })
     else { return [] }
     let write = trace[..<scan].lastIndex { $0.isOne(of: .movedRow) && $0.subject == trace[scan].subject }
-    let effect = trace[scan...].firstIndex { $0.changesState && $0.root == trace[scan].root }
-    return [write, scan, effect].compactMap { $0.map { Link(position: $0, rank: .cause) } }
+    let effect = trace[scan...].lastIndex { $0.isOne(of: .movedRow) && $0.subject == trace[scan].subject }
+    return [write, scan, effect].compactMap { $0.map { Link(position: $0) } }
   }
 
   // MARK: What makes a repeat safe, and what goes wrong on the way
@@ -155,9 +159,11 @@ struct SurvivalEvents {
   }
 
   private var setbacks: [Link] {
+    // The link of a poison stands for its failures.
     let failure = own.first { trace[$0].isOne(of: .gaveUp, .failed, .branchFailed, .timedOut, .shed) }
+      .flatMap { trace[$0].detail == .failure(.poisoned) ? nil : $0 }
     let others = own.filter {
-      trace[$0].isRepeat
+      trace[$0].isRepeat && (subject == nil || trace[$0].object == subject)
         || trace[$0].isOne(
           of: .compensating, .parked, .discarded, .expired, .suspended, .redriven, .resumedRun, .rerun, .stopped,
           .shortCircuited, .timerMissed)
@@ -172,7 +178,7 @@ struct SurvivalEvents {
 
   private func resumption(after position: Int) -> [Link] {
     let effect = own.first { $0 > position && trace[$0].changesState && !trace[$0].isRepeat }
-    return effect.map { [link($0, .resumption, rank: .cause)] } ?? []
+    return effect.map { [link($0, .resumption)] } ?? []
   }
 
   /// Of a request that nothing has turned from its path: its start, the end of a fault that it outlasts, its effects.
@@ -199,5 +205,7 @@ extension TraceEvent {
   }
 
   /// True if work fails here, is repeated, or is turned away.
-  package var isDetour: Bool { kind == .failure || isRepeat || preventsRepeat || isOne(of: .retrying, .leaseExpired) }
+  fileprivate var isDetour: Bool {
+    kind == .failure || isRepeat || preventsRepeat || isOne(of: .retrying, .leaseExpired)
+  }
 }

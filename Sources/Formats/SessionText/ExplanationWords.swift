@@ -27,7 +27,7 @@ extension Story {
     case .anomaly(let anomaly):
       self = Story(of: anomaly, evidence.chain, graph: evidence.graph)
       addMeasurements(of: explanation, about: anomaly.subject, in: evidence.graph)
-    case .course(let ending, _): tell(evidence.chain, ending, in: evidence.graph)
+    case .course(let ending, _): tell(evidence.chain, ending, load: explanation.load, in: evidence.graph)
     case .wait(let place, let step, let target):
       lines = Self.lines(ofWaitAt: place, for: target, at: step, evidence.chain, in: evidence.graph)
     }
@@ -51,11 +51,12 @@ extension Story {
     lines.append(last)
   }
 
-  private mutating func tell(_ chain: CausalChain, _ ending: RunEnding, in graph: Graph) {
+  private mutating func tell(_ chain: CausalChain, _ ending: RunEnding, load: LoadReport?, in graph: Graph) {
     lines = Self.lines(of: chain, in: graph)
     let hasFault = lines.contains { $0.kind == .fault }
     if hasFault, ending.isClean { title = "Why does the work survive?" }
     if !hasFault, !ending.hasUnstruckFault { title = "What happens without a fault?" }
+    if let words = load?.recoveryWords { lines.append(Line(text: words, step: ending.step, kind: .recovery)) }
     let kind: TraceEvent.Kind = ending.isClean ? .recovery : ending.failures.isEmpty ? .failure : .anomaly
     lines.append(Line(text: ending.words, step: ending.step, place: lines.last { $0.place != nil }?.place, kind: kind))
   }

@@ -18,6 +18,9 @@ extension FailureID {
 
 extension Problem {
   package var plainWords: String {
+    if let run = scenario, run.mismatches.isEmpty, run.unstruck.isEmpty, let failure = run.failures.first {
+      return failure.plainWords
+    }
     guard let violation else { return headline }
     return violation.failure.plainWords + (violation.ending?.label ?? "")
   }

@@ -43,6 +43,7 @@ public indirect enum AppEvent: Sendable {
   case decided(DecisionCard)
   /// The result of `Command.fixProblem`.
   case fixed(Problem, ProblemFix?)
+  case rewoundToBreak
   case tried(TriedFix)
   /// The check of the design with the previewed fix has finished.
   case fixChecked(GraphReport)
@@ -86,6 +87,8 @@ public indirect enum AppEvent: Sendable {
 /// What the lab asks its surroundings to do. Nothing but the terminal loop carries them out.
 public indirect enum Command: Equatable, Sendable {
   case go(to: Int)
+  /// Goes to an earlier step, and opens the menu of faults there.
+  case rewindToBreak(Int)
   case intervene(Intervention)
   /// Plans a fault that is written as in a graph file.
   case plan(String)

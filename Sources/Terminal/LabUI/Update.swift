@@ -55,6 +55,7 @@ extension AppState {
     case .decided(let card): show(card)
     case .remedied(let plan): add(plan)
     case .fixed(let problem, let fix): offer(fix, for: problem)
+    case .rewoundToBreak: open(.menu(faultMenu()))
     case .tried(let fix): preview(fix)
     case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
     case .checking(let status, let found):
@@ -214,6 +215,7 @@ extension AppState {
       return []
     }
     if focus.isAboutProblems, Self.leavingStory.contains(action) { focus = .graph }
+    if action == .faultMenu, let step = stepToBreak { return [.rewindToBreak(step)] }
     if Self.leavingAnatomy.contains(action) { logView.showsAnatomy = false }
     guard action != .playPause, let target = split?.position(after: action) else {
       return carryOutOnLog(action) ?? carryOut(action)

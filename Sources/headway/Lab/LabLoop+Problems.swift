@@ -78,6 +78,13 @@ extension LabLoop {
     show(plan, finding: .anomaly(violation.code, subject: violation.subject))
   }
 
+  func show(_ run: RunSpecification, finding: Riddle?) {
+    guard var plan = session.plan(of: run) else { return handle(.failed("cannot parse the faults of this run")) }
+    // Under such a name, it is not listed among the user's own runs.
+    if case .anomaly(let code, let subject)? = finding { plan.name = "\(code.rawValue)-\(subject)" }
+    show(plan, finding: finding)
+  }
+
   /// Runs a plan and goes to the step of the finding; without one, to the first violation or the end.
   func show(_ plan: RunPlan, finding: Riddle?) {
     // While the user moves through the list, the next problem replaces this one.

@@ -214,6 +214,7 @@ final class LabLoop {
     switch command {
     case .go(let step) where session.distance(to: step) > Self.mostStepsAtOnce: return goBeside(to: step)
     case .go(let step): session.go(to: step)
+    case .rewindToBreak(let step): return rewindToBreak(at: step)
     case .intervene(let intervention): return intervene(intervention)
     case .plan(let text): return inject(written: text)
     case .keepLastFault: return keepLastFault()
@@ -226,7 +227,7 @@ final class LabLoop {
         copy.start(plan, work.following("running \(plan.name)"))
         return .session(copy, then: nil)
       }
-    case .showRun(let run, let finding): return session.plan(of: run).map { show($0, finding: finding) } ?? ()
+    case .showRun(let run, let finding): return show(run, finding: finding)
     case .crash(let node): return crash(node)
     case .showWitness(let witness): return show(witness)
     case .showScenario(let position): return show(plan(at: position), finding: nil)
@@ -284,6 +285,12 @@ final class LabLoop {
       copy.go(to: step)
       return .session(copy, then: nil)
     }
+  }
+
+  private func rewindToBreak(at step: Int) {
+    session.go(to: step)
+    handle(.session(session.history, session.moment))
+    handle(.rewoundToBreak)
   }
 
   private func compareBranches(_ old: Int, _ new: Int) {
@@ -395,7 +402,7 @@ final class LabLoop {
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
       .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell,
-      .toggleRule, .findFix:
+      .toggleRule, .findFix, .rewindToBreak:
       preconditionFailure("this is done at once")
     }
   }

@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import ProgressGraph
+import Screen
 import Stepping
 import Testing
 import Tracing

@@ -27,7 +27,7 @@ import Tracing
   @Test(arguments: [
     (
       "checkout/choreographed-outbox", "shipping-is-down-for-ten-minutes",
-      ["ship is down for 10m", "payments stores", "waits in payments for 10.5m", "to ship again, 14 times", "shipment"]
+      ["ship is down for 10m", "payments stores", "waits in payments for 10m", "to ship again, 14 times", "shipment"]
     ),
     ("retry-storm/ask-again", "search-stops", ["pauses", "times out", "4.0 times", "receives 24/s"]),
     ("three-logs/cheap", "the-leader-goes-before-its-followers-came", ["with 1 copy", "truncates the last copy"]),

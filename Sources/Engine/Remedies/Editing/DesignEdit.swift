@@ -57,7 +57,9 @@ extension Change {
       case .append, .rename, .annotate, .replace, .group, .move, .insert, .nameHandler: String?.none
       }
     }
-    return settings.count == operations.count ? settings : ["\(kind.title.filter { $0 != "`" }): \(clipped(subject))"]
+    guard settings.count < operations.count else { return settings }
+    if kind == .transaction { return ["a transaction in \(clipped(subject)), with an outbox for any message"] }
+    return ["\(kind.title.filter { $0 != "`" }) for \(clipped(subject))"]
   }
 }
 

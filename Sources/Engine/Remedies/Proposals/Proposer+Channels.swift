@@ -161,9 +161,10 @@ extension Proposer {
     guard let log = graph[id].log else { return [] }
     let own = log.settings.filter { !["sync", "unsynced"].contains($0.key) }
     func setting(_ kept: [LogSpecification.Entry], _ kind: RemedyKind) -> Proposal {
-      let entries =
-        [("protocol", log.protocol.rawValue)] + kept.map { ($0.key, $0.value.written) }
-        + (kind == .sync ? [("sync", "always")] : [])
+      var entries = [("protocol", log.protocol.rawValue)] + kept.map { ($0.key, $0.value.written) }
+      if kind == .sync { entries.append(("sync", "always")) }
+      // It is the default, but without it the edit would not say what to configure.
+      if kind == .log, own.contains(where: { $0.key == "acks" }) { entries.append(("acks", "all")) }
       var change = set("log", .map(entries.map { .init(key: $0, value: .word($1)) }), on: id, kind)
       change.assumption = "your \(graph[id].product ?? "broker") can be configured like this"
       return kept.count < log.settings.count ? [change] : []

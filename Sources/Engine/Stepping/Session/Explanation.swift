@@ -50,7 +50,7 @@ public struct Explanation: Equatable, Sendable {
   @Boxed public var edit: DesignEdit?
   /// Of a violation, where attempts met at a row.
   public var race: Race?
-  /// Of an overload.
+  /// Of an overload, and of the course of a run under load.
   public var load: LoadReport?
   /// Of a record that its log has lost: when it was acknowledged, and when its last copy went.
   public var copies: [RecordCopies] = []

@@ -2,7 +2,7 @@ import Primitives
 package import Results
 import Text
 
-/// The measurements that say why an overload lasts.
+/// The measurements that say why an overload lasts, or when it ends.
 extension LoadReport {
   /// Each is a clause, with the node or channel that it is about.
   package func causes(ofOverloadAt subject: String) -> [(name: String, words: String)] {
@@ -13,6 +13,14 @@ extension LoadReport {
       "on average, \(shortName(subject)) gets \(rate(channel.stored, in: span)) and is worked off at "
       + "\(rate(channel.ended, in: length)); up to \(thousands(channel.mostWaiting)) messages wait"
     return [(subject, words)]
+  }
+
+  /// When the requests are served in time again after the faults; nil if they always were, or never are.
+  package var recoveryWords: String? {
+    guard let afterwards, afterwards > .start, let answers = mainAnswers.first, answers.overload == nil,
+      answers.whole.outcomes.inTime < answers.whole.outcomes.started, let back = answers.servedFrom
+    else { return nil }
+    return "requests are \(answers.served) again from \(back.rough) on"
   }
 
   /// Of the last period, in which every fault is over.

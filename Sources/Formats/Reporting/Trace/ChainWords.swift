@@ -225,7 +225,8 @@ struct ChainWords {
     let duration = trace.end(ofFault: position).map { trace[$0].time - fault.time }
     let length = duration.flatMap { $0 > .zero ? " for \($0.rounded)" : nil } ?? ""
     if fault.verb == .severed {
-      return "a partition separates \(enumerated(fault.ends.withoutRepeats.map(shortName)))\(length)"
+      let ends = fault.ends.withoutRepeats.map(shortName)
+      return "a partition separates \(ends.count == 1 ? "machines of " : "")\(enumerated(ends))\(length)"
     }
     if let message = fault.message {
       let noun = message.kind == .ack ? "the ack" : TracePrinter.current.noun(for: message)

@@ -29,13 +29,16 @@ struct SurvivalWords {
       line.place = trace[until].place
       line.kind = .timer
     case .redelivery(let last):
-      let series = link.count > 1 ? ", \(link.count) times in \(length(from: link.position, to: last))" : ""
-      line.text = "\(node) delivers it to \(object) again\(series)"
+      let series = link.count > 1 ? ", \(times(link.count)) in \(length(from: link.position, to: last))" : ""
+      line.text = "\(node) delivers to \(object) again\(series)"
     case .retry:
-      line.text = "\(node) still has the work, and retries" + (link.count > 1 ? " \(link.count) times" : "")
+      line.text = "\(node) still has the work, and retries" + (link.count > 1 ? " \(times(link.count))" : "")
     case .resumption:
       line.text = resumption(at: link.position)
       line.kind = .effect
+    case .plain where event.isRepeat:
+      line.text = "\(words.action(event)) again"
+      line.kind = .failure
     case .plain:
       line.text = event.verb == .deduplicated ? "\(node) recognizes the repeat, and skips \(object)" : event.sentence
       line.text = clipped(line.text, to: 90)
@@ -56,7 +59,9 @@ struct SurvivalWords {
     return words.graph?.isRelayed(site) == true
   }
 
+  private func times(_ count: Int) -> String { count == 2 ? "twice" : "\(count) times" }
+
   private func length(from first: Int, to last: Int) -> String {
-    SimDuration.milliseconds((trace[last].time - trace[first].time).microseconds / 1_000).roundedDown
+    (trace[last].time - trace[first].time).rough
   }
 }

@@ -42,9 +42,10 @@ extension AppState {
   mutating func dock(_ explanation: Explanation) -> [Command] {
     guard !focus.isInStrip else { return [] }
     panes.story.show(DockedExplanation(explanation))
-    guard panes.story.openingStep.take() == moment.step, let last = panes.story.steps.last, last > moment.step else {
-      return []
-    }
+    guard panes.story.openingStep == moment.step, let last = panes.story.steps.last else { return [] }
+    if focus.isAboutProblems, openedProblem == nil, let place = explainedPath.last { reveal(place) }
+    guard last > moment.step else { return [] }
+    panes.story.openingStep = last
     return [.go(to: last)]
   }
 

@@ -78,6 +78,16 @@ extension AppState {
     return moment.step >= (focus.isAboutProblems ? panes.story.steps.last ?? history.tip : history.tip)
   }
 
+  /// The step at which the selection has work, if a story has left the run where a fault would hit nothing.
+  var stepToBreak: Int? {
+    guard lesson == nil, split == nil, view == .run, selectedMessage == nil, moment.step > 0,
+      focus.isAboutProblems && replaysStory || panes.story.openingStep == moment.step,
+      history.events.last(where: { $0.kind == .effect })?.step ?? 0 <= moment.step
+    else { return nil }
+    guard selectedEdge == nil else { return 0 }
+    return history.events.first { $0.place == selection && [.began, .delivered].contains($0.verb) }?.step ?? 0
+  }
+
   /// In a lesson, the story would give the answers away.
   mutating func dockStory() {
     guard lesson == nil, graph.logAlone == nil else { return }
@@ -121,7 +131,9 @@ extension AppState {
       if let command = problems.selected?.command { return [command] }
       // The map must not go on showing the failure of another row.
       panes.story = StoryState()
-      if let place = places.first(where: { name(of: $0) == problems.selected?.problem?.subject }) { reveal(place) }
+      let service = graph.nodeIDs.first { graph[$0].kind != .client }.map(Edge.End.node)
+      let named = places.first { name(of: $0) == problems.selected?.problem?.subject }
+      if let place = named ?? service { reveal(place) }
       return [.showScenario(nil)]
     }
   }

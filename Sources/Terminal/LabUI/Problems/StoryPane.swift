@@ -64,8 +64,10 @@ struct StoryPane {
     title = story.title
     for (position, (line, step)) in zip(story.lines, lab.panes.story.steps).enumerated() {
       var text = StyledLine("\(position + 1). ", Style(.accent, bold: true))
-      text.append(lab.machineNames(line.text), step > now ? Style(.muted, dim: true) : line.kind.style)
-      if step > now { text.append("  (later)", Style(.muted, dim: true)) }
+      // At the start the whole story is to be read. Later, one mark divides what has happened from the rest.
+      let isAhead = step > now && now > 0
+      text.append(lab.machineNames(line.text), isAhead ? Style(.muted) : line.kind.style)
+      if isAhead, lines.last?.step ?? 0 <= now { text.append("  (later)", Style(.muted, dim: true)) }
       lines.append(Line(text: text, step: step, place: line.place))
     }
     cursor = lab.panes.story.cursor(at: now)

@@ -29,7 +29,7 @@ struct StoryState: PaneState {
   private(set) var problem: Riddle?
   /// Nil until the user moves it; the present step then decides.
   private(set) var line: Int?
-  /// The step at which the run was opened, until its story has come.
+  /// The step at which the lab has opened the run.
   var openingStep: Int?
 
   init(about problem: Riddle? = nil) { self.problem = problem }

@@ -102,5 +102,7 @@ extension AppState {
 }
 
 extension Scenario {
-  var detail: String { summary.isEmpty ? faults.map(\.text).joined(separator: " ") : summary }
+  var detail: String {
+    !summary.isEmpty ? summary : faults.isEmpty ? "no fault" : faults.map(\.text).joined(separator: " ")
+  }
 }

@@ -49,7 +49,7 @@ import Tracing
     // Today its late reply would be refused, and its timer would fire in both instances.
     ("0.2.0", "replay run-durable.json", 0, "The same run"),
     ("0.2.0", "replay infra/run.json", 0, "The same run"),
-    ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "branch heal-mailer 7/7"),
+    ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "run heal-mailer"),
     ("0.2.0", "check infra/template.yaml", 0, "the one expectation holds"),
     ("0.2.0", "learn", 0, "done see-the-graph"),
     ("0.3.0", "show runs/log-by-hand.json --pane log", 0, "leader"),
@@ -307,7 +307,7 @@ import Tracing
     }
   }
 
-  private static let upgradeTitle = "Branches that this version runs differently"
+  private static let upgradeTitle = "Runs that differ in this version"
 
   /// A branch without the numbers that an engine may change.
   private func essence(of branch: SavedSession.Branch) -> String {
@@ -371,9 +371,9 @@ import Tracing
   }
 
   @Test(arguments: [
-    ("0.2.0", "run-from-lab.json", "branch heal-mailer"),
-    ("0.4.0", "runs/by-hand.json", "branch crash-worker"),
-    ("0.5.0", "runs/by-hand.json", "branch poison-pay"),
+    ("0.2.0", "run-from-lab.json", "run heal-mailer"),
+    ("0.4.0", "runs/by-hand.json", "run crash-worker"),
+    ("0.5.0", "runs/by-hand.json", "run poison-pay"),
   ])
   func aRunFromTheLabOpensWhereItsSenderWas(release: String, path: String, branch: String) throws {
     let stored = try StoredFiles(release)

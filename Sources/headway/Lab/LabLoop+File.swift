@@ -56,6 +56,8 @@ extension LabLoop {
       return
     }
     state.opening = left.state.opening == .onProblem || left.state.isOnVerdict ? .awaitingCheck : left.state.opening
+    // Another run is about to open.
+    if state.opening == .awaitingCheck, state.notice == state.rerunNotice { state.notice = "" }
     if let edits = successor.edits {
       state.restoreEdits(edits)
       followEdits()

@@ -225,7 +225,7 @@ import Testing
     try folder.write("naive.yaml", Designs.naive)
     let user = try User(["lab", "naive.yaml", "--focus", "pay", "--step", "3"], in: folder)
     try user.lab.wait(for: "step 3/")
-    try user.press("fc", until: "branch crash-pay")
+    try user.press("fc", until: "run crash-pay")
     try user.press(".", until: "step 5/")
     try user.press("W", until: "a add")
     try user.choose("a", "a new service")
@@ -235,7 +235,7 @@ import Testing
     _ = try user.lab.waitForExit()
     let again = try User(["lab", "naive.yaml", "--step", "0"], in: folder).lab
     try again.wait(for: "+1 edit")
-    try again.wait(for: "branch crash-pay")
+    try again.wait(for: "run crash-pay")
     #expect(again.screen.lines[0].contains("step 5/") && again.screen.text.contains("crashed at"))
   }
 

@@ -15,7 +15,7 @@ import Testing
     terminal.type([27])
     try terminal.wait(until: "closed the menu") { !terminal.screen.text.contains("Keys that work now") }
     terminal.type("OB")
-    try terminal.wait(for: "┌ Branches")
+    try terminal.wait(for: "r rename")
   }
 
   /// Method: whoever has a slow line sets `ESCDELAY`: with half a minute of it, Escape and two letters that come much

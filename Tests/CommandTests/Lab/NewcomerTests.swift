@@ -28,7 +28,7 @@ import Testing
 
   @Test func threeKeysTellWhyAPaymentIsChargedTwice() throws {
     let lab = try lab([], 80, 24)
-    try lab.press("v", until: "What the check found")
+    try lab.press("v", until: "1  ✗ charge twice")
     try lab.press("1", until: "charge ×2")
     try lab.wait(for: "key: order_id")
     lab.expect("1. pay performs charge", "2. shop crashes", "(timeout: 1s)", "(retry: 2)", "performs charge again")
@@ -51,8 +51,8 @@ import Testing
   @Test func twoCrashesArePickedAndComparedByWhatHappened() throws {
     let lab = try lab()
     try lab.press("FFc4", until: "When?  {crash: pay, ...}")
-    try lab.press("1", until: "branch crash-pay")
-    try lab.press("uFFc51", until: "branch crash-mailer")
+    try lab.press("1", until: "run crash-pay")
+    try lab.press("uFFc51", until: "run crash-mailer")
     try lab.press("Db", until: "What happened differently")
     lab.expect("Only in crash-mailer, which ends DUP email", "Only in crash-pay")
     // Both write the order, at different steps.
@@ -97,6 +97,7 @@ import Testing
 
   @Test func panesAppearWhenTheyAreAskedFor() throws {
     let lab = try lab(Self.dies, 200, 60)
+    try lab.wait(for: "Problems (")
     lab.expect("9 problems", "Problems (", not: "s hold", "Inspector", "Replicas", "in flight")
     try lab.press(Self.right, until: "Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
@@ -217,7 +218,7 @@ import Testing
     let lab = try open(["learn", "16"])
     try lab.press("hhf", until: "Break w1 of orders")
     try lab.press("c", until: "w1 is crashed")
-    lab.expect("branch crash-orders/log/w1", "w1 crashes", not: "broker 1", "orders/log/5")
+    lab.expect("run crash-orders/log/w1", "w1 crashes", not: "broker 1", "orders/log/5")
   }
 
   @Test func aPlainLessonWrapsBetweenWordsAndTakesWhatIsSeen() throws {

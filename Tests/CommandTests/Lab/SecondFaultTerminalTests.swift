@@ -14,6 +14,6 @@ import Testing
     }
     try terminal.wait(for: "crash-pay+crash-shop")
     terminal.type("I")
-    try terminal.wait(for: "this fault alone, on a new branch")
+    try terminal.wait(for: "this fault alone, as a new run")
   }
 }

@@ -76,7 +76,7 @@ import Tracing
     try second.wait(for: "Inspector")
     second.type("uu")
     try second.wait(for: "step 12/")
-    try second.wait(for: "calm 1/2")
+    try second.wait(for: "run calm")
     try quit(second)
     #expect(bench.files().count == 1)
 
@@ -85,7 +85,7 @@ import Tracing
     try quit(third)
     let fourth = try bench.open([bench.graph, "--fresh"])
     try fourth.wait(for: "step 0/")
-    #expect(!fourth.screen.text.contains("calm 1/2"))
+    #expect(!fourth.screen.text.contains("run calm"))
     fourth.type(".")
     try fourth.wait(for: "step 1/")
     try quit(fourth)
@@ -117,8 +117,8 @@ import Tracing
 
     try bench.folder.write("naive.yaml", grown)
     let changed = try bench.open([bench.graph])
-    try changed.wait(for: "Your branches on the changed design")
-    changed.type("2'")
+    try changed.wait(for: "on the changed design, this run")
+    changed.type("'")
     try changed.wait(for: "step 13 of crash-pay")
     #expect(try bench.folder.text("state/headway/sessions/" + name) == kept)
     try bench.open([bench.sessions + "/" + name]).wait(for: "step 13/")

@@ -60,7 +60,7 @@ import Testing
     let terminal = try PseudoTerminal(["lab", "a design.yaml", "--step", "3", "--focus", "shop"], in: folder.url)
     try terminal.wait(for: "step 3/")
     terminal.type("fc")
-    try terminal.wait(for: "branch crash")
+    try terminal.wait(for: "run crash")
     let title = try #require(terminal.screen.lines.first)
     let steps = try #require(title.firstMatch(of: /step \d+\/(\d+)/)?.1)
     terminal.type("yc")

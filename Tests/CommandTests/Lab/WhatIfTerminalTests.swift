@@ -39,7 +39,7 @@ import Testing
     try press("Ge", in: lab, until: "naive.yaml:4")
     try press("a", in: lab, until: "4 +   pay: {do: [{effect: charge, key:")
     #expect(file == Self.design)
-    try press("\r", in: lab, until: "was DUP charge, now clean")
+    try press("\r", in: lab, until: "wrote naive.yaml")
     let fixed = file
     #expect(fixed?.contains("key:") == true && fixed?.contains("# stays") == true)
     try press("u", in: lab, until: "restored")

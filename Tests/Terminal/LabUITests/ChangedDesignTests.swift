@@ -6,7 +6,7 @@ import Testing
 
 /// The design's file says something else than the lab runs: that is told, and afterwards what it has changed.
 @Suite struct ChangedDesignTests {
-  /// Method: the branches of a design that was changed, one with each fate; a line shows its branch.
+  /// Method: the branches of a design that was changed, one with each fate.
   @Test func whatAChangeHelpedIsTold() throws {
     var state = try Checkout.state()
     let sequels = [
@@ -15,14 +15,11 @@ import Testing
       BranchSequel(name: "drop-parcels", before: "LOST parcel", outcome: .impossible("no channel `parcels`")),
     ]
     _ = update(&state, .redesigned(sequels, command: "headway lab old.json"))
-    for words in ["calm          still clean", "payment-dies  was DUP charge, now clean", "no channel `parcels`"] {
-      #expect(state.text.contains(words), "\(words)")
-    }
-    #expect(Checkout.press("2", on: &state) == [.switchBranch(2)])
-    _ = update(&state, .redesigned(sequels, command: "headway lab old.json"))
-    #expect(Checkout.press("o", on: &state) == [.copy("headway lab old.json")])
+    #expect(state.notice == "the changed design cannot run drop-parcels; `headway lab old.json` opens the old design")
+    state.notice = ""
+    state.history.failingBranches = [1]
     _ = update(&state, .redesigned([sequels[1]], command: nil))
-    #expect(state.layers.isEmpty && state.notice == "on the changed design: payment-dies was DUP charge, now clean")
+    #expect(state.layers.isEmpty && state.notice == "on the changed design, this run fails")
   }
 
   /// Method: somebody else writes the file; the last row says so until the lab has it, and the key asks for it.

@@ -43,7 +43,7 @@ import Testing
       graph: graph, file: "checkout.yaml", seed: 42, history: Checkout.history(of: graph),
       moment: Checkout.moment(31, of: graph),
       glyphs: .unicode, keys: try settings.keyMap().get(), width: 120, height: 30)
-    state.isInspecting = true
+    state.focus(on: .inspector)
     for words in ["X step", "F9 help", "F8 Inspector", "W explains it"] {
       #expect(state.text.contains(words), "\(words) is not in\n\(state.text)")
     }

@@ -42,7 +42,7 @@ import Testing
   @Test func endsAreTold() throws {
     var state = try Checkout.state(step: 40)
     #expect(Checkout.press(".", on: &state).isEmpty)
-    #expect(state.notice.contains("end of the branch"))
+    #expect(state.notice.contains("end of the run"))
     Checkout.show(0, in: &state)
     #expect(Checkout.press(",", on: &state).isEmpty)
     #expect(state.notice.contains("first step"))
@@ -106,6 +106,7 @@ import Testing
     var state = try Checkout.state()
     #expect(Checkout.press("S1", on: &state) == [.startScenario(0)])
     #expect(Checkout.press("S0", on: &state) == [.startScenario(nil)])
+    state = try Checkout.state()
     _ = Checkout.press("B", on: &state)
     #expect(Checkout.press([.up, .enter], on: &state) == [.switchBranch(0)])
     #expect(Checkout.press("u", on: &state) == [.undo])
@@ -172,11 +173,11 @@ import Testing
         moment: Checkout.moment(1, of: graph), glyphs: .unicode, width: 80, height: 24)
       _ = Checkout.press("S", on: &state)
       guard case .menu(let menu)? = state.layers.last else { return [] }
-      return menu.items.map(\.label)
+      return menu.items.filter { $0.key != nil }.map(\.label)
     }
-    #expect(labels() == ["calm", "payment-dies"])
+    #expect(labels() == ["  no fault", "  payment-dies"])
     graph.scenarios[0].name = "calm"
-    #expect(labels() == ["no scenario", "calm"])
+    #expect(labels() == ["  no fault", "  calm"])
   }
 
   // MARK: Layers and focus
@@ -208,7 +209,7 @@ import Testing
       seen.insert(state.focus)
       _ = Checkout.press([.tab], on: &state)
     }
-    #expect(seen.count == Pane.allCases.count)
+    #expect(seen == Set(Pane.allCases).subtracting([.runs]))
     _ = update(&state, .input(.resized(width: 60, height: 16)))
     var screens: Set<String> = []
     for digit in ["1", "2", "5", "7"] {

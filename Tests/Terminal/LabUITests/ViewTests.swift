@@ -58,17 +58,19 @@ import Testing
 
   /// Method: a narrow title drops what is less important, never the verdict.
   @Test func theVerdictStays() throws {
-    for width in [60, 70, 80, 100, 160, 200] {
-      let title = try Checkout.state(step: 31, width: width).drawn().lines()[0]
-      #expect(title.contains(width < 200 ? "broken" : "1 of 2 expectations"), "\(title)")
+    for width in [40, 60, 70, 80, 100, 160, 200] {
+      var state = try Checkout.state(step: 31, width: width)
+      _ = update(&state, .listed(Checkout.report))
+      let title = state.drawn().lines()[0]
+      #expect(title.contains("FAIL"), "\(title)")
       #expect(title.contains("step 31/40"))
     }
   }
 
-  /// Method: what only the end decides is not counted as held before the end.
-  @Test func whatIsUndecidedDoesNotHold() throws {
-    #expect(try !Checkout.state(step: 2).drawn().lines()[0].contains(" met"))
-    #expect(try Checkout.state(step: Checkout.tip).drawn().lines()[0].contains("1 broken"))
+  /// Method: the title before and after the step that breaks an expectation.
+  @Test func aRunFailsFromItsViolationOn() throws {
+    #expect(try !Checkout.state(step: 29, width: 120).drawn().lines()[0].contains("this run fails"))
+    #expect(try Checkout.state(step: 30, width: 120).drawn().lines()[0].contains("this run fails"))
   }
 
   /// Method: what changed in a step is shown with the value before.

@@ -110,7 +110,6 @@ import Testing
       state.noteWritten(command)
       let old = state
       state = try Checkout.state()
-      state.layers = [.menu(Menu(title: "Your branches on the changed design", items: []))]
       state.takeOverWrites(of: old)
       #expect(Checkout.press([key], on: &state) == [.change(next)])
     }

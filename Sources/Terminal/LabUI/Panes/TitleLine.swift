@@ -39,6 +39,10 @@ struct TitleLine {
     if let rule = state.logView.restoredRule { parts.append((6, StyledLine("with \(rule)", Style(.good, bold: true)))) }
     parts.append((1, StyledLine(file, Style(.title, bold: true))))
     parts.append((5, StyledLine("t=\(time)", Style(.muted))))
+    if history.listed.count > 1, !state.focus.isAboutProblems, !state.isRunOfProblem(history.current) {
+      let run = clipped(state.name(ofRun: history.current), to: 32)
+      parts.insert((3, StyledLine("run \(run)")), at: parts.count - 1)
+    }
     let isBroken = state.moment.properties.contains { $0.verdict == .violated }
     if isBroken, !views.isEmpty, !state.focus.isAboutProblems {
       parts.insert((6, StyledLine("this run fails", Style(.bad, bold: true))), at: parts.count - 1)

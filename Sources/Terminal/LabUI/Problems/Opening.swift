@@ -92,7 +92,7 @@ extension AppState {
   mutating func dockStory() {
     guard lesson == nil, graph.logAlone == nil else { return }
     storyDocking = .docked
-    isInspecting = false
+    if !LabLayout.hasRoomForInspector(width) { isInspecting = false }
   }
 
   /// Shows the story of the present run, with the keys.

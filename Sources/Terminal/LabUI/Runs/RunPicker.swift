@@ -72,7 +72,7 @@ extension AppState {
   private func detail(ofRun position: Int) -> String {
     let run = history.branches[position]
     let origin = run.origin.map { "from \(name(ofRun: $0.branch)) at step \($0.step)" } ?? ""
-    return [run.summary, origin, "\(run.tip) steps"].filter { !$0.isEmpty }.joined(separator: "; ")
+    return [origin, run.summary, "\(run.tip) steps"].filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
   private func verbs(for position: Int) -> [Menu.Verb] {

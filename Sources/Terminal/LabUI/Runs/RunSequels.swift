@@ -13,11 +13,15 @@ extension AppState {
     if !dropped.isEmpty {
       notice = "the changed design cannot run \(enumerated(dropped, limit: 3))\(way)"
     } else if notice.isEmpty {
-      notice = Self.rerunNotice
+      notice = rerunNotice
     }
   }
 
-  static let rerunNotice = "the runs were repeated on the changed design"
+  public var rerunNotice: String {
+    let mark = mark(ofRun: history.current)
+    let result = mark == .violated ? "fails" : mark == .open ? "is cut off at a limit" : "breaks no expectation"
+    return "on the changed design, this run \(result)"
+  }
 
   mutating func tell(upgraded sequels: [BranchSequel]) {
     let widest = sequels.map { TextWidth.of($0.name, glyphs: glyphs) }.max() ?? 0

@@ -55,7 +55,7 @@ extension AppState {
       news = "restored \(edit.shortFileName) (\(keys.keyName(of: .redo)) writes the edit again)"
     case .run, nil: news = ""
     }
-    if !news.isEmpty, notice == Self.rerunNotice { notice = "" }
+    if !news.isEmpty, notice == rerunNotice { notice = "" }
     notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
   }
 

@@ -107,14 +107,10 @@ struct LabOpening {
   }
 
   /// Goes on where a session was left before its design was changed: with its branches, and looking the way it did.
-  ///
-  /// - Parameter isBrief: true to report only the branch that was on the screen, which needs no menu.
-  mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?, isBrief: Bool = false) {
+  mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?) {
     (self.screen, notice, keeper.keepsBeginning) = (screen, "", true)
-    var sequels = session.takeOver(old)
+    let sequels = session.takeOver(old)
     dropped = sequels.filter(\.isImpossible).map(\.name)
-    if isBrief, !dropped.isEmpty { notice = "this design cannot run \(enumerated(dropped, limit: 3))" }
-    if isBrief, let shown = old.history.listed.firstIndex(of: old.history.current) { sequels = [sequels[shown]] }
     news = .redesigned(sequels, command: file.map { "headway lab \(quotedPath($0))" })
   }
 }

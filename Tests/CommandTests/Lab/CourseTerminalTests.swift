@@ -101,8 +101,8 @@ import Testing
       let isLast = position == steps.count - 1
       try terminal.wait(until: "has finished the step") { terminal.screen.text.contains(/Enter next|Right\.|Done\./) }
       try terminal.settle()
-      for _ in 0..<8 where terminal.screen.text.contains(/Esc Enter|Enter read on/) {
-        terminal.type(terminal.screen.text.contains("Esc Enter") ? "\u{1B}" : "\r")
+      for _ in 0..<8 where terminal.screen.text.contains("Enter read on") {
+        terminal.type("\r")
         try terminal.settleWholly()
       }
       terminal.type(isLast && next == nil ? "Tl" : "\r")

@@ -159,6 +159,10 @@ extension AppState {
   mutating func turn(to play: LessonPlay, _ turn: LessonTurn?) {
     lesson?.turn(to: play, turn)
     if turn == .reached { playback.isPlaying = false }
+    // The list of the check that has finished the step would cover the panel, and keep Enter from going on.
+    if turn == .reached, play.stage == .done, play.step.solution.last == .check, card != nil, !whatIf.isOpen {
+      _ = closeLayer()
+    }
     guard turn == .step else { return }
     (layers, playback.isPlaying, isInspecting, isEnlarged, focus, bottom) = ([], false, false, false, .graph, .events)
     select(replica: nil)

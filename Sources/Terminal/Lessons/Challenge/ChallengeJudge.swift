@@ -129,7 +129,7 @@ public struct ChallengeJudge: Sendable {
   }
 
   private static func summary(of problem: Problem) -> String {
-    guard problem.violation == nil else { return problem.headline }
+    guard problem.violation == nil else { return problem.plainWords }
     guard let scenario = problem.scenario, scenario.violated.count == 1,
       case let words = scenario.violated[0].split(separator: " "), words.count > 1, words[0] == "answers"
     else { return problem.message }

@@ -66,15 +66,17 @@ enum Counterparts {
     prefersOutage: Bool = true, _ options: RunOptions, pace: () -> Pace
   ) -> Counterpart {
     let outage = session.outage(sharedWith: other.session, pace: pace)
-    let differs = outage?.differs == true
+    let difference = outage?.difference ?? 0
+    // One or two requests at the edge of an outage differ by their timing alone.
     let found =
-      differs && prefersOutage
+      difference > 2 && prefersOutage
       ? nil : Lab.run(differingIn: session.graph, and: other.session.graph, suspects: suspects, options, pace: pace)
     session.start(found ?? outage?.plan ?? .calm(of: session.graph))
     var result = Counterpart(other.session, file: other.file, following: session)
-    if found == nil, outage != nil { result.preview = LabSession.sharedOutage.upperBound }
-    session.go(before: result.preview ?? .start)
-    if found == nil, !differs { result.remark = remark(onEqual: session.graph, and: other.session.graph) }
+    let preview: SimInstant = found == nil && outage != nil ? LabSession.sharedOutage.upperBound : .distantFuture
+    result.preview = preview
+    session.go(before: preview)
+    if found == nil, difference == 0 { result.remark = remark(onEqual: session.graph, and: other.session.graph) }
     return result
   }
 

@@ -163,6 +163,9 @@ struct RecordCommand: ParsableCommand {
     if let (explanation, step) = explanation(of: session, request.loaded) {
       if check, still != nil { state.openStory(of: session.firstFailure) }
       state.dock(explanation, from: step)
+    } else if check, still != nil, other == nil, session.firstViolation == nil, session.graph.logAlone == nil {
+      state.openStory(of: nil)
+      state.dock(session.explainRun(), from: 0)
     }
     if let other { _ = update(&state, .beside(other)) }
     while let graph = state.unmeasuredGraph {

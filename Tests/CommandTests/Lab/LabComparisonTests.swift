@@ -34,7 +34,7 @@ import Testing
     try lab.press(";Y", until: "web -> shop: a call, a queue or an event?")
     lab.expect("1 call (now)", "web is told", "web is not told", "only to subscribe")
     try lab.press(Self.down + Self.down + "\r", until: "as a queue, shop refuses")
-    lab.expect("≠ parked")
+    lab.expect("1 parked; web is told ok")
     try lab.press("Y", until: "Enter play this cell")
     try lab.press("2", until: "last edit: web -> shop as a queue")
     #expect(try folder.text("shop.yaml") == Self.shop)
@@ -59,15 +59,55 @@ import Testing
     try folder.write("retrying.yaml", Self.shop.replacing("{call: shop}", with: "{call: shop, retry: 3}"))
     let lab = try lab()
     try lab.press("=", until: "retrying.yaml")
-    try lab.press("1", until: "Outcomes")
-    lab.expect("Graph ─ shop.yaml", "retrying.yaml ─", "≠ accepted", not: "injects one in both")
+    try lab.press("1", until: "retrying.yaml ─")
+    lab.expect("shop.yaml ─", "web gets no answer", "web is told ok", not: "injects one in both")
+  }
+
+  @Test func theRunOfACellHasTheWaitThatTheCardStates() throws {
+    let lab = try lab()
+    try lab.press(";Y", until: "web waits")
+    let wait = try #require(lab.screen.text.firstMatch(of: /web waits +(\d+ms)/)).1
+    try lab.press("\r", until: "back to the card")
+    lab.expect("web is told ok after \(wait)")
+  }
+
+  private func checkout(_ options: [String], until text: String) throws -> PseudoTerminal {
+    for name in ["sync-chain.yaml", "choreographed-outbox.yaml"] {
+      try folder.write(name, String(contentsOfFile: Repository.path("Graphs/checkout/\(name)"), encoding: .utf8))
+    }
+    let lab = try PseudoTerminal(
+      ["lab", "sync-chain.yaml", "--fresh"] + options, in: folder.url, columns: 80, rows: 24)
+    try lab.wait(for: text)
+    try lab.settleWholly()
+    try lab.press("=", until: "1  choreographed-outbox.yaml")
+    try lab.press("1", until: "choreographed-outbox ─")
+    return lab
+  }
+
+  @Test func aProblemGivesWayToTheOutageAndComesBack() throws {
+    let lab = try checkout([], until: "Why ")
+    lab.expect("stock is down for 30s", "15 refused", "15 waiting", "orders", "■■■", "Space play", "= back")
+    try lab.press("G", until: "✓ 30 done")
+    try lab.press("=", until: "Why ")
+  }
+
+  @Test func aChosenScenarioIsKept() throws {
+    let lab = try checkout(["--scenario", "payment-dies-after-charging"], until: "Why ")
+    lab.expect("pay crashes", "charged twice", not: "requests come in")
+  }
+
+  @Test func designsWithOtherNodesAreNotCalledAlike() throws {
+    try folder.write("lone.yaml", "nodes: {web: {kind: client, do: [{effect: click}]}}\n")
+    let lab = try lab()
+    try lab.press("=", until: "lone.yaml")
+    try lab.press("1", until: "only one design has shop and audit")
   }
 
   @Test func theGalleryShowsTheTableOfAFolder() throws {
     try FileManager.default.removeItem(at: folder.url.appendingPathComponent("shop.yaml"))
     let gallery = try PseudoTerminal(["lab"], in: folder.url, columns: 160, rows: 48)
-    try gallery.wait(for: "Basics")
-    try gallery.press(String(repeating: "j", count: 42), until: "checkout  Calls, a queue, events or a workflow")
+    try gallery.wait(for: "Examples")
+    try gallery.press("jj\r", until: "checkout  Calls, a queue, events or a workflow")
     try gallery.press("/checkout/sync", until: "KNOWN to fail")
     gallery.expect("you operate")
   }

@@ -130,7 +130,7 @@ import Testing
     let terminal = try open(["--protocol", "raft"], in: folder)
     #expect(terminal.screen.text.contains(/decides +│ a majority elects the leader/))
     try press("=3", in: terminal)
-    #expect(terminal.screen.text.contains(/restart \d+ms +≠ down 9\S*s; restart 9\S*s/))
+    #expect(terminal.screen.text.contains(/\d+ms if restarted +≠ down 9\S*s; 9\S*s if restarted/))
     try press("G", in: terminal)
     #expect(terminal.screen.text.contains(/resume after \d+ms +≠ resume after 9s/))
   }

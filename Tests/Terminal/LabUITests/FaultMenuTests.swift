@@ -7,6 +7,7 @@ import Stepping
 import Testing
 
 @testable import LabUI
+@testable import Tracing
 
 /// Faults are where one looks: `f` on a node, an edge, a message or a replica offers the same ways of breaking under
 /// the same keys, hides each that does not apply, whose key says why, and two keys break the thing.
@@ -17,6 +18,11 @@ import Testing
   private static func selecting(_ kind: String) throws -> AppState {
     var state = try Checkout.state(step: 14, width: 160, height: 48)
     state.selection = .node(try #require(state.graph.node(named: "shop")))
+    // The made-up run needs later messages for their faults to be offered.
+    for edge in state.edges {
+      state.history.traffic.passages.append(
+        Passage(from: edge.from, to: edge.to, content: .delivery, sent: RunStep(39, at: .start)))
+    }
     switch kind {
     case "node": break
     case "channel": state.selection = .channel(try #require(state.graph.channel(named: "orders")))
@@ -86,5 +92,32 @@ import Testing
       let isDone = copy.intervene(intervention)
       #expect(isDone, "\(menu.title): \(item.label)")
     }
+  }
+
+  /// Method: at every third step of a real run, each fault that the menu of a place offers is injected.
+  @Test func everyOfferedFaultStrikes() throws {
+    let graph = try Checkout.graph()
+    var session = LabSession(graph, .calm(of: graph), RunOptions(logs: .ideal))
+    var state = AppState(
+      graph: graph, file: "checkout.yaml", seed: 1, history: session.history, moment: session.moment,
+      glyphs: .unicode, width: 80, height: 24)
+    let orders = try #require(graph.channel(named: "orders"))
+    let shop = try #require(graph.node(named: "shop"))
+    var labels: Set<String> = []
+    for step in stride(from: 0, through: session.history.tip, by: 3) {
+      session.go(to: step)
+      state.moment = session.moment
+      var builder = FaultMenuBuilder(state: state)
+      builder.addFaults(of: shop)
+      builder.addFaults(of: orders)
+      for item in builder.kinds.flatMap(\.targets) {
+        guard case .intervene(let intervention)? = item.effect else { continue }
+        var copy = session
+        copy.intervene(intervention)
+        #expect(copy.unstruckCount == 0, "step \(step): \(item.label)")
+        labels.insert(item.label)
+      }
+    }
+    #expect(labels.contains("drop the next reply from pay"))
   }
 }

@@ -23,10 +23,10 @@ extension LabSession {
     return branches[point.branch].isRun(of: plan(takingDown: node))
   }
 
-  /// The outage under which the two designs end most differently; nil if they share no node that can be tried.
+  /// The outage under which the two designs end most differently, and by how many requests; nil if none can be tried.
   ///
   /// Among equals it prefers one that both handle cleanly, so that the picture is about coupling and not about a bug.
-  package func outage(sharedWith other: LabSession, pace: () -> Pace) -> (plan: RunPlan, differs: Bool)? {
+  package func outage(sharedWith other: LabSession, pace: () -> Pace) -> (plan: RunPlan, difference: Int)? {
     let shared = graph.nodeIDs.filter { graph[$0].kind != .client }.compactMap { node in
       other.graph.node(named: graph[node].name).map { (node, $0) }
     }
@@ -41,7 +41,7 @@ extension LabSession {
       let rank = (gap, gap > 0 ? own[.refused] + theirs[.refused] : others, own[.done] + theirs[.done])
       if best.map({ rank > $0.rank }) ?? true { best = (plan, rank) }
     }
-    return best.map { ($0.plan, $0.rank.0 + $0.rank.1 > 0) }
+    return best.map { ($0.plan, $0.rank.0 > 0 ? $0.rank.0 : $0.rank.1) }
   }
 
   /// Goes to the last step before an instant.

@@ -78,7 +78,7 @@ struct StackFace {
     let bar = String(repeating: StepMark.saved.glyph(glyphs), count: min(count, (count * cells + top - 1) / top))
     if lines.isEmpty { border = Style(.warning) }
     add(isCounted ? ["\(bar) \(count)", "\(count)"] : [bar], style)
-    if !isCounted { add(["\(count) waiting", "\(count)"], style) }
+    if !isCounted { add(["\(count) waiting", "\(count) wait", "\(count)"], style) }
   }
 
   private mutating func addWork(of node: NodeID, in design: StackedDesign, at moment: LabMoment) {

@@ -46,9 +46,10 @@ package struct StackLayout: Sendable {
 
   package init(_ designs: [StackedDesign], in room: Room) {
     let tiers = designs.map { design in design.tiers.map { $0.map(design.name) } }
-    let ranked = tiers[0].indices.flatMap { tier in tiers.flatMap { $0[tier] } }
-    let core = ([room.pinned].compactMap(\.self) + ranked).withoutRepeats
-    let all = (core + designs.flatMap { $0.places.map($0.name) }).withoutRepeats
+    let ranked = [[room.pinned].compactMap(\.self)] + tiers[0].indices.map { tier in tiers.flatMap { $0[tier] } }
+    let all = (ranked.flatMap(\.self) + designs.flatMap { $0.places.map($0.name) }).withoutRepeats
+    // Of a large design, the places of the run's trouble are enough.
+    let core = ranked.dropLast(all.count > 12 ? 1 : 0).flatMap(\.self).withoutRepeats
     func fitting(_ shape: Shape) -> Draft? {
       all.prefix(Self.mostPlacesTried).reduce(nil) { (draft: Draft?, name) in
         let shown = draft?.names ?? []
@@ -56,7 +57,10 @@ package struct StackLayout: Sendable {
           guard let place = design.place(named: name) else { return false }
           return design.path(to: place).dropFirst().prefix(1).allSatisfy { shown.contains(design.name(of: $0)) }
         }
-        return isAttached || core.contains(name) ? Draft(shown + [name], of: designs, shape, room) ?? draft : draft
+        guard isAttached || core.contains(name), let larger = Draft(shown + [name], of: designs, shape, room) else {
+          return draft
+        }
+        return core.contains(name) || draft.map(larger.isAsClear) ?? true ? larger : draft
       }
     }
     func coverage(_ draft: Draft?) -> Int { draft?.names.count(where: core.contains) ?? 0 }
@@ -112,9 +116,18 @@ private struct Draft {
   private var rowHeight: Int { shape.rawValue + (room.hasBoundaries ? 1 : 0) }
   private var spareWidth: Int { room.width - (widths + gaps).reduce(0, +) }
 
-  private var fits: Bool {
+  private var spareRows: Int {
     let rows = grid.sides.map { $0.rows * rowHeight } + routers.map(\.usedLanes.count)
-    return spareWidth >= 0 && rows.reduce(0, +) <= room.rows
+    return room.rows - rows.reduce(0, +)
+  }
+
+  private var fits: Bool { spareWidth >= 0 && spareRows >= 0 }
+
+  /// A minor place is not worth another dotted line, the last free rows, or the width that others need for their texts.
+  func isAsClear(as smaller: Draft) -> Bool {
+    let dotted = [self, smaller].map { $0.grid.sides.flatMap(\.links).count { $0.kind == .schedule } }
+    return dotted[0] <= dotted[1] && (grid.count == smaller.grid.count || spareWidth >= 3 * grid.count)
+      && spareRows >= min(4, smaller.spareRows)
   }
 
   private func widths(of name: StackedDesign.Name, in designs: [StackedDesign]) -> [(least: Int, wished: Int)] {

@@ -36,7 +36,8 @@ package struct StackPainter {
       page.drawBorder(of: box, corners: corners, style: face.border, glyphs: glyphs)
     }
     for nodes in boundaries where layout.room.hasBoundaries { drawBoundary(nodes, on: &page) }
-    let wires = map.wires.map { link, wire in
+    // A shared trunk looks like its last wire, and a call must not pass for a message.
+    let wires = map.wires.sorted { $0.link.kind != .rpc && $1.link.kind == .rpc }.map { link, wire in
       (wire, Style(Style.Role(link.kind), bold: overlay?.isDirect(from: link.from, to: link.to) == true))
     }
     Wire.paint(wires, hasPorts: !isBare, on: &page, glyphs: glyphs)

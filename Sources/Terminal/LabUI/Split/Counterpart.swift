@@ -4,7 +4,6 @@ import LabGraph
 import LogBench
 package import Primitives
 import ProgressGraph
-public import Remedies
 public import Stepping
 import Tracing
 
@@ -13,13 +12,11 @@ public struct Counterpart: Sendable {
   /// Where the lab was before it moved to a run that tells the two designs apart.
   package struct Departure: Sendable {
     let point: LabPoint
-    /// In the list of runs.
+    /// Of the selected problem.
     let row: Int?
   }
 
   public let file: String
-  /// The edit that turned the first design into this one; nil for an independent design.
-  public let remedy: DesignEdit?
   /// The simulation session of the second design, initially at the start of its run.
   public var session: LabSession
   /// The index, in the first design's history, of the run whose load and faults this design repeats.
@@ -39,9 +36,8 @@ public struct Counterpart: Sendable {
   package var remark: String?
 
   /// Repeats the current run of `own` on a second design. Cost: three simulations, plus one per manual intervention.
-  public init(_ session: LabSession, file: String, remedy: DesignEdit? = nil, following own: LabSession) {
+  public init(_ session: LabSession, file: String, following own: LabSession) {
     self.file = file
-    self.remedy = remedy
     self.session = session
     branch = own.point.branch
     do { try self.session.mirror(own) } catch {
@@ -55,7 +51,6 @@ public struct Counterpart: Sendable {
   /// Shows the run that `session` has, whose faults need not fit the first design.
   public init(cell session: LabSession, titles: (own: String, other: String), beside own: LabSession) {
     file = titles.other
-    remedy = nil
     self.session = session
     branch = own.point.branch
     designs = [own, session].map(StackedDesign.init)

@@ -23,9 +23,9 @@ struct PairLayout {
     let isLow = area.height < 13
     let hasTraffic = state.view == .run && state.split?.traffic != nil
     let hasHeadline = state.view == .run && area.height >= (state.lesson == nil ? 7 : 17)
-    (headline, body) = area.cut(left: 1).1.cut(right: 1).1.cut(top: hasHeadline ? 1 : 0)
-    wordRows = isLow ? 0 : hasTraffic || area.height < 18 ? 1 : 3
-    chartRows = isLow || !hasTraffic ? 0 : max(1, area.height / 7 - 2)
+    (headline, body) = area.cut(left: 1).1.cut(right: area.width < 60 ? 0 : 1).1.cut(top: hasHeadline ? 1 : 0)
+    wordRows = isLow ? 0 : hasTraffic || area.height < 18 ? 1 : state.view == .run ? 2 : 3
+    chartRows = isLow || !hasTraffic ? 0 : max(1, area.height / 6 - 2)
     legendRows = area.height >= 21 ? 1 : 0
     room = StackLayout.Room(
       width: body.width, rows: body.height - 2 * (1 + wordRows + chartRows) - min(1, chartRows) - legendRows,
@@ -35,7 +35,7 @@ struct PairLayout {
   func parts(around stack: StackLayout) -> (sides: [Side], axis: Rect, legend: Rect) {
     let spare = max(0, room.rows - stack.maps.map(\.height).reduce(0, +)) / 2
     // Blank rows go above the title, below the map, and above the map, in this order.
-    let blanks = min(3, chartRows == 0 ? spare : max(0, min(spare, (spare + chartRows - 3) / 2)))
+    let blanks = min(3, chartRows == 0 ? spare : max(0, (spare + chartRows - 3) / 2))
     let chart = chartRows == 0 ? 0 : min(16, chartRows + spare - blanks)
     var rest = body
     func take(_ rows: Int, afterBlank number: Int = .max) -> Rect {

@@ -105,11 +105,14 @@ struct PairView {
     let label = lab.moment.step > words.design.tally.rest ? "at rest" : "so far"
     var counts = row(label, words.counts(at: lab.moment.step, isBrief: false))
     if TextWidth.of(counts.text, glyphs: glyphs) > area.width { counts = row(label, brief) }
-    guard area.height > 1 else { return [counts] }
+    return [counts] + (showsEnd ? [row("ends", words.ending)] : [])
+  }
+
+  private func lastEvent(of lab: AppState) -> StyledLine {
     let events = lab.history.events
     let past = events.prefix((events.indices.lastOfPrefix { events[$0].step <= lab.moment.step } ?? -1) + 1)
-    let last = past.last { $0.kind != .log }.map { StyledLine(lab.machineNames($0.sentence), $0.kind.style) }
-    return [row("now", last ?? StyledLine("the start")), counts] + (showsEnd ? [row("ends", words.ending)] : [])
+    return past.last { $0.kind != .log }.map { StyledLine(lab.machineNames($0.sentence), $0.kind.style) }
+      ?? StyledLine()
   }
 
   private func words(of overlay: OverlayView?, in area: Rect) -> [StyledLine] {
@@ -119,9 +122,10 @@ struct PairView {
       + [StyledLine(overlay.legend, Style(.muted))]
   }
 
-  /// How the run ends, where no row says it.
+  /// How the run ends; or, where a row says that, what has just happened.
   private func note(of side: Int, _ rows: PairLayout.Side) -> StyledLine {
-    guard state.view == .run, rows.words.height == 1, showsEnd, obstacle(of: side) == nil else { return StyledLine() }
+    guard state.view == .run, obstacle(of: side) == nil else { return StyledLine() }
+    guard rows.words.height == 1, showsEnd else { return split.isOver ? StyledLine() : lastEvent(of: sides[side]) }
     let words = PairWords(design: split.counterpart.designs[side], glyphs: glyphs)
     let fits = TextWidth.of(titles[side] + words.ending.text, glyphs: glyphs) + 30 <= rows.title.width
     let ending = fits ? words.ending : words.counts(at: .max, isBrief: true)

@@ -1,3 +1,4 @@
+import CouplingRuns
 import LabEngine
 import LabGraph
 public import Primitives
@@ -22,8 +23,8 @@ public struct Split: Sendable {
   fileprivate(set) var stack: StackLayout?
   /// The run from which the lab has moved to show the two designs.
   fileprivate var departure: Counterpart.Departure?
-  /// True while it stands where the lab has opened it, in the middle of the run.
-  fileprivate var isPreview = false
+  /// True while it stands where the lab has opened it, and not at the start.
+  fileprivate(set) var isPreview = false
 
   fileprivate init(_ counterpart: Counterpart, _ other: AppState, instants: [[SimInstant]]) {
     let clock = SharedClock(own: instants[0], other: instants[1])
@@ -74,14 +75,14 @@ extension AppState {
     playback.isPlaying = false
     if let departure = closed.departure, let row = departure.row {
       focus(on: .story)
-      return [.show(departure.point)] + open(run: .problem(row))
+      return open(run: .problem(row))
     }
-    if panes.story.why != nil { focus(on: .story) }
+    if storyDocking != .closed, !whatIf.isOpen { focus(on: .story) }
     return closed.departure.map { [.show($0.point)] } ?? []
   }
 
   /// True if the run on the screen is one that the check has found, and not one that the user has chosen or made.
-  public var showsFoundRun: Bool { problems.selected.map { $0.problem != nil || $0.question != nil } ?? false }
+  public var showsFoundRun: Bool { problems.cursor != nil || isRunOfProblem(history.current) }
 
   package var departure: Counterpart.Departure {
     Counterpart.Departure(point: LabPoint(branch: history.current, step: moment.step), row: problems.cursor)
@@ -100,7 +101,9 @@ extension AppState {
     if let instant = counterpart.preview {
       opened.position = opened.clock.position(before: instant)
       opened.isPreview = true
-      if view == .run { selection = counterpart.designs.first?.faulted.first ?? selection }
+      if !view.showsCoupling || !graph.canBeDown(selection) {
+        selection = counterpart.designs.first?.faulted.first ?? selection
+      }
     }
     split = opened
     if counterpart.isCell, !playback.isPlaying { playOrPause() }
@@ -114,9 +117,12 @@ extension AppState {
     guard split.other.graph.name == graph.name, graph.logAlone == nil else {
       return (graph.name, split.other.graph.name)
     }
-    let isDraft = split.counterpart.remedy != nil
-    return (isDraft ? "now" : whatIf.hasEdits ? "with your edits" : file, split.counterpart.file)
+    guard !whatIf.hasEdits else { return ("with your edits", split.counterpart.file) }
+    let paths = [file, split.counterpart.file].map { $0.split(separator: "/") }
+    let names = paths.map { $0.suffix(paths[0].last == paths[1].last ? 2 : 1).joined(separator: "/") }
+    return (names[0], names[1])
   }
+
   /// True until the split screen's second design has been simulated under the faults of the displayed run.
   public var isSplitBehind: Bool { split.map { $0.counterpart.branch != history.current } ?? false }
 
@@ -156,6 +162,7 @@ extension AppState {
     other.coupling = coupling?.other.map { CouplingState(study: $0) }
     other.selection = other.graph.counterpart(of: selection, in: graph) ?? other.selection
     other.sideArea = layout.split?.other?.inset(by: layout.hasBorders ? 1 : 0)
+    if view == .requests { other.followRequest(of: self) }
     other.refreshViews()
     self.split?.others = [other]
     if let area = layout.split?.picture, view.showsMap { refreshStack(of: split, in: area) }

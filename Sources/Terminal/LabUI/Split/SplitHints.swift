@@ -13,7 +13,8 @@ extension AppState {
   func splitHintName(of action: Action) -> String? {
     guard let split else { return nil }
     if action == .sideBySide { return "back" }
-    if action == .playPause, split.isOver { return "play again" }
+    if action == .stepBack { return "step back" }
+    if action == .playPause, split.isOver, !split.isPreview { return "play again" }
     return action == .compareEdge && split.counterpart.isCell ? "back to the card" : nil
   }
 }

@@ -68,9 +68,9 @@ struct TrafficChart: Sendable {
     for row in 0..<min(bar.height, (all + 7) / 8) {
       let filled = min(8, all - 8 * row)
       let hasFailed = 2 * (failed - 8 * row) >= filled
-      let full: Unicode.Scalar = hasFailed ? glyphs.pick("█", "x") : glyphs.pick("█", "#")
-      let glyph = filled == 8 ? full : glyphs.pick(glyphs.bar(filled, of: 7), filled > 4 ? full : "_")
-      grid[bar.x, bar.maxY - 1 - row] = Cell(glyph, Style(hasFailed ? .bad : .warning))
+      let shaded: Unicode.Scalar = filled > 4 ? glyphs.pick("▒", "x") : glyphs.pick("░", ".")
+      let solid: Unicode.Scalar = glyphs.pick(filled == 8 ? "█" : glyphs.bar(filled, of: 7), filled > 4 ? "#" : "_")
+      grid[bar.x, bar.maxY - 1 - row] = hasFailed ? Cell(shaded, Style(.bad)) : Cell(solid, Style(.warning))
     }
   }
 
@@ -99,12 +99,12 @@ struct TrafficChart: Sendable {
       _ = write(" \(label) ", at: left + 1, over: bold) || write(" \(label) ", at: right - label.count - 2, over: bold)
     }
     _ = write(" \(end.rough) ", at: last - end.rough.count - 2, over: line)
-    if hasLongTail { _ = write(" \(lastStart.rough) // ", at: column(of: lastStart, in: plot) - 3, over: line) }
+    if hasTail { _ = write(" \(lastStart.rough) ", at: column(of: lastStart, in: plot) - 3, over: line) }
     grid[present, area.y] = Cell(glyphs.pick("▲", "^"), Style(.accent, bold: true))
   }
 
-  /// A redelivery after an hour must not squeeze a minute of traffic into one column.
-  private var hasLongTail: Bool { lastStart >= .start + .seconds(1) && end.microseconds > 2 * lastStart.microseconds }
+  /// What follows the last request has a scale of its own: it may be a drain of seconds, or a redelivery after an hour.
+  private var hasTail: Bool { lastStart >= .start + .seconds(1) && end >= lastStart + .seconds(2) }
 
   private func column(of time: SimInstant, in plot: Rect) -> Int {
     let last = Double(max(0, plot.width - 1))
@@ -112,11 +112,11 @@ struct TrafficChart: Sendable {
     let bend = Double(lastStart.microseconds)
     let whole = Double(max(1, end.microseconds))
     guard bend > 0 else { return plot.x + Int(last * now / whole) }
-    var knee = last * (hasLongTail ? 0.7 : bend / whole)
+    var knee = last * (hasTail ? 0.86 : bend / whole)
     // Even traffic should look even, so each request gets a whole number of columns.
     let intervals = Double(tallies[0].requests.count - 1)
     if knee >= intervals { knee = intervals * (knee / intervals).rounded(.down) }
-    let scale = hasLongTail && now > bend ? (last - knee) / (whole - bend) : knee / bend
+    let scale = hasTail && now > bend ? (last - knee) / (whole - bend) : knee / bend
     return plot.x + Int(min(last, knee + (now - bend) * scale).rounded())
   }
 }

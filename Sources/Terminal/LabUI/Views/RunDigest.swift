@@ -104,7 +104,7 @@ struct KeptViews: Sendable {
   fileprivate let events: Int
   fileprivate let digest: RunDigest
   /// The request that the user chose; nil shows the one that went worst.
-  private(set) var request: Int?
+  fileprivate(set) var request: Int?
   /// The selected row of the waterfall; nil is the row that went worst.
   private(set) var row: Int?
   fileprivate var waterfall: (request: Int, rows: Waterfall)?
@@ -151,6 +151,14 @@ extension AppState {
     let request = shownRequest
     if let kept = currentViews?.progress, kept.request == request, kept.step == moment.step { return kept.value }
     return digest.requests.dropFirst(request).first.flatMap { moment.requests?.progress(of: $0.root) }
+  }
+
+  /// Shows the request that another design shows, if this run has it too.
+  mutating func followRequest(of other: AppState) {
+    refreshViews()
+    let root = other.digest.requests.dropFirst(other.shownRequest).first?.root
+    let request = digest.requests.firstIndex { $0.root == root }
+    keptViews?.request = request
   }
 
   /// Scans the trace if another branch or request is shown, so that frames do not have to.

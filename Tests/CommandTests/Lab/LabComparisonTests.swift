@@ -79,7 +79,7 @@ import Testing
       ["lab", "sync-chain.yaml", "--fresh"] + options, in: folder.url, columns: 80, rows: 24)
     try lab.wait(for: text)
     try lab.settleWholly()
-    try lab.press("=", until: "1  choreographed-outbox.yaml")
+    try lab.press("=", until: "1  ./choreographed-outbox.yaml")
     try lab.press("1", until: "choreographed-outbox ─")
     return lab
   }

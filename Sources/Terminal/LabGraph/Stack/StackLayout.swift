@@ -63,7 +63,8 @@ package struct StackLayout: Sendable {
         return core.contains(name) || draft.map(larger.isAsClear) ?? true ? larger : draft
       }
     }
-    func coverage(_ draft: Draft?) -> Int { draft?.names.count(where: core.contains) ?? 0 }
+    // Several minor places do not make up for a more important one.
+    func coverage(_ draft: Draft?) -> Int { core.prefix { draft?.names.contains($0) == true }.count }
     var draft: Draft?
     if all.count <= Self.mostPlacesTried {
       draft = (room.rows >= 16 ? Draft(all, of: designs, .tall, room) : nil) ?? Draft(all, of: designs, .boxed, room)

@@ -96,6 +96,8 @@ struct TrafficChart: Sendable {
       let left = column(of: span.lowerBound, in: plot)
       let right = column(of: span.upperBound, in: plot)
       grid.fill(Rect(x: left, y: area.y, width: right - left + 1, height: 1), with: bold)
+      // A longer label would seem to name the outage next to it.
+      guard label.count + 2 < right - left else { continue }
       _ = write(" \(label) ", at: left + 1, over: bold) || write(" \(label) ", at: right - label.count - 2, over: bold)
     }
     _ = write(" \(end.rough) ", at: last - end.rough.count - 2, over: line)

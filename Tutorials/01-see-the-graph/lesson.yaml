@@ -1,12 +1,12 @@
 title: "See the graph: calls, topics and triggers"
-summary: Five boxes, four lines, and two questions to ask of every line.
+summary: Five programs, one topic, and two questions to ask of every line.
 about: [trigger, node, edge, call, topic, direct, indirect]
 minutes: 5
 design: teapot-shop.yaml
 steps:
   - say: |
-      This is a shop. Every box is a program. Every line is a trigger: a way for
-      one program to start work in another.
+      This is a shop. Every box is a program, or a topic that stores messages.
+      Every line is a trigger: a way for one program to start work in another.
 
       A customer orders a teapot. What tells `mailer` to send the confirmation?
     task: Select `mailer` with the arrow keys, and look at the line to it.
@@ -14,7 +14,7 @@ steps:
     ask: Which line of the drawing brings `mailer` its work?
     choices:
       - wrong: a call from `shop`
-        because: A call is a solid line. The line that ends at `mailer` is dashed, and has a name.
+        because: A call is a solid line. The line that ends at `mailer` is dashed.
       - right: the topic `orders`
       - wrong: a call from `pay`
         because: No line leaves `pay`. It only replies to `shop`.
@@ -22,7 +22,7 @@ steps:
     hints:
       - The arrow keys move from box to box.
       - Follow the lines from `shop`. One of them is dashed.
-      - Press <nextPlace> until `mailer` is selected. The line that ends there has a name.
+      - Press <nextPlace> until `mailer` is selected. Follow its line back to the next name.
     solution: [select mailer]
     done: |
       `orders` is a topic: `shop` records that there is an order, and continues.
@@ -31,10 +31,10 @@ steps:
       <nextNotable> goes to the next notable event, such as a write or a charge.
       <previousNotable> goes back, and <tip> to the end of the run. Watch each box
       wait for its trigger. The customer waits until `web` has its answer.
-    task: Press <nextNotable> until `web` has the reply of `shop`.
+    task: Press <nextNotable> until all work on the order is done.
     begin: [run calm]
     goal: web.finished >= 1
-    ask: Which program does its work only after that?
+    ask: Which program does its work only after `web` has its answer?
     choices:
       - wrong: "`stock`"
         because: "`shop` waits for `stock` before it replies."
@@ -44,14 +44,14 @@ steps:
     answer: [mailer, the mailer, email, mail]
     hints:
       - The list of events is the trace of this run, from top to bottom.
-      - Press <nextNotable> a few times, until the customer has the answer.
+      - Press <nextNotable> a few times, and watch when `web` stops waiting.
       - Press <tip> for the end of the run, and read the last lines of the events.
     solution: ["until web.finished >= 1"]
     done: |
       The customer has the answer after 52 ms. The email is sent 300 ms later, and
       nothing waits for it.
   - say: |
-      Now `mailer` crashes for one second, before the order arrives. <faultMenu>
+      What if `mailer` crashes for one second, before the order arrives? <faultMenu>
       lists the faults of the selected box.
     task: Guess, crash `mailer` (<faultMenu> <crash>), and go to the end (<tip>).
     guess: true
@@ -78,7 +78,7 @@ steps:
       The customer noticed nothing, and the email was still sent. The topic had
       stored the order, and redelivered it until `mailer` had processed it.
   - say: |
-      The same fault in another box: now `pay` is down for a second.
+      The same fault in another box: what if `pay` is down for a second?
     task: Guess, crash `pay` (<faultMenu> <crash>), and go to the end (<tip>).
     guess: true
     begin: [run calm, select pay]

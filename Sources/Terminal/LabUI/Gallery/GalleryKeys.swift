@@ -46,8 +46,10 @@ extension GalleryState {
   /// The key bar: what works now, the most useful first.
   var hints: [KeyBar.Hint] {
     if prompt != nil { return [KeyBar.Hint(key: "Enter", name: "create"), KeyBar.Hint(key: "Esc", name: "cancel")] }
-    if help?.page.isEmpty == false {
-      return [KeyBar.Hint(key: "Space", name: "more"), KeyBar.Hint(key: "Esc", name: "close")]
+    if let help, !help.page.isEmpty {
+      let space = help.space(in: Rect(x: 0, y: 0, width: width, height: height))
+      let hasMore = help.passed < help.popup(glyphs: glyphs).extent(in: space, glyphs: glyphs).most
+      return (hasMore ? [KeyBar.Hint(key: "Space", name: "more")] : []) + [KeyBar.Hint(key: "Esc", name: "close")]
     }
     if isSearching || help != nil {
       return [KeyBar.Hint(key: "Enter", name: help == nil ? "open" : "choose"), KeyBar.Hint(key: "Esc", name: "close")]

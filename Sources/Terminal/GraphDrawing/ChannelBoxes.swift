@@ -37,6 +37,6 @@ extension Diagram {
 extension Diagram.Box {
   public init(_ channel: ChannelID, in graph: Graph) {
     self.init(id: .channel(channel), title: graph[channel].name, kind: .channel(graph[channel].kind))
-    partitions = graph[channel].partitions
+    partitions = graph[channel].isOrdered ? graph[channel].partitions : 1
   }
 }

@@ -79,9 +79,12 @@ struct Sockets: Sendable {
         free.append(end)
       }
     }
-    let rightEnd = place(free, from: top + (taken.max().map { $0 + 1 } ?? 0), apart: 0)
+    let height = detail.height(of: box, lines: lines.count)
+    // A flat box that lists its calls starts their links beside them, and not at its corner.
+    let first = height > 2 ? 1 : top
+    let rightEnd = place(free, from: first + (taken.max().map { $0 + 1 } ?? 0), apart: 0)
     let leftEnd = place(ends.left, from: top, apart: 0)
-    let rows = max(detail.height(of: box, lines: lines.count), max(leftEnd, rightEnd) + top)
+    let rows = max(height, max(leftEnd, rightEnd) + top)
     return Frame(rows: rows, widths: detail.widths(of: box, lines: lines))
   }
 

@@ -14,7 +14,7 @@ struct ChannelText {
   func rows(atMost limit: Int) -> [String] {
     let counts = contents.partitions
     let total = contents.count == 0 ? "empty" : records(contents.count, within: width)
-    guard counts.count > 1, contents.count > 0 || counts.count <= limit else { return [total] }
+    guard counts.count > 1, contents.count > 0 else { return [total] }
     let listed = counts.indices.filter { counts.count <= limit || counts[$0] > 0 }
     let forms: [[String]] = [
       listed.map { "p\($0) " + records(counts[$0], within: width - "p\($0) ".count) },

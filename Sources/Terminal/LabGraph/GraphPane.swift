@@ -186,7 +186,7 @@ package struct GraphPane {
     if drawing.diagram.links.contains(where: \.isShortcut) {
       line.append("\(glyphs.pick("··", "..") as String) through others  ", Style(.muted))
     }
-    if showsRecords { line.append("\(glyphs.stored) a message  ", Style(.accent)) }
+    if showsRecords { line.append("\(glyphs.stored) message  ", Style(.accent)) }
     for mark in usedMarks {
       line.append("\(mark.glyph(glyphs)) \(mark.rawValue)  ", Style(mark.style.role))
     }

@@ -7,6 +7,8 @@ import Screen
 package struct MapSubject: Equatable, Sendable {
   /// The place of each line of the story; empty without one.
   package var story: [Edge.End] = []
+  /// The places that its lines only mention. They are shown where they fit.
+  package var mentioned: [Edge.End] = []
   package var edited: [Edge.End] = []
   /// True keeps a cell free around the drawing, for outlines.
   package var needsMargin = false
@@ -43,7 +45,8 @@ struct MapFitter {
       let folding = Folding(diagram(boxing: places)) { $0 >= isKept.count || isKept[$0] }
       return Candidate(folding: folding, arrangement: Arrangement(folding.shown, after: original))
     }
-    let told = isKept.contains(false) ? subject.story.filter(between.contains) : subject.story
+    let named = subject.story + subject.mentioned
+    let told = isKept.contains(false) ? named.filter(between.contains) : named
     let full = candidate(boxing: between + told)
     if let drawn = withSteps(full) { return drawn }
     let small = withWork(full, allowsFlat: allowsFlat)
@@ -65,8 +68,10 @@ struct MapFitter {
   /// A part with the first of these places, and as far as they fit the others, the edits and the nearest lines.
   func page(with wanted: [Edge.End]) -> DrawnPart {
     let story = subject.story
-    let full = diagram(boxing: linkedChannels + story + subject.edited + wanted)
+    let full = diagram(boxing: linkedChannels + story + subject.mentioned + subject.edited + wanted)
     let all = (story + subject.edited + wanted).withoutRepeats
+    let named = (all + subject.mentioned).withoutRepeats
+    if named != all, let drawn = part(with: named, of: full, allowsFlat: false) { return drawn }
     if let drawn = part(with: all, of: full, allowsFlat: true) { return drawn }
     let line = wanted.lazy.compactMap { story.lastIndex(of: $0) }.first ?? story.count
     let nearest = story.indices.sorted { (abs($0 - line), $0) < (abs($1 - line), $1) }.map { story[$0] }
@@ -84,7 +89,7 @@ struct MapFitter {
 
   /// The story and everything within so many links of its paths, even if that has to be scrolled.
   func surroundings(within links: Int, with wanted: [Edge.End]) -> DrawnPart {
-    let places = subject.story + subject.edited
+    let places = subject.story + subject.mentioned + subject.edited
     let full = diagram(boxing: linkedChannels + places + wanted)
     let neighbours = full.neighbours()
     var kept = paths(through: boxes(of: places, in: full), in: full)

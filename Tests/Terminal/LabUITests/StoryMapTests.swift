@@ -43,6 +43,7 @@ import Testing
   private func walk(through opened: StoryLab, _ run: String) throws {
     var lab = opened
     let path = lab.state.explainedPath
+    #expect(!path.isEmpty, "\(run)")
     for (width, height) in [(80, 24), (120, 35)] {
       lab.send(.resized(width: width, height: height))
       for _ in path { lab.press("h") }
@@ -121,6 +122,22 @@ import Testing
     #expect(!lab.map.contains("once"))
   }
 
+  @Test func `an edited node joins the story, with its key`() throws {
+    let lab = try lab("ticket-sales/retries-without-keys.yaml", scenario: "payment-reply-is-lost").state
+    var subject = MapSubject()
+    subject.story = lab.explainedPath
+    subject.edited = lab.places.filter { lab.name(of: $0) == "seats" }
+    var scene = lab.scene
+    var grid = Grid(width: 78, height: 9)
+    scene.refresh(
+      lab.look, in: grid.bounds.cut(bottom: 1).1, spareRows: 0, about: subject, showing: [], glyphs: .unicode)
+    let state = GraphState(
+      lab.graph, at: lab.moment, scene: scene, look: lab.look, glyphs: .unicode, selection: lab.selection)
+    GraphPane(state, drawing: try #require(scene.drawing)).draw(into: &grid, in: grid.bounds)
+    let map = grid.lines().joined(separator: "\n")
+    #expect(["┌seats", "key order_id", "┌stripe"].allSatisfy { map.contains($0) }, "\(map)")
+  }
+
   @Test func `a topic shows each record once, in its partition`() throws {
     let text = """
       channels: {orders: {kind: topic, partitions: 2, key: order_id}}
@@ -133,7 +150,7 @@ import Testing
       """
     var lab = try lab(Lab.load(Array(text.utf8), file: "shop.yaml"), scenario: "away")
     lab.send(.resized(width: 120, height: 35))
-    #expect(lab.map.contains("p0 ·") && !lab.map.contains("■"))
+    #expect(lab.map.contains("empty") && !lab.map.contains("■"))
     lab.go(to: try #require(lab.session.history.events.first { $0.verb == .accepting }).step)
     let partitions = lab.map.split(separator: "\n").filter { $0.contains("p0 ") || $0.contains("p1 ") }
     #expect(partitions.count == 2 && partitions.joined().count { $0 == "■" } == 4, "\(lab.map)")
@@ -163,7 +180,7 @@ private struct StoryLab {
       graph: graph, file: "design.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
       width: 80, height: 24)
     state.openStory(of: problem)
-    if let problem { _ = update(&state, .docked(session.explain(problem))) }
+    _ = update(&state, .docked(session.explainRun(problem)))
     self.session = session
     self.state = state
     go(to: session.moment.step)

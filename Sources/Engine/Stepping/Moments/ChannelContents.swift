@@ -5,7 +5,7 @@ import Tracing
 
 /// The records of a channel that some consumer has yet to finish.
 package struct ChannelContents: Equatable, Sendable {
-  /// By partition. A record that several consumers wait for counts once.
+  /// By partition, or one count where partitions order nothing. A record that several consumers wait for counts once.
   package private(set) var partitions: [Int]
   /// The most deliveries that the oldest record of a partition has had to one consumer.
   package private(set) var deliveries = 0
@@ -15,7 +15,7 @@ package struct ChannelContents: Equatable, Sendable {
   /// In a longer backlog, the consumer that is furthest behind stands for all, so that a frame reads no records.
   private static let longestComparedBacklog = 200
 
-  init(_ lanes: some Collection<Lane>) {
+  init(_ lanes: some Collection<Lane>, isOrdered: Bool) {
     partitions = Array(repeating: 0, count: (lanes.map(\.partition).max() ?? 0) + 1)
     var offsets = Array(repeating: Set<UInt64>(), count: partitions.count)
     for lane in lanes {
@@ -25,6 +25,7 @@ package struct ChannelContents: Equatable, Sendable {
       partitions[lane.partition] = max(partitions[lane.partition], lane.entries.count, offsets[lane.partition].count)
       deliveries = max(deliveries, lane.entries.first?.deliveries ?? 0)
     }
+    if !isOrdered { partitions = [count] }
   }
 }
 

@@ -167,8 +167,18 @@ extension MomentReader {
   }
 
   func note(of channel: ChannelID, in track: LabTrack) -> String {
-    waiting(in: channel, track).map { $0 == 0 ? "empty" : "\($0) waiting" } ?? ""
+    guard let count = waiting(in: channel, track) else { return "" }
+    guard count > 0 else { return "empty" }
+    guard graph[channel].isOrdered, (2...Self.mostListedPartitions).contains(graph[channel].partitions),
+      let broker = deployment.brokers[channel.index],
+      let lanes = track.execution.simulator.cluster[broker].machine.broker?.lanes
+    else { return "\(count) waiting" }
+    var counts = Array(repeating: 0, count: graph[channel].partitions)
+    for lane in lanes { counts[lane.partition] += lane.entries.count }
+    return "\(count) waiting (\(counts.enumerated().map { "p\($0): \($1)" }.joined(separator: ", ")))"
   }
+
+  private static let mostListedPartitions = 4
 
   /// How far each consumer of a topic has come: `mailer at 6, 3 behind`.
   func consumers(of channel: ChannelID, in track: LabTrack) -> [String] {

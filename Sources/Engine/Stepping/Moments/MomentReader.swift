@@ -108,7 +108,9 @@ final class MomentReader: Sendable {
       status.deadLetters = track.tally.channels[channel.index].parked
       let broker = deployment.brokers[channel.index].flatMap { track.execution.simulator.cluster[$0].machine.broker }
       if let broker, !broker.isRecovering {
-        status.contents = OnDemand { [lanes = broker.lanes] in ChannelContents(lanes) }
+        status.contents = OnDemand { [self, lanes = broker.lanes] in
+          ChannelContents(lanes, isOrdered: graph[channel].isOrdered)
+        }
       }
     }
   }

@@ -2,6 +2,7 @@ import GraphDrawing
 import LabGraph
 import Primitives
 import ProgressGraph
+import Reporting
 import Screen
 
 /// The main pane's drawing: its zoom, scrolling and folding, and how the arrows move through it.
@@ -9,6 +10,8 @@ struct MapState: PaneState {
   var look = GraphLook()
   private(set) var scene: GraphScene
   private var subject = MapSubject()
+  /// The story whose mentions `subject` has.
+  private var told: Story?
 
   init(of graph: Graph) {
     let diagram = Diagram(mapOf: graph)
@@ -23,9 +26,14 @@ struct MapState: PaneState {
       look.extent.around?.centre = box
     }
     let layout = LabLayout(lab)
-    let story = lab.view == .run && lab.split == nil ? lab.explainedPath : []
-    if story != subject.story { look.linksAroundStory = 0 }
-    subject.story = story
+    subject.story = lab.view == .run && lab.split == nil ? lab.explainedPath : []
+    let story = subject.story.isEmpty ? nil : lab.panes.story.why?.story
+    if story != told {
+      told = story
+      look.linksAroundStory = 0
+      let words = Set((story?.lines ?? []).flatMap { $0.text.split { " ,;:()'/".contains($0) } })
+      subject.mentioned = lab.places.filter { words.contains(lab.name(of: $0)[...]) }
+    }
     subject.edited = lab.editedPlaces
     subject.needsMargin = lab.boundaries != nil
     var possible = look

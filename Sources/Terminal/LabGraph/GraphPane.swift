@@ -177,7 +177,7 @@ package struct GraphPane {
     of tokens: GraphTokens, behind alarms: [StyledLine.Piece], into grid: inout Grid, in area: Rect
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
-    var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
+    var line = StyledLine(pieces: (alarms + tokens.losses + hiddenWork).map { .init($0.text + "   ", $0.style) })
     line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
     if !state.boundaries.isEmpty {
       line.append("\(BoundaryOutlines.stroke(glyphs)) responsibility boundary  ", Style(.good))
@@ -228,6 +228,19 @@ package struct GraphPane {
     }
     let full = line(showsAll: true)
     return TextWidth.of(full.text, glyphs: glyphs) <= width ? full : line(showsAll: false)
+  }
+
+  /// Names a place that is busy outside of a story's part of the map, so that the run does not seem to stand still.
+  private var hiddenWork: [StyledLine.Piece] {
+    guard state.scene.followsStory else { return [] }
+    let moment = state.moment
+    let places = state.graph.nodeIDs.map(Edge.End.node) + state.graph.channelIDs.map(Edge.End.channel)
+    var busy = places.filter { moment[$0].inHand > 0 }
+    busy += moment.inFlight.flatMap { [$0.to, $0.from] }
+    busy += moment.logs.filter(\.isReplicating).compactMap(\.place)
+    guard let place = busy.first(where: { state.scene.box(of: $0) == nil }) else { return [] }
+    let sign = state.spinner.map { "\($0) " } ?? ""
+    return [.init("\(sign)\(state.graph.name(of: place)) has work off the map", Style(.muted))]
   }
 
   private var showsRecords: Bool {

@@ -26,7 +26,7 @@ extension GraphState {
       return [
         guessed, node.work == .none ? nil : node.work.rawValue, node.acknowledgement == .before ? "acks first" : nil,
         node.engine ?? (node.kind == .service ? nil : node.kind.rawValue),
-        isSelected && !box.deadLetters.isEmpty ? "has a dlq" : nil,
+        isSelected && !box.deadLetters.isEmpty ? "has dlq" : nil,
         node.acceptsKeys ? "takes keys" : nil,
       ].compactMap { $0 }
     }

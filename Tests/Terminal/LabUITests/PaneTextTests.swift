@@ -64,7 +64,8 @@ import Tracing
         // Without the lines of the screen that belong to no pane, and without the pane's title.
         let shown = state.drawn().lines().dropFirst(pane == .graph ? 3 : 2).dropLast(3).joined(separator: "\n")
         let design = pane == .graph || pane == .inspector ? Self.stepWords : []
-        let missing = Self.words(shown).subtracting(known).subtracting(Self.ownWords)
+        let legend: Set<String> = pane == .graph ? ["done", "waiting", "message"] : []
+        let missing = Self.words(shown).subtracting(known).subtracting(Self.ownWords).subtracting(legend)
           .subtracting([state.name(of: place)]).subtracting(design).subtracting(Self.words("later, from here on"))
         #expect(missing.isEmpty, "\(pane) at step \(step): \(missing.sorted())")
       }

@@ -12,8 +12,8 @@ public enum SurvivalRole: Hashable, Sendable {
   /// The message stays in its channel between these two events. The second is a delivery.
   case waiting(since: Int, until: Int)
   case redelivery(last: Int)
-  case retry
-  /// The first effect after the work has started again.
+  case retry(isInVain: Bool)
+  /// An effect whose time matters: the first after the work has started again, or the last.
   case resumption
   /// An event that speaks for itself.
   case plain
@@ -33,6 +33,9 @@ struct SurvivalEvents {
 
   /// A shorter pause is ordinary latency.
   private static let shortestWait = SimDuration.milliseconds(500)
+
+  /// Each scan that is tried reads the whole trace.
+  private static let mostScans = 20
 
   /// - Parameter subject: the effect or node whose protection matters most.
   init(in trace: [TraceEvent], about subject: String?) {
@@ -60,10 +63,18 @@ struct SurvivalEvents {
     let sweep = sweep
     let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + outbox
     let guards = guards
-    let turns = restarts + guards + setbacks
+    let turns = (restarts + guards + setbacks).reduce(into: [Link]()) { kept, link in
+      if !kept.contains(where: { $0.position == link.position && $0.role == link.role }) { kept.append(link) }
+    }
     guard let last = turns.map({ $0.position }).max() else { return progress }
     let isTold = !sweep.isEmpty || guards.contains { trace[$0.position].object == subject }
-    return turns + (isTold ? [] : resumption(after: last))
+    guard !isTold else { return turns }
+    // Without a later effect, the last one shows how far the work had come.
+    let effects = own.filter { trace[$0].changesState && !trace[$0].isRepeat }
+    guard let effect = effects.first(where: { $0 > last }) ?? effects.last,
+      !turns.contains(where: { $0.position == effect })
+    else { return turns }
+    return turns + [link(effect, .resumption, rank: effect > last ? .essential : .context)]
   }
 
   private func link(_ position: Int, _ role: SurvivalRole, count: Int = 1, rank: Link.Rank = .essential) -> Link {
@@ -97,8 +108,12 @@ struct SurvivalEvents {
   }
 
   private var retries: [Link] {
-    own.filter { trace[$0].isOne(of: .retrying) }.grouped { trace[$0].site }.suffix(2).map {
-      link($0[0], .retry, count: $0.count, rank: .cause)
+    own.filter { trace[$0].isOne(of: .retrying) }.grouped { trace[$0].site }.suffix(2).map { series in
+      let last = series[series.count - 1]
+      let failsAgain = own.contains {
+        $0 > last && trace[$0].isOne(of: .gaveUp, .failed, .suspended) && trace[$0].site == trace[last].site
+      }
+      return link(series[0], .retry(isInVain: failsAgain), count: series.count, rank: .cause)
     }
   }
 
@@ -134,13 +149,21 @@ struct SurvivalEvents {
     return []
   }
 
+  /// The state in which the request has left a row, the scan that picks that row up, and its last state.
   private var sweep: [Link] {
-    guard let fault = faults.first,
-      let scan = trace[fault...].firstIndex(where: { $0.isOne(of: .scanned) && $0.count > 0 })
-    else { return [] }
-    let write = trace[..<scan].lastIndex { $0.isOne(of: .movedRow) && $0.subject == trace[scan].subject }
-    let effect = trace[scan...].lastIndex { $0.isOne(of: .movedRow) && $0.subject == trace[scan].subject }
-    return [write, scan, effect].compactMap { $0.map { Link(position: $0) } }
+    guard let fault = faults.first else { return [] }
+    let scans = trace.indices[fault...].filter { trace[$0].isOne(of: .scanned) && trace[$0].count > 0 }
+    for scan in scans.prefix(Self.mostScans) {
+      guard
+        let write = own.last(where: { $0 < scan && trace[$0].writesRow && trace[$0].subject == trace[scan].subject })
+      else { continue }
+      let later = trace.indices[scan...].filter {
+        trace[$0].key == trace[write].key && trace[$0].subject == trace[write].subject && trace[$0].writesRow
+      }
+      guard let last = later.last, trace.path(to: last).contains(trace[scan]) else { continue }
+      return [write, scan, last].map { Link(position: $0) }
+    }
+    return []
   }
 
   // MARK: What makes a repeat safe, and what goes wrong on the way
@@ -149,7 +172,10 @@ struct SurvivalEvents {
   private var guards: [Link] {
     let all = own.filter { trace[$0].preventsRepeat }
     func original(of skip: Int) -> Int? {
-      trace[..<skip].lastIndex { $0.changesState && $0.subject == trace[skip].subject }
+      let event = trace[skip]
+      return trace[..<skip].lastIndex {
+        $0.changesState && $0.subject == event.subject && ($0.root == event.root || $0.key == event.key)
+      }
     }
     let chosen =
       all.first { trace[$0].object == subject }
@@ -174,11 +200,6 @@ struct SurvivalEvents {
     }
     let plain = others.grouped { trace[$0].verb.tag }.map { $0[0] } + [rollback, election].compactMap { $0 }
     return plain.map { link($0, .plain, rank: .cause) } + (failure.map { [Link(position: $0, rank: .cause)] } ?? [])
-  }
-
-  private func resumption(after position: Int) -> [Link] {
-    let effect = own.first { $0 > position && trace[$0].changesState && !trace[$0].isRepeat }
-    return effect.map { [link($0, .resumption)] } ?? []
   }
 
   /// Of a request that nothing has turned from its path: its start, the end of a fault that it outlasts, its effects.

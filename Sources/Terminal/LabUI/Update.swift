@@ -102,7 +102,7 @@ extension AppState {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { panes.lanes.followStep() }
     if history.current != self.history.current { leaveBranch(isNew: history.current >= self.history.branches.count) }
-    if busy.isEmpty { panes.runs.isOpening = false }
+    if busy.isEmpty { panes.runs.isPending = false }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
@@ -112,13 +112,13 @@ extension AppState {
 
   private mutating func leaveBranch(isNew: Bool) {
     panes.story = StoryState()
-    if !panes.runs.isOpening || !busy.isEmpty { problems.select(row: nil) }
+    if !panes.runs.isPending || !busy.isEmpty { problems.select(row: nil) }
     if isNew, storyDocking != .covered, bottom == .events, !focus.isInStrip, focus != .inspector { dockStory() }
   }
 
   /// The run of the selected row will not come, so the cursor returns to the run that is shown.
   private mutating func abandonOpening() {
-    guard panes.runs.isOpening else { return }
+    guard panes.runs.isPending else { return }
     panes.runs = RunsPane()
     problems.select(row: nil)
   }

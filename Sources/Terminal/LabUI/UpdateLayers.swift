@@ -103,7 +103,7 @@ extension AppState {
       layers.append(.prompt(Prompt(.branchName(position), text: history.branches[position].name)))
       return []
     case .deleteBranch(let position):
-      notice = "\(history.branches[position].name) is deleted; \(keys.keyName(of: .undo)) restores it"
+      notice = "\(name(ofRun: position)) is deleted; \(keys.keyName(of: .undo)) restores it"
       return [.deleteBranch(position)]
     case .inspect(let subject):
       inspect(subject)
@@ -131,7 +131,10 @@ extension AppState {
       return prompt.text.isEmpty ? [] : perform(.findNext)
     case .branchName(let position):
       let name = prompt.text.split(separator: " ").joined(separator: " ")
-      return name.isEmpty || name == history.branches[position].name ? [] : [.renameBranch(position, to: name)]
+      guard !name.isEmpty, name != history.branches[position].name else { return [] }
+      guard graph.namesProblem(run: name) else { return [.renameBranch(position, to: name)] }
+      reject("\(name) is what the lab calls the run of a problem; choose another name", at: nil)
+      return []
     case .goToStep:
       guard let step = step(written: prompt.text) else {
         reject("\"\(prompt.text)\" is neither a step (118) nor a time (3.4s, 250ms)", at: nil)

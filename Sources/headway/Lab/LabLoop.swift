@@ -325,7 +325,8 @@ final class LabLoop {
       }
       copy.showEffect()
       // A branch that ends as before would seem to have survived the fault.
-      guard case .fault = intervention, copy.unstruckCount > session.unstruckCount else {
+      // Among several faults, the one that is missed may be an earlier one; the story then says so.
+      guard case .fault = intervention, copy.unstruckCount > session.unstruckCount, copy.addedFault == nil else {
         return .session(copy, then: copy.addedFault.map(AppEvent.addedFault))
       }
       return .session(

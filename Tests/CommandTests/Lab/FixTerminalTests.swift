@@ -57,8 +57,18 @@ import Testing
     try lab.show("Why was", "Tab with the fix", after: "\t")
     try lab.show("Enter try the fix", after: "\u{1B}")
     try lab.show("with this fix", after: "\r")
-    lab.type("q")
+    lab.type("qq")
     #expect(try lab.waitForExit() == 0 && file() == shop)
+  }
+
+  @Test func `undo restores a deleted run before it touches the file`() throws {
+    let lab = try open()
+    try lab.show("Enter try the fix")
+    for _ in 0..<2 { try lab.show(after: "\r") }
+    let fixed = try file()
+    try lab.show("is deleted", after: "Bd")
+    try lab.show(after: "u")
+    #expect(try fixed != shop && file() == fixed)
   }
 
   @Test func `the fix of the README updates its scenario, and leaves four problems`() throws {
@@ -76,7 +86,7 @@ import Testing
     let lab = try open()
     try lab.show("receives 24/s and can process 10/s", "Enter find a fix")
     #expect(!lab.screen.text.contains("(later)"))
-    try lab.show("no problem with this fix", after: "\r")
+    try lab.show("1 problem, 0 with this fix", after: "\r")
     try lab.show("PASS", after: "\r")
     #expect(try checkedVerdict() == "PASS")
   }

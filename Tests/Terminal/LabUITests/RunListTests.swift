@@ -57,6 +57,11 @@ import Tracing
     #expect(Checkout.press(keys, on: &state) == [command])
   }
 
+  @Test(arguments: [("DUP-charge", true), ("DUP-charge-2", true), ("DUP-charge-before", false), ("LOST-reply", false)])
+  func `a name that the user has given is not taken for that of a problem`(name: String, isProblem: Bool) throws {
+    #expect(try open().0.graph.namesProblem(run: name) == isProblem)
+  }
+
   @Test func `the footer names stepping, playing, breaking and coupling`() throws {
     let text = try open().1.text
     for hint in ["←→ step", "Space play", "f break", "V coupling", "= compare", "S scenarios", "? help", "q quit"] {

@@ -29,7 +29,7 @@ import Tracing
       "checkout/choreographed-outbox", "shipping-is-down-for-ten-minutes",
       ["ship is down for 10m", "payments stores", "waits in payments for 10m", "to ship again, 14 times", "shipment"]
     ),
-    ("retry-storm/ask-again", "search-stops", ["pauses", "times out", "4.0 times", "receives 24/s"]),
+    ("retry-storm/ask-again", "search-stops", ["pauses", "times out", "search 4 times", "receives 24/s"]),
     ("three-logs/cheap", "the-leader-goes-before-its-followers-came", ["with 1 copy", "truncates the last copy"]),
     ("three-logs/cheap", "the-last-replica-standing", ["with 3 copies"]),
     ("three-logs/cheap", "one-disk-is-lost", ["with 1 copy", "no copy of the record is left"]),
@@ -40,6 +40,16 @@ import Tracing
     #expect(positions.count == facts.count && positions == positions.sorted(), "\(lines)")
   }
 
+  @Test func `a sweep is told for the request that it rescues`() throws {
+    let graph = try #require(try graph("job-table/claim-and-watchdog.yaml"))
+    var plan = RunPlan.calm(of: graph)
+    plan.faults = [try LabSession(graph, plan, RunOptions()).fault(written: "{crash: worker, before: archive}")]
+    plan.load.count = 3
+    plan.load.same = []
+    let text = Story(LabSession(graph, plan, RunOptions()).explainRun()).lines.map(\.text).joined(separator: "; ")
+    #expect(text.contains(/running.*crashes.*scans job.*to done/) && !text.contains("api-3"), "\(text)")
+  }
+
   @Test(arguments: designs)
   func `only work that is done survives, and it waits only where the map has it`(name: String) throws {
     guard let graph = try graph(name) else { return }
@@ -48,6 +58,7 @@ import Tracing
       let story = Story(session.explainRun())
       let context: Comment = "\(scenario.name): \(story.lines.map(\.text))"
       #expect(!story.lines.isEmpty && story.lines.allSatisfy { $0.step <= session.history.tip }, context)
+      #expect(zip(story.lines, story.lines.dropFirst()).allSatisfy { $0 != $1 }, context)
       if story.title.contains("survive") { #expect((scenario.outcome ?? []).allSatisfy { $0 == .orphan }, context) }
       for line in story.lines where line.text.hasPrefix("the message waits in") {
         guard case .channel? = line.place, let place = line.place else { continue }

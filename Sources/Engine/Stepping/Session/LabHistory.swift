@@ -45,6 +45,8 @@ public struct LabHistory: Equatable, Sendable {
   public var namesProtocol = true
   /// Indexed like `branches`: what each has run from the start, or nil for one that leaves another.
   public var plans: [RunPlan?] = []
+  /// The positions of the branches that never get to one of their faults.
+  public var unstruckBranches: [Int] = []
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

@@ -326,7 +326,8 @@ public struct LabSession: Sendable {
       cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen, logStory: logStory,
       namesProtocol: graph.logAlone != nil || graph.channels.contains(where: \.statesLog)
         || directory.sources?.statesJournal == true,
-      plans: branches.map { if case .run(let plan) = $0.beginning { plan } else { nil } })
+      plans: branches.map { if case .run(let plan) = $0.beginning { plan } else { nil } },
+      unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 })
   }
 
   // MARK: Branches

@@ -28,7 +28,10 @@ extension LoadReport {
     func factor(_ call: Call) -> Double { Double(call.sent.last ?? 0) / Double(max(1, call.meant.last ?? 0)) }
     guard let call = calls.filter({ $0.meant.last ?? 0 > 0 }).max(by: { factor($0) < factor($1) }), factor(call) >= 1.2
     else { return nil }
-    return (call.from, "\(shortName(call.from)) sends each call to \(shortName(call.to)) \(tenths(factor(call))) times")
+    return (
+      call.from,
+      "\(shortName(call.from)) sends each call to \(shortName(call.to)) \(tenths(factor(call)).replacing(".0", with: "")) times"
+    )
   }
 
   private var longestQueue: (name: String, words: String)? {

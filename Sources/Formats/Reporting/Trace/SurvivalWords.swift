@@ -31,8 +31,10 @@ struct SurvivalWords {
     case .redelivery(let last):
       let series = link.count > 1 ? ", \(times(link.count)) in \(length(from: link.position, to: last))" : ""
       line.text = "\(node) delivers to \(object) again\(series)"
-    case .retry:
-      line.text = "\(node) still has the work, and retries" + (link.count > 1 ? " \(times(link.count))" : "")
+    case .retry(let isInVain):
+      let retries = "retries" + (link.count > 1 ? " \(times(link.count))" : "")
+      line.text = isInVain ? "\(node) \(retries), without success" : "\(node) still has the work, and \(retries)"
+      if isInVain { line.kind = .failure }
     case .resumption:
       line.text = resumption(at: link.position)
       line.kind = .effect

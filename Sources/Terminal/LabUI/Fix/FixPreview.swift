@@ -67,6 +67,11 @@ extension AppState {
   }
 
   mutating func preview(_ fix: TriedFix) {
+    // A search can take a minute. If the user has gone on, the next Enter must not write the file.
+    guard fix.branch == history.current, layers.isEmpty else {
+      notice = "a fix was found for the run that you have left; \(keys.keyName(of: .open)) on its story shows it"
+      return
+    }
     split = nil
     playback.isPlaying = false
     var lab = following(fix.session.graph, history: fix.session.history, moment: fix.session.moment)
@@ -100,17 +105,17 @@ extension AppState {
   private mutating func press(_ key: Key, in preview: FixPreview) -> [Command]? {
     notice = ""
     let action = keys.action(for: key)
-    if key == .escape {
+    if key == .escape || action == .close {
       fixPreview = nil
     } else if action == .nextPane || action == .open && !preview.isShown {
       fixPreview?.isShown.toggle()
     } else if action == .open, writesFixAtOnce {
       return [.change(.write(preview.fix.edit))]
-    } else if action == .open || key == Self.diffKey {
-      review(preview.fix.edit)
     } else if let action, FixPreview.actions.contains(action) {
       guard preview.isShown else { return nil }
       fixPreview?.handle(.input(.key(key)))
+    } else if action == .open || key == Self.diffKey {
+      review(preview.fix.edit)
     } else {
       if ![nil, .redraw, .suspend, .quitKeepingScreen].contains(action) { fixPreview = nil }
       return nil

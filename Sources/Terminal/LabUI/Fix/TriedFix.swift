@@ -15,6 +15,8 @@ public struct TriedFix: Sendable {
   public let edit: DesignEdit
   /// What the user has to know before writing it, each as a sentence.
   let cautions: [String]
+  /// The branch of the unedited design that it repeats.
+  let branch: Int
   @Boxed var session: LabSession
   /// Nil if the run could not be repeated.
   @Boxed private(set) var course: Explanation? = nil
@@ -26,6 +28,7 @@ public struct TriedFix: Sendable {
     guard let graph = edit.design.graph else { return nil }
     self.edit = edit
     self.cautions = cautions
+    branch = own.point.branch
     session = LabSession(graph, .calm(of: graph), own.options, sources: PlaceSources(edit.design))
     do {
       try session.mirror(own)

@@ -76,7 +76,7 @@ extension AppState {
     if focus.isAboutProblems {
       if action == .open { return StoryPane(self).offer?.name }
       if action == .faultMenu { return "break \(clipped(name(of: selection), to: 12))" }
-      return [.down: "run", .right: "step", .scenarioMenu: "scenarios"][action]
+      return [.down: "run", .right: "step", .scenarioMenu: "scenarios", .focusGraph: "select a node"][action]
     }
     return [.down: "run", .right: "select", .faultMenu: "break"][action]
   }

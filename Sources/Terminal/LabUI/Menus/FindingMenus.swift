@@ -28,7 +28,7 @@ extension AppState {
     if finding != openedProblem { panes.story = StoryState(about: finding) }
     let subject = if case .anomaly(_, let subject)? = finding { subject } else { "" }
     panes.story.openingStep = moment.step
-    panes.runs.isOpening = false
+    panes.runs.isPending = false
     if opening == .onProblem { renewWriteMark() }
     let anomaly = history.events.first { $0.step == moment.step && $0.kind == .anomaly }
     let named = places.first { name(of: $0) == subject }

@@ -35,7 +35,9 @@ extension ProblemTally {
 
   /// - Parameter isAlone: true if no other count of problems stands before it.
   fileprivate func countWords(isAlone: Bool) -> String {
-    guard errorCount > 0 else { return verdict == .pass ? "no problem" : verdict.rawValue.lowercased() }
+    guard errorCount > 0 else {
+      return verdict == .pass ? (isAlone ? "0 problems" : "0") : verdict.rawValue.lowercased()
+    }
     return (isComplete ? "" : "at least ") + (isAlone ? counted(errorCount, "problem") : String(errorCount))
   }
 }

@@ -58,7 +58,7 @@ extension AppState {
       return .advice(branch: history.current, title: why.story.title)
     }
     guard focus.isAboutProblems || storyDocking == .docked, graph.logAlone == nil, split == nil, !focus.isInStrip,
-      opening != .awaitingCheck, !panes.runs.isOpening, describedRow == nil
+      opening != .awaitingCheck, !panes.runs.isPending, describedRow == nil
     else { return nil }
     return .story(branch: history.current, openedProblem)
   }
@@ -119,11 +119,11 @@ extension AppState {
     playback.isPlaying = false
     isInspecting = false
     problems.select(row: nil)
-    panes.runs = RunsPane(chosen: id, isOpening: true)
+    panes.runs = RunsPane(chosen: id, isPending: true)
     switch id {
     case .scenario(let position): return [.showScenario(position)]
     case .own(let branch):
-      panes.runs.isOpening = false
+      panes.runs.isPending = false
       let step = graph.logAlone == nil ? history.branches[branch].tip : moment.step
       return (busy.isEmpty ? [] : [.letGo]) + [.show(LabPoint(branch: branch, step: step))]
     case .problem(let position):

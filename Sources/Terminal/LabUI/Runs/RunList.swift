@@ -90,7 +90,7 @@ extension AppState {
     if let row = problems.cursor { return .problem(row) }
     // Two scenarios can be the same run, and a long one takes a moment to arrive.
     if case .scenario(let position)? = panes.runs.chosen,
-      panes.runs.isOpening || isRun(history.current, ofScenario: position)
+      panes.runs.isPending || isRun(history.current, ofScenario: position)
     {
       return .scenario(position)
     }
@@ -122,10 +122,9 @@ extension AppState {
     return !["calm", position.map { graph.scenarios[$0].name }].contains(history.branches[branch].name)
   }
 
-  /// Such a run is named after its anomaly, also in stored sessions.
   func isRunOfProblem(_ branch: Int) -> Bool {
     let run = history.branches[branch]
-    return run.origin == nil && AnomalyCode(rawValue: String(run.name.prefix { $0 != "-" })) != nil
+    return run.origin == nil && graph.namesProblem(run: run.name)
   }
 
   func name(ofRun branch: Int) -> String {
@@ -136,7 +135,7 @@ extension AppState {
 
   func mark(ofRun branch: Int) -> PropertyStatus.Verdict {
     if history.failingBranches.contains(branch) { return .violated }
-    if history.cutBranches.contains(branch) { return .open }
+    if history.cutBranches.contains(branch) || history.unstruckBranches.contains(branch) { return .open }
     return history.branches[branch].codes.isEmpty ? .holds : .observed
   }
 }

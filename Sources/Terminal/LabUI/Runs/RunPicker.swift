@@ -11,6 +11,15 @@ import Tracing
 extension AppState {
   enum RunSection {
     case problems, scenarios, own
+
+    init(of run: RunID) {
+      self =
+        switch run {
+        case .problem: .problems
+        case .scenario: .scenarios
+        case .own: .own
+        }
+    }
   }
 
   var isPickingRun: Bool { card?.placement == .runs }
@@ -20,10 +29,8 @@ extension AppState {
     var items = list.rows.map { row in
       row.id.map { item(for: $0, row, in: section) } ?? .heading(row.text, row.style)
     }
-    let first: RunID? = section == .problems ? .problem(0) : section == .scenarios ? .scenario(nil) : nil
-    let start =
-      list.rows.firstIndex { first != nil && $0.id == first }
-      ?? list.rows.firstIndex { section == .scenarios && $0.id == .scenario(0) } ?? list.cursor
+    let rows = list.rows.indices.filter { list.rows[$0].id.map(RunSection.init) == section }
+    let start = section == .own ? list.cursor : rows.first { $0 == list.cursor } ?? rows.first ?? list.cursor
     var hidden: [Menu.Item] = []
     switch section {
     case .problems:

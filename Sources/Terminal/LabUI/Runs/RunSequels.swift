@@ -19,7 +19,7 @@ extension AppState {
 
   public var rerunNotice: String {
     let mark = mark(ofRun: history.current)
-    let result = mark == .violated ? "fails" : mark == .open ? "is cut off at a limit" : "breaks no expectation"
+    let result = mark == .violated ? "fails" : mark == .open ? "is cut off, or misses a fault" : "breaks no expectation"
     return "on the changed design, this run \(result)"
   }
 

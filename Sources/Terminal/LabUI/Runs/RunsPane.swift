@@ -5,7 +5,7 @@ struct RunsPane: PaneState {
   /// The row that was opened last.
   var chosen: RunID?
   /// True until the run of that row has arrived.
-  var isOpening = false
+  var isPending = false
 
   func handle(_ input: PaneInput, in lab: AppState) -> [PaneRequest] {
     let list = RunList(lab)

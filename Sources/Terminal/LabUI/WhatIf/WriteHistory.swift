@@ -65,7 +65,8 @@ extension AppState {
   }
 
   private var sessionMark: [String] {
-    history.listed.filter { !isRunOfProblem($0) }.map { history.branches[$0].name }
+    let runs = history.branches.indices.filter { !isRunOfProblem($0) || history.branches[$0].isDeleted }
+    return runs.map { "\(history.branches[$0].name) \(history.branches[$0].isDeleted)" }
       + history.bookmarks.map { "\($0.branch) \($0.step)" }
   }
 

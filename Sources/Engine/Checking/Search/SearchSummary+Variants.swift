@@ -20,13 +20,10 @@ extension SearchSummary {
   /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
   func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
     guard options.notesWays else { return [] }
-    let texts = FaultText(graph: graph)
     return tally.ways(of: things, in: graph).map { found in
       let finding = found.finding
-      var run = RunSpecification(faults: finding.faults.map(texts.named))
-      run.choices = finding.choices
-      run.same = finding.same?.map { graph[$0] }
-      if !finding.starts.isEmpty { run.starts = graph.names(ofStarts: finding.starts) }
+      let run = RunSpecification(
+        finding.faults, choices: finding.choices, same: finding.same, starts: finding.starts, in: graph)
       let load = load(of: finding) + found.branches.sorted().map { FailureWay.branchPrefix + $0 }
       let variant = finding.mechanism(in: graph).variantName(areSymmetric ? nil : finding.ending(in: graph))
       var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)

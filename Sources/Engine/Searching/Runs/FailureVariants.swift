@@ -12,7 +12,7 @@ struct WorkEnding: Hashable, Sendable {
   /// Nil unless work can end in several places and give this anomaly: a row, a group of effects and a channel name no
   /// node.
   init?(of finding: SearchTally.Finding, in judgement: Judgement, _ graph: Graph) {
-    guard let anomaly = finding.anomaly, !graph.isOnPlatform, finding.mechanism(in: graph) == .usual else { return nil }
+    guard let anomaly = finding.anomaly, !graph.isOnPlatform else { return nil }
     if case .channel = anomaly.subject, anomaly.code == .lost || anomaly.code == .stuck {
       node = anomaly.handler.map { graph[$0].node }
       isAccepted = true

@@ -82,10 +82,16 @@ package struct Sighting<Value: Sendable>: Sendable {
 
   /// Without the seed.
   package func run(in graph: Graph) -> RunSpecification {
-    var run = RunSpecification(faults: faults.map(FaultText(graph: graph).named))
-    run.choices = choices
-    run.same = same?.map { graph[$0] }
-    if !starts.isEmpty { run.starts = graph.names(ofStarts: starts) }
-    return run
+    RunSpecification(faults, choices: choices, same: same, starts: starts, in: graph)
+  }
+}
+
+extension RunSpecification {
+  /// A run of a search, by names.
+  package init(_ faults: [Fault], choices: ForcedChoices, same: [NameID]?, starts: [Int], in graph: Graph) {
+    self.init(faults: faults.map(FaultText(graph: graph).named))
+    self.choices = choices
+    self.same = same?.map { graph[$0] }
+    if !starts.isEmpty { self.starts = graph.names(ofStarts: starts) }
   }
 }

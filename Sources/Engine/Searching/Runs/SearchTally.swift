@@ -236,10 +236,11 @@ package struct SearchTally: Sendable {
     steps += run.steps
     count(run)
     for var finding in Self.findings(in: run) {
-      finding.ending = WorkEnding(of: finding, in: run.judgement, graph)
+      let mechanism = finding.mechanism(in: graph)
+      finding.ending = mechanism == .usual ? WorkEnding(of: finding, in: run.judgement, graph) : nil
       keep(finding)
       guard finding.standing.faults <= 1 else { continue }
-      let variant = Variant(thing: finding.thing, mechanism: finding.mechanism(in: graph), ending: finding.ending)
+      let variant = Variant(thing: finding.thing, mechanism: mechanism, ending: finding.ending)
       if finding.anomaly != nil { keep(finding, as: variant) }
       if run.path == nil, !run.isRandom { ways.keep(finding, for: Way(variant, in: run, graph), finding.standing) }
     }

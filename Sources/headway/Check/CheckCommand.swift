@@ -172,7 +172,7 @@ struct CheckCommand: ParsableCommand {
           earlyStop: earlyStop
         ) { status in
           if let runs = status.deepRuns, shard == nil { line.announce([Self.note(onDeepRuns: runs, of: file)]) }
-          line.update("\(file) (\(position + 1) of \(paths.count)): \(status.words)")
+          line.update(status.words, about: "\(file) (\(position + 1) of \(paths.count))")
           return limit.pace(at: status)
         }
         var joining = options

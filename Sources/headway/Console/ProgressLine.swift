@@ -53,6 +53,15 @@ final class ProgressLine: Sendable {
     }
   }
 
+  /// The same after the name of what is worked on, unless that would push the text out of a terminal's line.
+  func update(_ text: @autoclosure () -> String, about subject: @autoclosure () -> String) {
+    func fitting() -> String {
+      let whole = "\(subject()): \(text())"
+      return isRedrawn && whole.count >= Console.columns(of: STDERR_FILENO) ? "\(text()), in \(subject())" : whole
+    }
+    update(fitting())
+  }
+
   /// Prints each text that is new above the line, where it stays.
   func announce(_ texts: [String]) {
     line.withLock { line in

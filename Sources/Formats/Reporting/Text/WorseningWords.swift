@@ -9,7 +9,8 @@ extension Worsening {
     let before = was?.words(isDetailed: isDetailed) ?? "after several faults, or in a rare order"
     var after = now.words(isDetailed: isDetailed || !now.needsFault && now.places.count > 1)
     if after == before { after += now.variant.isEmpty ? ", with another result" : " (\(clipped(now.variant)))" }
-    return "was: \(before); now: \(isMilder ? "" : "also ")\(after)"
+    guard !isMilder else { return "was: \(before); now: \(after)" }
+    return "was: \(before); now: " + (now.kind == .always ? "\(after) as well" : "also \(after)")
   }
 }
 

@@ -49,7 +49,7 @@ struct SessionFolder {
   /// version stays.
   func prune(stem: String, like session: SavedSession) {
     guard !session.designPaths.isEmpty else { return }
-    let own = files(stem: stem).filter { file in
+    let own = files(stem: stem).prefix(Self.mostPrunedAtOnce).filter { file in
       guard let saved = try? SessionFile.read(file) else { return false }
       return saved.designPaths == session.designPaths && saved.options == session.options && saved.engine == version
     }
@@ -62,6 +62,8 @@ struct SessionFolder {
     }
   }
 
+  /// Each is read while the user waits, and those with work pile up.
+  private static let mostPrunedAtOnce = 40
   /// The latest ones stay, so that undoing a save finds its session.
   private static let sparedSessions = 3
 

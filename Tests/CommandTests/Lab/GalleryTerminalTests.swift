@@ -21,7 +21,7 @@ import Testing
     let own = try #require(lines.firstIndex { $0.contains("Below this folder") })
     #expect(lines[own...].contains { $0.contains("See the graph") })
     terminal.type("\r")
-    try terminal.wait(for: "V views")
+    try terminal.wait(for: "V coupling")
     #expect(terminal.screen.lines.first?.contains("mine") == true)
   }
 
@@ -34,7 +34,7 @@ import Testing
     try terminal.wait(for: "✗ broken")
     try terminal.press("j", until: "My own")
     terminal.type("/theirs\r")
-    try terminal.wait(for: "V views")
+    try terminal.wait(for: "V coupling")
     terminal.type("q")
     try terminal.wait(for: "1 of 23 match")
     terminal.type("qq")

@@ -11,7 +11,7 @@ import Testing
     let first = try fixture.open()
     try first.wait(for: "step 1 of 2")
     first.type("sfc")
-    try first.wait(for: "branch crash-shop")
+    try first.wait(for: "run crash-shop")
     first.type("G")
     try first.wait(for: "Too early, nobody has paid.")
     #expect(first.screen.text.contains("kept as the run crash-shop."))

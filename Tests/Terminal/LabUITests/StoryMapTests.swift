@@ -85,7 +85,7 @@ import Testing
   @Test func `keys lead from a story to the rest of a large design`() throws {
     var lab = try lab("marketplace/saga-in-memory.yaml", faults: ["{drop: bank -> payout}"])
     let story = lab.map
-    #expect(lab.state.text.contains("of 28 nodes; ) shows more") && story.contains("no key"), "\(story)")
+    #expect(lab.state.text.contains("of 28 nodes; press ) for more") && story.contains("no key"), "\(story)")
     #expect(!story.contains("[+]") && !story.contains("avalara"))
     lab.press(")")
     #expect(lab.map != story)

@@ -18,13 +18,9 @@ extension SavedSession {
 
   private func isGiven(_ branch: Branch, by graph: Graph) -> Bool {
     guard case .run(let load, let faults, let choices) = branch.beginning else { return false }
-    if AnomalyCode.allCases.contains(where: { branch.name.hasPrefix($0.rawValue + "-") }) { return true }
+    if graph.namesProblem(run: branch.name) { return true }
     let plan = Lab.plan(graph, scenario: branch.name, faults: []) ?? .calm(of: graph)
-    if plan.name == branch.name {
-      return NamedLoad(plan.load, in: graph) == load && plan.faults.codes == faults && plan.choices == choices
-    }
-    // The lab calls the run behind a claim after its first fault. A run from the command line has another name.
-    let first = try? [Fault](reading: faults, in: Deployment(graph, logs: logs.deployed).graph).first
-    return first?.text.firstWords.joined(separator: "-") == branch.name
+    return plan.name == branch.name && NamedLoad(plan.load, in: graph) == load && plan.faults.codes == faults
+      && plan.choices == choices
   }
 }

@@ -132,7 +132,7 @@ extension AppState {
     ]
     let hasMore = scene.followsStory && scene.folding.boxes.contains(nil)
     return parts.filter { !$0.isEmpty }.joined(separator: ", ")
-      + (hasMore ? "; \(keys.keyName(of: .moreAround)) shows more" : "")
+      + (hasMore ? "; press \(keys.keyName(of: .moreAround)) for more" : "")
   }
 
   /// How many boxes have their name beyond the edges of the pane.

@@ -135,7 +135,7 @@ struct RaftNarrator: LogNarrator {
       return step.event(.membership, "\(name(step.id)) \(sentence).")
     }
     let entry = words(for: [log[log.lastIndex]])
-    return step.event(.append, "\(name(step.id)) appends \(entry) at \(log.lastIndex), and replicates it.")
+    return step.event(.append, "\(name(step.id)) appends \(entry) at \(log.lastIndex).")
   }
 
   private func commit(_ step: Step) -> LogEvent? {

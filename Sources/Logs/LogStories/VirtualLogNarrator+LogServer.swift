@@ -32,7 +32,7 @@ extension VirtualLogNarrator {
       guard first < copy.tail else { return nil }
       let entries = words(for: (first..<copy.tail).compactMap { copy[$0] })
       let place = "position \(copy.start + copy.id.offset(of: first) + 1) in \(words(for: copy.id))"
-      return step.event(.append, "\(name(step.id)) appends \(entries) at \(place), and replicates it.")
+      return step.event(.append, "\(name(step.id)) appends \(entries) at \(place).")
     }
   }
 

@@ -20,7 +20,7 @@ struct RecordCommand: ParsableCommand {
       EXAMPLES:
         headway record checkout.yaml --scenario payment-dies -o run.html     one page that steps and plays
         headway record checkout.yaml --fault '{crash: pay, after: work}' --output crash.cast
-        headway record checkout-crash-pay.json --output crash.cast      a branch saved in the lab
+        headway record checkout-crash-pay.json --output crash.cast      a run saved in the lab
         headway record checkout.yaml --beside queued.yaml --output both.html     two designs under one outage
         headway record checkout.yaml --step 37 --still svg --output crash.svg
       """)

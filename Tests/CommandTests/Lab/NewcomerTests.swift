@@ -38,14 +38,14 @@ import Testing
   @Test func fiveKeysCompareTwoDesignsUnderOneFault() throws {
     let lab = try lab()
     try lab.press("=", until: "1  checkout/choreographed-outbox.yaml")
-    try lab.press("1", until: "Outcomes")
-    try lab.press("S2", until: "≠ clean")
+    try lab.press("1", until: "requests come in")
+    try lab.press("S2", until: "pay crashes")
     try lab.press("G", until: "AT END")
-    lab.expect("DUP charge", "charge ×2", "≠ accepted in 0.022s", not: "a bound was reached")
+    lab.expect("doubled", "×2", not: "a bound was reached")
     let end = lab.screen.text
     try lab.press(",,,...", until: "AT END")
     #expect(lab.screen.text == end)
-    try lab.press("S6", until: "this branch does not apply")
+    try lab.press("S6", until: "not run, because")
   }
 
   @Test func twoCrashesArePickedAndComparedByWhatHappened() throws {
@@ -107,7 +107,7 @@ import Testing
 
   @Test func anAnswerOnTheWireCanBeDropped() throws {
     let lab = try lab()
-    try lab.press(">>" + Self.right + Self.right + ".fd", until: "1  drop the answer from pay to shop")
+    try lab.press(">>" + Self.right + Self.right + ".fd", until: "1  drop the reply from pay to shop")
     try lab.press("d", until: "─✗─")
     try lab.explain(after: "G", until: "+ key: ")
   }

@@ -9,6 +9,7 @@ import Screen
 import SessionText
 public import Stepping
 import Text
+import Tracing
 
 /// One run of a design, repeated with an edit that is not written yet.
 public struct TriedFix: Sendable {

@@ -11,7 +11,8 @@ extension CrashPreview {
     guard let ending else { return ["unknown: that run is too long", "unknown"] }
     guard !ending.isClean else { return ["it recovers; nothing is lost or repeated", "it recovers"] }
     let all = ending.clauses
-    let added = all.filter { !usual.clauses.contains($0) }
+    let anyway = usual.clauses
+    let added = all.filter { !anyway.contains($0) }
     let shown = added.isEmpty ? all : added
     let remark =
       added.isEmpty ? ", as this run does anyway" : ending.failures.isEmpty ? "; no expectation is broken" : ""

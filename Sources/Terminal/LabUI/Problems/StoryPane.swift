@@ -91,13 +91,13 @@ struct StoryPane {
       offer = ("find a fix", .command(.findFix))
       return
     }
-    guard let advice = explanation.advice, let edit = explanation.edit else {
+    guard let edit = explanation.edit else {
       endings = explanation.advice.map { [[StyledLine($0.withoutEdit, Style(.muted))], []] } ?? []
       offer = ("find a fix", .command(.findFix))
       return
     }
     offer = ("try the fix", .command(.change(.run(edit))))
-    endings = advice.descriptions(of: edit).map { [StyledLine($0, Style(.good, bold: true))] }
+    endings = why.fixWords.map { [StyledLine($0, Style(.good, bold: true))] }
   }
 
   private mutating func askQuestion() {

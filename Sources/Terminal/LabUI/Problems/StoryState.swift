@@ -10,6 +10,8 @@ import Stepping
 struct DockedExplanation: Sendable {
   let explanation: Explanation
   let story: Story
+  /// Of its fix, the longest first.
+  let fixWords: [String]
   /// A recording shows it only once the failure has happened.
   var firstStep = 0
   /// True once the search for a fix has ended, with or without one.
@@ -18,6 +20,7 @@ struct DockedExplanation: Sendable {
   init(_ explanation: Explanation) {
     self.explanation = explanation
     story = Story(explanation)
+    fixWords = explanation.edit.flatMap { explanation.advice?.descriptions(of: $0) } ?? []
     isAdvised = explanation.advice != nil
   }
 }

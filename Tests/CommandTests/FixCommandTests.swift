@@ -156,15 +156,13 @@ import Testing
   @Test func theLabRunsARemedyUnderTheSameFaultAndWritesIt() throws {
     let lab = try labWithRemedies()
     lab.type("1")
-    try lab.wait(for: "≠ clean")
+    try lab.wait(for: "with this fix")
     #expect(try folder.text("shop.yaml") == Self.shop)
-    lab.type("e")
-    try lab.wait(for: "2 edits: a 'key'")
     lab.type("a")
     try lab.wait(for: "Write this to shop.yaml?")
     #expect(try folder.text("shop.yaml") == Self.shop)
     lab.type("\r")
-    try lab.wait(for: "now clean")
+    try lab.wait(for: "wrote shop.yaml")
     #expect(try folder.text("shop.yaml") == Self.keyed)
   }
 

@@ -156,7 +156,7 @@ struct LoadCommandTests {
     try terminal.wait(for: "smallest disturbance at")
     terminal.type("\r")
     // Not "in time" alone, which the scenario's summary says before the run is open.
-    try terminal.wait(for: "branch load")
+    try terminal.wait(for: "run load")
     try terminal.wait(for: "in time")
     terminal.type("G")
     try terminal.wait(for: "'answers app' broken")

@@ -34,9 +34,6 @@ struct SurvivalEvents {
   /// A shorter pause is ordinary latency.
   private static let shortestWait = SimDuration.milliseconds(500)
 
-  /// Each scan that is tried reads the whole trace.
-  private static let mostScans = 20
-
   /// - Parameter subject: the effect or node whose protection matters most.
   init(in trace: [TraceEvent], about subject: String?) {
     self.trace = trace
@@ -152,16 +149,13 @@ struct SurvivalEvents {
   /// The state in which the request has left a row, the scan that picks that row up, and its last state.
   private var sweep: [Link] {
     guard let fault = faults.first else { return [] }
-    let scans = trace.indices[fault...].filter { trace[$0].isOne(of: .scanned) && trace[$0].count > 0 }
-    for scan in scans.prefix(Self.mostScans) {
-      guard
-        let write = own.last(where: { $0 < scan && trace[$0].writesRow && trace[$0].subject == trace[scan].subject })
-      else { continue }
-      let later = trace.indices[scan...].filter {
-        trace[$0].key == trace[write].key && trace[$0].subject == trace[write].subject && trace[$0].writesRow
-      }
-      guard let last = later.last, trace.path(to: last).contains(trace[scan]) else { continue }
-      return [write, scan, last].map { Link(position: $0) }
+    for start in own where start > fault && trace[start].isOne(of: .began) {
+      // The work on a selected row begins in the step of its scan, unless it has to wait.
+      let sameStep = (0..<start).reversed().prefix { trace[$0].step == trace[start].step }
+      let candidates = Array(sameStep) + [trace[start].cause].compactMap { $0 }
+      guard let scan = candidates.first(where: { trace[$0].isOne(of: .scanned) }) else { continue }
+      let writes = own.filter { trace[$0].changesState && trace[$0].subject == trace[scan].subject }
+      return [writes.last { $0 < scan }, scan, writes.last { $0 > scan }].compactMap { $0.map { Link(position: $0) } }
     }
     return []
   }

@@ -55,6 +55,11 @@ extension Story {
     lines = Self.lines(of: chain, in: graph)
     let hasFault = lines.contains { $0.kind == .fault }
     if hasFault, ending.isClean { title = "Why does the work survive?" }
+    if let fault = chain.trace.firstIndex(where: { $0.kind == .fault }), chain.root != nil,
+      chain.trace[fault...].allSatisfy({ $0.root == nil }), ending.isClean
+    {
+      title = "The fault comes after the work is done"
+    }
     if !hasFault, !ending.hasUnstruckFault { title = "What happens without a fault?" }
     if let words = load?.recoveryWords { lines.append(Line(text: words, step: ending.step, kind: .recovery)) }
     let kind: TraceEvent.Kind = ending.isClean ? .recovery : ending.failures.isEmpty ? .failure : .anomaly

@@ -175,8 +175,8 @@ private struct Candidate {
 
 extension Candidate {
   init(_ diagram: Diagram, keeping boxes: [Int]) {
-    let kept = Set(boxes)
-    folding = Folding(diagram) { kept.contains($0) }
+    let members = Set(boxes)
+    folding = Folding(diagram) { members.contains($0) }
     arrangement = Arrangement(folding.shown)
   }
 }

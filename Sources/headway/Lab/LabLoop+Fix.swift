@@ -68,6 +68,7 @@ extension LabLoop {
   }
 }
 
+/// An assumption of a remedy, as a sentence.
 private func caution(assuming claim: String) -> String { "Assumes that \(claim)." }
 
 extension Advice {

@@ -3,7 +3,7 @@ import LabUI
 import Primitives
 import Stepping
 
-/// The story of the run on the screen. It has a thread of its own, so that it neither waits for other work nor delays it.
+/// The story of the run on the screen. On a thread of its own, it neither waits for other work nor delays it.
 extension LabLoop {
   /// Most stories take less, and then appear in the same frame as their run.
   private static let storyWait = 40

@@ -225,6 +225,7 @@ final class LabLoop {
       return begin("running \(plan.name)") { [session] work in
         var copy = session
         copy.start(plan, work.following("running \(plan.name)"))
+        copy.go(to: 0)
         return .session(copy, then: nil)
       }
     case .showRun(let run, let finding): return show(run, finding: finding)

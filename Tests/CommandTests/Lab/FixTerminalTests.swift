@@ -61,6 +61,14 @@ import Testing
     #expect(try lab.waitForExit() == 0 && file() == shop)
   }
 
+  @Test func `a fault at the end of a story goes back to the work`() throws {
+    let lab = try open()
+    try lab.show("Enter try the fix")
+    try lab.show("What happens without a fault?", "step 0/", after: "S0")
+    try lab.show("Break shop at step 4", after: "G1f")
+    try lab.show("Why does the work survive?", "web still has the work", after: "c")
+  }
+
   @Test func `undo restores a deleted run before it touches the file`() throws {
     let lab = try open()
     try lab.show("Enter try the fix")

@@ -97,8 +97,7 @@ import Testing
 
   @Test func panesAppearWhenTheyAreAskedFor() throws {
     let lab = try lab(Self.dies, 200, 60)
-    try lab.wait(for: "Problems (")
-    lab.expect("9 problems", "Problems (", not: "s hold", "Inspector", "Replicas", "in flight")
+    lab.expect("9 problems", "✗ charge twice", not: "s hold", "Inspector", "Replicas", "in flight")
     try lab.press(Self.right, until: "Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
     try lab.press("G", until: "e explain")
@@ -107,8 +106,7 @@ import Testing
 
   @Test func anAnswerOnTheWireCanBeDropped() throws {
     let lab = try lab()
-    try lab.press(">>" + Self.right + Self.right + ".fd", until: "1  drop the reply from pay to shop")
-    try lab.press("d", until: "─✗─")
+    try lab.press(">>" + Self.right + Self.right + ".fd", until: "─✗─")
     try lab.explain(after: "G", until: "+ key: ")
   }
 

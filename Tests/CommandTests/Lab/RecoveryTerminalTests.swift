@@ -116,7 +116,7 @@ import Testing
     var terminal = try open(["--protocol", "raft"], in: folder)
     try press(".pfdG\(Self.right)ftG", in: terminal)
     let title = terminal.screen.lines[0]
-    #expect(terminal.screen.text.contains("S2 hears from no leader") && title.contains("3/3"))
+    #expect(terminal.screen.text.contains("S2 hears from no leader") && title.contains("run timeout-S2"))
     terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
     terminal = try open(["--protocol", "raft"], in: folder)

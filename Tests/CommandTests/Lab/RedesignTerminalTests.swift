@@ -30,7 +30,7 @@ import Testing
     try terminal.wait(for: "crash-pay+pause-web")
     terminal.type("E")
     try terminal.wait(for: "on the changed design, this run breaks no expectation")
-    try terminal.wait(for: "reserved twice")
+    try terminal.wait(for: "pay recognizes the repeat, and skips charge")
     terminal.type("E")
     try terminal.wait(for: "the file has not changed")
     #expect(terminal.screen.text.contains("! crash-pay+pause-web"))

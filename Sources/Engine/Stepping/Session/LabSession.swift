@@ -326,7 +326,7 @@ public struct LabSession: Sendable {
       cutBranches: branches.indices.filter { branches[$0].isCut }, seen: seen, logStory: logStory,
       namesProtocol: graph.logAlone != nil || graph.channels.contains(where: \.statesLog)
         || directory.sources?.statesJournal == true,
-      plans: branches.map { if case .run(let plan) = $0.beginning { plan } else { nil } },
+      plans: branches.map(\.barePlan),
       unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 })
   }
 
@@ -392,5 +392,13 @@ public struct LabSession: Sendable {
       number += 1
     }
     return name
+  }
+}
+
+extension LabBranch {
+  /// Only what a stored session keeps of its plan.
+  fileprivate var barePlan: RunPlan? {
+    guard case .run(let plan) = beginning else { return nil }
+    return RunPlan(name: name, load: plan.load, faults: plan.faults, choices: plan.choices, outcome: nil)
   }
 }

@@ -68,7 +68,8 @@ struct StackColumns {
 extension StackColumns.Side {
   /// Each place goes as near to the row of its first source as the fullest column allows.
   fileprivate mutating func assignRows(column: (Edge.End) -> Int) {
-    let columns = Dictionary(grouping: places, by: column).sorted { $0.key < $1.key }
+    let byColumn = Dictionary(grouping: places, by: column)
+    let columns = byColumn.sorted { $0.key < $1.key }
     rows = columns.map(\.value.count).max() ?? 0
     for (x, members) in columns {
       let wishes = members.map { place in

@@ -11,7 +11,7 @@ extension AppState {
     let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).withoutRepeats.filter {
       refusal(of: $0) == nil && ($0 != .open || !lessonTakesEnter)
     }
-    .prefix(hasTwoHintRows ? .max : lesson == nil ? 6 : 5)
+    .prefix(hasTwoHintRows ? .max : 5)
     // Whoever sees only a few hints must see how to get help and how to leave.
     let first = width < 60 ? 1 : width < 80 ? 2 : working.count
     return (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap { action in
@@ -51,7 +51,7 @@ extension AppState {
     case .graph where lesson != nil: [step, .nextNotable, .tip, isBroken ? .explain : .faultMenu, .faultMenu, .whatIf]
     case .graph where selectedEdge != nil && lesson == nil: [.compareEdge, step, .nextEdge, .faultMenu, .whatIf]
     case .graph, .inspector:
-      [step, .playPause, .faultMenu, runs, .nextView, .whatIf]
+      [step, .playPause, .faultMenu, runs, storyDocking == .docked ? .nextView : .whatIf]
     case .problems, .story:
       (StoryPane(self).offer == nil ? [] : [.open]) + [.down, .right, .playPause, .faultMenu, .nextView, .sideBySide]
         + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf]

@@ -45,7 +45,7 @@ extension AppState {
     guard panes.story.openingStep == moment.step, let last = panes.story.steps.last else { return [] }
     // The selection is what the next fault hits, and a client is seldom meant.
     let place = explainedPath.last { if case .node(let node) = $0 { graph[node].kind != .client } else { false } }
-    if focus.isAboutProblems, openedProblem == nil, let place { reveal(place) }
+    if focus.isAboutProblems, openedProblem == nil || !explainedPath.contains(selection), let place { reveal(place) }
     guard last > moment.step else { return [] }
     panes.story.openingStep = last
     return [.go(to: last)]

@@ -81,7 +81,7 @@ extension AppState {
   /// The step at which the selection has work, if a story has left the run where a fault would hit nothing.
   var stepToBreak: Int? {
     guard lesson == nil, split == nil, view == .run, selectedMessage == nil, moment.step > 0,
-      focus.isAboutProblems && replaysStory || panes.story.openingStep == moment.step,
+      replaysStory || panes.story.openingStep == moment.step,
       history.events.last(where: { $0.kind == .effect })?.step ?? 0 <= moment.step
     else { return nil }
     guard selectedEdge == nil else { return 0 }

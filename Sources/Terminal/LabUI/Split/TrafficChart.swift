@@ -17,6 +17,8 @@ struct TrafficChart: Sendable {
   private let top: Int
 
   private static let labelWidth = 9
+  /// They continue the final state, so that a backlog is seen to be gone.
+  private static let restingColumns = 5
 
   /// Nil unless there are enough requests for a chart.
   init?(_ tallies: [RunTally], instants: [[SimInstant]]) {
@@ -53,7 +55,7 @@ struct TrafficChart: Sendable {
     for (x, mark) in marks.sorted(by: { $0.1 < $1.1 }) { grid[x, area.maxY - 1] = Cell(mark.glyph(glyphs), mark.style) }
     guard area.height > 1 else { return }
     grid.write("not done", at: Point(x: labels.x, y: area.maxY - 2), style: Style(.muted))
-    for x in plot.x...column(of: now, in: plot) {
+    for x in plot.x...(now >= end ? max(plot.x, plot.maxX - 1) : column(of: now, in: plot)) {
       let last = times.indices.lastOfPrefix { column(of: times[$0], in: plot) <= x } ?? 0
       guard let counts = tally.counts(at: min(step, last)) else { continue }
       drawBar(counts, into: &grid, in: Rect(x: x, y: area.y, width: 1, height: area.height - 1), glyphs: glyphs)
@@ -84,7 +86,7 @@ struct TrafficChart: Sendable {
     let present = column(of: now, in: plot)
     grid.write(min(now, end).rough, at: Point(x: area.x, y: area.y), style: Style(.accent, bold: true))
     let last = column(of: end, in: plot)
-    grid.fill(plot.cut(left: last - plot.x + 1).0, with: line)
+    grid.fill(plot, with: line)
     func write(_ text: String, at x: Int, over cell: Cell) -> Bool {
       let cells = x..<x + TextWidth.of(text, glyphs: glyphs)
       guard !cells.contains(present), cells.allSatisfy({ grid[$0, area.y] == cell }) else { return false }
@@ -109,12 +111,12 @@ struct TrafficChart: Sendable {
   private var hasTail: Bool { lastStart >= .start + .seconds(1) && end >= lastStart + .seconds(2) }
 
   private func column(of time: SimInstant, in plot: Rect) -> Int {
-    let last = Double(max(0, plot.width - 1))
+    let last = Double(max(0, plot.width - 1 - (hasTail ? Self.restingColumns : 0)))
     let now = Double(min(time, end).microseconds)
     let bend = Double(lastStart.microseconds)
     let whole = Double(max(1, end.microseconds))
     guard bend > 0 else { return plot.x + Int(last * now / whole) }
-    var knee = last * (hasTail ? 0.86 : bend / whole)
+    var knee = last * (hasTail ? 0.93 : bend / whole)
     // Even traffic should look even, so each request gets a whole number of columns.
     let intervals = Double(tallies[0].requests.count - 1)
     if knee >= intervals { knee = intervals * (knee / intervals).rounded(.down) }

@@ -175,7 +175,7 @@ import Tracing
     session.go(to: session.history.tip)
     let name = try #require(session.moment.properties.first { $0.name.hasPrefix("answers") }).name
     let story = Story(session.explain(.property(name)))
-    #expect(story.lines.map(\.kind) == [.fault, .failure, .timer, .anomaly], "\(text(story))")
+    #expect(story.lines.map(\.kind) == [.fault, .failure, .timer, .failure, .failure, .anomaly], "\(text(story))")
   }
 
   @Test func aRequestHasOneName() throws {

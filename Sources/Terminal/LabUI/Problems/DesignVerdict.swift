@@ -15,7 +15,10 @@ extension AppState {
     let word =
       own.verdict.rawValue + (own.faults > 1 ? " with \(own.faults) faults" : "") + (isAltered ? " as altered" : "")
     let count = own.errorCount == 0 ? "" : ": " + counted(own.errorCount, "problem")
-    let forms = [word + count, word].map { StyledLine($0, own.style) }
+    // With pending edits, the map shows another design than the file.
+    let forms = [word + count, word].map {
+      whatIf.hasEdits ? StyledLine("on disk \($0)", Style(.muted)) : StyledLine($0, own.style)
+    }
     guard shownFix != nil || whatIf.hasEdits else { return forms }
     let edited = shownFix == nil ? problems.tally : fixTally
     let change = shownFix == nil ? "your edits" : "this fix"

@@ -38,29 +38,7 @@ steps:
       - Compare the row `decides` of both logs.
       - For Kafka, that row names the controller.
     done: >-
-      Appends go on while the controller is down. The next step shows the price.
-  - say: After one second, each log loses its leader for good.
-    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
-    log: {protocol: raft}
-    beside: kafka
-    begin: [run lose-leader]
-    view: log
-    guess: true
-    goal: struck(crash) and ended
-    ask_first: true
-    ask: Which log takes writes again first?
-    choices:
-      - {right: Raft}
-      - {wrong: Kafka, because: "Its brokers wait until the controller has given the leader up."}
-      - {wrong: both at once, because: "Raft's servers elect a leader themselves. Kafka's brokers cannot."}
-    hints:
-      - Somebody has to notice that the leader is gone.
-      - Raft's followers miss its heartbeats. In Kafka, only the controller decides.
-      - Press <tip>, and read when writes resume in each log.
-    solution: [go end]
-    done: >-
-      Raft waits for one election timeout, and Kafka for the controller's session timeout. Both are settings, so the
-      times are no benchmark.
+      Appends go on while the controller is down. A later step shows the price.
   - say: |
       Way C cuts the log into a chain of segments. After a failure, the last one
       is closed, and a new one begins.
@@ -132,6 +110,28 @@ steps:
       - For the object log, that row names the brokers.
     done: >-
       There is no leader to elect. But every append needs the metadata service.
+  - say: Back to Raft and Kafka. After one second, each loses its leader for good.
+    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
+    log: {protocol: raft}
+    beside: kafka
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Which log takes writes again first?
+    choices:
+      - {right: Raft}
+      - {wrong: Kafka, because: "Its brokers wait until the controller has given the leader up."}
+      - {wrong: both at once, because: "Raft's servers elect a leader themselves. Kafka's brokers cannot."}
+    hints:
+      - Somebody has to notice that the leader is gone.
+      - Raft's followers miss its heartbeats. In Kafka, only the controller decides.
+      - Press <tip>, and read when writes resume in each log.
+    solution: [go end]
+    done: >-
+      Raft waits for one election timeout, and Kafka for the controller's session timeout. Both are settings, so the
+      times are no benchmark.
   - say: After one second, each log loses the broker that its client writes to.
     task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
     log: {protocol: kafka}

@@ -1,3 +1,4 @@
+import EngineTesting
 import GraphFile
 import ProgressGraph
 import Results

@@ -1,4 +1,5 @@
 import ClusterModel
+import EngineTesting
 import GraphNodes
 import MachineContract
 import Primitives
@@ -76,12 +77,12 @@ import Testing
     }
     #expect(found.map(\.text) == ["", "1=1", "1=2", "1=2 2=\(found[3][2] == 0 ? 1 : 2)"])
     #expect(effects == ["tickets", "refund", "mail", "wide_hit", "deep_hit", "handled"])
-    var search = FaultSearch(deployment, SearchOptions(seed: 1))
+    var search = FaultSearch(deployment)
     search.run()
-    #expect(search.isComplete)
+    #expect(search.tally.isComplete && search.tally.omissions.areCovered)
     // Half a refund: only where the branch is forced, because nothing else would take it.
     let halved = try #require(
-      search.findings.first {
+      search.tally.findings.first {
         $0.anomaly?.code == .partial && $0.anomaly?.subject.name(in: deployment.graph) == "desk"
       })
     #expect(halved.choices.text == "1=1")

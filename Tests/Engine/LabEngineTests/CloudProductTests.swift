@@ -1,3 +1,4 @@
+import EngineTesting
 import LabTesting
 import ProgressGraph
 import Results

@@ -1,4 +1,5 @@
 import Checking
+import EngineTesting
 import GraphNodes
 import LabTesting
 import Primitives

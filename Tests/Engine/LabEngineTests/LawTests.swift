@@ -1,3 +1,4 @@
+import EngineTesting
 import LabEngine
 import LabTesting
 import Primitives

@@ -1,5 +1,6 @@
 import BookKeeperLog
 @testable import GraphFile
+import EngineTesting
 import KafkaLog
 import LabEngine
 import LabWorld

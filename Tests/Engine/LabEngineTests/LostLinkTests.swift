@@ -1,3 +1,4 @@
+import EngineTesting
 import GraphNodes
 import Primitives
 import ProgressGraph

@@ -1,4 +1,5 @@
 import ClusterModel
+import EngineTesting
 import GraphFile
 import GraphNodes
 import IdealLog
@@ -28,27 +29,12 @@ import Testing
     var testDescription: String { "\(sabotage): \(code.rawValue)" }
   }
 
-  static let queued = """
-    name: queued
-    channels: {orders: {kind: queue, lease: 5s, max_deliveries: 3, dlq: true}}
-    nodes:
-      web: {kind: client, do: [{send: orders, key: order_id}]}
-      worker: {trigger: orders, work: idempotent, do: [{write: row, key: order_id}, {effect: mail, key: order_id}]}
-    """
-
   static let inGroups = """
     name: in-groups
     channels: {orders: {kind: queue, fifo: true, lease: 5s}}
     nodes:
       web: {kind: client, do: [{send: orders, key: customer_id}]}
       worker: {trigger: orders, work: idempotent, do: [{write: balance}]}
-    """
-
-  static let called = """
-    name: called
-    nodes:
-      web: {kind: client, do: [{call: shop}]}
-      shop: {do: [{write: row}]}
     """
 
   static let undone = """
@@ -89,34 +75,26 @@ import Testing
       job: {kind: stream, trigger: clicks, do: [{write: total}]}
     """
 
-  /// The decision comes when the table has had time enough to take the fact in.
-  static let table = """
-    name: table
-    channels: {facts: {kind: topic}, view: {kind: table, from: facts, every: 1m}}
-    nodes:
-      web: {kind: client, do: [{publish: facts}, {call: reader, timeout: 1h}]}
-      reader: {do: [{compute: think, takes: 6m}, {read: view, max_age: 5m}, {effect: decision}]}
-    """
-
   static let mutants: [Mutant] = [
-    Mutant(code: .stale, sabotage: .neverCommits, machine: "view", graph: table),
+    Mutant(code: .stale, sabotage: .neverCommits, machine: "view", graph: SmallDesigns.table),
     Mutant(code: .stuck, sabotage: .neverCommits, machine: "job", graph: streamed),
-    Mutant(code: .lost, sabotage: .confirmsWithoutStoring, machine: "orders/broker", graph: queued),
-    Mutant(code: .lost, sabotage: .acknowledgesWithoutWork, machine: "worker", graph: queued),
+    Mutant(code: .lost, sabotage: .confirmsWithoutStoring, machine: "orders/broker", graph: SmallDesigns.queued),
+    Mutant(code: .lost, sabotage: .acknowledgesWithoutWork, machine: "worker", graph: SmallDesigns.queued),
     Mutant(
-      code: .lost, sabotage: .acknowledgesOnArrival, machine: "worker", graph: queued,
+      code: .lost, sabotage: .acknowledgesOnArrival, machine: "worker", graph: SmallDesigns.queued,
       crash: "{crash: worker, before: work}"),
     Mutant(
-      code: .stuck, sabotage: .neverRedelivers, machine: "orders/broker", graph: queued,
+      code: .stuck, sabotage: .neverRedelivers, machine: "orders/broker", graph: SmallDesigns.queued,
       crash: "{crash: worker, before: work}"),
     Mutant(
-      code: .parked, sabotage: .endsLeasesAtOnce, machine: "orders/broker", graph: queued,
+      code: .parked, sabotage: .endsLeasesAtOnce, machine: "orders/broker", graph: SmallDesigns.queued,
       crash: "{crash: worker, before: work}"),
-    Mutant(code: .dup, sabotage: .appliesTwice, machine: "worker", graph: queued),
+    Mutant(code: .dup, sabotage: .appliesTwice, machine: "worker", graph: SmallDesigns.queued),
     Mutant(
-      code: .dup, sabotage: .forgetsItsRows, machine: "worker", graph: queued, crash: "{crash: worker, after: work}"),
+      code: .dup, sabotage: .forgetsItsRows, machine: "worker", graph: SmallDesigns.queued,
+      crash: "{crash: worker, after: work}"),
     Mutant(
-      code: .partial, sabotage: .acknowledgesOnArrival, machine: "worker", graph: queued,
+      code: .partial, sabotage: .acknowledgesOnArrival, machine: "worker", graph: SmallDesigns.queued,
       crash: "{crash: worker, after: row}"),
     Mutant(
       code: .saga, sabotage: .forgetsItsUndos, machine: "plan", graph: undone,
@@ -127,7 +105,7 @@ import Testing
     Mutant(
       code: .diverge, sabotage: .forgetsItsSteps, machine: "desk", graph: decided,
       crash: "{crash: desk, during: a}", choices: leftThenRight),
-    Mutant(code: .orphan, sabotage: .swallowsReplies, machine: "shop", graph: called),
+    Mutant(code: .orphan, sabotage: .swallowsReplies, machine: "shop", graph: SmallDesigns.called),
   ]
 
   @Test(arguments: mutants)

@@ -1,3 +1,4 @@
+import EngineTesting
 import Primitives
 import ProgressGraph
 import Reporting

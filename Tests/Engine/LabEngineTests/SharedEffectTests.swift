@@ -1,3 +1,4 @@
+import EngineTesting
 import ProgressGraph
 import Results
 import Testing

@@ -1,3 +1,4 @@
+import EngineTesting
 import GraphNodes
 import Primitives
 import ProgressGraph
@@ -110,7 +111,7 @@ import Testing
     let text = Self.text(
       "{choose: {l: [{write: l}], r: [{write: r}]}, recorded: false}, {write: end}", expect: "{once: [end]}")
     let (_, graph) = try graph(text)
-    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    var search = FaultSearch(Deployment(graph, logs: .ideal))
     search.run()
     #expect(search.tally.observed[.stuck] != nil, "\(search.tally.observed)")
   }

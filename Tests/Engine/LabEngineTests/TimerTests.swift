@@ -1,3 +1,4 @@
+import EngineTesting
 import GraphNodes
 import Primitives
 import ProgressGraph
@@ -210,9 +211,9 @@ import Testing
       """
     let (_, graph) = try graph(text)
     let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, SearchOptions(seed: 1))
+    var search = FaultSearch(deployment)
     search.run()
-    let texts = search.selector.candidates.map(\.offer.fault.text)
+    let texts = search.loads[0].faults.selector.candidates.map(\.offer.fault.text)
     for expected in [
       "{crash: a, during: wait, restart: 1s}", "{crash: a, during: wait, restart: 1s, nth: 2}",
       "{crash: b, during: wait, restart: 1s}", "{crash: c, at: 1h, restart: 1s}",

@@ -1,4 +1,5 @@
 import ClusterModel
+import EngineTesting
 import GraphNodes
 import LabTesting
 import MachineContract

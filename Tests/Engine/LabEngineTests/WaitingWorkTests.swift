@@ -1,6 +1,7 @@
 import Checking
 import ClusterModel
 import CouplingAnalysis
+import EngineTesting
 import GraphNodes
 import MachineContract
 import Primitives
@@ -13,27 +14,6 @@ import Testing
 @testable import LabEngine
 @testable import Reporting
 @testable import Tracing
-
-/// One run of a small design on ideal logs, with what its report says.
-struct JudgedRun {
-  let report: ScenarioReport
-  let forecast: [AnomalyCode]
-
-  init(_ design: String, _ faults: String..., load: String? = nil) throws {
-    let (loaded, graph) = try graph(design)
-    let request = Lab.plan(loaded, scenario: nil, load: load, faults: faults, as: "--fault")
-    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
-    let ran = Lab.run(loaded, try #require(plan, "\(request)"), RunOptions(logs: .ideal))
-    report = try #require(ran.scenarios.first)
-    forecast = CouplingReport(graph).exposure.forecast
-    #expect(report.unstruck.isEmpty)
-  }
-
-  var outcome: [AnomalyCode] { report.outcome }
-  var violated: [String] { report.violated }
-  var findings: [String] { report.anomalies.map { "\($0.code.rawValue) \($0.subject) \($0.key)" } }
-  var paragraph: String { Epilogue(report).sentences.joined(separator: " ") }
-}
 
 /// Method: designs in which work outside any log waits with no limit, each beside one in which it does not.
 @Suite struct WaitingWorkTests {
@@ -207,4 +187,8 @@ struct JudgedRun {
     #expect(run.judgement.anomalies.count { $0.waits.cycleStart != nil } == 40)
     #expect(!cohorts.isMistaken && cohorts.verdict(settled: true, facts: run.facts) == run.judgement)
   }
+}
+
+extension JudgedRun {
+  var paragraph: String { Epilogue(report).sentences.joined(separator: " ") }
 }

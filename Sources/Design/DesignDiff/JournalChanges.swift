@@ -32,31 +32,12 @@ extension DesignDiff {
       guard after.indices.contains(index), old.phrase(of: step) == new.phrase(of: after[index]) else {
         return (step, after.indices.contains(index) ? after[index] : nil, false)
       }
-      let ways = Self.ways(from: after[index], in: new)
-      for way in Self.ways(from: step, in: old) {
-        guard let same = ways.first(where: { $0.name == way.name }) else { return (step, after[index], false) }
-        if let fork = fork(way.steps, same.steps, in: step) { return fork }
+      let blocks = new.blocks(of: after[index])
+      for block in old.blocks(of: step) {
+        guard let same = blocks.first(where: { $0.path == block.path }) else { return (step, after[index], false) }
+        if let fork = fork(block.steps, same.steps, in: step) { return fork }
       }
     }
     return before.count == after.count ? nil : parent.map { ($0, after[before.count], true) }
-  }
-
-  /// The steps nested in a step, by the name under which a run enters them.
-  private static func ways(from step: StepID, in graph: Graph) -> [(name: String, steps: [StepID])] {
-    let undo = graph[step].undo.map { [("undo", [$0])] } ?? []
-    switch graph[step].verb {
-    case .choose(let choose): return undo + choose.branches.map { ($0.name, $0.steps) }
-    case .transaction(let steps, _): return undo + [("tx", steps)]
-    case .each(_, let steps, _): return undo + [("each", steps)]
-    case .parallel(let branches, _): return undo + branches.enumerated().map { ("\($0.offset)", $0.element) }
-    case .wait(let wait): return undo + [("else", wait.otherwise)]
-    case .call(let call):
-      return undo + call.fallbacks.map { ($0.error.map(graph.word(for:)) ?? "on_error", $0.steps) }
-    case .read:
-      let branches = graph[step].row.map { [$0.found, $0.missing] + $0.cases.map(\.steps) } ?? [[], []]
-      return undo + branches.enumerated().map { (graph.name(ofBranch: $0.offset, of: step), $0.element) }
-    case .write: return undo + (graph[step].row?.otherwise.map { [("else", $0)] } ?? [])
-    case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop: return undo
-    }
   }
 }

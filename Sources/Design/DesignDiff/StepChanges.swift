@@ -97,10 +97,7 @@ extension DesignDiff {
 
   /// True for what somebody else can notice.
   private func hasConsequence(_ step: StepID) -> Bool {
-    switch new[step].verb {
-    case .call, .send, .publish, .write, .effect, .signal, .fail, .stop: true
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply: false
-    }
+    new[step].verb.hasSideEffect || new[step].verb.endsHandler
   }
 
   /// A reply that has overtaken the work. Durable nodes answer when they have stored the trigger.
@@ -143,13 +140,7 @@ extension DesignDiff {
 
   /// True where the steps inside come one after the other.
   private func isRow(_ step: StepID) -> Bool {
-    switch new[step].verb {
-    case .transaction, .each: true
-    case .read, .write: new[step].row != nil
-    case .compute, .call, .send, .publish, .effect, .checkpoint, .wait, .choose, .parallel, .signal, .reply, .fail,
-      .stop:
-      false
-    }
+    new[step].verb.isTransaction || new[step].row != nil || new[step].verb.forks && new[step].verb.iterations != nil
   }
 
   // MARK: Keys
@@ -164,14 +155,14 @@ extension DesignDiff {
     let (had, has) = (keys.0.map { !old.isFresh($0) } ?? false, keys.1.map { !new.isFresh($0) } ?? false)
     // One key that is new each time is as good as another: HW203 tells.
     guard had || has else { return nil }
-    switch new[other].verb {
-    case .call(let call):
+    switch new[other].verb.category {
+    case .call:
       if had, has { return .risky(change, because: "a request in flight is retried with a different key") }
-      let target = new[call.target].name
+      let target = new[other].verb.callee.map { new[new[$0].node].name } ?? new[other].label
       return has
         ? .safe(change, because: "`\(target)` can deduplicate a retry", by: "HW202")
         : .risky(change, because: "`\(target)` treats a retry as a new request", by: "HW202")
-    case .effect, .write:
+    case .effect:
       if !had { return .safe(change, because: "a repeat is deduplicated", by: "HW202") }
       if has {
         return .risky(
@@ -182,10 +173,9 @@ extension DesignDiff {
       return new[new[new[other].handler].node].work == .idempotent
         ? .risky(change, because: "a second trigger with the same `\(names.0 ?? "")` repeats it")
         : .risky(change, because: "a repeat is not deduplicated", by: "HW202")
-    case .send(let send): return orderRemark(change, had, names.0, channel: send.channel)
-    case .publish(let publish): return orderRemark(change, had, names.0, channel: publish.channel)
+    case .message: return new[other].verb.output.flatMap { orderRemark(change, had, names.0, channel: $0) }
     case .signal: return .risky(change, because: "it wakes another run, or none")
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail, .stop: return nil
+    case .query, .wait, .checkpoint, .reply, .exit, .group: return nil
     }
   }
 

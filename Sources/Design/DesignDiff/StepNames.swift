@@ -1,4 +1,3 @@
-import CouplingAnalysis
 import GraphFile
 import Primitives
 import ProgressGraph
@@ -26,29 +25,16 @@ extension Graph {
 
   /// Everything that decides whether, and how often, a step of a run is done: `refund`, `else`, `each`.
   func conditions(of step: StepID) -> [String] {
-    guard let parent = self[step].parent else { return [] }
-    let around = conditions(of: parent)
-    if self[parent].undo == step { return around + ["undo"] }
-    switch self[parent].verb {
-    case .choose(let choose): return around + choose.branches.filter { $0.steps.contains(step) }.map(\.name)
-    case .each: return around + ["each"]
-    case .wait: return around + ["else"]
-    case .call(let call):
-      return around + call.fallbacks.filter { $0.steps.contains(step) }.map { $0.error.map(word(for:)) ?? "on_error" }
-    case .read(let name, _, _):
-      let branch = self[parent].row?.branches.firstIndex { $0.contains(step) } ?? 0
-      return around + ["\(self.name(ofBranch: branch, of: parent)) \(self[name])"]
-    case .write(let name, _, _): return around + ["refused \(self[name])"]
-    case .parallel, .transaction, .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop:
-      return around
-    }
-  }
-
-  /// As a key of `on_error`.
-  func word(for error: Catch.Error) -> String {
-    switch error {
-    case .kind(let kind): kind.rawValue
-    case .named(let name): self[name]
+    blocks(around: step).reversed().compactMap { block in
+      let owner = self[block.owner]
+      switch block.kind {
+      case .transaction: return nil
+      case .strand: return owner.verb.iterations == nil ? nil : owner.keyword
+      case .fallback, .compensation: return block.name
+      case .alternative:
+        guard let row = owner.rowName else { return block.name }
+        return "\(owner.writesRow ? "refused" : block.name) \(self[row])"
+      }
     }
   }
 

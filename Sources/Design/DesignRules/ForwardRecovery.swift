@@ -56,10 +56,8 @@ extension Design {
     if graph[step].undo != nil { return true }
     if let access = graph[step].row, access.isGuarded || !access.branches.allSatisfy(\.isEmpty) { return true }
     if graph[step].verb.isUnconfirmed { return true }
-    return switch graph[step].verb {
-    case .call(let call): !call.isAwaited || call.onError != .fail || !call.catches.isEmpty
-    case .fail, .stop, .choose, .wait, .reply, .parallel, .each: true
-    case .compute, .read, .write, .effect, .send, .publish, .transaction, .checkpoint, .signal: false
-    }
+    let verb = graph[step].verb
+    if case .call(let call) = verb { return !call.isAwaited || call.onError != .fail || !call.catches.isEmpty }
+    return verb.isGroup ? !verb.isTransaction : [.exit, .wait, .reply].contains(verb.category)
   }
 }

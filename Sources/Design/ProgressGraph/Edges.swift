@@ -51,20 +51,15 @@ extension Graph {
   /// The edge that a step implies; nil for one that has to do with its own node alone.
   public func edge(of step: Step, _ routes: SignalRoutes) -> Edge? {
     let node = self[step.handler].node
-    switch step.verb {
-    case .call(let call):
+    if case .call(let call) = step.verb {
       return Edge(from: .node(node), to: .node(call.target), kind: .rpc, isOneWay: !call.isAwaited)
-    case .send(let send): return Edge(from: .node(node), to: .channel(send.channel), kind: kind(of: send.channel))
-    case .publish(let publish):
-      return Edge(from: .node(node), to: .channel(publish.channel), kind: kind(of: publish.channel))
-    case .read(_, let table?, _): return Edge(from: .channel(table), to: .node(node), kind: .topic)
-    case .signal(let name, _):
-      guard let target = routes.target(of: name, from: node), target != node else { return nil }
-      return Edge(from: .node(node), to: .node(target), kind: .rpc, isOneWay: true)
-    case .compute, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail,
-      .stop:
+    }
+    if let channel = step.verb.output { return Edge(from: .node(node), to: .channel(channel), kind: kind(of: channel)) }
+    if let table = step.verb.table { return Edge(from: .channel(table), to: .node(node), kind: .topic) }
+    guard case .signal(let name, _) = step.verb, let target = routes.target(of: name, from: node), target != node else {
       return nil
     }
+    return Edge(from: .node(node), to: .node(target), kind: .rpc, isOneWay: true)
   }
 
   /// Indexed by channel: where it or one of its readers parks records, each once.

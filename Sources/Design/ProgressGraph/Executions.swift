@@ -7,15 +7,15 @@ extension Graph {
     var executions = 1
     var current = self[step].parent
     while let parent = current, executions < 1_000_000 {
-      switch self[parent].verb {
-      case .choose(let choose): executions *= choose.loop ?? 1
-      case .each(let count, _, _): executions *= countsStrands ? count : 1
-      case .compute, .call, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .parallel,
-        .signal, .reply, .fail, .stop:
-        break
-      }
+      if countsStrands || !self[parent].verb.forks { executions *= self[parent].verb.iterations ?? 1 }
       current = self[parent].parent
     }
     return min(executions, 1_000_000)
+  }
+
+  /// True if the step is in a parallel branch that may not be awaited, so it can run after its handler has finished.
+  public func isLeftBehind(_ id: StepID) -> Bool {
+    guard let parent = self[id].parent else { return false }
+    return self[parent].verb.join ?? .all != .all || isLeftBehind(parent)
   }
 }

@@ -15,6 +15,7 @@ public final class GraphIndex: Sendable {
   private let reads: [[StepID]]
   private let callers: [[StepID]]
   private let steps: [[StepID]]
+  private let enclosingBlocks: [Block?]
   private let contexts: [StepContext]
   private let core: Set<NodeID>
   private let nodes: [String: NodeID]
@@ -51,7 +52,12 @@ public final class GraphIndex: Sendable {
     reads = grouped(graph.channels.count) { $0.verb.table }
     callers = grouped(graph.handlers.count) { $0.verb.callee }
     steps = grouped(graph.handlers.count) { $0.handler }
-    contexts = StepContext.all(in: graph)
+    var blocks: [Block?] = Array(repeating: nil, count: graph.steps.count)
+    for block in eachOnce(graph.steps.compactMap(\.parent)).flatMap(graph.blocks(of:)) {
+      for step in block.steps { blocks[step.index] = block }
+    }
+    enclosingBlocks = blocks
+    contexts = StepContext.all(in: graph, blocks: blocks)
     core = Set(graph.workflow.core)
     nodes = positions(graph.nodes.map(\.name))
     channels = positions(graph.channels.map(\.name))
@@ -68,6 +74,9 @@ public final class GraphIndex: Sendable {
   public func isCore(_ node: NodeID) -> Bool { core.contains(node) }
 
   public subscript(_ step: StepID) -> StepContext { contexts[step.index] }
+
+  /// The block that lists the step; nil at the top of a handler.
+  public func block(around step: StepID) -> Block? { enclosingBlocks[step.index] }
 
   /// All steps of a handler, nested ones included.
   public func steps(of handler: HandlerID) -> [StepID] { steps[handler.index] }

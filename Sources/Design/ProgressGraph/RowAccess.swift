@@ -107,12 +107,6 @@ extension Step {
   public var effect: NameID? { isTransition ? nil : verb.ownEffect }
 }
 
-extension Verb {
-  public var isStop: Bool { if case .stop = self { true } else { false } }
-  /// True if the verb ends its handler, as `stop` and `fail` do.
-  public var endsHandler: Bool { if case .fail = self { true } else { isStop } }
-}
-
 extension GraphIndex {
   /// The steps whose execution depends on whether `read` finds its row: those in its branches, and all later ones if a
   /// branch ends the handler.
@@ -152,11 +146,7 @@ extension Graph {
   }
 
   /// The key of the list that holds this branch of a row access: `else`, `found`, `missing`, or a state.
-  public func name(ofBranch branch: Int, of step: StepID) -> String {
-    guard let access = self[step].row, access.otherwise == nil else { return "else" }
-    guard branch > 1, let row = access.declared else { return branch == 0 ? "found" : "missing" }
-    return rows[row].name(of: access.cases[branch - 2].state)
-  }
+  public func name(ofBranch branch: Int, of step: StepID) -> String { inlineBlocks(of: step)[branch].name }
 
   /// What a step does with a declared row's state: `queued -> drawing`, `+1`, or `in drawing` for a scan.
   public func transition(of step: StepID) -> String? {

@@ -62,16 +62,6 @@ public enum Verb: Hashable, Sendable {
   case fail(reason: NameID)
   /// Ends the handler successfully; in a fan-out, its branch. An open transaction commits.
   case stop(reason: NameID)
-
-  /// True for a fan-out: what stands in it runs in strands.
-  public var forks: Bool {
-    switch self {
-    case .parallel, .each: true
-    case .compute, .call, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .signal,
-      .reply, .fail, .stop:
-      false
-    }
-  }
 }
 
 /// An RPC.

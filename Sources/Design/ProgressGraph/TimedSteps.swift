@@ -28,12 +28,9 @@ extension Graph {
   public func serverTimeout(of id: StepID) -> SimDuration? {
     let node = self[self[id].handler].node
     guard nodes[node.index].attemptKeeper == .server, self[id].isRecorded, !isInTransaction(id) else { return nil }
-    switch self[id].verb {
-    case .call(let call): return call.lateResult == .joins ? nil : call.timeout
-    case .compute(let takes): return takes == .immediately ? nil : nodes[node.index].stepTimeout
-    case .write, .effect, .send, .publish: return nodes[node.index].stepTimeout
-    case .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: return nil
-    }
+    if case .call(let call) = self[id].verb { return call.lateResult == .joins ? nil : call.timeout }
+    if case .compute(let takes) = self[id].verb, takes != .immediately { return nodes[node.index].stepTimeout }
+    return self[id].verb.isEffectOrMessage ? nodes[node.index].stepTimeout : nil
   }
 
   /// How long an attempt works before its effect happens, for a step with a `serverTimeout`. This is the step's
@@ -50,14 +47,9 @@ extension Graph {
 
   private func firstTimed(in steps: [StepID]) -> [StepID] {
     for id in steps where self[id].when == nil {
-      var found: [StepID] = []
-      switch self[id].verb {
-      case .call, .write, .effect, .send, .publish: if serverTimeout(of: id) != nil { found = [id] }
-      case .parallel(let branches, _): found = branches.flatMap(firstTimed)
-      case .choose(let choose): found = choose.branches.flatMap { firstTimed(in: $0.steps) }
-      case .each(_, let steps, _): found = firstTimed(in: steps)
-      case .compute, .read, .transaction, .checkpoint, .wait, .signal, .reply, .fail, .stop: break
-      }
+      if self[id].verb.hasSideEffect, serverTimeout(of: id) != nil { return [id] }
+      guard self[id].verb.isGroup else { continue }
+      let found = inlineBlocks(of: id).flatMap { firstTimed(in: $0.steps) }
       if !found.isEmpty { return found }
     }
     return []

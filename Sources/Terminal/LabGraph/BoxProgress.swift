@@ -74,12 +74,6 @@ extension [StepMark] {
   }
 }
 
-extension Graph {
-  func isCompensation(_ step: StepID) -> Bool {
-    self[step].parent.map { self[$0].undo == step || isCompensation($0) } ?? false
-  }
-}
-
 extension GlyphSet {
   var stored: String { pick("■", "#") }
   var inMemory: String { pick("□", "m") }

@@ -109,25 +109,19 @@ private struct HandlerClock {
   }
 
   private func time(of id: StepID) -> SimDuration? {
-    switch graph[id].verb {
-    case .compute(let takes): return takes.typical
-    case .call(let call): return time(of: call, at: id)
-    case .wait(let wait): return sum(wait.limit, time(of: wait.otherwise))
-    case .transaction(let steps, _): return time(of: steps)
-    case .choose(let choose):
-      return Self.slowest(choose.branches.map { time(of: $0.steps) }).map { $0 * Int64(choose.loop ?? 1) }
-    case .parallel(let branches, _): return Self.slowest(branches.map { time(of: $0) })
-    case .each(_, let steps, _): return time(of: steps)
-    case .send, .publish, .write, .read, .effect, .checkpoint, .signal, .reply, .fail, .stop: return .zero
-    }
+    let verb = graph[id].verb
+    let nested = Self.slowest(graph.inlineBlocks(of: id).map { time(of: $0.steps) })
+    if case .compute(let takes) = verb { return takes.typical }
+    if case .call(let call) = verb { return call.isAwaited ? sum(time(of: call, at: id), nested) : .zero }
+    if case .wait(let wait) = verb { return sum(wait.limit, nested) }
+    // Strands run at the same time, and the turns of a loop one after the other.
+    return verb.forks ? nested : nested.map { $0 * Int64(verb.iterations ?? 1) }
   }
 
   private func time(of call: Call, at step: StepID) -> SimDuration? {
-    guard call.isAwaited else { return .zero }
     guard let attempts = graph.ordinaryAttempts(of: step) else { return nil }
     let one = answer[call.handler.index].map { min(call.timeout, $0) } ?? call.timeout
-    let fallback = Self.slowest(call.fallbacks.map { time(of: $0.steps) })
-    return sum(graph.duration(of: step, attempts: attempts, each: one), fallback)
+    return graph.duration(of: step, attempts: attempts, each: one)
   }
 
   static func slowest(_ times: [SimDuration?]) -> SimDuration? {

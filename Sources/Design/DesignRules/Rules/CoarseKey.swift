@@ -67,11 +67,7 @@ enum CoarseKey: Rule {
   }
 
   private static func coarseKey(of step: StepID, _ graph: Graph) -> NameID? {
-    switch graph[step].verb {
-    case .write(_, let key, nil), .effect(_, let key): key
-    case .compute, .call, .send, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-      .signal, .reply, .fail, .stop:
-      nil
-    }
+    let verb = graph[step].verb
+    return verb.category == .effect && verb.version == nil ? verb.key : nil
   }
 }

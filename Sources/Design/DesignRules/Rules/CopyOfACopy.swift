@@ -58,11 +58,10 @@ enum CopyOfACopy: Rule {
   private static func copiedTable(in handler: HandlerID, _ design: Design) -> (StepID, ChannelID)? {
     var found: (StepID, ChannelID)?
     for step in design.index.steps(of: handler) {
-      switch design.graph[step].verb {
-      case .read(_, let table?, _): found = found ?? (step, table)
-      case .compute, .publish, .read, .transaction, .each, .parallel: continue
-      case .call, .send, .write, .effect, .checkpoint, .wait, .choose, .signal, .reply, .fail, .stop: return nil
-      }
+      let verb = design.graph[step].verb
+      if case .read(_, let table?, _) = verb { found = found ?? (step, table) }
+      if case .publish = verb { continue }
+      guard verb.category == .query || verb.isTransaction || verb.forks else { return nil }
     }
     return found
   }

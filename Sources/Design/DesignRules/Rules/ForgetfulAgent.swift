@@ -50,13 +50,9 @@ enum ForgetfulAgent: Rule {
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
       guard node.kind == .agent else { return nil }
-      switch graph[step].verb {
-      case .choose(let choose): return node.work == .durable ? nil : decision(step, choose, design)
-      case .call(let call): return toolCall(step, call, design)
-      case .compute, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .parallel, .each,
-        .signal, .reply, .fail, .stop:
-        return nil
-      }
+      if case .call(let call) = graph[step].verb { return toolCall(step, call, design) }
+      guard case .choose(let choose) = graph[step].verb, node.work != .durable else { return nil }
+      return decision(step, choose, design)
     } + uncountedRounds(in: design)
   }
 

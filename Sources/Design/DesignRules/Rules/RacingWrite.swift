@@ -52,16 +52,14 @@ enum RacingWrite: Rule {
     let callees = design.index.handlers(below: later.compactMap { graph[$0].verb.callee?.index })
     let called = callees.flatMap(design.index.steps(of:))
     return (later + called).allSatisfy { step in
-      switch graph[step].verb {
-      case .write, .effect: graph[step].verb.identity == race.field
-      case .call(let call):
-        graph[call.target].kind != .external && !graph[call.handler].steps.isEmpty
-          || graph[step].verb.key == race.field && graph[call.target].kind == .external
-            && graph[call.target].acceptsKeys
-      // The key of a message only selects a partition, and two attempts can decide differently.
-      case .send, .publish, .signal, .choose: false
-      case .compute, .read, .transaction, .checkpoint, .wait, .parallel, .each, .reply, .fail, .stop: true
+      let verb = graph[step].verb
+      if case .call(let call) = verb {
+        guard graph[call.target].kind == .external else { return !graph[call.handler].steps.isEmpty }
+        return call.key == race.field && graph[call.target].acceptsKeys
       }
+      if verb.category == .effect { return verb.identity == race.field }
+      // Two attempts can decide differently, and the key of a message only selects a partition.
+      return verb.isGroup ? verb.isTransaction || verb.forks : !verb.hasSideEffect
     }
   }
 

@@ -38,11 +38,11 @@ enum RemoteEffectInTransaction: Rule {
     return graph.stepIDs.compactMap { step in
       guard let transaction = design.index[step].transaction else { return nil }
       let name: String
-      switch graph[step].verb {
-      case .call(let call): name = graph[call.target].name
-      case .effect(let effect, _): name = graph[effect]
-      case .compute, .send, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-        .signal, .reply, .fail, .stop:
+      if case .call(let call) = graph[step].verb {
+        name = graph[call.target].name
+      } else if case .effect(let effect, _) = graph[step].verb {
+        name = graph[effect]
+      } else {
         return nil
       }
       return Finding(

@@ -134,16 +134,11 @@ private struct SagaPaths {
   private func canFail(_ step: StepID) -> Bool {
     let isDurable = design.node(of: step).work == .durable
     if let access = graph[step].row, access.isGuarded, access.otherwise == nil { return true }
-    switch graph[step].verb {
-    case .call(let call):
-      guard call.isAwaited, call.failsHandler() else { return false }
-      return !isDurable || graph.canGiveUp(at: step)
-    case .fail: return true
+    if case .fail = graph[step].verb { return true }
     // A process that dies before it leaves the group half done, unless its journal brings it back.
-    case .write, .effect, .publish, .send: return (!isDurable || graph.canGiveUp(at: step)) && members.contains(step)
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .stop:
-      return false
-    }
+    var canGiveUp: Bool { !isDurable || graph.canGiveUp(at: step) }
+    if case .call(let call) = graph[step].verb { return call.isAwaited && call.failsHandler() && canGiveUp }
+    return graph[step].verb.isEffectOrMessage && members.contains(step) && canGiveUp
   }
 
   /// Where the work goes on once this handler is through: behind the calls that wait for it, or behind the signals that

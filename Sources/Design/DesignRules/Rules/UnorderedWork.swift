@@ -62,15 +62,13 @@ enum UnorderedWork: Rule {
     var hasEffects = false
     var hasVersions = false
     for step in design.index.steps(of: handler) {
-      switch design.graph[step].verb {
       // Its `from` rejects what comes too late, and additions commute.
-      case .write where design.graph[step].isTransition && design.graph[step].row?.isAtomic == true: break
-      case .write(_, _, let version):
+      if design.graph[step].isTransition, design.graph[step].row?.isAtomic == true { continue }
+      if case .write(_, _, let version) = design.graph[step].verb {
         if version == nil { return true }
         hasVersions = true
-      case .call, .send, .publish, .effect: hasEffects = true
-      case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop:
-        break
+      } else if design.bearsWork(step) {
+        hasEffects = true
       }
     }
     return hasEffects && !hasVersions

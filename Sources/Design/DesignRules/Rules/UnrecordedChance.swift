@@ -42,19 +42,13 @@ enum UnrecordedChance: Rule {
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
       guard node.work == .durable else { return nil }
-      switch graph[step].verb {
-      case .choose(let choose) where choose.isRecorded == false:
+      if case .choose(let choose) = graph[step].verb, choose.isRecorded == false {
         return Finding(
           node.name, "`\(node.name)` can pick another branch in a replay, after the first one had effects",
           at: .step(step, key: "recorded"))
-      case .compute where ["now", "random", "uuid"].contains(graph[step].label):
-        return Finding(
-          node.name, "`\(graph[step].label)` changes in a replay, unless it is journaled", at: .step(step)
-        )
-      case .choose, .compute, .call, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait,
-        .parallel, .each, .signal, .reply, .fail, .stop:
-        return nil
       }
+      guard case .compute = graph[step].verb, ["now", "random", "uuid"].contains(graph[step].label) else { return nil }
+      return Finding(node.name, "`\(graph[step].label)` changes in a replay, unless it is journaled", at: .step(step))
     }
   }
 }

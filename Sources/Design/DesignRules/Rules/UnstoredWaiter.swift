@@ -81,14 +81,8 @@ enum UnstoredWaiter: Rule {
 
   /// Nil for a step that waits for no answer.
   private static func question(_ step: StepID, _ graph: Graph) -> Timeout? {
-    switch graph[step].verb {
-    case .wait(let wait):
-      if case .signal = wait.subject { return wait.timeout == nil ? .missing : .set }
-      return nil
-    case .send(let send): return send.replyTo == nil ? nil : Timeout.none
-    case .compute, .call, .publish, .write, .read, .effect, .transaction, .checkpoint, .choose, .parallel, .each,
-      .signal, .reply, .fail, .stop:
-      return nil
-    }
+    if case .send(let send) = graph[step].verb { return send.replyTo == nil ? nil : Timeout.none }
+    guard case .wait(let wait) = graph[step].verb, case .signal = wait.subject else { return nil }
+    return wait.timeout == nil ? .missing : .set
   }
 }

@@ -286,17 +286,14 @@ extension GraphAssembly {
     let routes = SignalRoutes(graph)
     for (index, step) in graph.steps.enumerated() {
       let node = graph[step.handler].node
-      switch step.verb {
-      case .signal(let name, _):
-        if let target = routes.target(of: name, from: node) {
-          completed.insert(Awaited(node: target, name: graph[name]))
-        } else if let item = sources.steps[index]["signal"] {
-          findings.warning(.unheardSignal, at: item, "nothing waits for `\(shortened(graph[name]))`")
-        }
-      case .send(let send): if let name = send.replyTo { completed.insert(Awaited(node: node, name: graph[name])) }
-      case .compute, .call, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel,
-        .each, .reply, .fail, .stop:
-        break
+      if case .send(let send) = step.verb, let name = send.replyTo {
+        completed.insert(Awaited(node: node, name: graph[name]))
+      }
+      guard case .signal(let name, _) = step.verb else { continue }
+      if let target = routes.target(of: name, from: node) {
+        completed.insert(Awaited(node: target, name: graph[name]))
+      } else if let item = sources.steps[index]["signal"] {
+        findings.warning(.unheardSignal, at: item, "nothing waits for `\(shortened(graph[name]))`")
       }
     }
     for (index, step) in graph.steps.enumerated() {

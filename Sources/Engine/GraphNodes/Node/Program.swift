@@ -139,16 +139,7 @@ public struct Program: Equatable, Sendable {
   /// True where a `tx` stands among the steps, however deep: then the file says itself what is one commit.
   private static func hasTransaction(_ steps: [StepID], in graph: Graph) -> Bool {
     steps.contains { id in
-      switch graph[id].verb {
-      case .transaction: true
-      case .choose(let choose): choose.branches.contains { hasTransaction($0.steps, in: graph) }
-      case .parallel(let branches, _): branches.contains { hasTransaction($0, in: graph) }
-      case .each(_, let steps, _): hasTransaction(steps, in: graph)
-      case .wait(let wait): hasTransaction(wait.otherwise, in: graph)
-      case .call(let call): if case .steps(let steps) = call.onError { hasTransaction(steps, in: graph) } else { false }
-      case .write, .read: graph[id].row?.branches.contains { hasTransaction($0, in: graph) } ?? false
-      case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop: false
-      }
+      graph.inlineBlocks(of: id).contains { $0.kind == .transaction || hasTransaction($0.steps, in: graph) }
     }
   }
 
@@ -176,12 +167,9 @@ public struct Program: Equatable, Sendable {
       isInTransaction = false
     case .choose(let choose):
       append(choose, id, in: graph)
-    case .call(let call):
+    case .call:
       instructions.append(.perform(id))
-      guard case .steps(let recovery) = call.onError else { break }
-      for steps in call.catches.isEmpty ? [recovery.indices] : call.catches.map(\.steps) {
-        appendFallback(Array(recovery[steps]), of: id, in: graph)
-      }
+      for block in graph.inlineBlocks(of: id) { appendFallback(block.steps, of: id, in: graph) }
     case .wait(let wait):
       instructions.append(.perform(id))
       if case .signal = wait.subject { waitsForSignals = true }

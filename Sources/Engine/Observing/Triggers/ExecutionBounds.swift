@@ -16,8 +16,6 @@ final class ExecutionBounds {
   private static let deepest = 100
 
   private let design: ObservedDesign
-  /// Indexed by step: the steps directly within it.
-  private var children: [[StepID]]
   private var bounds: [StepID: Int] = [:]
   /// The state of one computation: the steps to count, the handlers that lead to them, and the count of each fan-out.
   private var targets: Set<StepID> = []
@@ -25,13 +23,7 @@ final class ExecutionBounds {
   private var counts: [StepID: Int] = [:]
   private lazy var upstream = design.index.flow().reversed
 
-  init(_ design: ObservedDesign) {
-    self.design = design
-    children = design.graph.steps.map { _ in [] }
-    for step in design.graph.stepIDs {
-      if let parent = design.graph[step].parent { children[parent.index].append(step) }
-    }
-  }
+  init(_ design: ObservedDesign) { self.design = design }
 
   /// Counts all steps with the same effect together.
   subscript(step: StepID) -> Int {
@@ -62,7 +54,8 @@ final class ExecutionBounds {
         forked += inner
         if let undo = step.undo { waiting.append(undo) }
       } else {
-        waiting += children[id.index] + design.index.receivers(of: id).flatMap { design.graph[$0].steps }
+        waiting += design.graph.blocks(of: id).flatMap(\.steps)
+        waiting += design.index.receivers(of: id).flatMap { design.graph[$0].steps }
       }
     }
     return min(Self.unlimited, effects.count + forked)
@@ -89,17 +82,16 @@ final class ExecutionBounds {
   /// Nil for a step that starts no strands.
   private func count(inFanOut id: StepID, depth: Int) -> Int? {
     if let known = counts[id] { return known }
-    var (strands, times): ([[StepID]], Int) = ([], 1)
     let verb = design.graph[id].verb
-    if case .parallel(let branches, _) = verb { strands = branches }
-    if case .each(let count, let steps, _) = verb { (strands, times) = ([steps], count) }
-    if case .choose(let choose) = verb, let turns = choose.loop { (strands, times) = ([children[id.index]], turns) }
-    guard !strands.isEmpty else { return nil }
+    guard verb.forks || verb.iterations != nil else { return nil }
+    let blocks = design.graph.inlineBlocks(of: id).map(\.steps)
+    // The alternatives of a loop share each turn.
+    let strands = verb.forks ? blocks : [blocks.flatMap(\.self)]
     // A cycle through the fan-out finds this.
     counts[id] = Self.unlimited
     guard depth < Self.deepest else { return Self.unlimited }
     let sum = strands.reduce(0) { $0 + count(inStrand: $1, depth: depth + 1) }
-    counts[id] = min(Self.unlimited, min(Self.unlimited, sum) * times)
+    counts[id] = min(Self.unlimited, min(Self.unlimited, sum) * (verb.iterations ?? 1))
     return counts[id]
   }
 }

@@ -20,6 +20,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var decisions: [[BranchPlace]] = []
   /// Indexed by step: `Graph.nesting`.
   let nestings: [[StepID]]
+  /// Indexed by step: the blocks of a group, and none for other steps.
+  let groupBlocks: [[Block]]
   /// Indexed by step: `countCopies`. Empty unless a handler may skip steps.
   private(set) var copies: [Int] = []
   /// Indexed by step: the effects that a recognised key stands for. A transaction's inbox row covers the whole group.
@@ -104,6 +106,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     }
     hasRows = graph.hasRows
     nestings = graph.stepIDs.map { graph.nesting(of: $0) }
+    groupBlocks = graph.stepIDs.map { graph[$0].verb.isGroup ? graph.inlineBlocks(of: $0) : [] }
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
     requests = RequestCatalogue(index, names: names, flow: flow)
@@ -185,11 +188,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   }
 
   private func effects(recognisedAt step: StepID) -> [StepID] {
-    switch graph[step].verb {
-    case .transaction(let steps, _): steps.flatMap(effects(recognisedAt:))
-    case .write, .effect, .send, .publish: index[step].role == .forward && !graph[step].isTransition ? [step] : []
-    case .compute, .call, .read, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
-    }
+    if case .transaction(let steps, _) = graph[step].verb { return steps.flatMap(effects(recognisedAt:)) }
+    return graph[step].verb.isEffectOrMessage && index[step].role == .forward && !graph[step].isTransition ? [step] : []
   }
 
   /// Each event of a topic is an effect of its own, unless the file expects the topic itself only once.
@@ -255,7 +255,7 @@ package final class EffectCatalogue: @unchecked Sendable {
       if let undo = graph[current].undo { return undo }
       guard let parent = graph[current].parent, graph[parent].undo != current else { return nil }
       // Steps nested in a leaf run because it failed: its own undo does not take them back.
-      guard !isLeaf(parent) else { return nil }
+      guard graph[parent].verb.isGroup else { return nil }
       current = parent
     }
   }
@@ -275,13 +275,8 @@ package final class EffectCatalogue: @unchecked Sendable {
 
 extension GraphIndex {
   fileprivate func effectNames(of step: Step) -> [NameID] {
-    switch step.verb {
-    case .write(let effect, _, _), .effect(let effect, _): step.isTransition ? [] : [effect]
-    case .send(let send): named(send.channel)
-    case .publish(let publish): (publish.event.map { [$0] } ?? []) + named(publish.channel)
-    case .call(let call): graph[call.handler].steps.isEmpty ? named(graph[call.target].name) : []
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
-    }
+    if case .call(let call) = step.verb, graph[call.handler].steps.isEmpty { return named(graph[call.target].name) }
+    return [step.effect, step.verb.event].compactMap(\.self) + (step.verb.output.map(named) ?? [])
   }
 
   fileprivate func named(_ channel: ChannelID) -> [NameID] { named(graph[channel].name) }

@@ -99,25 +99,27 @@ extension EffectCatalogue {
     let step = graph[id]
     let hasBegun = path.work.begun.contains(id)
     // Whether a `when` matches is known only once the step began.
-    if step.isTransition || !hasBegun && (step.when != nil || path.isEnded && isLeaf(id)) { return 0 }
-    switch step.verb {
+    if step.isTransition || !hasBegun && (step.when != nil || path.isEnded && !step.verb.isGroup) { return 0 }
     // With a key it is one effect, whichever strands do it.
-    case .write(_, let key?, _), .effect(_, let key?):
-      return freshKeys.contains(key) ? path.strands : min(1, path.strands)
-    case .write, .effect, .send, .publish: return path.strands
-    case .transaction(let steps, _): return count(steps, on: path.ended(path.isEnded && !hasBegun))
-    case .choose(let choose): return count(choose, id, on: path)
-    case .parallel(let branches, let join):
-      return branches.reduce(0) { $0 + count($1, on: path.ended(path.isEnded || join != .all)) }
-    case .each(let times, let steps, let join):
-      return count(steps, on: path.ended(path.isEnded || join != .all).forked(times))
-    case .compute, .call, .read, .checkpoint, .wait, .signal, .reply, .fail, .stop: return 0
+    if step.verb.category == .effect, let key = step.verb.key, !freshKeys.contains(key) { return min(1, path.strands) }
+    if step.verb.isEffectOrMessage { return path.strands }
+    var expected = 0
+    for block in groupBlocks[id.index] {
+      switch block.kind {
+      case .alternative: return count(alternativesOf: id, on: path)
+      case .transaction: expected += count(block.steps, on: path.ended(path.isEnded && !hasBegun))
+      case .strand:
+        let strands = path.ended(path.isEnded || step.verb.join != .all).forked(step.verb.iterations ?? 1)
+        expected += count(block.steps, on: strands)
+      case .fallback, .compensation: break
+      }
     }
+    return expected
   }
 
   /// Each strand takes a branch of its own; of one that has not chosen the least is expected.
-  private func count(_ choose: Choose, _ id: StepID, on path: WorkPath) -> Int {
-    let branches = choose.branches.map(\.steps)
+  private func count(alternativesOf id: StepID, on path: WorkPath) -> Int {
+    let branches = groupBlocks[id.index].map(\.steps)
     let taken = branches.indices.filter { option in branches[option].contains { hasBegun($0, path.work.begun) } }
     var open = path.strands
     var expected = 0
@@ -132,14 +134,6 @@ extension EffectCatalogue {
     }
     if path.isEnded || open == 0 { return expected }
     return expected + (branches.map { count($0, on: path.with(strands: open)) }.min() ?? 0)
-  }
-
-  func isLeaf(_ step: StepID) -> Bool {
-    switch graph[step].verb {
-    case .transaction, .choose, .parallel, .each: false
-    case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .signal, .reply, .fail, .stop:
-      true
-    }
   }
 
   /// True when this step or one inside it began: branches may announce only their leaves.

@@ -28,7 +28,7 @@ extension Evidence {
       guard let outermost = path.last, isBehind(outermost, around) else { continue }
       let isCertain =
         path.allSatisfy { graph[$0].when == nil || work.begun.contains($0) }
-        && path.dropFirst().allSatisfy(catalogue.alwaysRunsItsSteps) && catalogue.index[step].role == .forward
+        && path.dropFirst().allSatisfy { graph[$0].verb.runsAllBlocks } && catalogue.index[step].role == .forward
       if graph[step].verb.endsHandler, isCertain || work.begun.contains(step) { break }
       if isCertain, !isDone(step, for: work) { return true }
     }
@@ -70,7 +70,7 @@ extension Evidence {
       steps.filter { catalogue.index[$0].role == .forward && (graph[$0].when == nil || work.begun.contains($0)) }
         .prefix { !graph[$0].verb.endsHandler }.allSatisfy { isDone($0, for: work) }
     }
-    if catalogue.alwaysRunsItsSteps(step) { return areDone(inner) }
+    if graph[step].verb.runsAllBlocks { return areDone(inner) }
     guard inner.contains(where: { catalogue.index[$0].branch != nil && !catalogue.reach(of: $0).isEmpty }) else {
       return true
     }
@@ -93,15 +93,9 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
-  fileprivate func alwaysRunsItsSteps(_ group: StepID) -> Bool {
-    if case .transaction = graph[group].verb { return true }
-    if case .parallel(_, .all) = graph[group].verb { return true }
-    return if case .each(_, _, .all) = graph[group].verb { true } else { false }
-  }
-
   /// How many times the enclosing `each` steps run this step; 1 if a `stop` or `fail` inside them can prevent that.
   func countCopies(of step: StepID) -> Int {
-    let groups = nestings[step.index].dropFirst().prefix(while: alwaysRunsItsSteps)
+    let groups = nestings[step.index].dropFirst().prefix { graph[$0].verb.runsAllBlocks }
     // Iterations that share one idempotency key apply one effect between them, so they count as one.
     guard let outermost = groups.last, graph[step].verb.key.map(freshKeys.contains) ?? true else { return 1 }
     let copies = graph.mostExecutions(of: step) / graph.mostExecutions(of: outermost)

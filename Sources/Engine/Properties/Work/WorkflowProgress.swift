@@ -156,7 +156,7 @@ private struct ProgressReader {
 
   /// Leaves of the way to the goal, and of every other way that the work has taken.
   private func isTold(_ id: StepID, _ work: WorkRecord) -> Bool {
-    catalogue.isLeaf(id) && (catalogue.index[id].role == .forward || work.begun.contains(id))
+    !catalogue.graph[id].verb.isGroup && (catalogue.index[id].role == .forward || work.begun.contains(id))
   }
 
   // MARK: Steps
@@ -177,18 +177,12 @@ private struct ProgressReader {
   }
 
   private func wait(at id: StepID) -> StepProgress.Wait? {
-    switch catalogue.graph[id].verb {
-    case .call(let call): .node(call.target)
-    case .send(let send): .channel(send.channel)
-    case .publish(let publish): .channel(publish.channel)
-    case .wait(let wait):
-      switch wait.subject {
-      case .duration: .timer
-      case .signal(let name): .signal(name)
-      }
-    case .compute, .write, .read, .effect, .transaction, .checkpoint, .choose, .parallel, .each, .signal, .reply, .fail,
-      .stop:
-      nil
+    let verb = catalogue.graph[id].verb
+    if case .call(let call) = verb { return .node(call.target) }
+    guard case .wait(let wait) = verb else { return verb.output.map { .channel($0) } }
+    return switch wait.subject {
+    case .duration: .timer
+    case .signal(let name): .signal(name)
     }
   }
 

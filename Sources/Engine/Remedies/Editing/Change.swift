@@ -113,43 +113,13 @@ extension Graph {
   /// The path of keys and list indices to this step in the file.
   func path(of id: StepID) -> [String] {
     func position(in steps: [StepID]) -> [String] { steps.firstIndex(of: id).map { [String($0)] } ?? [] }
-    guard let parent = self[id].parent else {
+    guard let block = block(around: id) else {
       let handler = self[self[id].handler]
       if let scan = scan(of: self[id].handler) { return path(of: scan) + ["do"] + position(in: handler.steps) }
       return ["nodes", self[handler.node].name] + (handler.name.map { ["handlers", $0] } ?? ["do"])
         + position(in: handler.steps)
     }
-    let above = path(of: parent)
-    if self[parent].undo == id { return above + ["undo"] }
-    switch self[parent].verb {
-    case .transaction(let steps, _): return above + ["tx"] + position(in: steps)
-    case .each(_, let steps, _): return above + ["do"] + position(in: steps)
-    case .wait(let wait): return above + ["else"] + position(in: wait.otherwise)
-    case .parallel(let branches, _):
-      let number = branches.firstIndex { $0.contains(id) } ?? 0
-      return above + ["parallel", String(number)] + position(in: branches[number])
-    case .choose(let choose):
-      let branch = choose.branches.first { $0.steps.contains(id) } ?? choose.branches[0]
-      return above + ["choose", branch.name] + position(in: branch.steps)
-    case .call(let call): return above + ["on_error"] + path(of: id, inFallbackOf: call)
-    case .write: return above + ["else"] + position(in: self[parent].row?.otherwise ?? [])
-    case .read:
-      let branches = self[parent].row?.branches ?? []
-      let branch = branches.firstIndex { $0.contains(id) } ?? 0
-      return above + (branch > 1 ? ["is"] : []) + [name(ofBranch: branch, of: parent)] + position(in: branches[branch])
-    case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop:
-      preconditionFailure("\(self[parent].label) has no steps in it")
-    }
-  }
-
-  private func path(of id: StepID, inFallbackOf call: Call) -> [String] {
-    guard case .steps(let steps) = call.onError, let position = steps.firstIndex(of: id) else { return [] }
-    guard let caught = call.catches.first(where: { $0.steps.contains(position) }) else { return [String(position)] }
-    let name =
-      switch caught.error {
-      case .kind(let kind): kind.rawValue
-      case .named(let name): self[name]
-      }
-    return [name, String(position - caught.steps.lowerBound)]
+    // An `undo` is one step, not a list.
+    return path(of: block.owner) + block.path + (block.kind == .compensation ? [] : position(in: block.steps))
   }
 }

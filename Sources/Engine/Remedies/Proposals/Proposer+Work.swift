@@ -37,13 +37,9 @@ extension Proposer {
   }
 
   private func fitsTransaction(_ id: StepID) -> Bool {
-    switch graph[id].verb {
-    case .write, .send, .publish, .read, .compute:
-      graph[id].undo == nil && !graph[id].isScan && !graph[id].verb.isUnconfirmed
-        && (graph[id].row?.branches ?? []).joined().allSatisfy(fitsTransaction)
-    case .stop: true
-    case .call, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: false
-    }
+    let step = graph[id]
+    guard step.verb.fitsTransaction, !step.isScan, !step.verb.isUnconfirmed else { return false }
+    return graph.blocks(of: id).allSatisfy { $0.kind == .alternative && $0.steps.allSatisfy(fitsTransaction) }
   }
 
   /// Proposals to wrap adjacent steps in a transaction (`tx`), where they include a write and can commit together.

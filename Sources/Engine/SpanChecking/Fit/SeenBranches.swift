@@ -28,10 +28,8 @@ struct SeenBranches {
     self.outline = outline
     branches = graph.stepIDs.map { step in
       var around: [StepID: Int] = [:]
-      for inner in graph.nesting(of: step) {
-        guard let parent = graph[inner].parent, graph[parent].undo != inner else { break }
-        guard case .choose(let choose) = graph[parent].verb else { continue }
-        around[parent] = choose.branches.firstIndex { $0.steps.contains(inner) }
+      for block in graph.blocks(around: step).prefix(while: { $0.kind != .compensation }) {
+        if case .choose = graph[block.owner].verb { around[block.owner] = block.position }
       }
       return around
     }

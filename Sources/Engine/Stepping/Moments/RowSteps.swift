@@ -33,14 +33,9 @@ extension Graph {
   /// A step's label, such as `paid-2 (write, row order_id, if unchanged)` or `else: too late (stop)`.
   func rowWords(of id: StepID) -> String {
     let step = self[id]
-    let branch = sequence(first: id) { self[$0].parent }.compactMap { inner -> String? in
-      guard let parent = self[inner].parent else { return nil }
-      return self[parent].row?.branches.firstIndex { $0.contains(inner) }.map {
-        "\(self.name(ofBranch: $0, of: parent)): "
-      }
-    }
+    let branch = blocks(around: id).first { $0.kind == .alternative && self[$0.owner].row != nil }
     // The label of a second write, `job-2`, would read as the name of a row.
-    let name = (branch.first ?? "") + (step.row?.declared.map { self[rows[$0].name] } ?? step.label)
+    let name = (branch.map { "\($0.name): " } ?? "") + (step.row?.declared.map { self[rows[$0].name] } ?? step.label)
     guard let row = step.row else { return step.verb.isStop ? "\(name) (stop)" : name }
     let condition = row.isConditional ? ", if unchanged" : ""
     return "\(name) (\(step.keyword)\(transition(of: id).map { " \($0)" } ?? ""), row \(self[row.field])\(condition))"

@@ -171,13 +171,8 @@ extension AttemptRecorder {
   }
 
   private func isTransactional(_ site: Site) -> Bool {
-    // A compensation runs after the transaction around its step has ended.
-    var step = site.step
-    while let parent = graph[step].parent {
-      if graph[parent].undo == step { return false }
-      if case .transaction = graph[parent].verb { return true }
-      step = parent
-    }
+    if graph.transaction(around: site.step) != nil { return true }
+    if graph.isCompensation(site.step) { return false }
     return deployment.program(of: site.work.handler).instructions.first == .begin(nil)
   }
 }
@@ -185,10 +180,6 @@ extension AttemptRecorder {
 extension Verb {
   /// True for the steps that have a span, except calls.
   fileprivate var isLocalOrMessage: Bool {
-    switch self {
-    case .send, .publish, .write, .read, .effect: true
-    case .compute, .call, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop:
-      false
-    }
+    if case .read = self { true } else { isEffectOrMessage }
   }
 }

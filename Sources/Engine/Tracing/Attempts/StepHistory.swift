@@ -82,10 +82,10 @@ package struct StepMarks: Equatable, Sendable {
     if self[step] == .notReached { self[step] = graph[step].verb.callee == nil ? .done : .failed }
     guard self[step] == .done else { return }
     if let parent = graph[step].parent, graph[parent].undo == step, self[parent] != .failed { self[parent] = .undone }
-    guard transaction(around: step, graph) == nil else { return }
+    guard graph.transaction(around: step) == nil else { return }
     let node = graph[graph[graph[step].handler].node]
     if node.work == .durable, graph[step].isJournaled {
-      for other in steps where self[other] == .done && (other == step || transaction(around: other, graph) == step) {
+      for other in steps where self[other] == .done && (other == step || graph.transaction(around: other) == step) {
         self[other] = .saved
       }
     } else if case .checkpoint = graph[step].verb, node.work != .transactional, node.kind != .stream {
@@ -98,16 +98,10 @@ package struct StepMarks: Equatable, Sendable {
   private func isUncommitted(_ step: StepID, _ graph: Graph) -> Bool {
     let isWrite = if case .write = graph[step].verb { true } else { false }
     guard isWrite || graph[step].verb.output != nil else { return false }
-    guard let transaction = transaction(around: step, graph) else {
+    guard let transaction = graph.transaction(around: step) else {
       return graph[graph[graph[step].handler].node].work == .transactional
     }
     return self[transaction] == .notReached || self[transaction] == .failed
-  }
-
-  /// Nil for a compensation, which runs after the transaction around its step has ended.
-  private func transaction(around step: StepID, _ graph: Graph) -> StepID? {
-    guard let parent = graph[step].parent, graph[parent].undo != step else { return nil }
-    return if case .transaction = graph[parent].verb { parent } else { transaction(around: parent, graph) }
   }
 }
 

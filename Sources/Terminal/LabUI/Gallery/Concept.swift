@@ -29,18 +29,12 @@ struct Concept: Sendable {
 
   static let all: [Concept] = [
     Concept("outbox", "transactional outbox, one commit") { graph in
-      graph.steps.contains { step in
-        // The branches of a row belong to the transaction around them.
-        var outer = step.parent
-        while let id = outer, graph[id].row != nil { outer = graph[id].parent }
-        guard case .transaction? = outer.map({ graph[$0].verb }) else { return false }
-        return step.verb.isPublication
-      }
+      graph.stepIDs.contains { graph[$0].verb.output != nil && graph.transaction(around: $0) != nil }
     },
     Concept("dual write", "two systems, no common commit") { graph in
       graph.handlers.contains { handler in
         let verbs = handler.steps.map { graph[$0].verb }
-        return [.none, .idempotent].contains(graph[handler.node].work) && verbs.contains(where: \.isPublication)
+        return [.none, .idempotent].contains(graph[handler.node].work) && verbs.contains { $0.output != nil }
           && verbs.contains { if case .write = $0 { true } else { false } }
       }
     },
@@ -86,16 +80,4 @@ struct Concept: Sendable {
     Concept("topic", "event, publish, subscribe, choreography") { $0.channels.contains { $0.kind == .topic } },
     Concept("table", "materialised view, changelog") { $0.channels.contains { $0.kind == .table } },
   ]
-}
-
-extension Verb {
-  /// True for what others are told by.
-  fileprivate var isPublication: Bool {
-    switch self {
-    case .send, .publish: true
-    case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail, .stop:
-      false
-    }
-  }
 }

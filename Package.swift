@@ -212,6 +212,7 @@ let tests: [Module] = [
   cold("LabTesting", "ClusterModel Screen"),
   cold("Logs/LogTesting", "LabTesting LogBench"),
   cold("Engine/EngineTesting", "LabTesting Reporting Stepping"),
+  test("LabTestingTests", "LabTesting"),
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),

@@ -1,14 +1,93 @@
 import Glibc
 
-/// How much of a long seeded sweep runs: all of it with `HEADWAY_SWEEP=full`, and otherwise a tenth.
+/// Which cases of a law or a table run. `HEADWAY_SWEEP` sets the level.
+///
+/// Every level includes the small sample. So CI tests what a plain `Scripts/test` runs, and whatever the small sample
+/// reaches is reached with every tenth.
 public enum Sweep {
-  public static let isComplete = getenv("HEADWAY_SWEEP").map { String(cString: $0) } == "full"
+  /// How much runs.
+  public enum Level: Equatable, Sendable {
+    /// The default: the same few cases each time.
+    case small
+    /// `0` to `9`. Together, the ten have every case.
+    case tenth(Int)
+    case full
+  }
 
-  /// How many of this many seeds run. At least one.
+  public static let level: Level = {
+    guard let level = Level(setting("HEADWAY_SWEEP")) else { fatalError("HEADWAY_SWEEP can be 0 to 9, or full") }
+    return level
+  }()
+
+  public static var isComplete: Bool { level == .full }
+
+  /// The seeds that run, of this many from `first`. `HEADWAY_FRESH_SEED=N` adds a tenth as many from N.
+  ///
+  /// - Parameter small: the size of the small sample; by default a fiftieth.
+  public static func seeds(_ all: Int, from first: UInt64 = 0, small: Int? = nil) -> [UInt64] {
+    level.seeds(all, small: small, fresh: UInt32(setting("HEADWAY_FRESH_SEED"))).map { first + $0 }
+  }
+
+  /// The cases of a list that run.
+  ///
+  /// - Parameter small: the size of the small sample; by default a fiftieth.
+  public static func sample<Case>(_ all: some Sequence<Case>, small: Int? = nil) -> [Case] {
+    level.sample(Array(all), small: small)
+  }
+
+  /// The rows of a table that CI runs whole.
+  ///
+  /// - Parameter small: the size of the small sample; by default a tenth.
+  public static func table<Row>(_ all: some Sequence<Row>, small: Int? = nil) -> [Row] {
+    level.table(Array(all), small: small)
+  }
+
+  /// The size of an input: all of it in a full sweep, and otherwise a tenth. For seeds use `seeds`, which rotates.
   public static func count(_ all: Int) -> Int { isComplete ? all : (all + 9) / 10 }
 
-  /// The seeds or cases that run: every tenth, from the first.
-  public static func sample<Seed>(_ all: some Sequence<Seed>) -> [Seed] {
-    all.enumerated().filter { isComplete || $0.offset.isMultiple(of: 10) }.map(\.element)
+  /// Inputs that are too large for any but a full sweep.
+  public static func ifComplete<Case>(_ cases: Case...) -> [Case] { isComplete ? cases : [] }
+
+  private static func setting(_ name: String) -> String { getenv(name).map { String(cString: $0) } ?? "" }
+}
+
+extension Sweep.Level {
+  init?(_ setting: String) {
+    switch setting {
+    case "": self = .small
+    case "full": self = .full
+    default:
+      guard let number = Int(setting), (0..<10).contains(number) else { return nil }
+      self = .tenth(number)
+    }
+  }
+
+  /// A tenth has consecutive seeds, because tests choose a generator by the seed's remainder.
+  func seeds(_ all: Int, small: Int?, fresh: UInt32?) -> [UInt64] {
+    let fixed = (0..<all).filter { $0 < small ?? (all + 49) / 50 || includes(tenth: $0 * 10 / all) }
+    let added = fresh.map { first in (0..<(all + 9) / 10).map { Int(first) + $0 } } ?? []
+    return (fixed + added).map(UInt64.init)
+  }
+
+  /// A tenth has every tenth case, because neighbours in a list are alike.
+  func sample<Case>(_ all: [Case], small: Int?) -> [Case] {
+    let fixed = Set(spread(small ?? (all.count + 49) / 50, of: all.count))
+    return all.indices.filter { fixed.contains($0) || includes(tenth: $0 % 10) }.map { all[$0] }
+  }
+
+  func table<Row>(_ all: [Row], small: Int?) -> [Row] {
+    self == .small ? spread(small ?? (all.count + 9) / 10, of: all.count).map { all[$0] } : all
+  }
+
+  private func includes(tenth: Int) -> Bool { self == .full || self == .tenth(tenth) }
+
+  /// One index from each of `size` equal parts. Its place in the part varies, or the sample of a table of all
+  /// combinations could have the same last column throughout.
+  private func spread(_ size: Int, of count: Int) -> [Int] {
+    let parts = min(size, count)
+    return (0..<parts).map { part in
+      let indices = part * count / parts..<(part + 1) * count / parts
+      return indices.lowerBound + part % indices.count
+    }
   }
 }

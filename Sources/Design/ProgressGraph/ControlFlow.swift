@@ -11,6 +11,13 @@ extension GraphIndex {
     return precedes(own.owner, later)
   }
 
+  /// True if an attempt cannot begin `earlier` once it has done `later`. Unlike `precedes`, it may skip `earlier`.
+  public func neverFollows(_ earlier: StepID, _ later: StepID) -> Bool {
+    guard earlier < later, !graph.isCompensation(earlier), !graph.isLeftBehind(earlier) else { return false }
+    let common = graph.nesting(of: earlier).filter(graph.nesting(of: later).contains)
+    return !common.contains { graph[$0].verb.forks || graph[$0].verb.iterations != nil }
+  }
+
   /// True for a step behind an unconditional `stop` or `fail`.
   public func isUnreachable(_ step: StepID) -> Bool {
     steps(of: graph[step].handler).contains { graph.ends([$0]) && precedes($0, step) }

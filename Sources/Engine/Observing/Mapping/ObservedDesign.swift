@@ -138,13 +138,14 @@ package final class ObservedDesign {
     }
   }
 
-  /// True if one attempt can never begin `first` after `second` is done.
-  func mustPrecede(_ first: StepID, _ second: StepID) -> Bool {
+  /// True if the spans of one attempt have to show these steps in this order.
+  func expectsOrder(_ first: StepID, _ second: StepID) -> Bool {
     guard first < second, isOrdered(first), isOrdered(second) else { return false }
-    guard graph[first].parent != nil, graph[second].parent != nil else { return true }
-    return graph.nesting(of: first).filter(graph.nesting(of: second).contains).allSatisfy { group in
-      if case .choose(let choose) = graph[group].verb { choose.loop == nil } else { false }
+    // A database library may send the statements of one transaction in any order.
+    let isOneCommit = graph.nesting(of: first).contains {
+      graph[$0].verb.isTransaction && graph.nesting(of: second).contains($0)
     }
+    return !isOneCommit && index.neverFollows(first, second)
   }
 
   private func isOrdered(_ step: StepID) -> Bool {

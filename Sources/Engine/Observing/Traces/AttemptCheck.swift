@@ -164,7 +164,7 @@ struct AttemptCheck {
         // A try that its engine has given up may come at any time, and so may a further statement on a table.
         let mayRecur = isDurable || first[0].span.role.isDatabase
         guard let begun = mayRecur ? first.first : first.last, isOver(done.span, before: begun.span),
-          design.mustPrecede(begun.steps[0], done.steps[0])
+          design.expectsOrder(begun.steps[0], done.steps[0])
         else { continue }
         let doubt: Certainty = mayRecur ? .refutable : []
         addOnce(.wrongOrder(done.steps[0], before: begun.steps[0]), [begun, done], doubt: doubt)

@@ -13,25 +13,26 @@ public struct RidesOut: Hashable, Sendable {
 
   public func includes(_ other: Edge.End) -> Bool { place ?? other == other }
 
-  /// The length of a crash, pause, outage or partition of the place; nil for any other fault.
-  public func outage(by fault: FaultKind) -> SimDuration? {
-    switch fault {
-    case .crash(_, _, .wipe), .slow, .skew, .deploy, .message, .poison, .hold, .redrive: nil
-    case .crash(let target, let restart, _): includes(target.place) ? restart ?? .forever : nil
-    case .pause(let target, let length): includes(target.place) ? length : nil
-    case .down(let node, let length): includes(.node(node)) ? length : nil
-    case .partition(let left, let right, _, let length): includes(left.place) || includes(right.place) ? length : nil
-    }
+  /// True for a crash, pause, outage or partition of the place, of any length.
+  public func concerns(_ fault: FaultKind) -> Bool {
+    fault.keyword.has(.unreachable) && !fault.wipesDisk && fault.targets.contains { includes($0.place) }
   }
 
   /// True if the run's faults are all such outages. Their lengths add up, because one may follow the other.
   public func applies(to faults: [FaultKind]) -> Bool {
-    let outages = faults.filter { !$0.isHold }.map { outage(by: $0) ?? .forever }
+    let outages = faults.filter { !$0.isHold }.map { concerns($0) ? $0.duration : .forever }
     return !outages.isEmpty && outages.reduce(.zero, +) <= length
   }
 }
 
 extension FaultTarget {
+  public var isReplica: Bool {
+    switch self {
+    case .logReplica, .journalReplica: true
+    case .node, .channel: false
+    }
+  }
+
   /// The node or channel that it belongs to.
   public var place: Edge.End {
     switch self {

@@ -157,11 +157,8 @@ public struct CausalChain: Equatable, Sendable {
 
 extension TraceEvent {
   fileprivate func isEvent(of fault: NamedFault) -> Bool {
-    let keywords: KeyValuePairs<Verb, String> = [
-      .paused: "pause", .slowed: "slow", .clockAhead: "skew", .poisoned: "poison", .severed: "partition",
-    ]
     let places = fault.names.map { $0.withoutInstance }
-    return keywords.allSatisfy { ($0.key == verb) == ($0.value == fault.keyword) }
+    return verb.mayBegin(fault.keyword)
       && (place == nil ? ends.isEmpty || ends.contains(where: places.contains) : places.first == node)
   }
 

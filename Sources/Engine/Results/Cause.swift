@@ -11,12 +11,12 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
   case poisonOrLostDisk
 
   package init(_ fault: FaultKind) {
-    switch fault {
-    case .redrive: self = .noFault
-    case .hold: self = .race
-    case .poison, .crash(_, _, .wipe): self = .poisonOrLostDisk
-    case .crash, .pause, .down, .slow, .partition, .message, .skew, .deploy:
-      self = fault.isLong ? .longOutage : .shortFault
+    if fault.keyword.has(.breaksNothing) {
+      self = fault.isHold ? .race : .noFault
+    } else if fault.isPoison || fault.wipesDisk {
+      self = .poisonOrLostDisk
+    } else {
+      self = FaultCondition.isLongOutage(fault) ? .longOutage : .shortFault
     }
   }
 

@@ -1,3 +1,5 @@
+package import ProgressGraph
+
 /// The coverage of a search: how much of the design it reached.
 public struct CoverageReport: Equatable, Codable, Sendable {
   public struct Part: Equatable, Codable, Sendable {
@@ -18,6 +20,8 @@ public struct CoverageReport: Equatable, Codable, Sendable {
   public var parts: [Part]
   /// The steps that only runs with a fault have reached, in file order. It takes a second fault to break them.
   public var afterFault: [String] = []
+  /// The faults that struck in some run. The crash of a replica does not count as a crash.
+  package var injected: [FaultKeyword] = []
 
   public init(parts: [Part]) { self.parts = parts }
 }

@@ -1,3 +1,5 @@
+package import ProgressGraph
+
 /// A fault that refers to its targets by name, so that it stays valid after an edit of the design, unlike ids.
 public struct NamedFault: Hashable, Codable, Sendable {
   /// One key of the fault. Only the target of a two-way partition has two values.
@@ -13,13 +15,13 @@ public struct NamedFault: Hashable, Codable, Sendable {
 
   /// A fault's kind, target and injection point, without its duration, which the fault search derives per design.
   public struct Site: Hashable, Codable, Sendable {
-    fileprivate let keyword: String
+    fileprivate let keyword: FaultKeyword
     fileprivate let names: [String]
     private let point: String
 
-    package var isPoison: Bool { keyword == "poison" }
+    package var isPoison: Bool { keyword == .poison }
 
-    package init(keyword: String, names: [String], point: String) {
+    package init(keyword: FaultKeyword, names: [String], point: String) {
       (self.keyword, self.names, self.point) = (keyword, names, point)
     }
   }
@@ -43,8 +45,8 @@ public struct NamedFault: Hashable, Codable, Sendable {
   public var isPoison: Bool { site?.isPoison == true }
   /// The nodes, channels and steps that it names, its target first.
   public var names: [String] { site?.names ?? [] }
-  package var keyword: String? { site?.keyword }
-  package var isRedrive: Bool { keyword == "redrive" }
+  package var keyword: FaultKeyword? { site?.keyword }
+  package var isRedrive: Bool { keyword == .redrive }
 
   /// A clause for a fault that had no effect on its run.
   package var unstruckWords: String { "\(text) \(isRedrive ? "found no dead letters" : "was never injected")" }

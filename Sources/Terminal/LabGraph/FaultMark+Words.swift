@@ -13,42 +13,43 @@ extension FaultMark {
       length.map { "\(who)was \(state) \($0.rounded)" } ?? "\(sign(glyphs)) \(who)\(state)"
     }
     return switch kind {
-    case .crashed: length == nil ? "\(sign(glyphs)) \(who)crashed at \((time - .start).rounded)" : "\(who)restarted"
-    case .paused: lasting("paused")
+    case .crash: length == nil ? "\(sign(glyphs)) \(who)crashed at \((time - .start).rounded)" : "\(who)restarted"
+    case .pause: lasting("paused")
     case .down: lasting("down")
     case .slow: lasting("slow")
-    case .cut: lasting("cut")
-    case .skewed: lasting("skewed")
-    case .poisoned: "\(sign(glyphs)) poisoned"
-    case .changed: "\(sign(glyphs)) new code"
-    case .lost: "\(sign(glyphs)) lost"
-    case .duplicated: "\(sign(glyphs)) duplicated"
-    case .delayed: "\(sign(glyphs)) delayed"
+    case .partition: lasting("cut")
+    case .skew: lasting("skewed")
+    case .poison: "\(sign(glyphs)) poisoned"
+    case .deploy: "\(sign(glyphs)) new code"
+    case .drop: "\(sign(glyphs)) lost"
+    case .duplicate: "\(sign(glyphs)) duplicated"
+    case .delay, .reorder, .hold: "\(sign(glyphs)) delayed"
+    case .redrive: "\(sign(glyphs)) redriven"
     }
   }
 
   /// One cell, for a line or a dot.
   func sign(_ glyphs: GlyphSet) -> String {
     switch kind {
-    case .crashed where length != nil: "!"
-    case .crashed, .lost: glyphs.pick("✗", "x")
-    case .paused: PlaceStatus.Health.paused.glyph(glyphs)
+    case .crash where length != nil: "!"
+    case .crash, .drop: glyphs.pick("✗", "x")
+    case .pause: PlaceStatus.Health.paused.glyph(glyphs)
     case .down: PlaceStatus.Health.down.glyph(glyphs)
-    case .slow, .delayed: glyphs.pick("≈", "%")
-    case .cut: glyphs.pick("╳", "X")
-    case .duplicated: glyphs.pick("◆", "&")
-    case .skewed, .poisoned, .changed: "!"
+    case .slow, .delay, .reorder, .hold: glyphs.pick("≈", "%")
+    case .partition: glyphs.pick("╳", "X")
+    case .duplicate: glyphs.pick("◆", "&")
+    case .skew, .poison, .deploy, .redrive: "!"
     }
   }
 
   /// The health of a place while the fault lasts; nil for a fault that leaves it up.
   var health: PlaceStatus.Health? {
     switch kind {
-    case .crashed: .crashed
-    case .paused: .paused
+    case .crash: .crashed
+    case .pause: .paused
     case .down: .down
     case .slow: .slow
-    case .skewed, .poisoned, .changed, .cut, .lost, .duplicated, .delayed: nil
+    case .skew, .poison, .deploy, .partition, .drop, .duplicate, .delay, .reorder, .hold, .redrive: nil
     }
   }
 

@@ -80,7 +80,7 @@ package struct PlaceStory {
     let glyph = status.health.glyph(state.glyphs)
     let who = isAlone ? "" : state.graph.name(of: place) + " "
     guard status.health == .up else {
-      let crash = state.moment.faults.first { $0.site == .place(place) && $0.kind == .crashed }
+      let crash = state.moment.faults.first { $0.site == .place(place) && $0.kind == .crash }
       let time = status.health == .crashed ? crash.map { " at \(($0.time - .start).rounded)" } : nil
       return add("\(glyph) \(who)\(status.health.word)\(time ?? "")", glyph, status.health.style)
     }

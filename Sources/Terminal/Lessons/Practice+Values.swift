@@ -138,7 +138,7 @@ extension Practice {
   }
 
   private func fits(_ fault: Fault, _ kind: String, _ place: String?) -> Bool {
-    (kind == "any" || fault.kind.keyword == kind)
+    (kind == "any" || fault.kind.keyword.rawValue == kind)
       && (place.map { session.names(in: fault).contains(where: [$0, withCurrentNames($0)].contains) } ?? true)
   }
 

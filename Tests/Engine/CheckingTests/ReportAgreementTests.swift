@@ -214,7 +214,7 @@ import Tracing
     var run = ScenarioReport(name: "x")
     run.faults = [
       NamedFault(
-        text: "{drop: a -> b, nth: 9}", entries: [], site: .init(keyword: "drop", names: ["a", "b"], point: ""))
+        text: "{drop: a -> b, nth: 9}", entries: [], site: .init(keyword: .drop, names: ["a", "b"], point: ""))
     ]
     run.unstruck = run.faults
     run.anomalies = [AnomalyReport(code: .dup, subject: "row", key: "a-1", count: 2, step: 4)]

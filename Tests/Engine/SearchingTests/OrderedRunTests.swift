@@ -67,7 +67,7 @@ struct OrderedRunTests {
   private func search(_ design: Graph, seed: UInt64, reusesRuns: Bool) -> (summary: String, work: Int) {
     let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
     let sites = ExecutionPath(.init(), number: 0, setup) { .goOn }.sites
-      .filter { !$0.offer.isLong && $0.offer.fault.length != nil }
+      .filter { !$0.offer.isLong && $0.offer.fault.kind.isFiniteOutage }
     let faults = seed.isMultiple(of: 2) ? [] : [sites[Int(seed) % sites.count].offer.fault]
     var run = setup.start(faults, .none)
     run.finish { .goOn }

@@ -99,6 +99,7 @@ enum Sample {
 /// Sample reports have no graph to resolve their faults in.
 extension NamedFault: ExpressibleByStringLiteral {
   public init(stringLiteral text: String) {
-    self.init(text: text, entries: [], site: text.contains("hold: ") ? nil : Site(keyword: "", names: [], point: text))
+    self.init(
+      text: text, entries: [], site: text.contains("hold: ") ? nil : Site(keyword: .crash, names: [], point: text))
   }
 }

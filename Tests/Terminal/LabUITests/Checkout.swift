@@ -95,7 +95,7 @@ enum Checkout {
         code: .dup, subject: "reserved",
         faults: [
           NamedFault(
-            text: "{crash: pay, after: work}", entries: [], site: .init(keyword: "crash", names: ["pay"], point: ""))
+            text: "{crash: pay, after: work}", entries: [], site: .init(keyword: .crash, names: ["pay"], point: ""))
         ], steps: 40, isDeclared: false)
     ]
     report.search = search

@@ -26,33 +26,33 @@ struct FaultReader {
   func read(_ item: Item, _ findings: inout Findings) -> Fault? {
     let kinds = (item.pairs ?? []).filter { StepTables.faults.table($0.name) != nil }
     guard kinds.count == 1, var pair = kinds.first, !pair.value.isEmpty, !pair.value.isFaulty else { return nil }
-    let instance = takeInstance(from: &pair, of: item, &findings)
+    guard let keyword = FaultKeyword(rawValue: pair.name) else { return nil }
+    let instance = keyword.has(.takesInstance) ? takeInstance(from: &pair, of: item, &findings) : nil
     let lasting = item["for"]?.duration ?? .seconds(10)
     let by = item["by"]?.duration ?? .seconds(1)
-    let target = process(of: pair, &findings)
+    let target = process(pair.value, of: keyword, &findings)
     let own = target.flatMap(node)
     var kind: FaultKind?
-    switch pair.name {
-    case "crash":
+    switch keyword {
+    case .crash:
       let restart = item["restart"]
       let delay = restart?.text == "never" ? nil : restart?.duration ?? .seconds(1)
       kind = target.map { .crash($0, restart: delay, disk: item["disk"]?.word(DiskFate.self) ?? .keep) }
-    case "pause": kind = target.map { .pause($0, for: lasting) }
-    case "down": kind = own.map { .down($0, for: lasting) }
-    case "slow": kind = own.map { .slow($0, by: by, for: lasting) }
-    case "skew": kind = own.map { .skew($0, by: by, for: lasting) }
-    case "poison": kind = poisoned(pair.value, &findings).map { .poison($0) }
-    case "partition": kind = partition(pair.value, lasting, &findings)
-    case "drop": kind = link(pair.value, &findings).map { .message(.drop, $0) }
-    case "duplicate": kind = link(pair.value, &findings).map { .message(.duplicate, $0) }
-    case "delay": kind = link(pair.value, &findings).map { .message(.delay(by: by), $0) }
-    case "reorder": kind = link(pair.value, &findings).map { .message(.reorder, $0) }
-    case "deploy": kind = own.flatMap { deploy(of: $0, item, &findings) }
-    case "hold": kind = target.flatMap { hold(at: $0, item, &findings) }
-    case "redrive": kind = redriven(pair.value, &findings).map { .redrive($0) }
-    default: kind = nil
+    case .pause: kind = target.map { .pause($0, for: lasting) }
+    case .down: kind = own.map { .down($0, for: lasting) }
+    case .slow: kind = own.map { .slow($0, by: by, for: lasting) }
+    case .skew: kind = own.map { .skew($0, by: by, for: lasting) }
+    case .poison: kind = poisoned(pair.value, &findings).map { .poison($0) }
+    case .partition: kind = partition(pair.value, lasting, &findings)
+    case .drop: kind = link(pair.value, &findings).map { .message(.drop, $0) }
+    case .duplicate: kind = link(pair.value, &findings).map { .message(.duplicate, $0) }
+    case .delay: kind = link(pair.value, &findings).map { .message(.delay(by: by), $0) }
+    case .reorder: kind = link(pair.value, &findings).map { .message(.reorder, $0) }
+    case .deploy: kind = own.flatMap { deploy(of: $0, item, &findings) }
+    case .hold: kind = target.flatMap { hold(at: $0, item, &findings) }
+    case .redrive: kind = redriven(pair.value, &findings).map { .redrive($0) }
     }
-    let point = point(of: item, pair, own: own, isTargetKnown: kind != nil, &findings)
+    let point = point(of: item, pair, keyword.points, own: own, isTargetKnown: kind != nil, &findings)
     guard let kind, let point else { return nil }
     var fault = Fault(kind: kind, point: point, nth: item["nth"]?.count ?? 1, text: FlowText.text(of: item))
     fault.instance = instance
@@ -62,9 +62,7 @@ struct FaultReader {
 
   /// Leaves `crash: mailer` of `crash: mailer/2`, and returns the number. The only instance is the whole node.
   private func takeInstance(from kind: inout Pair, of fault: Item, _ findings: inout Findings) -> Int? {
-    guard ["crash", "pause", "down", "slow"].contains(kind.name), let text = kind.value.text,
-      let name = InstanceName(text)
-    else { return nil }
+    guard let text = kind.value.text, let name = InstanceName(text) else { return nil }
     kind.value = Item(content: .scalar(name.node, isPlain: true), place: kind.value.place, typed: text)
     guard let id = nodes[name.node] else { return nil }
     name.check(kind, of: fault, in: graph[id], &findings)
@@ -123,7 +121,8 @@ struct FaultReader {
   // MARK: Points
 
   private func point(
-    of item: Item, _ kind: Pair, own: NodeID?, isTargetKnown: Bool, _ findings: inout Findings
+    of item: Item, _ kind: Pair, _ allowed: FaultKeyword.Points, own: NodeID?, isTargetKnown: Bool,
+    _ findings: inout Findings
   ) -> FaultPoint? {
     let pairs = (item.pairs ?? []).filter { ["at", "before", "during", "after"].contains($0.name) }
     if pairs.count > 1 {
@@ -132,7 +131,7 @@ struct FaultReader {
       return nil
     }
     guard let pair = pairs.first else {
-      guard ["crash", "pause", "deploy"].contains(kind.name) else { return .at(.start) }
+      guard allowed == .required else { return .at(.start) }
       findings.error(
         .faultPoint, at: kind.key, "`\(kind.name)` needs an injection point",
         hint: "add `at: 2s`, or `before`, `during` or `after` with a step or `work`")
@@ -252,12 +251,12 @@ struct FaultReader {
   }
 
   /// The process that a fault targets; nil for a fault of a step or a link.
-  private func process(of kind: Pair, _ findings: inout Findings) -> FaultTarget? {
-    guard let text = kind.value.text else { return nil }
-    return switch kind.name {
-    case "crash", "pause", "hold": target(kind.value, named: text, &findings)
-    case "down", "slow", "skew", "deploy": node(kind.value, text, &findings).map { .node($0) }
-    default: nil
+  private func process(_ item: Item, of keyword: FaultKeyword, _ findings: inout Findings) -> FaultTarget? {
+    guard let text = item.text else { return nil }
+    return switch keyword.target {
+    case .machine: target(item, named: text, &findings)
+    case .node: node(item, text, &findings).map { .node($0) }
+    case .step, .channel, .pair, .messages: nil
     }
   }
 

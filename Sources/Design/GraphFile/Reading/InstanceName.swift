@@ -26,7 +26,7 @@ struct InstanceName {
         hint: "the node's `instances` sets how many; \(whole)")
     }
     guard node.instances > 1 else { return }
-    if node.machineCount == 1, kind.name != "crash" {
+    if node.machineCount == 1, FaultKeyword(rawValue: kind.name) != .crash {
       let noun = node.kind == .client ? "client" : node.kind == .stream ? "stream job" : "durable node"
       findings.error(
         .conflictingKeys, at: kind.value, "a single instance of a \(noun) can only crash",

@@ -53,8 +53,8 @@ struct FindingEvidence {
       return violation.mechanism != .race && (reason != .repeatedForValue || !faults.isEmpty)
     case .race:
       return reason == .staleWrite || violation.faults.contains(where: \.isHold)
-        || reason == .repeatedForValue && faults.allSatisfy(\.takesTime)
-    case .slowWork: return faults.allSatisfy(\.takesTime)
+        || reason == .repeatedForValue && faults.allSatisfy { $0.keyword.has(.prolongsWork) }
+    case .slowWork: return faults.allSatisfy { $0.keyword.has(.prolongsWork) }
     // The triggers of a search are too few to tell a returning batch from the redelivery of one record.
     case .batchFailure: return false
     case .sharedKey: return reason == .keyShared || reason == .runShared
@@ -89,30 +89,9 @@ extension Graph {
 extension FaultKind {
   /// The replicas that the fault hits. A broker counts if it loses writes, as one does that holds its own log.
   fileprivate var logTargets: [FaultTarget] {
-    switch self {
-    case .crash(.channel(let channel), _, let disk): disk == .keep ? [] : [.channel(channel)]
-    case .crash(let target, _, _), .pause(let target, _): [target].filter(\.isReplica)
-    case .partition(let left, let right, _, _): [left, right].filter(\.isReplica)
-    case .down, .slow, .poison, .message, .skew, .deploy, .hold, .redrive: []
-    }
+    if case .crash(.channel, _, let disk) = self, disk != .keep { return targets }
+    return keyword.has(.unreachable) ? targets.filter(\.isReplica) : []
   }
 
   fileprivate var crashesLog: Bool { if case .crash = self { !logTargets.isEmpty } else { false } }
-
-  /// True if the fault can prolong an attempt without ending it.
-  fileprivate var takesTime: Bool {
-    switch self {
-    case .pause, .down, .slow, .partition, .skew, .hold, .message(.delay, _): true
-    case .crash, .poison, .message, .deploy, .redrive: false
-    }
-  }
-}
-
-extension FaultTarget {
-  fileprivate var isReplica: Bool {
-    switch self {
-    case .logReplica, .journalReplica: true
-    case .node, .channel: false
-    }
-  }
 }

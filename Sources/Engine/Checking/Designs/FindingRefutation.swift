@@ -67,8 +67,8 @@ struct FindingRefutation {
   private func missing(_ part: String) -> [String]? { report.coverage?.parts.first { $0.name == part }?.missing }
 
   private func wasTried(_ cause: RuleCause) -> Bool {
-    func struck(_ kinds: SearchCoverage.Kind...) -> Bool {
-      kinds.allSatisfy { missing("faultKinds")?.contains("\($0)") == false }
+    func struck(_ keywords: FaultKeyword...) -> Bool {
+      keywords.allSatisfy { report.coverage?.injected.contains($0) == true }
     }
     return switch cause {
     // An outage beyond `max_outage` may be what uses up the retries.

@@ -38,7 +38,7 @@ extension ViolationReport {
 
   /// True if all its runs need a fault that a team may well decide to live with.
   public var needsRareFault: Bool {
-    let rare: [FaultCondition] = [.longOutage, .poison, .duplicate, .skew]
+    let rare: [FaultCondition] = [.longOutage, .fault(.poison), .fault(.duplicate), .fault(.skew)]
     return !breaksRidesOut && conditions?.allSatisfy(rare.contains) == true
   }
 

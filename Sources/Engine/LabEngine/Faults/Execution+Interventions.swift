@@ -193,7 +193,7 @@ extension Execution {
   /// True for a fault that has struck and is yet to end, or never ends.
   private func lasts(_ position: Int) -> Bool {
     guard let number = witness.number(at: position), simulator.injector.hasInjected(number) else { return false }
-    return faults[position].length == nil || simulator.scheduledInjections.contains { $0.fault == number }
+    return !faults[position].kind.isFiniteOutage || simulator.scheduledInjections.contains { $0.fault == number }
   }
 
   /// What makes everything work again that is broken now.
@@ -231,10 +231,7 @@ extension Execution {
 extension Fault {
   /// Arranged at the very start: the machines know of it, and nobody can take it back.
   package var liesInWait: Bool {
-    switch kind {
-    case .poison, .message(.duplicate, .channel): true
-    case .crash, .pause, .down, .slow, .partition, .message, .skew, .deploy, .hold, .redrive: false
-    }
+    if case .message(.duplicate, .channel) = kind { true } else { kind.isPoison }
   }
 }
 

@@ -82,7 +82,7 @@ package struct FaultPlanner {
     var planned = PlannedFault<LabMachine>(trigger(of: fault, countedAt: nil))
     var start = SimDuration.zero
     for machine in deployment.machines(of: node) {
-      let restart = start + grace + .seconds(1)
+      let restart = start + fault.kind.duration
       planned.injections += [
         .init(after: start, .drain(machine)), .init(after: start + grace, .act(.crash(machine, .keepPending))),
         .init(after: restart, .act(.restart(machine))), .init(after: restart, .act(.accept(machine))),
@@ -231,9 +231,7 @@ extension Fault {
 
   fileprivate var hitsOnlyReplicas: Bool {
     guard case .at = point else { return false }
-    return switch kind {
-    case .crash(.logReplica, _, _), .pause(.logReplica, _), .partition(.logReplica, .logReplica, _, _): true
-    case .crash, .pause, .partition, .down, .slow, .poison, .message, .skew, .deploy, .hold, .redrive: false
-    }
+    return kind.keyword.has(.unreachable)
+      && kind.targets.allSatisfy { if case .logReplica = $0 { true } else { false } }
   }
 }

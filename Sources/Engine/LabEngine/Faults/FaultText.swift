@@ -39,7 +39,13 @@ public struct FaultText: Sendable {
     var targets = targets(of: fault.kind)
     if let instance = fault.instance { targets[0] += "/\(instance)" }
     let nth = entry("nth", fault.nth == 1 ? nil : "\(fault.nth)")
-    return [NamedFault.Entry(fault.kind.keyword, targets)] + (rest + [nth]).compactMap { $0 }
+    return [NamedFault.Entry(fault.kind.keyword.rawValue, targets)] + (rest + [nth]).compactMap { $0 }
+  }
+
+  /// The value of the fault's keyword.
+  package func target(of kind: FaultKind) -> String {
+    let names = targets(of: kind).map(Self.quoted)
+    return names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]"
   }
 
   /// One, or the two sides of a partition.
@@ -65,13 +71,8 @@ public struct FaultText: Sendable {
 
   package func site(of fault: Fault) -> NamedFault.Site {
     let entry = point(of: fault)
-    let moment = "\(entry.key): \(entry.values[0])"
-    let point =
-      switch fault.kind {
-      case .message: "message \(fault.nth)"
-      case .partition(_, _, let isOneWay, _): moment + (isOneWay ? ", one way" : "")
-      case .crash, .pause, .down, .slow, .skew, .poison, .deploy, .hold, .redrive: moment
-      }
+    var point = fault.kind.keyword.target == .messages ? "message \(fault.nth)" : "\(entry.key): \(entry.values[0])"
+    if case .partition(_, _, oneWay: true, _) = fault.kind { point += ", one way" }
     return NamedFault.Site(keyword: fault.kind.keyword, names: names(in: fault), point: point)
   }
 
@@ -125,7 +126,7 @@ public struct FaultText: Sendable {
 
   /// With its node in front, where the reader would take the bare name for something else.
   private func name(_ site: FaultPoint.Site, in kind: FaultKind) -> String {
-    func isTarget(_ node: NodeID) -> Bool { kind.targetNode == node }
+    func isTarget(_ node: NodeID) -> Bool { kind.targets.map(\.place) == [.node(node)] }
     switch site {
     case .work: return name(site)
     case .checkpoint(let job): return isTarget(job) ? name(site) : "\(graph[job].name)/checkpoint"
@@ -175,20 +176,6 @@ public struct FaultText: Sendable {
       }
     guard isAmbiguous, let handler = graph[step.handler].name else { return step.label }
     return "\(handler)/\(step.label)"
-  }
-}
-
-extension FaultKind {
-  fileprivate var targetNode: NodeID? {
-    switch self {
-    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _):
-      switch target {
-      case .node(let node), .journalReplica(let node, _): node
-      case .logReplica, .channel: nil
-      }
-    case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): node
-    case .poison, .partition, .message, .redrive: nil
-    }
   }
 }
 

@@ -54,7 +54,6 @@ extension Fault {
   /// True for a fault that never ends. Losing one of several instances for good is not such a fault: others take over.
   package func hasNoEnd(in graph: Graph) -> Bool {
     if case .crash(.node(let node), nil, _) = kind, instance != nil { return graph[node].instances == 1 }
-    if case .crash(_, nil, _) = kind { return true }
-    return if case .poison = kind { true } else { false }
+    return !kind.heals
   }
 }

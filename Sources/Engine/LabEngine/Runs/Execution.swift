@@ -316,7 +316,8 @@ package struct Execution: Sendable {
   /// The fault is over now, however long it was to last: the judge must not take it for one that outlasts everybody.
   package mutating func end(fault position: Int) {
     guard let number = witness.number(at: position) else { return }
-    faults[position].length = simulator.now - (simulator.injector.injectedAt(number) ?? .start)
+    let elapsed = simulator.now - (simulator.injector.injectedAt(number) ?? .start)
+    faults[position].kind = faults[position].kind.lasting(elapsed)
   }
 
   func isWithdrawn(_ position: Int) -> Bool { withdrawn.contains(position) }

@@ -6,20 +6,13 @@ package import Results
 
 /// How much of a design the runs of a search have been through.
 package struct SearchCoverage: Equatable, Codable, Sendable {
-  /// The kinds of fault that a search tries.
-  package enum Kind: Int, CaseIterable, Sendable {
-    case crash, replicaCrash, pause, down, partition, drop, duplicate, delay, reorder, poison, slow, skew
-
-    var name: String { self == .replicaCrash ? "crash of a replica" : "\(self)" }
-  }
-
   package private(set) var nodes: [Bool]
   package private(set) var steps: [Bool]
   /// The steps that a run without faults has reached.
   private var calmSteps: [Bool]
   private var halfPoints: [Bool]
   package private(set) var channels: [Bool]
-  private var kinds = Array(repeating: false, count: Kind.allCases.count)
+  private var kinds = Array(repeating: false, count: SearchedFault.all.count)
 
   package init(_ graph: Graph) {
     nodes = Array(repeating: false, count: graph.nodes.count)
@@ -32,7 +25,7 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
     judge.markReached(nodes: &nodes, steps: &steps, channels: &channels)
     if faults.allSatisfy(\.kind.isHold) { judge.markReached(nodes: &nodes, steps: &calmSteps, channels: &channels) }
     for fault in faults {
-      if let kind = Kind(of: fault) { kinds[kind.rawValue] = true }
+      if let position = SearchedFault(fault).position { kinds[position] = true }
       if case .during(.step(let step)) = fault.point { halfPoints[step.index] = true }
     }
   }
@@ -88,6 +81,7 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
     let workers = graph.nodeIDs.filter { !graph[$0].handlers.isEmpty }
     let edges = graph.edges()
     let halves = graph.stepIDs.filter { graph[graph[graph[$0].handler].node].work == .durable }
+    let injected = kinds.indices.filter { kinds[$0] }.map { SearchedFault.all[$0] }
     var report = CoverageReport(parts: [
       .init(name: "nodes", workers) { nodes[$0.index] ? nil : graph[$0].name },
       .init(name: "edges", edges) {
@@ -95,34 +89,14 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
       },
       .init(name: "steps", graph.stepIDs) { steps[$0.index] ? nil : texts.path(of: $0) },
       .init(name: "halfPoints", halves) { halfPoints[$0.index] ? nil : texts.path(of: $0) },
-      .init(name: "faultKinds", Kind.allCases) { kinds[$0.rawValue] ? nil : $0.name },
+      .init(name: "faultKinds", SearchedFault.all) { injected.contains($0) ? nil : $0.name },
     ])
+    report.injected = injected.filter { !$0.isOfReplica }.map(\.keyword)
     report.afterFault = graph.stepIDs.filter { step in
       steps[step.index] && !calmSteps[step.index] && !graph[step].verb.endsHandler
         && graph[graph[graph[step].handler].node].kind != .client
     }.map(texts.path)
     return report
-  }
-}
-
-extension SearchCoverage.Kind {
-  /// Nil for a deploy, which only scenarios inject, and for a hold or a redrive, which break nothing.
-  package init?(of fault: Fault) {
-    switch fault.kind {
-    case .deploy, .hold, .redrive: return nil
-    case .crash(.node, _, _), .crash(.channel, _, _): self = .crash
-    case .crash(.logReplica, _, _), .crash(.journalReplica, _, _): self = .replicaCrash
-    case .pause: self = .pause
-    case .down: self = .down
-    case .slow: self = .slow
-    case .skew: self = .skew
-    case .partition: self = .partition
-    case .poison: self = .poison
-    case .message(.drop, _): self = .drop
-    case .message(.duplicate, _): self = .duplicate
-    case .message(.delay, _): self = .delay
-    case .message(.reorder, _): self = .reorder
-    }
   }
 }
 

@@ -109,8 +109,8 @@ struct Diagnosis {
 
   /// The sum of the times for which the run's injected faults delay work.
   var outage: SimDuration {
-    faults.reduce(.zero) { sum, fault in
-      if case .slow(_, let delay, _) = fault.kind { sum + delay } else { sum + (fault.length ?? .zero) }
+    faults.map(\.kind).filter(\.isFiniteOutage).reduce(.zero) { sum, fault in
+      sum + (fault.keyword == .slow ? fault.addedDelay : fault.duration)
     }
   }
 

@@ -84,8 +84,8 @@ struct LoadRig: Sendable {
   {
     let spike = disturbance.kind == .spike ? disturbance.length : nil
     let fault = disturbance.fault(at: load(rate, lasting: .zero).end - .start + warmUp(rate), in: deployment)
-    let delay =
-      if case .at(let instant) = fault?.point { instant - .start + (fault?.length ?? .zero) } else { SimDuration.zero }
+    let outage = if let kind = fault?.kind, kind.isFiniteOutage { kind.duration } else { SimDuration.zero }
+    let delay = if case .at(let instant) = fault?.point { instant - .start + outage } else { SimDuration.zero }
     let patience = min(delay + max(.seconds(600), rate.time(for: 5_000)), rate.time(for: Load.mostTriggers / 2))
       .roundedUp
     var run = start(load(rate, spike: spike, lasting: patience), fault.map { [$0] } ?? [], seed)

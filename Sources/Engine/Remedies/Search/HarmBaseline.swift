@@ -20,8 +20,8 @@ final class HarmBaseline {
   private enum Key: Hashable {
     case exact(NamedFault.Site?, Cause?, same: [String]?, starts: [String]?)
     case site(NamedFault.Site?)
-    case target(keyword: String?, String?)
-    case kind(String?)
+    case target(keyword: FaultKeyword?, String?)
+    case kind(FaultKeyword?)
   }
 
   private let deployment: Deployment

@@ -16,20 +16,21 @@ extension FaultMenu {
       length = [from, to].compactMap(\.node).reduce(length, onPlatform)
     case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .deploy, .hold, .redrive: break
     }
-    guard let usual = short.fault.length, length > usual else { return nil }
+    let usual = short.fault.kind.duration
+    guard short.fault.kind.isFiniteOutage, length > usual else { return nil }
     var long = offer(short, lasting: length, variant: 1)
     long.isLong = true
     long.shortLength = usual
     // A message delay or replica crash changes nothing before its first deadline, so skip durations that short.
     if case .message = long.fault.kind { long.shortLength = .zero }
-    if SearchCoverage.Kind(of: long.fault) == .replicaCrash { long.shortLength = .zero }
+    if SearchedFault(long.fault) == .replicaCrash { long.shortLength = .zero }
     return long
   }
 
   /// A long pause in place of a crash. Retries pile up during the pause, and arrive after idempotency keys expire.
   func longPause(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
     guard forgetsKeys, case .crash(let target, _, .keep) = crash.fault.kind,
-      SearchCoverage.Kind(of: crash.fault) == .crash
+      SearchedFault(crash.fault) == .crash
     else { return nil }
     // Skip a crash of one instance if the node is simulated as one machine, where a single instance cannot pause.
     if crash.fault.instance != nil, let node = target.node, deployment.graph[node].machineCount == 1 { return nil }
@@ -52,8 +53,8 @@ extension FaultMenu {
   /// Shorter versions of a long fault, one for each duration that `run` (made with the long fault) shows to matter.
   package func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
     let injector = run.simulator.injector
-    guard long.isLong, let deadlines = run.deadlines, let length = long.fault.length,
-      let start = injector.injectedAt(injector.count - 1)
+    let length = long.fault.kind.duration
+    guard long.isLong, let deadlines = run.deadlines, let start = injector.injectedAt(injector.count - 1)
     else { return [] }
     var lengths = deadlines.lengths(shorterThan: length, from: start)
     // Drop the shortest duration: it only uses up retries, which the search's ordinary short fault already tests.
@@ -81,11 +82,12 @@ extension FaultMenu {
   func shortVariants(of long: FaultSite.Offer, besides tried: [FaultSite.Offer], outages: [SimDuration])
     -> [FaultSite.Offer]
   {
-    guard long.isLong, let longest = long.fault.length else { return [] }
+    guard long.isLong else { return [] }
+    let longest = long.fault.kind.duration
     var divisor: Int64 = 1
     // The delay of a slow node adds to its outage.
     if case .slow = long.fault.kind { divisor = 2 }
-    let known = tried.compactMap(\.fault.length)
+    let known = tried.map(\.fault.kind.duration)
     let lengths = outages.map { SimDuration.milliseconds($0.microseconds / 1_000 / divisor) }.sorted().withoutRepeats
     return lengths.filter { $0 > .zero && $0 < longest && !known.contains($0) }.enumerated().map {
       offer(long, lasting: $1, variant: tried.count + $0 + 2)
@@ -97,11 +99,12 @@ extension FaultMenu {
   func boundaryVariants(of base: FaultSite.Offer, besides tried: [FaultSite.Offer]) -> [FaultSite.Offer] {
     let expected = deployment.graph.expectations
     // A prolonged fault leaves these to its short version.
-    guard let length = base.fault.length, !base.isLong || base.shortLength ?? .zero == .zero else { return [] }
-    var lengths = expected.ridesOut.filter { $0.outage(by: base.fault.kind) != nil }.map(\.length)
+    guard base.fault.kind.isFiniteOutage, !base.isLong || base.shortLength ?? .zero == .zero else { return [] }
+    var lengths = expected.ridesOut.filter { $0.concerns(base.fault.kind) }.map(\.length)
     if expected.toleratesByFault { lengths.append(min(longOutage, FaultCondition.longestShortFault)) }
     if case .pause(.node(let node), _) = base.fault.kind { lengths = lengths.map { onPlatform($0, of: node) } }
-    return lengths.withoutRepeats.filter { new in new != length && !tried.contains { $0.fault.length == new } }
+    let known = ([base] + tried).map(\.fault.kind.duration)
+    return lengths.withoutRepeats.filter { !known.contains($0) }
       .enumerated().map { offer(base, lasting: $1, variant: tried.count + $0 + 2) }
   }
 
@@ -120,7 +123,7 @@ extension FaultMenu {
     -> FaultSite.Offer
   {
     var offer = FaultSite.Offer(fault: other.fault, rank: other.rank)
-    offer.fault.length = length
+    offer.fault.kind = other.fault.kind.lasting(length)
     if case .slow(let node, _, _) = offer.fault.kind {
       offer.fault.kind = .slow(node, by: delay ?? length, for: length)
     }

@@ -50,7 +50,7 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   /// - Parameter cluster: the cluster once no work is left in it; nil while work remains.
   func verdict(atRest cluster: Cluster<LabMachine>?) -> Judgement {
     var facts = RunFacts(missing: cluster.map(promises.missing) ?? [])
-    facts.conditions = [hasCrashed ? .crash : .race]
+    facts.conditions = [hasCrashed ? .fault(.crash) : .race]
     return judge.verdict(settled: cluster != nil, facts: facts)
   }
 

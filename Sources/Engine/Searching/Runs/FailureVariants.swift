@@ -66,7 +66,8 @@ extension SearchTally.Finding {
       guard let retention = settings.retention, retention < Channel.longRetention else { continue }
       // Poison delays a record without end, and another fault until the lease after it has expired.
       if case .poison = fault.kind { return .shortRetention }
-      if fault.length ?? .zero >= retention - min(retention, settings.lease) { return .shortRetention }
+      let outage = fault.kind.isFiniteOutage ? fault.kind.duration : .zero
+      if outage >= retention - min(retention, settings.lease) { return .shortRetention }
     }
     return .usual
   }
@@ -79,7 +80,7 @@ extension SearchTally.Way {
     branches = run.faults.isEmpty ? run.branches : []
     load = run.way / SearchTally.Place.pathsPerLoad
     if let fault = run.faults.first(where: { !$0.kind.isHold }) {
-      kind = run.faults.count > 1 ? .anyFault : FailureWay.Kind(fault.kind)
+      kind = run.faults.count > 1 ? .anyFault : FailureWay.Kind(fault.kind.keyword)
       places = kind == .anyFault ? [] : fault.kind.ends(in: graph)
     } else {
       kind = run.faults.isEmpty ? .noFault : .race
@@ -90,14 +91,14 @@ extension SearchTally.Way {
 
 extension FailureWay.Kind {
   /// Faults that differ only in their timing are one kind, or a change of latency would give a new way.
-  fileprivate init(_ fault: FaultKind) {
+  fileprivate init(_ fault: FaultKeyword) {
     self =
       switch fault {
       case .crash, .deploy: .crash
       case .down: .outage
-      case .partition, .message(.drop, _): .lostMessage
-      case .message(.duplicate, _), .redrive: .duplicate
-      case .pause, .slow, .skew, .message(.delay, _), .message(.reorder, _): .delay
+      case .partition, .drop: .lostMessage
+      case .duplicate, .redrive: .duplicate
+      case .pause, .slow, .skew, .delay, .reorder: .delay
       case .poison: .poison
       case .hold: .race
       }

@@ -74,7 +74,8 @@ struct FaultRunner: Sendable {
   private func result(of site: FaultSite, from snapshot: Trail, _ visited: Set<UInt64>, pace: () -> Pace) -> Result {
     var result = Result(tally: SearchTally(setup.deployment.graph))
     let offers = attempt(site, from: snapshot, visited, &result, pace: pace)
-    let untried = FaultHistory.tryLengths(offers.map { $0.fault.length }, thinning: options.scope != nil) { position in
+    let lengths = offers.map { $0.fault.kind.duration }
+    let untried = FaultHistory.tryLengths(lengths, thinning: options.scope != nil) { position in
       var shorter = site
       shorter.offer = offers[position]
       if result.tally.isComplete { _ = attempt(shorter, from: snapshot, visited, &result, pace: pace) }
@@ -90,7 +91,7 @@ struct FaultRunner: Sendable {
       if result.tally.isComplete { _ = attempt(other, from: snapshot, visited, &result, pace: pace) }
     }
     for offer in further { retry(with: offer) }
-    if site.offer.fault.length != nil, blamesLongOutage(result.tally) {
+    if site.offer.fault.kind.isFiniteOutage, blamesLongOutage(result.tally) {
       let variant = offers.count + further.count + 2
       retry(with: setup.menu.offer(site.offer, lasting: FaultCondition.longestShortFault, variant: variant))
     }

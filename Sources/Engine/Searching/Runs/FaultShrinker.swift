@@ -79,9 +79,10 @@ struct FaultShrinker {
       earlier.nth = nth
       return earlier
     }
-    if let length = fault.length, length > .seconds(1) {
+    let length = fault.kind.duration
+    if fault.kind.isFiniteOutage, length > .seconds(1) {
       var shorter = fault
-      shorter.length = max(.seconds(1), SimDuration(microseconds: length.microseconds / 2_000_000 * 1_000_000))
+      shorter.kind = fault.kind.lasting(.seconds(max(1, length.microseconds / 2_000_000)))
       variants.append(shorter)
     }
     return variants

@@ -17,9 +17,9 @@ struct RandomFaults: Sendable {
   /// The faults of one seed, in the order in which they were drawn. None where every coin fell the other way.
   func faults(_ seed: UInt64) -> [Fault] {
     var generator = SeededGenerator(seed: seed).fork(label: "swarm")
-    let isPossible = SearchCoverage.Kind.allCases.map { _ in generator.next(below: 2) == 0 }
+    let isPossible = SearchedFault.all.map { _ in generator.next(below: 2) == 0 }
     let possible = offers.map(\.fault).filter { fault in
-      SearchCoverage.Kind(of: fault).map { isPossible[$0.rawValue] } ?? false
+      SearchedFault(fault).position.map { isPossible[$0] } ?? false
     }
     guard !possible.isEmpty else { return [] }
     let texts = FaultText(graph: deployment.graph)
@@ -35,13 +35,10 @@ struct RandomFaults: Sendable {
 
   /// Nothing but points is tried by the systematic search: here a crash or an outage may begin between any two.
   private func moveToInstant(_ fault: inout Fault, _ generator: inout SeededGenerator) {
-    switch fault.kind {
-    case .crash, .pause, .down, .partition, .slow, .skew:
-      let milliseconds = UInt64(max(1, length.microseconds / 1_000))
-      fault.point = .at(.start + .milliseconds(Int64(generator.next(below: milliseconds))))
-      fault.nth = 1
-    case .poison, .message, .deploy, .hold, .redrive: break
-    }
+    guard [.required, .optional].contains(fault.kind.keyword.points) else { return }
+    let milliseconds = UInt64(max(1, length.microseconds / 1_000))
+    fault.point = .at(.start + .milliseconds(Int64(generator.next(below: milliseconds))))
+    fault.nth = 1
   }
 }
 

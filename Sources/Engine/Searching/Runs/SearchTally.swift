@@ -416,11 +416,9 @@ extension FaultKind {
   /// Ranks the faults that show the same anomaly, lowest first. Readers dismiss a network that duplicates a request,
   /// but they have all seen a retry after a lost reply or a crash.
   func implausibility(asCauseOf code: AnomalyCode?) -> Int {
-    switch self {
-    case .message(.duplicate, _): 2
-    case .message(.drop, _), .crash(.node, _, _), .hold, .redrive: 0
-    case .message, .crash, .pause, .down, .slow, .poison, .partition, .skew, .deploy: code == .dup ? 1 : 0
-    }
+    if keyword == .duplicate { return 2 }
+    if case .crash(.node, _, _) = self { return 0 }
+    return code == .dup && keyword != .drop && !keyword.has(.breaksNothing) ? 1 : 0
   }
 }
 

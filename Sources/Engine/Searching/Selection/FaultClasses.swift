@@ -57,20 +57,7 @@ struct FaultClasses {
   // MARK: Mapping a fault to the first of its symmetric parts
 
   private func first(like kind: FaultKind) -> FaultKind {
-    switch kind {
-    case .crash(let target, let restart, let disk): .crash(first(like: target), restart: restart, disk: disk)
-    case .pause(let target, let length): .pause(first(like: target), for: length)
-    case .down(let node, let length): .down(symmetry.first(like: node), for: length)
-    case .deploy, .hold, .redrive: kind
-    case .poison(let step): .poison(symmetry.first(like: step))
-    case .partition(let left, let right, let isOneWay, let length):
-      .partition(first(like: left), first(like: right), oneWay: isOneWay, for: length)
-    case .message(let fault, .link(let from, let to)):
-      .message(fault, .link(from: first(like: from), to: first(like: to)))
-    case .message(let fault, .channel(let channel)): .message(fault, .channel(symmetry.first(like: channel)))
-    case .slow(let node, let delay, let length): .slow(symmetry.first(like: node), by: delay, for: length)
-    case .skew(let node, let distance, let length): .skew(symmetry.first(like: node), by: distance, for: length)
-    }
+    kind.mapped(node: symmetry.first, channel: symmetry.first, step: symmetry.first)
   }
 
   private func first(like point: FaultPoint) -> FaultPoint {
@@ -87,15 +74,6 @@ struct FaultClasses {
     case .checkpoint(let node): .checkpoint(symmetry.first(like: node))
     case .work(let node): .work(symmetry.first(like: node))
     case .step(let step): .step(symmetry.first(like: step))
-    }
-  }
-
-  private func first(like target: FaultTarget) -> FaultTarget {
-    switch target {
-    case .node(let node): .node(symmetry.first(like: node))
-    case .channel(let channel): .channel(symmetry.first(like: channel))
-    case .logReplica(let channel, let number): .logReplica(symmetry.first(like: channel), number)
-    case .journalReplica(let node, let number): .journalReplica(symmetry.first(like: node), number)
     }
   }
 }

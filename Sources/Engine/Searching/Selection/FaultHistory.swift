@@ -59,8 +59,8 @@ struct FaultHistory: Sendable {
   /// - Parameters:
   ///   - lengths: one or more ascending series. Each is another fault, so its outcomes say nothing about the others.
   ///   - attempt: runs the length at this position, and returns `Outcome.kinds`.
-  static func tryLengths(_ lengths: [SimDuration?], thinning: Bool, attempt: (Int) -> UInt64?) -> Int {
-    let starts = lengths.indices.filter { $0 == 0 || lengths[$0] ?? .zero <= lengths[$0 - 1] ?? .zero }
+  static func tryLengths(_ lengths: [SimDuration], thinning: Bool, attempt: (Int) -> UInt64?) -> Int {
+    let starts = lengths.indices.filter { $0 == 0 || lengths[$0] <= lengths[$0 - 1] }
     return zip(starts, starts.dropFirst() + [lengths.count]).reduce(0) { untried, series in
       untried + trySeries(series.1 - series.0, thinning: thinning) { attempt(series.0 + $0) }
     }

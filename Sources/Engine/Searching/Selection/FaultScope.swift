@@ -36,16 +36,3 @@ package struct FaultScope: Sendable {
     }
   }
 }
-
-extension FaultKind {
-  /// The node or channel that the fault hits, or the two ends of its link.
-  package func ends(in graph: Graph) -> [FaultTarget] {
-    switch self {
-    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _): [target]
-    case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [.node(node)]
-    case .poison(let step): [.node(graph[graph[step].handler].node)]
-    case .partition(let left, let right, _, _), .message(_, .link(let left, let right)): [left, right]
-    case .message(_, .channel(let channel)), .redrive(let channel): [.channel(channel)]
-    }
-  }
-}

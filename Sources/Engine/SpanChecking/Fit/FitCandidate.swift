@@ -28,7 +28,7 @@ struct FitCandidate {
     doubts = [
       match.adoptions, match.vanishedNodes.count { node in !plan.faults.contains { $0.kind.crashes(node) } },
       unseen.count,
-      agreements.count { $0 == .loose }, match.oddDurations, plan.faults.reduce(0) { $0 + $1.kind.rarity },
+      agreements.count { $0 == .loose }, match.oddDurations, plan.faults.reduce(0) { $0 + $1.kind.keyword.rarity },
     ]
   }
 
@@ -109,14 +109,4 @@ extension TraceMatch {
 
 extension FaultKind {
   fileprivate func crashes(_ node: NodeID) -> Bool { if case .crash(.node(node), _, _) = self { true } else { false } }
-
-  /// Breaks ties: a lost or late message is an everyday event, and a network that repeats a request is not.
-  fileprivate var rarity: Int {
-    switch self {
-    case .message(.drop, _): 0
-    case .message(.delay, _), .pause, .slow, .hold: 1
-    case .crash, .down, .poison, .deploy, .redrive: 2
-    case .partition, .message(.duplicate, _), .message(.reorder, _), .skew: 3
-    }
-  }
 }

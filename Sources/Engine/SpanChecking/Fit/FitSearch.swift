@@ -91,13 +91,14 @@ struct FitSearch {
   /// Bisects the length of the closest outage of each kind, until as many calls fail as in the trace.
   private mutating func fitOutages(among candidates: [FitCandidate], pace: () -> Pace) -> [FitCandidate] {
     var found: [FitCandidate] = []
-    var kinds: [SearchCoverage.Kind?] = []
+    var kinds: [SearchedFault] = []
     for var candidate in candidates.sorted(by: { $0.missing.count < $1.missing.count }) where !isDone {
-      guard var fault = candidate.plan.faults.last, var length = fault.length.map({ $0.microseconds / 1_000 }),
-        !kinds.contains(SearchCoverage.Kind(of: fault)), kinds.count < 4
+      guard var fault = candidate.plan.faults.last, fault.kind.isFiniteOutage,
+        !kinds.contains(SearchedFault(fault)), kinds.count < 4
       else { continue }
       if case .message = fault.kind { continue }
-      kinds.append(SearchCoverage.Kind(of: fault))
+      kinds.append(SearchedFault(fault))
+      var length = fault.kind.duration.microseconds / 1_000
       // A real outage does not keep to the design's `max_outage`.
       var (low, high) = (Int64(0), max(menu.longOutage, .hours(24)).microseconds / 1_000)
       for _ in 0..<16 {
@@ -105,7 +106,7 @@ struct FitSearch {
         if surplus < 0 { low = length } else { high = length }
         guard surplus != 0, high - low > 1 else { break }
         length = min(4 * length, (low + high) / 2)
-        fault.length = .milliseconds(length)
+        fault.kind = fault.kind.lasting(.milliseconds(length))
         fault.text = menu.texts.text(of: fault)
         var plan = candidate.plan
         plan.faults[plan.faults.count - 1] = fault

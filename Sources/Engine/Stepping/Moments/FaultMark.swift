@@ -11,12 +11,9 @@ public struct FaultMark: Equatable, Sendable {
     /// For a message, from its sender to its receiver.
     case link(from: Edge.End, to: Edge.End)
   }
-  public enum Kind: Sendable {
-    case crashed, paused, down, slow, skewed, poisoned, changed, cut, lost, duplicated, delayed
-  }
 
   public var site: Site
-  public var kind: Kind
+  public var kind: FaultKeyword
   public var time: SimInstant
   /// The one instance or log replica that was hit, such as `2` or `log/1`; nil for the whole place.
   public var part: String?
@@ -43,17 +40,8 @@ struct FaultHistory {
     }
   }
 
-  private static let beginnings: [TraceEvent.Verb: FaultMark.Kind] = [
-    .crashed: .crashed, .wiped: .crashed, .paused: .paused, .refusing: .down, .slowed: .slow, .clockAhead: .skewed,
-    .poisoned: .poisoned, .codeChanged: .changed, .severed: .cut, .dropped: .lost, .duplicated: .duplicated,
-    .storingTwice: .duplicated, .delayed: .delayed, .heldBack: .delayed,
-  ]
-  private static let endings: [TraceEvent.Verb: FaultMark.Kind] = [
-    .restarted: .crashed, .resumed: .paused, .accepting: .down, .spedUp: .slow, .clockBack: .skewed, .healed: .cut,
-  ]
-
   private mutating func record(_ event: TraceEvent) {
-    guard let kind = Self.beginnings[event.verb] ?? Self.endings[event.verb], let site = site(of: event) else { return }
+    guard let kind = event.verb.begunFault ?? event.verb.endedFault, let site = site(of: event) else { return }
     let known = marks.firstIndex { $0.kind == kind && $0.site == site }
     guard event.kind == .fault else {
       if let known { marks[known].length = event.time - marks[known].time }

@@ -17,11 +17,11 @@ extension RunFile {
   }
 
   /// Which fault an action belongs to, by its verb; the others happen by themselves.
-  private static let culprits: [(verb: String, fault: String)] = [
-    ("crash", "crash"), ("restart", "crash"), ("pause", "pause"), ("resume", "pause"), ("refuse", "down"),
-    ("accept", "down"), ("late", "down"), ("sever", "partition"), ("heal", "partition"), ("poison", "poison"),
-    ("drop", "drop"),
-    ("duplicate", "duplicate"), ("twice", "duplicate"),
-    ("refuse", "deploy"), ("crash", "deploy"), ("restart", "deploy"), ("accept", "deploy"), ("change", "deploy"),
+  private static let culprits: [(verb: String, fault: FaultKeyword)] = [
+    ("crash", .crash), ("restart", .crash), ("pause", .pause), ("resume", .pause), ("refuse", .down),
+    ("accept", .down), ("late", .down), ("sever", .partition), ("heal", .partition), ("poison", .poison),
+    ("drop", .drop),
+    ("duplicate", .duplicate), ("twice", .duplicate),
+    ("refuse", .deploy), ("crash", .deploy), ("restart", .deploy), ("accept", .deploy), ("change", .deploy),
   ]
 }

@@ -82,7 +82,7 @@ import Testing
     let failing = try design("expect: {once: [charge]}")
     var report = failing.check()
     report.offerTolerances(of: failing.loaded, ResultDesign.options) { .goOn }
-    let offer = ToleranceOffer(anomaly: .lost, subject: "jobs", under: [.longOutage, .poison])
+    let offer = ToleranceOffer(anomaly: .lost, subject: "jobs", under: [.longOutage, .fault(.poison)])
     #expect(report.search?.violations.map(\.offer) == [offer])
     let entry = "{anomaly: LOST, of: jobs, under: [long_outage, poison], because: rare}"
     #expect(try design("expect: {once: [charge], tolerate: [\(entry)]}").verdict == .pass)

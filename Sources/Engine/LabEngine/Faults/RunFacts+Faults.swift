@@ -1,0 +1,43 @@
+import Primitives
+package import ProgressGraph
+package import Properties
+
+/// What the judge is told about the faults of a run.
+extension RunFacts {
+  /// - Parameter missing: the ids of the messages and invocations that no log holds any more.
+  package init(of faults: [Fault], in graph: Graph, missing: Set<UInt64>) {
+    // Poison fails one trigger, and keeps no other work waiting.
+    let waits = faults.filter { !$0.kind.isPoison }.map {
+      min($0.kind.duration + $0.kind.addedDelay, $0.takeover(in: graph))
+    }
+    let outage = waits.max() ?? .zero
+    self.init(
+      neverHeals: faults.contains(where: \.kind.isPoison) || outage == .forever, outage: outage, missing: missing)
+    isFaultless = faults.allSatisfy { $0.kind.keyword.has(.breaksNothing) }
+    let limits = graph.expectations.ridesOut
+    ridesOut = limits.indices.filter { limits[$0].applies(to: faults.map(\.kind)) }
+    conditions = graph.toleratedConditions(of: faults)
+  }
+}
+
+extension Fault {
+  /// The time until other instances do the work of its target. They never relieve a slow instance.
+  fileprivate func takeover(in graph: Graph) -> SimDuration {
+    guard case .node(let id) = kind.targets.first else { return .forever }
+    let node = graph[id]
+    if kind.keyword == .deploy { return node.machineCount > 1 ? .zero : .forever }
+    guard instance != nil, node.instances > 1, kind.keyword.has(.unreachable) else { return .forever }
+    return kind.keyword == .crash && node.machineCount == 1 ? node.takeover : .zero
+  }
+}
+
+extension Graph {
+  /// The conditions of a run with these faults that some tolerance names. Runs that differ in them are judged apart,
+  /// so a search must not take one for the other.
+  package func toleratedConditions(of faults: [Fault]) -> [FaultCondition] {
+    guard expectations.toleratesByFault else { return [] }
+    return FaultCondition.all(of: faults.map(\.kind)).filter { condition in
+      expectations.tolerate.contains { $0.under.contains(condition) }
+    }
+  }
+}

@@ -48,11 +48,6 @@ extension Graph {
     case .none, .window: return true
     }
   }
-
-  /// True if every workflow replay runs the step again, because it or an enclosing step has `recorded: false`.
-  public func isOutsideJournal(_ step: StepID) -> Bool {
-    sequence(first: step) { self[$0].parent }.contains { !self[$0].isRecorded }
-  }
 }
 
 extension Call {

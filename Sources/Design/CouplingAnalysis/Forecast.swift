@@ -367,16 +367,6 @@ extension Graph {
 }
 
 extension Verb {
-  /// No commit of the node covers it.
-  var isOutside: Bool {
-    switch self {
-    case .effect, .call: true
-    case .compute, .send, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail, .stop:
-      false
-    }
-  }
-
   fileprivate var waitsWithoutTimeout: Bool {
     if case .wait(let wait) = self { return wait.limit == nil }
     return if case .call(let call) = self { call.timeout == .forever } else { false }

@@ -34,7 +34,8 @@ public struct WiredCall: Equatable, Sendable {
 public struct Wiring: Sendable {
   public let graph: Graph
   public let index: GraphIndex
-  public let guards: RowGuards
+  public let protections: Protections
+  public var guards: RowGuards { protections.guards }
   /// Every call, in the order of the file.
   public let calls: [WiredCall]
   private let callsByCaller: [HandlerID: [WiredCall]]
@@ -51,7 +52,7 @@ public struct Wiring: Sendable {
   public init(_ graph: Graph) {
     self.graph = graph
     let index = GraphIndex(graph)
-    guards = RowGuards(index)
+    protections = Protections(index)
     self.index = index
     calls = Self.calls(in: index)
     callsByCaller = Dictionary(grouping: calls, by: \.caller)

@@ -89,28 +89,24 @@ extension Design {
     }
   }
 
-  /// True for an effect that its receiver recognises when it comes a second time.
-  ///
-  /// A key made anew for each attempt counts here: that mistake has a rule of its own.
+  func protection(of step: StepID) -> Protection { coupling.wiring.protections[step] }
+
+  /// False for a write or an effect that the rules report when its handler can run again.
   func isRecognised(_ step: StepID) -> Bool {
+    guard graph[step].verb.ownEffect != nil else { return true }
+    // A provider's key depends on the call, so the rules judge it there.
+    return !protection(of: step).subtracting(.providerKey).isEmpty || onlySetsRow(step) || isLeftToOtherChecks(step)
+  }
+
+  /// True for an unprotected step with which the rules are lenient on purpose. A key that protects nothing has its own
+  /// rules, and `work` leaves a gap so narrow that only a run of the search should report it.
+  private func isLeftToOtherChecks(_ step: StepID) -> Bool {
     let node = node(of: step)
-    if isInInbox(step) || isMarked(step) || onlySetsRow(step) { return true }
+    if graph[step].verb.identity != nil { return true }
+    if isWrite(step) { return node.work != .none }
     // Behind a mapping each delivery starts a new execution of a durable function, with an empty journal.
-    if graph.isOnPlatform, node.kind == .function, node.work == .durable, node.startMemory == .none,
-      case .effect(_, nil) = graph[step].verb
-    {
-      return false
-    }
-    switch graph[step].verb {
-    // A stream job's state is rewound together with the offset of what it has read.
-    case .write(_, let key, let version):
-      return key != nil || version != nil || node.work != .none || node.kind == .stream && node.state == .rewound
-    // No commit of the node's own covers what happens outside of it.
-    case .effect(_, let key): return key != nil || node.work == .idempotent || node.work == .durable
-    case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail, .stop:
-      return true
-    }
+    let startsWithEmptyJournal = graph.isOnPlatform && node.kind == .function && node.startMemory == .none
+    return node.work == .durable && !startsWithEmptyJournal
   }
 
   /// The writes and effects of a handler that only the id of its trigger protects.
@@ -131,15 +127,8 @@ extension Design {
       && !index.steps(of: graph[step].handler).contains { graph[$0].readsRow && guards.isSameRow($0, step) }
   }
 
-  /// True for a step that the mark of a row keeps from being repeated. A journal goes on behind the guard.
-  func isMarked(_ step: StepID) -> Bool { node(of: step).work != .durable && guards.preventsRepeat(of: step) }
-
-  /// True for a write that one commit holds together with the note that its trigger is done.
-  func isInInbox(_ step: StepID) -> Bool {
-    guard let transaction = index[step].transaction, case .transaction(_, dedup: true) = graph[transaction].verb
-    else { return false }
-    return isWrite(step)
-  }
+  /// True for a step that the mark of a row keeps from being repeated.
+  func isMarked(_ step: StepID) -> Bool { protection(of: step).contains(.rowGuard) }
 
   func isWrite(_ step: StepID) -> Bool {
     if case .write = graph[step].verb { return true }

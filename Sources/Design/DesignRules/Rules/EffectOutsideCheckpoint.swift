@@ -60,7 +60,8 @@ enum EffectOutsideCheckpoint: Rule {
     case .effect(let name, nil): return graph[name]
     case .write(let name, _, nil):
       let node = design.node(of: step)
-      return node.state == .kept && node.work == .none && !design.isInInbox(step) ? graph[name] : nil
+      let isCovered = node.work != .none || !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox])
+      return isCovered ? nil : graph[name]
     case .send(let send):
       return send.key == nil && design.index[step].transaction == nil ? graph[send.channel].name : nil
     case .effect, .compute, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,

@@ -64,12 +64,8 @@ enum UnrepeatableCompensation: Rule {
   /// already, so here the gap counts.
   private static func isRepeatable(_ step: StepID, _ design: Design) -> Bool {
     guard design.isRecognised(step) else { return false }
-    switch design.graph[step].verb {
-    case .effect(_, key: nil), .write(_, key: nil, version: nil):
-      return design.node(of: step).work != .durable || design.isInInbox(step)
-    case .effect, .write, .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel,
-      .each, .signal, .reply, .fail, .stop:
-      return true
-    }
+    let verb = design.graph[step].verb
+    let reliesOnJournal = verb.ownEffect != nil && verb.identity == nil && design.node(of: step).work == .durable
+    return !reliesOnJournal || design.protection(of: step).contains(.inbox)
   }
 }

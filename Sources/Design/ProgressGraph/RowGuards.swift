@@ -1,5 +1,4 @@
 public import Primitives
-import ProgressGraph
 
 /// Finds the steps that cannot run twice because the handler first checks a database row.
 ///
@@ -7,7 +6,7 @@ import ProgressGraph
 /// row. A guard and its mark protect a step only if no second attempt can pass the guard before the mark is written.
 /// That requires a lock, a concurrency of one, or a conditional mark before the step.
 public struct RowGuards: Sendable {
-  public enum Protection: Comparable, Sendable {
+  public enum Marking: Comparable, Sendable {
     /// The write that marks a step as done comes after the step, so a crash between the two repeats the step.
     case markedLater
     /// The write that marks a step as done comes before the step, so a crash between the two skips the step.
@@ -22,10 +21,15 @@ public struct RowGuards: Sendable {
   private let index: GraphIndex
   private var graph: Graph { index.graph }
   /// How a row check keeps each step from running twice. Used only for lookup, never iterated.
-  private var protections: [StepID: Protection] = [:]
+  private var protections: [StepID: Marking] = [:]
+  private let wholeTransactions: Set<HandlerID>
 
   init(_ index: GraphIndex) {
     self.index = index
+    wholeTransactions = Set(
+      index.graph.nodes.filter { $0.work == .transactional }.flatMap(\.handlers).filter { handler in
+        !index.steps(of: handler).contains { index[$0].transaction != nil }
+      })
     for handler in graph.handlerIDs {
       for (read, mark) in rewrites(in: handler) {
         for step in index.forwardSteps(of: handler) {
@@ -43,7 +47,7 @@ public struct RowGuards: Sendable {
   }
 
   /// How a row check keeps a second run of the handler from repeating the step; nil if no row check does.
-  public subscript(_ step: StepID) -> Protection? { protections[step] }
+  public subscript(_ step: StepID) -> Marking? { protections[step] }
 
   /// True if a row check keeps a second run of the handler from repeating the step, even after a crash.
   public func preventsRepeat(of step: StepID) -> Bool { (self[step] ?? .markedLater) != .markedLater }
@@ -116,7 +120,7 @@ public struct RowGuards: Sendable {
     return transaction == index[other].transaction
   }
 
-  private func protection(of step: StepID, byClaim claim: StepID) -> Protection? {
+  private func protection(of step: StepID, byClaim claim: StepID) -> Marking? {
     guard !isSkippedByInbox(claim, before: step) else { return nil }
     let isGated = isGated(step, by: claim)
     if step == claim || commitTogether(step, claim) {
@@ -126,7 +130,7 @@ public struct RowGuards: Sendable {
       ? index[claim].transaction.map { $0 == index[step].transaction } == true ? .markedLater : .markedEarlier : nil
   }
 
-  private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Protection? {
+  private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Marking? {
     guard let field = graph[read].row?.field, isGuarded(step, by: read), !isSkippedByInbox(read, before: step) else {
       return nil
     }
@@ -151,8 +155,6 @@ public struct RowGuards: Sendable {
     return index[step].transaction != transaction
   }
 
-  private func isOneTransaction(_ handler: HandlerID) -> Bool {
-    graph[graph[handler].node].work == .transactional
-      && !index.steps(of: handler).contains { index[$0].transaction != nil }
-  }
+  /// True for a handler of a transactional node that has no `tx` of its own.
+  func isOneTransaction(_ handler: HandlerID) -> Bool { wholeTransactions.contains(handler) }
 }

@@ -3,6 +3,8 @@
 # Sets `build_folder` and `program`.
 
 : "${root:?}"
+# shellcheck source=Scripts/progress.bash
+. "$root/Scripts/progress.bash"
 
 # The two builds differ in their flags, so in one folder each would undo the other.
 case ${HEADWAY_BUILD:-quick} in
@@ -48,35 +50,37 @@ lock_build_folder() {
   flock 9 2>/dev/null || true
 }
 
-# Reads the output of `swift build`, which names a target when it or a batch of it is compiled. A terminal gets one line
-# whose clock keeps running, because a single target can take minutes; anything else gets a line per target.
-show_progress() {
-  local line='' part status clock start=$SECONDS count=0 latest='' seen=' '
-  local compiled='^\[[0-9]+/[0-9]+\] Compiling ([A-Za-z0-9_]+) '
-  while :; do
-    status=0
-    IFS= read -r -t 1 part || status=$?
-    line+=$part
-    printf -v clock '%d:%02d' $(((SECONDS - start) / 60)) $(((SECONDS - start) % 60))
-    if [ "$status" = 0 ]; then
-      if [[ $line =~ $compiled && $seen != *" ${BASH_REMATCH[1]} "* ]]; then
-        latest=${BASH_REMATCH[1]} count=$((count + 1))
-        seen+="$latest "
-        has_terminal || say "$clock compiled $latest"
-      fi
-      line=''
-    elif [ "$status" -le 128 ]; then
-      break
-    fi
-    if has_terminal; then printf '\r\033[Kheadway: %s, %s compiled%s' "$clock" "$count" "${latest:+, last $latest}" >&2; fi
-  done
-  if has_terminal; then printf '\r\033[K' >&2; fi
+# targets_of LIST: the names of the Swift targets in that list of Package.swift.
+targets_of() {
+  sed -n "/^let $1: /,/^]/p" "$root/Package.swift" | tr -d ' \n' |
+    { grep -oE '(hot|warm|cold|executable|test)\("[^"]+' || true; } | sed 's|.*["/]||'
 }
 
-has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
+# targets_to_build ARGUMENT…: what this build compiles at most. SwiftPM's own total grows with each target that it ends.
+targets_to_build() {
+  is_current || targets_of layers
+  [[ " $* " != *' --build-tests '* ]] || targets_of tests
+}
+
+# show_build_progress TARGET…: reads the output of `swift build`, which names a target when it or a batch of it is
+# compiled.
+show_build_progress() {
+  local pending=" $* " total=$# count=0 latest=''
+  follow_progress count_target describe_build
+}
+
+count_target() {
+  local compiled='^\[[0-9]+/[0-9]+\] Compiling ([A-Za-z0-9_]+) '
+  [[ $1 =~ $compiled && $pending = *" ${BASH_REMATCH[1]} "* ]] || return 0
+  latest=${BASH_REMATCH[1]} count=$((count + 1))
+  pending=${pending/ $latest / }
+}
+
+describe_build() { echo "compiled $count of $total targets${latest:+, last $latest}"; }
 
 swift_build() {
-  local cores
+  local cores targets
+  mapfile -t targets < <(targets_to_build "$@")
   cores=$(nproc)
   # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
   local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
@@ -90,7 +94,7 @@ swift_build() {
     [ -e "$program" ] || ADDITIONAL_SWIFT_DRIVER_FLAGS+=' -Xfrontend -disable-incremental-llvm-codegen'
   fi
   swift build --package-path "$root" --scratch-path "$build_folder" -c release "$@" </dev/null 2>&1 9<&- |
-    tee "$build_folder/build.log" | show_progress
+    tee "$build_folder/build.log" | show_build_progress "${targets[@]}"
 }
 
 # Precompiled modules hold the path at which they were made.

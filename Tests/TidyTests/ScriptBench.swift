@@ -42,12 +42,19 @@ final class ScriptBench {
         build)
           echo "$* parallel=${HEADWAY_PARALLEL-} ${ADDITIONAL_SWIFT_DRIVER_FLAGS-}" >>"$FAKE_LOG"
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
+          [ ! -e while-building ] || bash while-building
           mkdir -p .build/release
           echo 'exit 7' >.build/release/headway
-          echo 'swift test' >.build/release/headwayPackageTests.xctest
+          echo 'case $* in *--list-tests) swift list ;; *) swift test "$@" ;; esac' \\
+            >.build/release/headwayPackageTests.xctest
           chmod +x .build/release/headway*
           ;;
-        test) echo "${FAKE_TESTS-✔ Test run with 3 tests passed.}"; exit "${FAKE_TEST_STATUS:-0}" ;;
+        list) echo "${FAKE_LIST-}" ;;
+        test)
+          [ ! -e while-testing ] || bash while-testing "$@"
+          echo "${FAKE_TESTS-✔ Test run with 3 tests passed.}"
+          exit "${FAKE_TEST_STATUS:-0}"
+          ;;
       esac
       """)
     try tool("git", #"if [ "$1" = status ]; then cat "$FAKE_ROOT/changes" 2>/dev/null; fi; exit 0"#)

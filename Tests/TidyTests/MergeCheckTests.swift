@@ -29,6 +29,18 @@ import Testing
     #expect(result.output.contains("== Scripts/headway") != ["check-lint", "check-tidy"].contains(name))
   }
 
+  @Test func `the sources pick the tenth, and a failure says how to repeat it`() throws {
+    func tenth(writing text: String, to path: String) throws -> Substring {
+      try bench.write(path, text)
+      let failure = "✘ Suite FuzzTests failed after 1.0 seconds with 1 issue.\n✘ Test run with 1 test failed."
+      let output = try bench.run(".ci/run", with: ["FAKE_TESTS": failure, "FAKE_TEST_STATUS": "1"]).output
+      return try #require(output.firstMatch(of: /failure: HEADWAY_SWEEP=(\d) Scripts\/test --filter 'FuzzTests'\n/)).1
+    }
+    let tenths = try (1...3).map { try tenth(writing: "print(\($0))", to: "Sources/headway/main.swift") }
+    #expect(Set(tenths).count > 1)
+    #expect(try tenth(writing: "other words", to: "README.md") == tenths.last)
+  }
+
   @Test func `a failure stops the steps that run beside it`() throws {
     try bench.write("Scripts/test", "#!/bin/bash\nexec flock held bash -c 'echo >started; sleep 60; echo survived'\n")
     try bench.write("Scripts/check-docs", "#!/bin/bash\nread -r <started; exit 2\n")

@@ -43,39 +43,12 @@ struct Design: Sendable {
     return nil
   }
 
-  /// True where one run can come to both steps: they are neither in two branches of a decision nor for two events, and
-  /// the later one neither replaces the earlier one nor stands behind its `stop`.
+  /// True if both steps can take effect for one trigger.
   func canBothRun(_ left: StepID, _ right: StepID) -> Bool {
     if let one = index[left].event, let other = index[right].event, one != other { return false }
-    if rulesOut(min(left, right), max(left, right)) { return false }
-    // The way up from one of them, with the branch by which each decision was entered.
-    var entered: [StepID: Int] = [:]
-    var step = left
-    while let parent = graph[step].parent {
-      entered[parent] = index[step].branch ?? 0
-      step = parent
-    }
-    step = right
-    while let parent = graph[step].parent {
-      if let branch = entered[parent] { return branch == index[step].branch ?? 0 }
-      step = parent
-    }
-    return true
-  }
-
-  private func rulesOut(_ earlier: StepID, _ later: StepID) -> Bool {
-    guard index[later].isSkippable else { return false }
-    let around = graph.nesting(of: later)
-    if graph[earlier].row?.otherwise?.contains(where: around.contains) == true { return true }
-    // A `stop` in a fan-out ends only its branch.
-    if graph.nesting(of: earlier).contains(where: { graph[$0].verb.forks }) { return false }
-    return graph.nesting(of: earlier).contains { step in
-      guard let parent = graph[step].parent, !around.contains(parent), let branch = index[step].branch else {
-        return false
-      }
-      if case .choose(let choose) = graph[parent].verb { return graph.stops(choose.branches[branch].steps) }
-      return graph.stops(graph[parent].row?.branches[branch] ?? [])
-    }
+    // The `else` of a write runs only if the write was refused.
+    let refusal = graph[min(left, right)].row?.otherwise ?? []
+    return !index.excludes(left, right) && !graph.nesting(of: max(left, right)).contains(where: refusal.contains)
   }
 
   /// The names that an expectation, a waiver or a run can call the step's effect by; nil for a step without one.

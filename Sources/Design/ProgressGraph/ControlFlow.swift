@@ -2,6 +2,36 @@ public import Primitives
 
 /// Which steps of one handler can run together, and in which order.
 extension GraphIndex {
+  /// True if one attempt cannot run both steps: they are in two alternatives or fallbacks of one step, or the handler
+  /// ends between them. In a loop or an `each` this holds for one turn or strand. A `when` excludes nothing here.
+  public func excludes(_ one: StepID, _ other: StepID) -> Bool {
+    var earlier = min(one, other)
+    guard graph[earlier].parent != nil else { return false }
+    let aroundLater = graph.nesting(of: max(one, other))
+    var exits = Exits.next
+    while let own = block(around: earlier) {
+      if let sibling = aroundLater.lazy.compactMap(block(around:)).first(where: { $0.owner == own.owner }) {
+        if sibling == own { break }
+        return sibling.kind == own.kind && (own.kind == .alternative || own.kind == .fallback)
+      }
+      exits = exits.followed(by: graph.exits(of: own.steps.drop { $0 <= earlier }))
+      exits = graph.exits(leaving: own, exits)
+      earlier = own.owner
+    }
+    return !exits.contains(.next)
+  }
+
+  /// For each of these steps, how many of the earlier ones an attempt can have run before it.
+  ///
+  /// - Parameter steps: of one handler, in file order. Those that get the same number exclude each other.
+  public func ordinals(of steps: [StepID]) -> [Int] {
+    var ordinals: [Int] = []
+    for step in steps {
+      ordinals.append(zip(steps, ordinals).lazy.map { self.excludes($0, step) ? 0 : $1 + 1 }.max() ?? 0)
+    }
+    return ordinals
+  }
+
   /// True if every attempt that reaches `later` has passed `earlier`.
   public func precedes(_ earlier: StepID, _ later: StepID) -> Bool {
     guard self[earlier].event == nil || self[earlier].event == self[later].event else { return false }
@@ -20,13 +50,44 @@ extension GraphIndex {
 
   /// True for a step behind an unconditional `stop` or `fail`.
   public func isUnreachable(_ step: StepID) -> Bool {
-    steps(of: graph[step].handler).contains { graph.ends([$0]) && precedes($0, step) }
+    steps(of: graph[step].handler).contains { $0 < step && graph.ends([$0]) && precedes($0, step) }
   }
 }
 
+/// The ways in which steps can succeed. Empty if they always fail.
+private struct Exits: OptionSet {
+  let rawValue: UInt8
+
+  /// The next step runs.
+  static let next = Exits(rawValue: 1)
+  static let stop = Exits(rawValue: 2)
+
+  func followed(by rest: Exits) -> Exits { contains(.next) ? subtracting(.next).union(rest) : self }
+}
+
 extension Graph {
-  /// True if these steps always end the handler, with a `stop` or a `fail`.
-  public func ends(_ steps: [StepID]) -> Bool {
-    steps.contains { self[$0].verb.endsHandler && self[$0].when == nil }
+  /// True if the step after these never runs, because every path through them comes to a `stop` or a `fail`.
+  public func ends(_ steps: [StepID]) -> Bool { !exits(of: steps[...]).contains(.next) }
+
+  fileprivate func exits(of steps: ArraySlice<StepID>) -> Exits {
+    steps.reduce(.next) { $0.followed(by: exits(of: $1).union(self[$1].when == nil ? [] : .next)) }
+  }
+
+  private func exits(of id: StepID) -> Exits {
+    let step = self[id]
+    if step.verb.endsHandler { return step.verb.isStop ? .stop : [] }
+    let ofBlocks = inlineBlocks(of: id).map { exits(leaving: $0, exits(of: $0.steps[...])) }
+    if step.verb.runsAllBlocks { return ofBlocks.reduce(.next) { $0.followed(by: $1) } }
+    let alwaysTakesOne = !ofBlocks.isEmpty && (step.verb.isGroup || step.readsRow)
+    return ofBlocks.reduce(alwaysTakesOne ? [] : .next) { $0.union($1) }
+  }
+
+  /// What the exits of a block's steps mean for its owner.
+  fileprivate func exits(leaving block: Block, _ inner: Exits) -> Exits {
+    switch block.kind {
+    case .transaction, .alternative, .fallback: inner
+    case .strand: inner.isEmpty && self[block.owner].verb.runsAllBlocks ? [] : .next
+    case .compensation: .next
+    }
   }
 }

@@ -18,7 +18,7 @@ final class ExecutionBounds {
   private let design: ObservedDesign
   private var bounds: [StepID: Int] = [:]
   /// The state of one computation: the steps to count, the handlers that lead to them, and the count of each fan-out.
-  private var targets: Set<StepID> = []
+  private var ordinals: [StepID: Int] = [:]
   private var sources: Set<Int> = []
   private var counts: [StepID: Int] = [:]
   private lazy var upstream = design.index.flow().reversed
@@ -29,7 +29,11 @@ final class ExecutionBounds {
   subscript(step: StepID) -> Int {
     if let known = bounds[step] { return known }
     let steps = design.graph.stepIDs.filter { $0 == step || design[$0].effect == step }
-    (targets, counts) = (Set(steps), [:])
+    (ordinals, counts) = ([:], [:])
+    for handler in eachOnce(steps.map { design.graph[$0].handler }) {
+      let own = steps.filter { design.graph[$0].handler == handler }
+      for (step, ordinal) in zip(own, design.index.ordinals(of: own)) { ordinals[step] = ordinal }
+    }
     sources = Set(upstream.reached(from: steps.map { design.graph[$0].handler.index }))
     let starts = design.graph.handlerIDs.filter { handler in
       design.graph.startsTraces(handler)
@@ -47,7 +51,7 @@ final class ExecutionBounds {
     while let id = waiting.popLast() {
       let step = design.graph[id]
       guard sources.contains(step.handler.index), visited.insert(id).inserted else { continue }
-      if targets.contains(id) {
+      if ordinals[id] != nil {
         effects.insert(identity(of: id))
       }
       if let inner = count(inFanOut: id, depth: depth) {
@@ -61,22 +65,11 @@ final class ExecutionBounds {
     return min(Self.unlimited, effects.count + forked)
   }
 
-  /// A handler that has an effect twice means two. Each call of an external, and each write of a row, is its own.
+  /// A handler that has an effect twice means two. Each write of a row is its own.
   private func identity(of id: StepID) -> Identity {
     let step = design.graph[id]
-    guard step.verb.callee == nil, step.row == nil else { return Identity(event: nil, ordinal: -1 - id.index) }
-    let earlier = design.index.steps(of: step.handler).count { $0 < id && targets.contains($0) && !excludes($0, id) }
-    return Identity(event: step.verb.event, ordinal: earlier)
-  }
-
-  /// True if the steps are in different branches of a read or write of a row, of which a retry may take the other.
-  private func excludes(_ first: StepID, _ second: StepID) -> Bool {
-    design.graph.nesting(of: first).contains { access in
-      guard design.graph[access].row != nil, let branch = design.branch(of: access, containing: first) else {
-        return false
-      }
-      return design.branch(of: access, containing: second) ?? branch != branch
-    }
+    guard step.row == nil else { return Identity(event: nil, ordinal: -1 - id.index) }
+    return Identity(event: step.verb.event, ordinal: ordinals[id] ?? 0)
   }
 
   /// Nil for a step that starts no strands.

@@ -198,7 +198,7 @@ extension EffectCatalogue {
       return steps.contains { toEffect in
         reach(of: toEffect).contains(name)
           && toState.contains {
-            $0 == toEffect ? index.receivers(of: $0).count > 1 : !excludes(min($0, toEffect), max($0, toEffect))
+            $0 == toEffect ? index.receivers(of: $0).count > 1 : !index.excludes($0, toEffect)
           }
       }
     }

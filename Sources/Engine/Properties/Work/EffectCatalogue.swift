@@ -231,7 +231,7 @@ package final class EffectCatalogue: @unchecked Sendable {
         }
       }
       // A retry may take the other branch of a row, and repeat the effect there.
-      if index[StepID(earlier)].isSkippable, excludes(StepID(earlier), id) { continue }
+      if index[StepID(earlier)].isSkippable, index.excludes(StepID(earlier), id) { continue }
       ordinal = max(ordinal, ordinals[earlier] + 1)
     }
     if !own.isEmpty { seen.append(id.index) }

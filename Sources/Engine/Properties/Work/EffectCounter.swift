@@ -123,23 +123,8 @@ extension EffectCatalogue {
   /// The number of earlier steps of the handler that have the same effect and can run on the path to this step.
   private func repeatsBefore(_ step: StepID) -> Int {
     guard ordinals[step.index] > 0 else { return 0 }
-    return index.steps(of: graph[step].handler).count { earlier in
-      earlier < step && names[earlier.index] == names[step.index] && !excludes(earlier, step)
-    }
-  }
-
-  /// True if `later` cannot run after `earlier`: they are in alternative branches, or a `fail` or `stop` intervenes.
-  func excludes(_ earlier: StepID, _ later: StepID) -> Bool {
-    let around = graph.nesting(of: later)
-    return graph.nesting(of: earlier).contains { step in
-      guard let parent = graph[step].parent, graph[parent].undo != step else { return false }
-      let sibling = around.first { graph[$0].parent == parent }
-      if let sibling { return index[sibling].branch != index[step].branch }
-      return index.steps(of: graph[step].handler).contains { other in
-        guard graph[other].verb.endsHandler, graph[other].when == nil else { return false }
-        return other > step && graph[other].parent == parent && index[other].branch == index[step].branch
-      }
-    }
+    let namesakes = index.steps(of: graph[step].handler).filter { $0 <= step && names[$0.index] == names[step.index] }
+    return index.ordinals(of: namesakes)[namesakes.count - 1]
   }
 
   /// The effects that an `each` step, or more than one branch of a `parallel` step, applies directly or indirectly.

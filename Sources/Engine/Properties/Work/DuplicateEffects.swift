@@ -4,13 +4,13 @@ import ProgressGraph
 
 /// DUP: some effect was applied more than once, compensations included (undoing twice is a duplicate too).
 ///
-/// Counted for each root trigger: two triggers that share a key's value may each apply it once. Another key does not
-/// make another effect (`EffectCatalogue.sharedEffect`).
+/// Counted for each root trigger: two triggers that share a key's value may each apply it once. Another key or
+/// another branch does not make another effect (`EffectCatalogue.sharedEffect`).
 ///
 /// One anomaly per effect, with its count. The only predicate that nothing later can take back.
 func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
   let effects = evidence.ledger.effects
-  var (anomalies, merged) = repeatsUnderDifferentKeys(evidence)
+  var (anomalies, merged) = repeatsOfSharedEffects(evidence)
   for index in effects.indices where effects[index].count > 1 && !merged.contains(index) {
     let effect = effects[index]
     guard !evidence.catalogue.isResend(effect.step) else { continue }
@@ -19,15 +19,14 @@ func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
       step: effect.repeatedAt, unit: effect.repeatedBy, handler: effect.repeatedBy?.handler, root: effect.identity.root)
     anomaly.site = effect.step
     anomaly.isForgotten = effect.isForgotten
-    if evidence.graph[effect.step].verb.output != nil { anomaly.reason = .sentTwice }
-    if evidence.graph[effect.step].verb.callee != nil { anomaly.reason = .calledTwice }
+    anomaly.nameRepeat(of: evidence.graph[effect.step].verb)
     anomalies.append(anomaly)
   }
   return anomalies
 }
 
 /// - Returns: with the positions of the effects that they count, for look-up.
-private func repeatsUnderDifferentKeys(_ evidence: Evidence) -> (anomalies: [Anomaly], merged: Set<Int>) {
+private func repeatsOfSharedEffects(_ evidence: Evidence) -> (anomalies: [Anomaly], merged: Set<Int>) {
   let (ledger, catalogue) = (evidence.ledger, evidence.catalogue)
   guard catalogue.hasSharedEffects else { return ([], []) }
   var groups: [[Application]] = []
@@ -48,7 +47,15 @@ private func repeatsUnderDifferentKeys(_ evidence: Evidence) -> (anomalies: [Ano
     let (first, unit) = (ledger.effects[group[0].effect], ledger.works[group[1].work].unit)
     var anomaly = Anomaly(.dup, about: .effect(first.identity.name), in: unit, count: group.count, step: group[1].at)
     anomaly.site = first.step
-    guard let field = catalogue.sharing[first.step.index]?.field else { return anomaly.because(.differentKeys) }
+    guard let field = catalogue.sharing[first.step.index]?.field else {
+      if group.contains(where: { ledger.effects[$0.effect].identity.key != first.identity.key }) {
+        return anomaly.because(.differentKeys)
+      }
+      anomaly.key = first.identity.key
+      anomaly.isForgotten = group.contains { ledger.effects[$0.effect].isForgotten }
+      anomaly.nameRepeat(of: evidence.graph[first.step].verb)
+      return anomaly
+    }
     let counted = evidence.graph.expectations.oncePerValue.first {
       catalogue.names[first.step.index].contains($0.effect)
     }
@@ -57,4 +64,11 @@ private func repeatsUnderDifferentKeys(_ evidence: Evidence) -> (anomalies: [Ano
     return anomaly.because(.repeatedForValue)
   }
   return (anomalies, Set(mixed.joined().map(\.effect)))
+}
+
+extension Anomaly {
+  fileprivate mutating func nameRepeat(of verb: Verb) {
+    if verb.output != nil { reason = .sentTwice }
+    if verb.callee != nil { reason = .calledTwice }
+  }
 }

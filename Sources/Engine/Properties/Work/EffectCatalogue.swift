@@ -64,6 +64,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var compensatingNames = IdentifierSet<NameID>()
   /// The steps at which work can wait with no limit.
   private(set) var endlessSteps = IdentifierSet<StepID>()
+  /// As `countRepeatsBefore` gives them.
+  private(set) var repeatsBefore: [Int] = []
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
@@ -124,6 +126,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
+    repeatsBefore = countRepeatsBefore()
     copied = effectsWithCopies()
     sharing = stepsSharingAnEffect()
     takenOver = queuesThatTakeOver()
@@ -212,7 +215,7 @@ package final class EffectCatalogue: @unchecked Sendable {
       && !names[step.index].contains(where: isExpectedOnce)
   }
 
-  private func isExpectedOnce(_ name: NameID) -> Bool {
+  func isExpectedOnce(_ name: NameID) -> Bool {
     graph.expectations.once.contains(name) || graph.expectations.atMostOnce.contains(name)
   }
 

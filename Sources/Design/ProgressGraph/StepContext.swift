@@ -13,7 +13,7 @@ public struct StepContext: Sendable {
 
   /// Whether the step is normal, compensating or a fallback, by the innermost enclosing `undo`, `else` or `on_error`.
   public private(set) var role = Role.forward
-  /// The innermost enclosing transaction.
+  /// As `Graph.transaction(around:)` gives it.
   public private(set) var transaction: StepID?
   /// The event type for which alone the step runs, if it or an enclosing step has a `when` condition.
   public private(set) var event: NameID?
@@ -37,6 +37,7 @@ public struct StepContext: Sendable {
       var context = step.parent.map { all[$0.index] } ?? StepContext(isAfterReply: hasReplied[step.handler.index])
       if let block = blocks[id.index] { context.enter(block, in: graph) }
       if step.parent == nil, case .reply = step.verb { hasReplied[step.handler.index] = true }
+      context.transaction = graph.transaction(around: id)
       context.event = step.when ?? context.event
       if hasStop[step.handler.index] { context.isSkippable = true }
       if step.verb.isStop { hasStop[step.handler.index] = true }
@@ -51,8 +52,7 @@ public struct StepContext: Sendable {
     case .alternative: branch = block.position
     case .fallback: role = .fallback
     case .compensation: role = .compensating
-    case .transaction: transaction = block.owner
-    case .strand: break
+    case .transaction, .strand: break
     }
     if branch != nil || role != .forward { isCertain = false }
     if graph[block.owner].row != nil { isSkippable = true }

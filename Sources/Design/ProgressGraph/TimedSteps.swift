@@ -60,8 +60,8 @@ extension Graph {
     self[id].verb.output != nil && (isInTransaction(id) || self[self[self[id].handler].node].work == .transactional)
   }
 
-  /// True if the step is a transaction (`tx`) or is nested in one.
+  /// True if the step is a transaction (`tx`) or runs in one.
   public func isInTransaction(_ id: StepID) -> Bool {
-    if case .transaction = self[id].verb { true } else { self[id].parent.map { isInTransaction($0) } ?? false }
+    self[id].verb.isTransaction || transaction(around: id) != nil
   }
 }

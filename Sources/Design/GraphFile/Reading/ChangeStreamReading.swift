@@ -22,20 +22,16 @@ extension GraphAssembly {
     // Such a node forgets what it has committed.
     if node.kind == .stream || node.dedupWindow?.finite != nil { return true }
     if node.work == .transactional { return false }
-    let commit = transaction(around: publish)
+    let commit = graph.transaction(around: publish)
     if let commit, case .transaction(_, true) = graph[commit].verb { return false }
     // With no inbox row, each write has to recognise the repeat itself.
     func needsKey(_ step: StepID) -> Bool { node.work == .durable || graph.isInTransaction(step) }
     let repeats = graph.stepIDs.compactMap { step -> Bool? in
       guard graph[step].handler == graph[publish].handler, case .write = graph[step].verb,
-        commit == nil || transaction(around: step) == commit
+        commit == nil || graph.transaction(around: step) == commit
       else { return nil }
       return graph[step].verb.identity.map { graph.isFresh($0) } ?? needsKey(step)
     }
     return repeats.isEmpty ? needsKey(publish) : repeats.contains(true)
-  }
-
-  private func transaction(around step: StepID) -> StepID? {
-    graph.nesting(of: step).first { if case .transaction = graph[$0].verb { true } else { false } }
   }
 }

@@ -162,12 +162,11 @@ extension AttemptRecorder {
   }
 
   private func transaction(around site: Site) -> Site? {
+    guard let transaction = graph.transaction(around: site.step) else { return nil }
+    let between = graph.nesting(of: site.step).dropFirst().prefix { $0 != transaction }
     var work = site.work
-    for step in graph.nesting(of: site.step).dropFirst() {
-      if case .transaction = graph[step].verb { return Site(work: work, step: step) }
-      if graph[step].verb.forks { work.strand = work.strand.dropping(1) ?? work.strand }
-    }
-    return nil
+    work.strand = work.strand.dropping(between.count { graph[$0].verb.forks }) ?? work.strand
+    return Site(work: work, step: transaction)
   }
 
   private func isTransactional(_ site: Site) -> Bool {

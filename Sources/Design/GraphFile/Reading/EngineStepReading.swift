@@ -23,13 +23,16 @@ extension GraphAssembly {
   private mutating func unrecord(beforeWaitsIn list: [StepID]) {
     var isBeforeWait = false
     for id in list.reversed() {
-      switch graph[id].verb {
-      case .wait: isBeforeWait = true
-      case .checkpoint, .parallel, .each: isBeforeWait = false
-      case .choose: isBeforeWait = lists(in: id).contains(where: waitsFirst)
-      case .compute, .call, .send, .publish, .write, .read, .effect, .signal:
-        if isBeforeWait, sources.steps[id.index]["recorded"] == nil { graph.steps[id.index].isRecorded = false }
-      case .transaction, .reply, .fail, .stop: break
+      let verb = graph[id].verb
+      if verb.category == .wait {
+        isBeforeWait = true
+      } else if verb == .checkpoint || verb.forks {
+        isBeforeWait = false
+      } else if case .choose = verb {
+        isBeforeWait = lists(in: id).contains(where: waitsFirst)
+      } else if isBeforeWait, verb.hasSideEffect || verb.category == .query, sources.steps[id.index]["recorded"] == nil
+      {
+        graph.steps[id.index].isRecorded = false
       }
     }
   }
@@ -44,17 +47,7 @@ extension GraphAssembly {
     return false
   }
 
-  private func lists(in id: StepID) -> [[StepID]] {
-    switch graph[id].verb {
-    case .choose(let choose): choose.branches.map(\.steps)
-    case .parallel(let branches, _): branches
-    case .each(_, let steps, _), .transaction(let steps, _): [steps]
-    case .wait(let wait): [wait.otherwise]
-    case .call(let call): if case .steps(let steps) = call.onError { [steps] } else { [] }
-    case .write, .read: graph[id].row?.branches ?? []
-    case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop: []
-    }
-  }
+  private func lists(in id: StepID) -> [[StepID]] { graph.inlineBlocks(of: id).map(\.steps) }
 
   // MARK: Assumed timeouts
 

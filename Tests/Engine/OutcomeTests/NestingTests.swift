@@ -1,0 +1,131 @@
+import ClusterModel
+import GraphFile
+import GraphNodes
+import LabEngine
+import LabTesting
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Simulation
+import Testing
+import Tracing
+
+/// Method: designs with nested blocks run, and what their steps did is compared with the model of their control flow.
+@Suite struct NestingTests {
+  private static let seeds = Sweep.seeds(3_000, small: 150)
+
+  @Test func `an attempt keeps to what the model says of its steps`() {
+    Law.check(Self.seeds, minimumPercent: 50) { seed in
+      let run = try Run(RandomNesting(seed: seed, isRetried: false).text, seed: seed)
+      let (index, note) = (run.index, Comment(rawValue: run.text))
+      // A transaction announces only its commit.
+      let steps = index.steps(of: index.graph.nodes[1].handlers[0]).filter { !index.graph[$0].verb.isGroup }
+      let begun = run.begun.filter(steps.contains)
+      guard begun.count > 1 else { return .skipped("only one step ran") }
+      for (position, step) in begun.enumerated() {
+        let before = begun[..<position]
+        #expect(!index.isUnreachable(step), note)
+        #expect(before.filter { index.excludes($0, step) || index.neverFollows(step, $0) } == [], note)
+        #expect(steps.filter { index.precedes($0, step) && !before.contains($0) } == [], note)
+      }
+      #expect(run.duplicates == [], note)
+      return .checked
+    }
+  }
+
+  @Test func `more mails than one attempt can send are a duplicate`() {
+    Law.check(Self.seeds, minimumPercent: 10) { seed in
+      let design = RandomNesting(seed: seed, isRetried: true)
+      let run = try Run(design.text, seed: seed)
+      guard run.effects.count(where: { $0 == "mail" }) > design.mostMails else { return .skipped("too few mails") }
+      #expect(run.duplicates.contains("mail"), "\(run.text)")
+      return .checked
+    }
+  }
+
+  @Test func `the random designs nest every kind of block in every other`() throws {
+    var pairs: Set<[Block.Kind]> = []
+    for seed in Self.seeds {
+      let graph = try Run.graph(RandomNesting(seed: seed, isRetried: false).text)
+      pairs.formUnion(graph.stepIDs.map { graph.blocks(around: $0).prefix(2).map(\.kind) }.filter { $0.count == 2 })
+    }
+    #expect(pairs.count == 5 * 5)
+  }
+
+  @Test(arguments: [
+    ("{effect: voucher, key: order}", "{effect: voucher, key: payment}", ["voucher"]),
+    ("{effect: voucher, key: order}", "{effect: voucher, key: order}", []),
+    ("{effect: voucher}", "{effect: voucher}", ["voucher"]),
+    ("{write: voucher}", "{write: voucher}", ["voucher"]),
+    ("{send: jobs}", "{send: jobs}", ["jobs"]),
+    ("{call: psp}", "{call: psp}", ["psp"]),
+    ("{each: 2, do: [{effect: voucher}]}", "{effect: voucher}", ["voucher"]),
+    ("{effect: voucher}", "{effect: apology}", []),
+    ("{publish: news, event: late}", "{publish: news, event: declined}", []),
+  ])
+  func `a retry can repeat an effect in another entry of on_error`(first: String, second: String, doubled: [String])
+    throws
+  {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 1}]}
+        shop: {do: [{call: pay, on_error: {timeout: [\(first)], Declined: [\(second)]}}]}
+        pay: {do: [{fail: Declined}]}
+        psp: {kind: external}
+      """
+    #expect(try Run(design, faults: ["{drop: shop -> pay}"]).duplicates == doubled)
+  }
+
+  @Test(arguments: [
+    "{parallel: [[{effect: mail, key: a}, {stop: done}], [{compute: x}]]}, {effect: mail, key: b}",
+    "{each: 3, do: [{choose: {a: [{effect: mail}], b: [{effect: mail}]}}]}",
+    "{each: 3, do: [{call: shop}]}",
+  ])
+  func `the effects of different strands are no duplicate`(steps: String) throws {
+    let run = try Run(
+      """
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [\(steps)]}
+        shop: {do: [{call: pay, on_error: {timeout: [{effect: mail}], Declined: [{effect: mail}]}}]}
+        pay: {do: [{fail: Declined}]}
+      """)
+    #expect(run.effects.count > 1 && run.duplicates == [])
+  }
+}
+
+/// One request through a design.
+private struct Run {
+  let text: String
+  let index: GraphIndex
+  /// In the order of the run.
+  private(set) var begun: [StepID] = []
+  private(set) var effects: [String] = []
+  /// The subjects of the judge's DUP anomalies.
+  let duplicates: [String]
+
+  static func graph(_ text: String) throws -> Graph {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    return try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
+  }
+
+  init(_ text: String, faults: [String] = [], seed: UInt64 = 1) throws {
+    let graph = try Self.graph(text)
+    let deployment = Deployment(graph, logs: .ideal)
+    let faults = try faults.map { try GraphReader.decodeFault($0, in: graph).get() }
+    var execution = Execution(deployment, load: Load(count: 1, every: .zero), faults: faults, seed: seed)
+    while execution.advance() != nil {
+      for case .observed(_, .work(let event)) in execution.simulator.events {
+        if case .began(_, let step) = event { begun.append(step) }
+        if case .effect(let effect) = event { effects.append(deployment.graph[effect.name]) }
+      }
+    }
+    self.text = "\(text)seed \(seed)"
+    index = GraphIndex(graph)
+    duplicates = execution.judgement.anomalies.filter { $0.code == .dup }.map {
+      $0.report(in: deployment.graph).subject
+    }
+  }
+}

@@ -39,7 +39,8 @@ def effects(program):
     library = program.write("../library/borrowed.yaml", "nodes: {web: {kind: client}}").parent
     # The designs of the current folder would push the library off the screen.
     alone = Program(program.executable, program.write("../empty/.keep", "").parent)
-    yield "HEADWAY_LIBRARY", alone.shows("borrowed", "", HEADWAY_LIBRARY=library)
+    # The first screen does not list the examples, but a search does. A part of the name keeps its echo from matching.
+    yield "HEADWAY_LIBRARY", alone.shows("borrowed", "", "/borr", HEADWAY_LIBRARY=library)
 
 
 def variables(program):

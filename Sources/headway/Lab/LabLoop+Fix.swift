@@ -7,7 +7,6 @@ import Remedies
 import Results
 import SessionText
 import Stepping
-import Text
 
 /// The fix of a story: finds it, repeats the run with it, and checks the edited design.
 extension LabLoop {
@@ -21,7 +20,7 @@ extension LabLoop {
   func tryFix(_ edit: DesignEdit) {
     let advice = state.explanation.flatMap { $0.edit == edit ? $0.advice : nil }
     let remedy = remedies?.offers.first { DesignEdit($0) == edit }
-    let cautions = advice?.cautions ?? remedy?.changes.assumptions.map(caution) ?? []
+    let cautions = advice?.cautions ?? remedy?.changes.assumptions.map(ProblemFix.caution) ?? []
     begin("running the fix") { [session, subject = state.explainedAnomaly?.subject] _ in
       .tried(TriedFix(edit, cautions: cautions, repeating: session, about: subject))
     }
@@ -45,12 +44,18 @@ extension LabLoop {
       guard let problem else {
         return .event(.failed("no fix was found; make this run a scenario of the file for a wider search"))
       }
-      let found = FixSearch.fix(
-        for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
-        pace: Self.pace("looking for a fix", work))
+      let found = Self.searchFix(for: problem, in: report, of: design, work)
       guard let fix = found else { return .event(.fixed(problem, nil)) }
       return .tried(TriedFix(fix.edit, cautions: fix.cautions, repeating: session, about: subject))
     }
+  }
+
+  static func searchFix(for problem: Problem, in report: GraphReport, of design: LabDesign, _ work: SideWork)
+    -> ProblemFix?
+  {
+    FixSearch.fix(
+      for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
+      pace: pace("looking for a fix", work))
   }
 
   func lookAfterFixCheck() {
@@ -68,18 +73,8 @@ extension LabLoop {
   }
 }
 
-/// An assumption of a remedy, as a sentence.
-private func caution(assuming claim: String) -> String { "Assumes that \(claim)." }
-
 extension Advice {
-  fileprivate var cautions: [String] { remedies.compactMap(\.assumption).withoutRepeats.map(caution) }
-}
-
-extension ProblemFix {
-  fileprivate var cautions: [String] {
-    (adds.isEmpty ? [] : ["Adds: \(enumerated(adds.map(\.plainWords).withoutRepeats, limit: 3))."])
-      + (isLastResort ? ["A last resort: it retries without end."] : []) + assumptions.map(caution)
-  }
+  fileprivate var cautions: [String] { remedies.compactMap(\.assumption).withoutRepeats.map(ProblemFix.caution) }
 }
 
 extension SideWork.Result {

@@ -28,10 +28,7 @@ extension LabLoop {
       return handle(.failed("fixes are verified under single faults, and this check tried pairs"))
     }
     begin("looking for a fix") { [design] work in
-      let fix = FixSearch.fix(
-        for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
-        pace: Self.pace("looking for a fix", work))
-      return .event(.fixed(problem, fix))
+      .event(.fixed(problem, Self.searchFix(for: problem, in: report, of: design, work)))
     }
   }
 

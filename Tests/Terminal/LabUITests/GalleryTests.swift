@@ -36,7 +36,7 @@ import Testing
     return state
   }
 
-  /// Method: the lessons are behind one choice, each with how far somebody is, and are found by what they are about.
+  /// Method: the lessons are behind one choice, each with its progress, and are found by what they are about.
   @Test func lessonsAreListedWithTheirStanding() throws {
     let shelves = (1...3).map { GalleryEntry(.lessons, path: "\($0)", folder: "", name: "0\($0)-x") }
     let design = GalleryEntry(.library, path: "a.yaml", folder: "", name: "a")

@@ -16,13 +16,7 @@ extension AppState {
     var menu = Menu(title: "Fix: \(problem.plainWords)", items: [])
     if let fix, let edited = draft.adopting(fix.edit, fix.title) {
       menu.page.add([StyledLine("Fixes: \(Self.names(of: fix.ends))", Style(.good, bold: true))])
-      if !fix.adds.isEmpty { menu.page.add([StyledLine("Adds: \(Self.names(of: fix.adds))", Style(.bad, bold: true))]) }
-      for claim in fix.assumptions { menu.page.add([StyledLine("Assumes that \(claim)", Style(.warning))]) }
-      if fix.isLastResort {
-        menu.page.add([
-          StyledLine("A last resort: it retries without end. No key, outbox or undo helps.", Style(.warning))
-        ])
-      }
+      for caution in fix.cautions { menu.page.add([StyledLine(caution, Style(.warning))]) }
       menu.page.add(rows: Self.diffLines(of: fix.edit))
       menu.items = [Menu.Item(keyName: "Enter", label: fix.title, effect: .edit(.show(.done(edited))), hint: "accept")]
     } else {

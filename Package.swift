@@ -242,7 +242,7 @@ let tests: [Module] = [
   test("Engine/SteppingTests", "EngineTesting SessionText"),
   test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
-  test("Engine/CouplingRunsTests", "CouplingRuns LabTesting Tracing"),
+  test("Engine/CouplingRunsTests", "Checking GraphDrawing LabTesting"),
   test("Engine/RemediesTests", "LabTesting Remedies"),
   test("Engine/ObservingTests", "LabTesting Interchange SpanChecking"),
   test("Formats/DocumentsTests", "Documents"),

@@ -62,8 +62,20 @@ import Testing
       try Program.run(["coupling", "designs/naive.yaml", "--format", "json"], in: folder.url).output == run.output)
   }
 
+  @Test func `a forecast that is cut short has every code, and says so`() throws {
+    let folder = try designs()
+    try folder.write("large.yaml", "nodes:\n" + (0...200).map { "  n\($0): {do: [{write: row}]}\n" }.joined())
+    for (file, isComplete) in [("designs/naive.yaml", true), ("large.yaml", false)] {
+      let run = try Program.run(["coupling", file, "--format", "json"], in: folder.url)
+      let metric = try #require(try metrics(of: 0, run)["M24"] as? [String: Any])
+      let codes = try #require(metric["forecast"] as? [String])
+      #expect(metric["forecastComplete"] as? Bool == isComplete)
+      #expect(codes.contains("DUP") && codes.contains("OVERLOAD") != isComplete)
+    }
+  }
+
   /// Method: the client is in the blast radius of a node exactly if `run` shows it failing while that node is down.
-  @Test(arguments: 0..<UInt64(Sweep.count(100)))
+  @Test(arguments: Sweep.seeds(100))
   func `the blast radius in JSON is that of real outages`(seed: UInt64) throws {
     let folder = try Folder()
     // With equal timeouts, a fallback can come too late for its caller.

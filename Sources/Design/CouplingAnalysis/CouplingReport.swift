@@ -1,4 +1,4 @@
-public import Primitives
+package import Primitives
 public import ProgressGraph
 
 /// All coupling metrics of one graph, computed from its structure. Nothing runs.
@@ -10,6 +10,7 @@ public final class CouplingReport: Sendable {
   let triggers: TriggerPaths
   let isMeasured: Bool
   public let redrive: RedriveHorizon
+  package let repeats: Repeats
 
   public let coupling: TemporalCoupling
   public let index: TemporalCouplingIndex
@@ -40,8 +41,12 @@ public final class CouplingReport: Sendable {
   public let copies: Copies
   public let plane: PlanePosition
 
-  /// - Parameter measured: replaces M3 and M4, whose formulas know no timeouts.
-  public init(_ graph: Graph, measured: [NodeID: OutageRadius] = [:]) {
+  public convenience init(_ graph: Graph) { self.init(graph, measured: [:], repeats: Repeats.Measured()) }
+
+  /// - Parameters:
+  ///   - measured: replaces M3 and M4, whose formulas know no timeouts.
+  ///   - shown: replaces the estimate in M13 and M24.
+  package init(_ graph: Graph, measured: [NodeID: OutageRadius], repeats shown: Repeats.Measured) {
     isMeasured = !measured.isEmpty
     self.graph = graph
     let wiring = Wiring(graph)
@@ -61,7 +66,8 @@ public final class CouplingReport: Sendable {
     retries = RetryAmplification(wiring)
     ratio = DirectRatio(edges)
     boundary = ResponsibilityBoundary(wiring, triggers)
-    gap = ProgressabilityGap(wiring, boundary)
+    repeats = Repeats(wiring, redrive, boundary, shown)
+    gap = ProgressabilityGap(graph, boundary, repeats)
     efferent = EfferentCoupling(wiring, pairs)
     afferent = AfferentCoupling(wiring, pairs)
     instability = Instability(graph, pairs, efferent, afferent)
@@ -71,7 +77,7 @@ public final class CouplingReport: Sendable {
     singlePoints = SinglePoints(wiring)
     tracking = CompletionTracking(wiring)
     fanOut = FanOut(wiring)
-    exposure = EffectExposure(wiring, triggers, cycles, redrive)
+    exposure = EffectExposure(wiring, triggers, repeats)
     parking = ParkingPlaces(wiring)
     freshness = Freshness(wiring)
     copies = Copies(wiring)

@@ -10,10 +10,4 @@ extension Graph {
 
   /// True if one of these steps is a `stop` without a `when` condition.
   public func stops(_ steps: [StepID]) -> Bool { steps.contains { self[$0].verb.isStop && self[$0].when == nil } }
-
-  /// The nearest step that encloses `step`, ignoring reads and writes that hold it in `found`, `missing` or `else`.
-  func group(of step: StepID) -> StepID? {
-    guard let parent = self[step].parent else { return nil }
-    return self[parent].row != nil && self[parent].undo != step ? group(of: parent) : parent
-  }
 }

@@ -24,12 +24,13 @@ extension CouplingStudy {
     let nodes = graph.nodeIDs.filter { graph[$0].kind != .client }.map { id in
       var claim = retry(of: id)
       // The effect of an external without steps has the name of that node.
-      claim.effects = claim.effects.map {
+      claim.effects = claim.allEffects.map {
         graph.node(named: $0).map { graph[$0].kind } == .external ? "whatever \($0) does" : $0
       }
+      claim.otherEffects = []
       return (name: graph[id].name, claim: claim)
     }
-    return [.repeats, .unsafe, .safe].flatMap { (verdict: RetryClaim.Verdict) in
+    return [.repeats, .unsafe, .safe].flatMap { (verdict: RetryVerdict) in
       nodes.filter { $0.claim.verdict == verdict }.grouped(by: \.claim.words)
         .map { "\(enumerated($0.map(\.name), limit: 8)): \($0[0].claim.words)" }
     }
@@ -38,12 +39,12 @@ extension CouplingStudy {
 
 extension RetryClaim {
   public var words: String {
-    let what = effects.isEmpty ? "its effects" : enumerated(effects, limit: 3)
+    let what = effects.isEmpty ? "its effects" : enumerated(allEffects, limit: 3)
     let text =
       switch verdict {
       case .safe where isDoubtful: "one retry is safe, but a late, concurrent or compensating one may not be"
       case .safe: "safe to retry" + (repeatsMessage ? "; consumers absorb a repeated message" : "")
-      case .unsafe: "not retried, but a duplicate repeats \(what)"
+      case .unsafe: "only a duplicate repeats \(what)"
       case .repeats: "a retry repeats \(what)"
       }
     return text + (witness == nil ? " (estimate)" : "")

@@ -7,7 +7,7 @@ public import Results
 /// What each outage and each retry does to a design (docs/coupling.md). What no run has measured is estimated from the
 /// metrics.
 public final class CouplingStudy: Sendable {
-  /// Its blast radii are the measured ones.
+  /// Its blast radii and repeats are the measured ones.
   public let report: CouplingReport
   /// False for the estimate that stands in while the runs are under way.
   public let isFinal: Bool
@@ -28,14 +28,16 @@ public final class CouplingStudy: Sendable {
   }
 
   /// - Parameter pace: gets the number of places done, and of all. After a stop, the rest is estimated.
-  public init(measuring graph: Graph, _ options: RunOptions, pace: @escaping (Int, Int) -> Pace = { _, _ in .goOn }) {
+  public init(
+    measuring graph: Graph, _ options: RunOptions, pace: @escaping @Sendable (Int, Int) -> Pace = { _, _ in .goOn }
+  ) {
     let places = graph.outagePlaces
     var outages: [Edge.End: [OutageLength: [ImpactClaim]]] = [:]
-    var retries: [NodeID: RetryClaim] = [:]
     var radii: [NodeID: OutageRadius] = [:]
     var experiments = Experiments(graph, options) { pace(outages.count, places.count) }
+    var retryRuns = experiments.flatMap(RetryRuns.init)
     for place in places where pace(outages.count, places.count) == .goOn {
-      if case .node(let node) = place { retries[node] = experiments?.retry(node) }
+      if case .node(let node) = place { retryRuns?.retry(node) }
       guard let brief = experiments?.takeDown(place, for: graph.duration(of: .brief)),
         let long = experiments?.takeDown(place, for: graph.duration(of: .long))
       else { continue }
@@ -47,11 +49,11 @@ public final class CouplingStudy: Sendable {
           !long[$0.index].isBlocked && [.behind, .starved].contains(long[$0.index].impact)
         })
     }
-    report = CouplingReport(graph, measured: radii)
+    retryRuns?.finish { pace(max(0, places.count - 1), places.count) }
+    report = CouplingReport(graph, measured: radii, repeats: retryRuns?.measured ?? Repeats.Measured())
     isFinal = true
     self.outages = outages
-    Self.addIndirectRetries(to: &retries, in: graph)
-    self.retries = retries
+    retries = retryRuns?.claims ?? [:]
     unused = Set(places.filter { experiments?.uses($0) == false })
   }
 
@@ -70,11 +72,8 @@ public final class CouplingStudy: Sendable {
   }
 
   public func retry(of node: NodeID) -> RetryClaim {
-    let isSafe = report.gap.isProgressable(node)
-    guard var claim = retries[node] else {
-      return RetryClaim(verdict: isSafe ? .safe : report.gap.isRepeated(node) ? .repeats : .unsafe)
-    }
-    claim.isDoubtful = claim.verdict == .safe && !isSafe
+    var claim = retries[node] ?? RetryClaim(verdict: report.repeats.verdict(on: node))
+    claim.isDoubtful = report.repeats.isDoubtful(node)
     return claim
   }
 
@@ -83,16 +82,6 @@ public final class CouplingStudy: Sendable {
 
   /// Says why a claim about an outage has no run.
   public var estimateWords: String { isFinal ? "Estimate (runs too long)" : "Estimate (measuring)" }
-
-  /// A node that its own caller does not retry still runs again with a node further up.
-  private static func addIndirectRetries(to retries: inout [NodeID: RetryClaim], in graph: Graph) {
-    for claim in graph.nodeIDs.compactMap({ retries[$0] }) where claim.verdict == .repeats {
-      for node in claim.rerun where retries[node]?.verdict == .unsafe {
-        let effects = retries[node]?.effects.filter(claim.effects.contains) ?? []
-        if !effects.isEmpty { retries[node] = RetryClaim(verdict: .repeats, effects: effects, witness: claim.witness) }
-      }
-    }
-  }
 }
 
 extension Graph {

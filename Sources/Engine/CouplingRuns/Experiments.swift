@@ -39,10 +39,10 @@ struct Experiments {
   let graph: Graph
   let deployment: Deployment
   let index: GraphIndex
-  private let seed: UInt64
+  let seed: UInt64
   let baselines: [Baseline]
   private let blankJudge: WorkJudge
-  private let pace: () -> Pace
+  let pace: () -> Pace
   private var stepsLeft = Self.mostSteps
 
   private static let mostSteps = 5_000_000
@@ -142,55 +142,6 @@ struct Experiments {
       }
     }
     return claims
-  }
-
-  // MARK: Retries
-
-  /// Makes each handler of the node run again. Nil if no fault does that, or a run was cut before one found a repeat.
-  mutating func retry(_ node: NodeID) -> RetryClaim? {
-    var claim: RetryClaim?
-    var isWhole = true
-    for baseline in baselines {
-      for retry in RetryFault.all(at: node, in: baseline.run, deployment.graph) {
-        guard let run = run(retry.fault, on: baseline, named: "\(graph[node].name)-retried") else {
-          isWhole = false
-          continue
-        }
-        guard let found = judge(run, retrying: retry, against: baseline) else { continue }
-        if found.verdict == .repeats { return found }
-        if claim == nil || found.verdict == .unsafe || claim?.verdict == .safe && found.repeatsMessage { claim = found }
-      }
-    }
-    return isWhole ? claim : nil
-  }
-
-  private func judge(_ run: ObservedRun, retrying retry: RetryFault, against baseline: Baseline) -> RetryClaim? {
-    let results = WorkResults(run, index)
-    let rerun = baseline.results.works.filter { results[$0.unit]?.arrivals ?? 0 > $0.arrivals }.map(\.unit.node)
-    // A durable run resumes, and a deduplicated request starts no attempt.
-    guard run.execution.unstruck.isEmpty,
-      rerun.contains(retry.unit.node) || retry.isDuplicate || graph[retry.unit.node].work == .durable
-    else { return nil }
-    let below = Set(index.flow().reached(from: [retry.unit.handler.index]))
-    let usual = baseline.run.execution.judgement.anomalies
-    let all = run.execution.judgement.anomalies.filter { found in
-      found.code == .dup && found.handler.map { below.contains($0.index) } == true
-        && !usual.contains { $0.code == .dup && $0.subject == found.subject && $0.count >= found.count }
-    }
-    let repeats = all.filter { !isLeftToConsumers($0) }
-    return RetryClaim(
-      verdict: repeats.isEmpty ? .safe : retry.isDuplicate ? .unsafe : .repeats,
-      effects: repeats.map { $0.subject.name(in: deployment.graph) }.withoutRepeats,
-      witness: Witness(plan: run.plan, step: repeats.map(\.step).min() ?? run.steps, baseline: baseline.run.plan),
-      repeatsMessage: repeats.count < all.count, rerun: rerun)
-  }
-
-  /// True for a repeated message that no expectation names. What its consumers repeat is counted with them.
-  private func isLeftToConsumers(_ anomaly: Anomaly) -> Bool {
-    guard anomaly.reason == .sentTwice, let handler = anomaly.handler else { return false }
-    let expected = (graph.expectations.once + graph.expectations.atMostOnce).map { graph[$0] }
-    return !expected.contains(anomaly.subject.name(in: deployment.graph))
-      && index.outputs(of: handler).allSatisfy { !index.recipients(of: $0).isEmpty }
   }
 }
 

@@ -1,3 +1,4 @@
+public import CouplingAnalysis
 public import LabEngine
 import Primitives
 import ProgressGraph
@@ -73,21 +74,18 @@ public struct ImpactClaim: Sendable {
 
 /// What happens when a node's work runs again.
 public struct RetryClaim: Sendable {
-  public enum Verdict: String, Sendable {
-    case safe
-    /// A second request repeats effects, but nothing in the design retries.
-    case unsafe
-    case repeats
-  }
-
-  public let verdict: Verdict
-  /// The repeated effects of the node, and of the work that it starts.
+  public let verdict: RetryVerdict
+  /// The effects that the witness repeats, in the node and in the work that it starts.
   public internal(set) var effects: [String] = []
   /// Nil for an estimate.
   public internal(set) var witness: Witness?
-  /// True if the runs found no repeat, but M13 sees one that needs a race, a long delay or another failure.
+  /// The effects that only other runs repeat.
+  public internal(set) var otherEffects: [(name: String, witness: Witness)] = []
+  /// True if the runs found no repeat, but the estimate has one that may need a race or a second fault.
   public internal(set) var isDoubtful = false
   var repeatsMessage = false
   /// The nodes whose work the witness runs again.
   var rerun: [NodeID] = []
+
+  public var allEffects: [String] { effects + otherEffects.map(\.name) }
 }

@@ -207,7 +207,7 @@ package struct OverlayView {
     let claims = graph.nodeIDs.filter { graph[$0].kind != .client }.map {
       (name: graph[$0].name, claim: study.retry(of: $0))
     }
-    func names(_ verdict: RetryClaim.Verdict) -> String? {
+    func names(_ verdict: RetryVerdict) -> String? {
       list(claims.filter { $0.claim.verdict == verdict }.map(\.name))
     }
     let estimates = claims.count { $0.claim.witness == nil }

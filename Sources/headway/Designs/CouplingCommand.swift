@@ -44,7 +44,7 @@ struct CouplingCommand: ParsableCommand {
     let names = FileNames(paths)
     let line = ProgressLine(isSilent: output.place.quiet)
     let limit = WorkLimit(budget)
-    let designs = paths.map { path in
+    var designs = paths.map { path in
       switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
       case .text(let bytes, let file):
@@ -55,10 +55,20 @@ struct CouplingCommand: ParsableCommand {
         }
       }
     }
+    // Last, so that a budget goes to the outages of all designs first.
+    let hasAllOutages = !limit.hasStopped
+    for position in designs.indices where output.format == .json {
+      let file = designs[position].design.file
+      designs[position].searchSingleFaults(engine.run) {
+        line.update("\(file): searching single faults, \(line.elapsed)")
+        return limit.allowsMore() ? .goOn : .stop
+      }
+    }
     line.erase()
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     if limit.hasStopped, !output.place.quiet {
-      Console.message("note: --budget ended the runs, so some outages are estimated or not measured")
+      let gap = hasAllOutages ? "`M24.forecast` may list every code" : "some outages are estimated or not measured"
+      Console.message("note: --budget ended the runs, so \(gap)")
     }
     for design in designs { Notes(isSilent: output.place.quiet).tell(design.design) }
     switch output.format {

@@ -132,20 +132,6 @@ import Testing
     #expect(report.exposure.exposure(of: "x") == exposure)
   }
 
-  @Test func `M24 what one fault can show, foretold by the tables of failures`() throws {
-    // Two effects in one handler, no key anywhere, and a topic that a poisoned record blocks.
-    #expect(try coupling(chain).exposure.forecast == [.dup, .orphan, .partial, .stuck])
-    // One commit, recognised when it comes again, and a client that asks until it has the answer or gives up.
-    let single = try coupling(
-      """
-      nodes:
-        app: {kind: client, do: [{call: ledger, retry: 3}]}
-        ledger: {do: [{tx: [{write: debited}, {write: credited}]}]}
-      workflow: {core: [ledger], must_complete: true}
-      """)
-    #expect(single.exposure.forecast == [.orphan])
-  }
-
   @Test func `M25 parked work needs an owner`() throws {
     let report = try coupling(
       """

@@ -102,9 +102,9 @@ import Testing
   }
 
   @Test func `M13 what runs again and has neither a key nor a control`() throws {
-    // `bank` has a journal, but each attempt of `pay` starts a new run there. `ledger` is idempotent.
+    // A crash of `bank` repeats its write, and each attempt of `pay` starts a new run there. `ledger` is idempotent.
     let report = try coupling(queued)
-    #expect(report.names(report.gap.nodes) == ["shop", "pay"])
+    #expect(report.names(report.gap.nodes) == ["shop", "pay", "bank"])
     let retrying = try coupling(chain)
     #expect(retrying.names(retrying.gap.nodes) == ["mailer"])
     // Nothing is responsible for these two; their callers try again all the same, and only `bank` has a key.

@@ -4,51 +4,8 @@ import Primitives
 import ProgressGraph
 import Testing
 
-/// Method: the forecast for two values of one setting, and times that are added up by hand.
+/// Method: times that are added up by hand.
 @Suite struct RealSystemCouplingTests {
-  private static let causes: [(AnomalyCode, WorkerDesign, String, String)] = [
-    (
-      .dup, WorkerDesign(jobs: "kind: queue, dedup: %", worker: "work: idempotent", steps: "{effect: mail}"), "none",
-      "forever"
-    ),
-    (
-      .dup,
-      WorkerDesign(
-        jobs: "kind: queue, dlq: true, max_deliveries: 2", worker: "dedup_window: %", steps: "{effect: mail, key: id}"),
-      "30d", "forever"
-    ),
-    (.lost, WorkerDesign(jobs: "kind: queue, dlq: true, retention: %"), "23h", "14d"),
-    (.lost, WorkerDesign(topic: "start: %"), "latest", "earliest"),
-    (.lost, WorkerDesign(jobs: "kind: queue, max_deliveries: 3, dlq: %"), "false", "true"),
-    (.lost, WorkerDesign(worker: "ack: %"), "fetch", "after"),
-    (.lost, WorkerDesign(jobs: "kind: queue, dlq: bad", channel: "bad: {product: %}"), "sns_sqs", "kafka"),
-    (.lost, WorkerDesign(jobs: "kind: queue, dlq: bad", channel: "bad: {kind: queue, retention: %}"), "1h", "14d"),
-    (
-      .lost, WorkerDesign(topic: "dlq: true", worker: "kind: stream, guarantee: %", steps: "{publish: out}"), "none",
-      "at_least_once"
-    ),
-    (.dup, WorkerDesign(rest: "clock: {trigger: cron 1h, instances: %, do: [{effect: reminder}]}"), "2", "1"),
-    (
-      .dup, WorkerDesign(topic: "dlq: true", worker: "kind: stream, state: %", steps: "{write: count, key: id}"),
-      "kept", "rewound"
-    ),
-    (.orphan, WorkerDesign(steps: "{signal: go}, {wait: go, timeout: 1s, early: %}"), "dropped", "kept"),
-    (.parked, WorkerDesign(jobs: "kind: queue", reader: "dlq: %"), "true", "false"),
-    (.parked, WorkerDesign(jobs: "kind: queue", worker: "engine: %"), "restate", "temporal"),
-    (.saga, WorkerDesign(worker: "engine: %"), "dbos", "temporal"),
-    (.stuck, WorkerDesign(jobs: "kind: queue, dlq: true, lease: %"), "forever", "1m"),
-    (.stuck, WorkerDesign(jobs: "kind: queue, dlq: true, counts: %"), "crashes", "all"),
-    (.stuck, WorkerDesign(steps: "{call: bank, timeout: %}"), "none", "1s"),
-  ]
-
-  @Test(arguments: causes) func aCauseIsForetold(code: AnomalyCode, design: WorkerDesign, bad: String, good: String)
-    throws
-  {
-    let (exposed, safe) = design.versions(bad, good)
-    #expect(try coupling(exposed).exposure.forecast.contains(code))
-    #expect(try !coupling(safe).exposure.forecast.contains(code))
-  }
-
   private func work(_ call: String, by worker: String = "team: shop") throws -> SimDuration? {
     let design = WorkerDesign(
       worker: "latency: 0s, \(worker)", steps: "{call: bank, \(call)}", rest: "bank: {do: [{wait: go}]}")

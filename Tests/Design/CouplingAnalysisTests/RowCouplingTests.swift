@@ -27,10 +27,4 @@ import Testing
     let report = try worker("{read: a, row: id, found: [{compute: x, takes: 5s}\(stop)]}, {compute: y, takes: 3s}")
     #expect(report.slowest.work[1] == .milliseconds(time))
   }
-
-  @Test(arguments: [("", true), (", if: unchanged", false)])
-  func `only a write without a condition can be stale`(_ condition: String, _ isStale: Bool) throws {
-    #expect(
-      try worker("\(Self.read), {write: paid, row: id\(condition)}").exposure.forecast.contains(.stale) == isStale)
-  }
 }

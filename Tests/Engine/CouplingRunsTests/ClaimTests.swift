@@ -13,24 +13,22 @@ import Tracing
 @Suite struct ClaimTests {
   private let options = RunOptions(logs: .ideal)
 
-  @Test(arguments: 0..<UInt64(Sweep.count(500)))
-  func `no claim about a random design contradicts its run`(seed: UInt64) throws {
-    try checkClaims(seed.isMultiple(of: 2) ? RandomCalls.text(seed: seed) : RandomWorkflow.branchingText(seed: seed))
-  }
-
-  @Test func `no claim about the library contradicts its run`() throws {
-    let root = Repository.path("Graphs")
-    let folders = TextFile.names(in: root, ending: "").filter { $0 != ".." }.map { "\(root)/\($0)" }
-    let files = folders.flatMap { folder in TextFile.names(in: folder, ending: ".yaml").map { "\(folder)/\($0)" } }
-    #expect(files.count > 100)
-    for (number, file) in files.enumerated() where Sweep.isComplete || number.isMultiple(of: 10) {
-      try checkClaims(try #require(TextFile.read(file)))
+  @Test func `no claim about a random design contradicts its run`() {
+    Law.check(Sweep.seeds(500), minimumPercent: 80) { seed in
+      try checkClaims(seed.isMultiple(of: 2) ? RandomCalls.text(seed: seed) : RandomWorkflow.branchingText(seed: seed))
     }
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.count(500)))
-  func `the formula of the blast radius agrees with the outages`(seed: UInt64) throws {
-    let text = RandomCalls.text(seed: seed)
+  @Test func `no claim about the library contradicts its run`() {
+    #expect(Library.names.count > 100)
+    Law.check(Sweep.sample(Library.names), minimumPercent: 90) { try checkClaims(Library.text($0)) }
+  }
+
+  @Test func `the formula of the blast radius agrees with the outages`() {
+    Law.check(Sweep.seeds(500), minimumPercent: 100) { try checkBlastRadius(RandomCalls.text(seed: $0)) }
+  }
+
+  private func checkBlastRadius(_ text: String) throws -> Law.Outcome {
     let graph = try load(text).graph
     let study = CouplingStudy(measuring: graph, options)
     let formulas = CouplingReport(graph)
@@ -39,9 +37,10 @@ import Tracing
       #expect(
         formulas.blast.failing(with: node) == study.report.blast.failing(with: node), "\(graph[node].name)\n\(text)")
     }
+    return .checked
   }
 
-  private func checkClaims(_ text: String) throws {
+  private func checkClaims(_ text: String) throws -> Law.Outcome {
     let (loaded, graph) = try load(text)
     let study = CouplingStudy(measuring: graph, options)
     var runs: [(plan: RunPlan, report: ScenarioReport)] = []
@@ -91,7 +90,11 @@ import Tracing
       let holds =
         claim.verdict == .safe ? own[0] <= own[1] : claim.effects.allSatisfy(repeated[0].map(\.subject).contains)
       #expect(holds, "\(graph[node].name) \(claim.words) \(witness.plan.faults[0].text)\n\(text)")
+      for other in claim.otherEffects {
+        #expect(try run(other.witness).anomalies.contains { $0.code == .dup && $0.subject == other.name }, "\(text)")
+      }
     }
+    return runs.isEmpty ? .skipped("every claim is an estimate") : .checked
   }
 
   private func shows(_ impact: Impact, _ events: [TraceEvent], healthy: [TraceEvent]) -> Bool {

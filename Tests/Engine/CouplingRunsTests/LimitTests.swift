@@ -12,21 +12,21 @@ import Tracing
 @Suite struct LimitTests {
   private let options = RunOptions()
 
-  @Test(arguments: 0..<UInt64(Sweep.count(300)))
-  func `every limit of a random design is true`(seed: UInt64) throws {
-    switch seed % 4 {
-    case 0: try checkLimits(RandomCalls.text(seed: seed))
-    case 1: try checkLimits(RandomWorkflow.text(seed: seed))
-    case 2: try checkLimits(RandomStates.text(seed: seed))
-    default: try checkLimits(RandomWorkflow.branchingText(seed: seed))
+  @Test func `every limit of a random design is true`() {
+    Law.check(Sweep.seeds(300), minimumPercent: 60) { seed in
+      let text =
+        switch seed % 4 {
+        case 0: RandomCalls.text(seed: seed)
+        case 1: RandomWorkflow.text(seed: seed)
+        case 2: RandomStates.text(seed: seed)
+        default: RandomWorkflow.branchingText(seed: seed)
+        }
+      return try checkLimits(text) > 0 ? .checked : .skipped("no limit was measured")
     }
   }
 
   @Test func `every limit of the library is true`() throws {
-    let root = Repository.path("Graphs")
-    let folders = TextFile.names(in: root, ending: "").filter { $0 != ".." }.map { "\(root)/\($0)" }
-    let files = folders.flatMap { folder in TextFile.names(in: folder, ending: ".yaml").map { "\(folder)/\($0)" } }
-    let counts = try Sweep.sample(files).map { try checkLimits(try #require(TextFile.read($0))) }
+    let counts = try Sweep.sample(Library.names).map { try checkLimits(Library.text($0)) }
     #expect(counts.reduce(0, +) > 2 * counts.count)
   }
 
@@ -72,7 +72,6 @@ import Tracing
     OutageLimits(measuring: try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph), options)
   }
 
-  @discardableResult
   private func checkLimits(_ text: String) throws -> Int {
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph)

@@ -55,10 +55,10 @@ func load(_ text: String) throws -> (loaded: LoadedGraph, graph: Graph) {
   }
 
   @Test(arguments: [
-    ("retry: 2", "{call: pay}", RetryClaim.Verdict.repeats), ("retry: 0", "{call: pay}", .unsafe),
+    ("retry: 2", "{call: pay}", RetryVerdict.repeats), ("retry: 0", "{call: pay}", .unsafe),
     ("retry: 2", "{call: pay, key: id}", .safe),
   ])
-  func `a caller inherits the repeats of its callee`(retry: String, call: String, verdict: RetryClaim.Verdict) throws {
+  func `a caller inherits the repeats of its callee`(retry: String, call: String, verdict: RetryVerdict) throws {
     let pay = "kind: external, idempotency: true, do: [{effect: charge}]"
     let study = try study(web: "{call: shop, \(retry)}", shop: "do: [\(call)]", pay: pay)
     let claim = study.retry(of: NodeID(1))

@@ -2,17 +2,16 @@ public import Primitives
 public import ProgressGraph
 import Text
 
-/// M24: what one fault can do to each effect, foretold without running anything.
+/// M24: what one fault can do to each effect.
 public struct EffectExposure: CouplingMetric {
   public static let card = MetricCard(
     id: "M24", theme: .progress, title: "effects at risk",
     definition: """
-      What a badly timed crash does to each effect. That depends on whether it is retried, whether a repeat is \
-      deduplicated, and whether half-done work can be finished. Also lists the anomalies that a single fault can \
-      cause.
+      What one badly timed fault does to each effect. That depends on whether it is retried, whether a run repeats it, \
+      and whether half-done work can be finished. The JSON also lists the anomalies that single faults cause.
       """,
     formula: "lost: not retried, and the only effect; partial: not retried, and one of several effects; "
-      + "dup: retried and not deduplicated; else safe",
+      + "dup: a run repeats it; else safe",
     advice: """
       Fix `lost` and `partial` first, with a reliable trigger. Fix `dup` with a key. `headway check` shows the failing \
       runs.
@@ -32,40 +31,48 @@ public struct EffectExposure: CouplingMetric {
     public var exposure: Exposure
   }
 
-  /// Writes and effects on the way forward, in the order of the file.
+  /// The writes and effects of the normal path, and any other step that a run has repeated, in the order of the file.
   public let effects: [Effect]
-  /// What single faults can show; sorted.
-  public let forecast: [AnomalyCode]
+  private let repeats: Repeats
 
-  init(_ wiring: Wiring, _ triggers: TriggerPaths, _ cycles: Cycles, _ redrive: RedriveHorizon) {
+  init(_ wiring: Wiring, _ triggers: TriggerPaths, _ repeats: Repeats) {
     let graph = wiring.graph
-    let forecast = Forecast(wiring, triggers, cycles, redrive)
+    let commits = graph.handlerIDs.map { wiring.index.forwardSteps(of: $0).count(where: graph.isCommit) }
+    self.repeats = repeats
     effects = graph.stepIDs.compactMap { id in
-      guard wiring.index[id].role == .forward, let name = graph[id].effect else { return nil }
+      guard let name = graph.effectName(of: id) else { return nil }
       let handler = graph[id].handler
-      guard triggers.isReached[handler.index], graph[graph[handler].node].kind != .client else { return nil }
-      let exposure: Exposure
-      // A journal goes on behind the guard, and repeats the step that was in progress.
-      let protection = graph[graph[handler].node].work == .durable ? nil : wiring.guards[id]
-      if protection == .markedEarlier {
-        exposure = .partial
-      } else if triggers.roots[handler.index] != nil {
-        exposure = protection != .atomic && forecast.canRepeat(id) ? .dup : .safe
-      } else if forecast.commits[handler.index] > 1 {
-        exposure = .partial
-      } else {
-        exposure = triggers.isAtomic[handler.index] ? .safe : .lost
+      let node = graph[handler].node
+      let isOnNormalPath = wiring.index[id].role == .forward && triggers.isReached[handler.index]
+      guard isOnNormalPath, graph[id].effect != nil, graph[node].kind != .client else {
+        return repeats.isShown(id) ? Effect(step: id, name: name, exposure: .dup) : nil
       }
-      return Effect(step: id, name: graph[name], exposure: exposure)
+      let isRetried = triggers.roots[handler.index] != nil
+      let isSkippedByRetry = wiring.protections[id].contains(.rowGuard) && wiring.guards[id] == .markedEarlier
+      let isRepeated = repeats.isShown(id) || isRetried && repeats.isSuspected(id) && !repeats.isMeasured(node)
+      let exposure: Exposure =
+        if isSkippedByRetry || !isRetried && commits[handler.index] > 1 {
+          .partial
+        } else if !isRetried, !triggers.isAtomic[handler.index] {
+          .lost
+        } else {
+          isRepeated ? .dup : .safe
+        }
+      return Effect(step: id, name: name, exposure: exposure)
     }
-    self.forecast = forecast.codes
   }
 
-  public func value(in graph: Graph) -> MetricValue {
+  public func value(in graph: Graph) -> MetricValue { value(forecast: nil) }
+
+  /// - Parameter forecast: the codes that a whole search of single faults has shown. Without one, any code is possible.
+  public func value(forecast: [AnomalyCode]?) -> MetricValue {
     let worst = effects.map(\.name).withoutRepeats.map { name in
       MetricValue.Field(name: name, value: .word((exposure(of: name) ?? .safe).rawValue))
     }
-    return .object(["effects": .fields(worst), "forecast": .words(forecast.map(\.rawValue))])
+    return .object([
+      "effects": .fields(worst), "forecast": .words((forecast ?? AnomalyCode.allCases).map(\.rawValue)),
+      "forecastComplete": .flag(forecast != nil),
+    ])
   }
 
   /// The worst of all steps that do it; nil where none does.
@@ -79,11 +86,26 @@ public struct EffectExposure: CouplingMetric {
     let figure = "\(exposed.count) of \(effects.count)"
     let others = exposed.count > 1 ? " Also at risk: \(counted(exposed.count - 1, "other effect"))." : ""
     switch worst.exposure {
-    case .safe: return MetricReading(figure, .good, "Every effect survives a crash at any point.")
-    case .dup: return MetricReading(figure, .fair, "The effect \(worst.name) can happen twice.\(others)")
+    case .safe:
+      guard let suspect = graph.stepIDs.first(where: repeats.isSuspected).flatMap(graph.effectName) else {
+        return MetricReading(figure, .good, "Every effect survives a crash at any point.")
+      }
+      return MetricReading(
+        figure, .plain, "No run repeats an effect, but a race or further faults may repeat \(suspect).")
+    case .dup:
+      let shown = exposed.first { repeats.isShown($0.step) }
+      let basis = shown == nil ? " (estimate)" : ""
+      return MetricReading(figure, .fair, "The effect \((shown ?? worst).name) can happen twice\(basis).\(others)")
     case .partial:
       return MetricReading(figure, .bad, "The effect \(worst.name) can be missing from half-done work.\(others)")
     case .lost: return MetricReading(figure, .bad, "The effect \(worst.name) can be lost.\(others)")
     }
+  }
+}
+
+extension Graph {
+  /// True for a `tx`, and for a step outside of one that changes something.
+  fileprivate func isCommit(_ id: StepID) -> Bool {
+    transaction(around: id) == nil && (self[id].verb.isTransaction || effectName(of: id) != nil)
   }
 }

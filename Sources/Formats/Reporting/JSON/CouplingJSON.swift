@@ -19,7 +19,9 @@ public enum CouplingJSON {
         writer.list("diagnostics", design.design.diagnostics) { ReportJSON.write($1, to: &$0) }
         writer.object("metrics", of: design.study?.report) { writer, coupling in
           for metric in coupling.metrics {
-            write(type(of: metric).card.id, metric.value(in: coupling.graph), to: &writer)
+            let value =
+              (metric as? EffectExposure)?.value(forecast: design.forecast) ?? metric.value(in: coupling.graph)
+            write(type(of: metric).card.id, value, to: &writer)
           }
         }
         guard let study = design.study else { return }
@@ -59,6 +61,10 @@ public enum CouplingJSON {
       writer.field("certain", claim.witness != nil && !claim.isDoubtful)
       writer.words("effects", claim.effects)
       write(claim.witness, to: &writer)
+      writer.list("otherEffects", claim.otherEffects) { writer, effect in
+        writer.field("effect", effect.name)
+        write(effect.witness, to: &writer)
+      }
     }
   }
 

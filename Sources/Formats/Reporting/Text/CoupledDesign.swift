@@ -1,5 +1,6 @@
 public import CouplingRuns
 public import LabEngine
+import ProgressGraph
 public import Results
 
 /// A graph with its coupling, or with what kept it from being read.
@@ -11,9 +12,11 @@ public struct CoupledDesign: Sendable {
   var limits = OutageLimits()
   /// The seed and logs that commands need to repeat its runs.
   var settings = Report(command: .check, seed: 1, logs: .replicated)
+  /// The codes that single faults cause; nil unless `searchSingleFaults` has run to its end.
+  private(set) var forecast: [AnomalyCode]?
 
   /// - Parameter pace: as for `CouplingStudy`, and with nil during the search for limits.
-  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping (Int?, Int) -> Pace) {
+  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping @Sendable (Int?, Int) -> Pace) {
     design = Lab.report(on: loaded)
     settings.seed = options.seed
     settings.logs = options.logs
@@ -24,4 +27,9 @@ public struct CoupledDesign: Sendable {
   }
 
   public init(unreadable report: GraphReport) { design = report }
+
+  /// Only the JSON needs this, and it can cost as much as a check.
+  public mutating func searchSingleFaults(_ options: RunOptions, pace: @escaping @Sendable () -> Pace) {
+    forecast = study.flatMap { CouplingStudy.singleFaultCodes(of: $0.graph, options, pace: pace) }
+  }
 }

@@ -1,0 +1,64 @@
+package import Primitives
+import ProgressGraph
+
+/// What repeats in a design: what runs have shown, and the estimate for the rest. M13, M24 and the claims about retries
+/// are all read from it, so that they cannot contradict each other.
+package struct Repeats: Sendable {
+  /// What the runs have shown. The collections are for lookup only.
+  package struct Measured: Sendable {
+    /// Lacks the nodes that no run has retried.
+    package var verdicts: [NodeID: RetryVerdict] = [:]
+    /// The steps that a fault has repeated.
+    package var steps: Set<StepID> = []
+    /// The steps that repeat without a fault.
+    package var faultless: Set<StepID> = []
+    /// False unless the faults that outlast a deduplication window were all tried, or there is no such window.
+    package var coversLongFaults = false
+
+    package init() {}
+  }
+
+  private let measured: Measured
+  /// Indexed by node.
+  private let verdicts: [RetryVerdict]
+  private let doubtfulNodes: Set<NodeID>
+  private let suspectedSteps: Set<StepID>
+
+  init(_ wiring: Wiring, _ redrive: RedriveHorizon, _ boundary: ResponsibilityBoundary, _ measured: Measured) {
+    let graph = wiring.graph
+    let estimate = RepeatEstimate(wiring, redrive, delay: measured.coversLongFaults ? .brief : .planned)
+    let unsafe = Set(estimate.nodes(repeating: estimate.steps))
+    let retried = Set(boundary.repeated(from: boundary.owners + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
+    let unshown = estimate.steps.filter { !measured.steps.contains($0) }
+    let faultless = graph.stepIDs.filter { measured.faultless.contains($0) && !measured.steps.contains($0) }
+    self.measured = measured
+    verdicts = graph.nodeIDs.map {
+      measured.verdicts[$0] ?? (!unsafe.contains($0) ? .safe : retried.contains($0) ? .repeats : .unsafe)
+    }
+    doubtfulNodes = Set(estimate.nodes(repeating: unshown) + wiring.index.nodes(of: faultless))
+    suspectedSteps = Set(unshown)
+  }
+
+  package func verdict(on node: NodeID) -> RetryVerdict { verdicts[node.index] }
+
+  package func isMeasured(_ node: NodeID) -> Bool { measured.verdicts[node] != nil }
+
+  /// True if the node's retries were safe, but it leads to a step that may repeat in a race or after a second fault.
+  package func isDoubtful(_ node: NodeID) -> Bool { measured.verdicts[node] == .safe && doubtfulNodes.contains(node) }
+
+  /// True if a run has repeated the step.
+  package func isShown(_ step: StepID) -> Bool { measured.steps.contains(step) || measured.faultless.contains(step) }
+
+  /// True if only the estimate says that the step can repeat.
+  package func isSuspected(_ step: StepID) -> Bool { suspectedSteps.contains(step) && !isShown(step) }
+}
+
+/// What happens when a node's work runs again, from harmless to worst.
+public enum RetryVerdict: String, CaseIterable, Comparable, Sendable {
+  case safe
+  /// A duplicate of a request or a record repeats effects, but no retry of the design does.
+  case unsafe
+  case repeats
+
+  public static func < (left: Self, right: Self) -> Bool { left.caseIndex < right.caseIndex }
+}

@@ -58,12 +58,6 @@ extension Call {
       (kind != .timeout || timeout != .forever) && !catches.contains { $0.error == .kind(kind) }
     }
   }
-
-  /// The call's `on_error` steps: one group per map entry, or one group for a list. An error runs at most one group.
-  public var fallbacks: [(error: Catch.Error?, steps: [StepID])] {
-    guard case .steps(let steps) = onError else { return [] }
-    return catches.isEmpty ? [(nil, steps)] : catches.map { ($0.error, Array(steps[$0.steps])) }
-  }
 }
 
 extension Backoff {

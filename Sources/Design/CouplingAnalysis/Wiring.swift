@@ -158,8 +158,9 @@ public struct Wiring: Sendable {
 extension Graph {
   /// True for a call whose every `on_error` ends in a `fail`.
   func fallsBackToFailure(at step: StepID) -> Bool {
-    guard case .call(let call) = self[step].verb, !call.fallbacks.isEmpty else { return false }
-    return call.fallbacks.allSatisfy { $0.steps.contains { self[$0].verb.endsHandler && !self[$0].verb.isStop } }
+    let fallbacks = inlineBlocks(of: step)
+    guard self[step].verb.callee != nil, !fallbacks.isEmpty else { return false }
+    return fallbacks.allSatisfy { $0.steps.contains { self[$0].verb.endsHandler && !self[$0].verb.isStop } }
   }
 
   func givesUpDuringOutage(at step: StepID) -> Bool {

@@ -105,14 +105,10 @@ extension Graph {
   /// The name of what a step changes for others to see: a write, an effect, a record that it puts into a channel, or a
   /// request to somebody who only answers.
   func effectName(of id: StepID) -> String? {
-    switch self[id].verb {
-    case .write, .effect: self[id].effect.map { self[$0] }
-    case .send(let send): self[send.channel].name
-    case .publish(let publish): publish.event.map { self[$0] } ?? self[publish.channel].name
-    case .call(let call): self[call.handler].steps.isEmpty ? self[call.target].name : nil
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop:
-      nil
-    }
+    let verb = self[id].verb
+    if let channel = verb.output { return verb.event.map { self[$0] } ?? self[channel].name }
+    if case .call(let call) = verb { return self[call.handler].steps.isEmpty ? self[call.target].name : nil }
+    return self[id].effect.map { self[$0] }
   }
 
   /// The steps whose `effectName` is one of these.
@@ -124,36 +120,19 @@ extension Graph {
   /// True where all that a handler changes is committed at once, and a message to somebody among it: after a crash
   /// either nothing has happened, and the caller knows, or the message is there.
   func acceptsAtomically(_ handler: HandlerID) -> Bool {
-    let acting = withRowBranches(self[handler].steps).filter { self[$0].verb.isActing }
+    let acting = withRowBranches(self[handler].steps).filter { self[$0].verb.hasSideEffect || self[$0].verb.isGroup }
     if self[self[handler].node].work == .transactional {
       // The handler is one transaction, whatever is written around its steps.
       let committed = acting.flatMap { step -> [StepID] in
         if case .transaction(let steps, _) = self[step].verb { withRowBranches(steps) } else { [step] }
       }
-      return committed.allSatisfy { self[$0].verb.isCommitted } && committed.contains { self[$0].verb.output != nil }
+      return committed.allSatisfy { self[$0].verb.fitsTransaction }
+        && committed.contains { self[$0].verb.output != nil }
     }
     guard acting.count == 1 else { return false }
     if case .transaction(let steps, _) = self[acting[0]].verb {
       return withRowBranches(steps).contains { self[$0].verb.output != nil }
     }
     return self[acting[0]].verb.output != nil
-  }
-}
-
-extension Verb {
-  /// Changes something, here or elsewhere.
-  fileprivate var isActing: Bool {
-    switch self {
-    case .compute, .read, .reply, .fail, .stop, .wait, .checkpoint: false
-    case .call, .send, .publish, .write, .effect, .transaction, .choose, .parallel, .each, .signal: true
-    }
-  }
-
-  /// Can be part of the node's own commit, or changes nothing.
-  fileprivate var isCommitted: Bool {
-    switch self {
-    case .write, .send, .publish, .compute, .read, .stop: true
-    case .call, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: false
-    }
   }
 }

@@ -55,18 +55,16 @@ enum EffectOutsideCheckpoint: Rule {
 
   private static func target(of step: StepID, _ design: Design) -> String? {
     let graph = design.graph
-    switch graph[step].verb {
-    case .call(let call): return call.key == nil ? graph[call.target].name : nil
-    case .effect(let name, nil): return graph[name]
-    case .write(let name, _, nil):
-      let node = design.node(of: step)
-      let isCovered = node.work != .none || !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox])
-      return isCovered ? nil : graph[name]
-    case .send(let send):
-      return send.key == nil && design.index[step].transaction == nil ? graph[send.channel].name : nil
-    case .effect, .compute, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-      .signal, .reply, .fail, .stop:
-      return nil
+    let verb = graph[step].verb
+    if case .write(let name, _, nil) = verb {
+      let isCovered = !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox])
+      return isCovered || design.node(of: step).work != .none ? nil : graph[name]
     }
+    // A key that is new in each attempt has its own rule.
+    guard verb.key == nil else { return nil }
+    if case .call(let call) = verb { return graph[call.target].name }
+    if case .effect(let name, _) = verb { return graph[name] }
+    if case .send(let send) = verb, design.index[step].transaction == nil { return graph[send.channel].name }
+    return nil
   }
 }

@@ -129,13 +129,12 @@ package final class ObservedDesign {
   /// True if a span of this role can stand for the step by its name.
   func fits(_ step: StepID, _ role: SpanRole) -> Bool {
     guard role != .unknownStatement else { return false }
-    return switch graph[step].verb {
-    case .read: role != .write && role != .call
-    case .write: role != .read && role != .call
-    case .effect: role != .read
-    case .compute, .choose, .wait: !role.isDatabase && role != .call
-    case .call, .send, .publish, .transaction, .checkpoint, .parallel, .each, .signal, .reply, .fail, .stop: false
-    }
+    let verb = graph[step].verb
+    if case .read = verb { return role != .write && role != .call }
+    if case .write = verb { return role != .read && role != .call }
+    if case .effect = verb { return role != .read }
+    let isInternal = if case .choose = verb { true } else { verb.category == .query || verb.category == .wait }
+    return isInternal && !role.isDatabase && role != .call
   }
 
   /// True if the spans of one attempt have to show these steps in this order.

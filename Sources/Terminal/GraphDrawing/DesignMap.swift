@@ -82,14 +82,16 @@ extension Diagram {
 private struct StepReader {
   private let graph: Graph
   private let routes: SignalRoutes
-  private let stepsOfHandler: [HandlerID: [StepID]]
+  private let index: GraphIndex
+  private let protections: Protections
   /// The effects that must not happen twice.
   private let guarded: Set<NameID>
 
   init(_ graph: Graph) {
     self.graph = graph
     routes = SignalRoutes(graph)
-    stepsOfHandler = Dictionary(grouping: graph.stepIDs) { graph[$0].handler }
+    index = GraphIndex(graph)
+    protections = Protections(index)
     guarded = Set(graph.expectations.once + graph.expectations.atMostOnce)
   }
 
@@ -99,32 +101,29 @@ private struct StepReader {
       if graph[node].handlers.count > 1, let name = graph[handler].name {
         steps.append((Diagram.Step(kind: .handler, verb: "", object: name + ":"), nil))
       }
-      for id in stepsOfHandler[handler] ?? [] {
-        steps.append((step(id, at: graph[node]), graph.edge(of: graph[id], routes)))
+      for id in index.steps(of: handler) {
+        steps.append((step(id), graph.edge(of: graph[id], routes)))
       }
     }
     return steps
   }
 
-  private func step(_ id: StepID, at node: Node) -> Diagram.Step {
+  private func step(_ id: StepID) -> Diagram.Step {
     var step = wording(of: id)
-    let parents = sequence(first: id) { graph[$0].parent }.dropFirst().map { graph[$0] }
     step.id = id
     step.isUndoable = graph[id].undo != nil
-    step.depth = parents.count
+    step.depth = graph.nesting(of: id).count - 1
     step.condition = condition(of: id)
-    if case .call(let call) = graph[id].verb { step.lacksKey = lacksKey(call) }
-    step.key = graph[id].verb.identity.map { graph[$0] }
-    guard let effect = graph[id].effect else { return step }
-    step.effect = graph[effect]
-    step.isGuarded = guarded.contains(effect)
-    let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }
-    step.lacksKey =
-      step.isGuarded && step.key == nil && !node.acceptsKeys && !isDeduplicated
-      && (node.work == .none || step.kind == .effect)
-    if step.lacksKey, node.work == .idempotent {
-      step.lacksKey = false
-      step.key = "request id"
+    step.effect = graph[id].effect.map { graph[$0] }
+    step.isGuarded = isGuarded(id)
+    let protection = protections[id]
+    guard step.isGuarded || isGuardedAtProvider(id) else {
+      step.key = graph[id].verb.identity.map { graph[$0] }
+      return step
+    }
+    step.lacksKey = protection.isEmpty
+    if !step.lacksKey {
+      step.key = graph[id].verb.identity.map { graph[$0] } ?? (protection.contains(.requestID) ? "request id" : nil)
     }
     return step
   }
@@ -145,12 +144,12 @@ private struct StepReader {
       ?? ""
   }
 
-  /// A provider drops a repeat only by the key of the call.
-  private func lacksKey(_ call: Call) -> Bool {
-    call.key == nil && graph[call.target].kind == .external && graph[call.target].acceptsKeys
-      && stepsOfHandler[call.handler, default: []].contains {
-        graph[$0].verb.identity == nil && graph[$0].effect.map(guarded.contains) == true
-      }
+  private func isGuarded(_ step: StepID) -> Bool { graph[step].effect.map(guarded.contains) == true }
+
+  /// True for a call to a provider that can drop the repeat of a guarded effect only by the key or id of that call.
+  private func isGuardedAtProvider(_ step: StepID) -> Bool {
+    guard let callee = graph[step].verb.callee else { return false }
+    return index.steps(of: callee).contains { isGuarded($0) && protections[$0] == .providerKey }
   }
 
   private func wording(of id: StepID) -> Diagram.Step {
@@ -180,7 +179,7 @@ private struct StepReader {
   }
 
   private func transaction(_ id: StepID, skipsRepeats: Bool) -> Diagram.Step {
-    let isOutbox = stepsOfHandler[graph[id].handler, default: []].contains {
+    let isOutbox = index.steps(of: graph[id].handler).contains {
       graph[$0].parent == id && graph.isRelayed($0)
     }
     var step = Diagram.Step(kind: .other, verb: isOutbox ? "with outbox" : "transaction", object: "")

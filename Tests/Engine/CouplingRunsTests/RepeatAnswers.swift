@@ -1,0 +1,43 @@
+import Checking
+import CouplingAnalysis
+import CouplingRuns
+import GraphDrawing
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// What `coupling`, the map and the search of `check` say about the repeats of one design.
+final class RepeatAnswers {
+  let graph: Graph
+  let study: CouplingStudy
+  let search: SearchReport
+  let map: [Diagram.Step]
+  /// Each effect that a run of the search has repeated, once for each run. Messages are left out.
+  let repeats: [(effect: String, run: RunSpecification)]
+
+  init(_ text: String, stateLimit: Int? = nil) throws {
+    let (loaded, graph) = try load(text)
+    var options = CheckOptions(run: RunOptions(logs: .ideal), stateLimit: stateLimit)
+    options.notesHarms = true
+    options.isTraced = false
+    self.graph = graph
+    study = CouplingStudy(measuring: graph, options.run)
+    search = try #require(Lab.check(loaded, options).search)
+    map = Diagram(mapOf: graph).boxes.flatMap(\.steps)
+    repeats = search.harms.flatMap { run in
+      run.harms.filter { $0.failure.code == .dup }.map { ($0.failure.subject, run.run) }
+    }
+  }
+
+  var servers: [NodeID] { graph.nodeIDs.filter { graph[$0].kind != .client } }
+
+  /// The writes, effects and calls to externals that are counted under this name.
+  func steps(named name: String) -> [StepID] { graph.stepIDs.filter { self.name(of: $0) == name } }
+
+  func name(of step: StepID) -> String? {
+    guard let callee = graph[step].verb.callee else { return graph[step].effect.map { graph[$0] } }
+    return graph[callee].steps.isEmpty ? graph[graph[callee].node].name : nil
+  }
+}

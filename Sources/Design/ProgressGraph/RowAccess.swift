@@ -145,9 +145,6 @@ extension Graph {
     self[visit].isVisit ? steps.firstIndex { $0.row?.visit == visit }.map { StepID($0) } : nil
   }
 
-  /// The key of the list that holds this branch of a row access: `else`, `found`, `missing`, or a state.
-  public func name(ofBranch branch: Int, of step: StepID) -> String { inlineBlocks(of: step)[branch].name }
-
   /// What a step does with a declared row's state: `queued -> drawing`, `+1`, or `in drawing` for a scan.
   public func transition(of step: StepID) -> String? {
     guard let access = self[step].row, let row = access.declared.map({ rows[$0] }) else { return nil }

@@ -130,18 +130,19 @@ private struct StepReader {
 
   /// The first step of a branch says which alternative it begins.
   private func condition(of id: StepID) -> String {
-    guard let parent = graph[id].parent else { return "" }
-    if graph[parent].undo == id { return "undo" }
-    if case .choose(let choose) = graph[parent].verb {
-      let branch = choose.branches.filter { !$0.steps.isEmpty }.firstIndex { $0.steps[0] == id }
-      return branch.map { $0 == 0 ? "either" : "or" } ?? " then"
+    guard let block = index.block(around: id) else { return "" }
+    let (owner, isFirst) = (graph[block.owner].verb, block.steps.first == id)
+    switch block.kind {
+    case .transaction, .strand: return ""
+    case .compensation: return "undo"
+    case .alternative:
+      guard case .choose(let choose) = owner else { return isFirst ? "\(block.name):" : "" }
+      guard isFirst else { return " then" }
+      return choose.branches.prefix(block.position).allSatisfy(\.steps.isEmpty) ? "either" : "or"
+    case .fallback:
+      guard case .call(let call) = owner else { return "else:" }
+      return isFirst ? "on \(call.catches.isEmpty ? "error" : block.name):" : ""
     }
-    if case .call(let call) = graph[parent].verb, case .steps(let steps) = call.onError, steps.first == id {
-      return "on error:"
-    }
-    if case .wait = graph[parent].verb { return "else:" }
-    return graph[parent].row?.branches.firstIndex { $0.first == id }.map { graph.name(ofBranch: $0, of: parent) + ":" }
-      ?? ""
   }
 
   private func isGuarded(_ step: StepID) -> Bool { graph[step].effect.map(guarded.contains) == true }

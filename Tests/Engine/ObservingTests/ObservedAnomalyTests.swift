@@ -53,6 +53,18 @@ import Testing
     #expect(system.findings == (isDoubled ? ["DUP mail"] : []) && system.gaps.contains("asked again") != isDoubled)
   }
 
+  @Test(arguments: [
+    ("idempotent", "{effect: mail}", false), ("idempotent", "{effect: mail, key: uuid}", true),
+    ("transactional", "{write: mail}", false), ("transactional", "{tx: [{write: mail}], dedup: false}", true),
+    ("durable", "{tx: [{write: mail}]}", false), ("durable", "{write: mail}", true),
+  ])
+  func `work excuses a second span only where it protects the step`(work: String, step: String, isDoubled: Bool) throws
+  {
+    let design = worker(step).replacing("concurrency: 9", with: "work: \(work)")
+    let system = try observe(design, twoDeliveries("^1").replacing(" !", with: ""))
+    #expect(system.findings == (isDoubled ? ["DUP mail"] : []))
+  }
+
   @Test func `a redelivery under a new business key is no pass`() throws {
     let system = try observe(worker("{effect: mail}", "spans: {fields: {k: k}}"), twoDeliveries("^1", second: "k=2"))
     #expect(system.findings == ["DUP mail?"] && system.verdict == .inconclusive)

@@ -163,6 +163,7 @@ package final class ObservedDesign {
     let routes = SignalRoutes(graph)
     var firstSteps: [String: StepID] = [:]
     var mayHaveEnded: Set<HandlerID> = []
+    let protections = Protections(index)
     for id in graph.stepIDs {
       let (step, node) = (graph[id], graph[graph[id].handler].node)
       var own = StepTraits(node: node, executions: graph.mostExecutions(of: id))
@@ -175,7 +176,7 @@ package final class ObservedDesign {
       }
       own.isMandatory = isUnconditional(id) && !mayHaveEnded.contains(step.handler)
       if step.verb.endsHandler { mayHaveEnded.insert(step.handler) }
-      own.isProtected = isProtected(id, in: graph[node])
+      own.isProtected = isProtected(id, in: graph[node], protections)
       own.reliesOnInbox =
         own.isProtected && index[id].transaction != nil && step.verb.identity == nil && step.row == nil
         && graph[node].work == .none && graph[node].kind != .stream
@@ -209,19 +210,20 @@ package final class ObservedDesign {
       && (verb.ownEffect != nil || verb.output != nil)
   }
 
-  private func isProtected(_ id: StepID, in node: Node) -> Bool {
-    let verb = graph[id].verb
-    func hasKey(_ step: StepID) -> Bool { graph[step].verb.identity.map { !graph.isFresh($0) } ?? false }
-    if case .call(let call) = verb { return graph[call.target].acceptsKeys && hasKey(id) }
-    if hasKey(id) || graph[id].row?.isConditional == true || node.work == .idempotent { return true }
-    if node.acceptsKeys, verb.output == nil, index.callers(of: graph[id].handler).contains(where: hasKey) {
+  /// True if the step's span can appear again without a second effect.
+  private func isProtected(_ id: StepID, in node: Node, _ protections: Protections) -> Bool {
+    let (verb, protection) = (graph[id].verb, protections[id])
+    if verb.callee != nil { return protection.contains(.providerKey) }
+    // A row's guard skips the step, so a second span shows that it has failed.
+    if !protection.subtracting([.rowGuard, .providerKey]).isEmpty || graph[id].row?.isConditional == true {
       return true
     }
-    // No transaction or checkpoint covers an effect outside.
-    if case .effect = verb { return false }
-    if let transaction = index[id].transaction, case .transaction(_, true) = graph[transaction].verb { return true }
-    if node.kind == .stream { return verb.output == nil ? node.state == .rewound : node.guarantee == .exactlyOnce }
-    return node.work != .none || verb.output.map { graph[$0].sendMemory != .none } == true
+    if protection.contains(.providerKey) {
+      return index.callers(of: graph[id].handler).contains { protections[$0].contains(.providerKey) }
+    }
+    // The span of a message has its id, which tells a second message from one that is sent again.
+    guard let channel = verb.output else { return false }
+    return node.kind == .stream ? node.work == .idempotent : node.work != .none || graph[channel].sendMemory != .none
   }
 }
 

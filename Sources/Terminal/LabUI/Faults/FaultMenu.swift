@@ -62,9 +62,9 @@ struct FaultMenuBuilder {
 
   init(state: AppState) { self.state = state }
 
-  static let messageWays: [(way: FaultWay, word: String, fault: MessageFault)] = [
-    (.drop, "drop", .drop), (.duplicate, "duplicate", .duplicate), (.delay, "delay", .delay(by: .seconds(5))),
-    (.reorder, "reorder", .reorder),
+  static let messageWays: [(way: FaultWay, word: FaultKeyword, fault: MessageFault)] = [
+    (.drop, .drop, .drop), (.duplicate, .duplicate, .duplicate), (.delay, .delay, .delay(by: .seconds(5))),
+    (.reorder, .reorder, .reorder),
   ]
 
   // MARK: Lines

@@ -6,70 +6,99 @@ import Stepping
 
 /// A fault under construction: the user picks its kind, its target and its time, in that order.
 public struct FaultDraft: Sendable {
-  fileprivate var kind: PickedKind?
-  fileprivate var target: String?
-  /// The node that the fault targets, if any. The picker offers that node's steps as points at which to inject it.
-  fileprivate var node: NodeID?
-  fileprivate var point: String?
-
-  /// The fault in graph file syntax, with `...` for the parts not picked yet.
-  fileprivate var text: String {
-    guard let kind else { return "{...}" }
-    let parts = ["\(kind.keyword): \(target ?? "...")", point ?? (target == nil ? "" : "..."), kind.rest]
-    return "{\(parts.filter { !$0.isEmpty }.joined(separator: ", "))}"
-  }
+  fileprivate var way: PickedWay?
+  fileprivate var kind: FaultKind?
+  /// Set by the last choice.
+  fileprivate var fault: Fault?
 
   /// The partly specified fault with the user's last choice undone.
-  fileprivate var previous: FaultDraft { target == nil ? FaultDraft() : FaultDraft(kind: kind) }
+  fileprivate var previous: FaultDraft { kind == nil ? FaultDraft() : FaultDraft(way: way) }
 }
 
-private struct PickedKind: Sendable {
-  enum Target {
-    case machine, node, pair, link, step
-    /// The fault is a deploy. Its target is a node and, if that is durable, the step that the new code changes.
-    case release
-  }
-
+/// One line of the picker's first menu.
+private struct PickedWay: Sendable {
   let way: FaultWay
-  let keyword: String
-  let target: Target
-  let rest: String
+  let keyword: FaultKeyword
+  /// The fault at each of its targets.
+  let faults: @Sendable (PickedTargets) -> [FaultKind]
 
-  init(_ way: FaultWay, _ keyword: String, _ target: Target, _ rest: String = "") {
-    (self.way, self.keyword, self.target, self.rest) = (way, keyword, target, rest)
+  init(_ way: FaultWay, _ keyword: FaultKeyword, faults: @escaping @Sendable (PickedTargets) -> [FaultKind]) {
+    self.way = way
+    self.keyword = keyword
+    self.faults = faults
   }
 
-  static let all = [
-    Self(.crash, "crash", .machine), Self(.drop, "drop", .link), Self(.duplicate, "duplicate", .link),
-    Self(.delay, "delay", .link, "by: 5s"), Self(.reorder, "reorder", .link),
-    Self(.partition, "partition", .pair, "for: 10s"), Self(.refuse, "down", .node, "for: 10s"),
-    Self(.slow, "slow", .node, "by: 500ms, for: 10s"), Self(.pause, "pause", .machine, "for: 5s"),
-    Self(.poison, "poison", .step), Self(.stayDown, "crash", .machine, "restart: never"),
-    Self(.wipe, "crash", .machine, "disk: wipe"), Self(.clock, "skew", .node, "by: 30s, for: 10s"),
-    Self(.deploy, "deploy", .release, "grace: 30s"),
+  static let all: [PickedWay] = [
+    Self(.crash, .crash) { $0.machines.map { .crash($0, restart: .seconds(1), disk: .keep) } },
+    Self(.drop, .drop) { $0.links.map { .message(.drop, $0) } },
+    Self(.duplicate, .duplicate) { $0.links.map { .message(.duplicate, $0) } },
+    Self(.delay, .delay) { $0.links.map { .message(.delay(by: .seconds(5)), $0) } },
+    Self(.reorder, .reorder) { $0.links.map { .message(.reorder, $0) } },
+    Self(.partition, .partition) { $0.pairs.map { .partition($0.from, $0.to, oneWay: false, for: .seconds(10)) } },
+    Self(.refuse, .down) { $0.graph.nodeIDs.map { .down($0, for: .seconds(10)) } },
+    Self(.slow, .slow) { $0.graph.nodeIDs.map { .slow($0, by: .milliseconds(500), for: .seconds(10)) } },
+    Self(.pause, .pause) { $0.machines.map { .pause($0, for: .seconds(5)) } },
+    Self(.poison, .poison) { $0.graph.stepIDs.map { .poison($0) } },
+    Self(.stayDown, .crash) { $0.machines.map { .crash($0, restart: nil, disk: .keep) } },
+    Self(.wipe, .crash) { $0.machines.map { .crash($0, restart: .seconds(1), disk: .wipe) } },
+    Self(.clock, .skew) { $0.graph.nodeIDs.map { .skew($0, by: .seconds(30), for: .seconds(10)) } },
+    Self(.deploy, .deploy) { $0.releases.map { .deploy($0.node, grace: .seconds(30), changes: $0.changes) } },
   ]
+}
+
+/// The parts of a design that the picker offers.
+private struct PickedTargets {
+  let graph: Graph
+  let pairs: [(from: FaultTarget, to: FaultTarget, isAnswered: Bool)]
+
+  init(_ state: AppState) {
+    let builder = FaultMenuBuilder(state: state)
+    graph = state.graph
+    pairs = state.edges.filter { $0.from != $0.to }.map { (builder.end($0.from), builder.end($0.to), $0.isAnswered) }
+  }
+
+  var machines: [FaultTarget] {
+    func numbers(_ log: LogSpecification?) -> Range<Int> { 1..<1 + (log?.layout.machineCount ?? 0) }
+    var machines = graph.nodeIDs.map(FaultTarget.node) + graph.channelIDs.map(FaultTarget.channel)
+    for id in graph.channelIDs { machines += numbers(graph[id].log).map { .logReplica(id, $0) } }
+    for id in graph.nodeIDs { machines += numbers(graph[id].journal).map { .journalReplica(id, $0) } }
+    return machines
+  }
+
+  var links: [FaultLink] {
+    pairs.flatMap { from, to, isAnswered -> [FaultLink] in
+      [.link(from: from, to: to)] + (isAnswered ? [.link(from: to, to: from)] : [])
+    }
+  }
+
+  /// Every node, and then every step that the new code of a durable node can change.
+  var releases: [(node: NodeID, changes: StepID?)] {
+    let changed: [(node: NodeID, changes: StepID?)] = graph.stepIDs.map { (graph[graph[$0].handler].node, $0) }
+    return graph.nodeIDs.map { ($0, nil) } + changed.filter { graph[$0.node].work == .durable }
+  }
 }
 
 extension AppState {
   /// Shows the menu for the next missing part of the fault, or schedules the fault if `draft` is complete.
   mutating func pick(_ draft: FaultDraft) -> [Command] {
-    guard draft.point == nil else {
-      sentPrompts.append(Prompt(.planFault, text: draft.text))
-      notice = "planned \(draft.text) in a new run; \(keys.keyName(of: .tip)) shows how it ends"
-      return (isAtEnd ? [.go(to: 0)] : []) + [.plan(draft.text)]
+    let written = text(of: draft)
+    guard draft.fault == nil else {
+      sentPrompts.append(Prompt(.planFault, text: written))
+      notice = "planned \(written) in a new run; \(keys.keyName(of: .tip)) shows how it ends"
+      return (isAtEnd ? [.go(to: 0)] : []) + [.plan(written)]
     }
     let (question, answers) = answers(to: draft)
     let items = answers.enumerated().map { rank, answer in
-      let key = draft.kind == nil ? answer.draft.kind.flatMap { pickerKey(of: $0.way) } : Self.digit(rank)
-      var item = Menu.Item(key: key, label: answer.label, detail: answer.draft.text, effect: .pick(answer.draft))
-      if draft.kind != nil { item.verbs = [Menu.Verb(key: .left, name: "back", effect: .pick(draft.previous))] }
-      if answer.draft.point != nil {
-        item.verbs.append(
-          Menu.Verb(key: .tab, name: "edit", effect: .prompt(Prompt(.planFault, text: answer.draft.text))))
+      let key = draft.way == nil ? answer.draft.way.flatMap { pickerKey(of: $0.way) } : Self.digit(rank)
+      let detail = text(of: answer.draft)
+      var item = Menu.Item(key: key, label: answer.label, detail: detail, effect: .pick(answer.draft))
+      if draft.way != nil { item.verbs = [Menu.Verb(key: .left, name: "back", effect: .pick(draft.previous))] }
+      if answer.draft.fault != nil {
+        item.verbs.append(Menu.Verb(key: .tab, name: "edit", effect: .prompt(Prompt(.planFault, text: detail))))
       }
       return item
     }
-    var menu = Menu(title: "\(question)  \(draft.text)", items: items)
+    var menu = Menu(title: "\(question)  \(written)", items: items)
     // With more than a screenful of items, filtering by name is quicker than scrolling.
     if items.count > 20 {
       menu.filter = ""
@@ -87,66 +116,52 @@ extension AppState {
   /// True if the last step of the run is shown. A fault picked there could hit nothing, so it applies from the start.
   private var isAtEnd: Bool { moment.step == history.tip }
 
+  /// The fault as a file writes it, with `...` for the parts not picked yet.
+  private func text(of draft: FaultDraft) -> String {
+    if let fault = draft.fault { return machineNames(FaultText(graph: graph).text(of: fault)) }
+    guard let keyword = draft.way?.keyword.rawValue else { return "{...}" }
+    return draft.kind.map { "{\(keyword): \(target(of: $0)), ...}" } ?? "{\(keyword): ...}"
+  }
+
+  private func target(of kind: FaultKind) -> String {
+    let texts = FaultText(graph: graph)
+    let target = machineNames(texts.target(of: kind))
+    guard case .deploy(_, _, let step?) = kind else { return target }
+    return "\(target), changes: \(FaultText.quoted(texts.stepName(step)))"
+  }
+
   private func answers(to draft: FaultDraft) -> (String, [(label: String, draft: FaultDraft)]) {
-    guard let kind = draft.kind else { return ("What?", PickedKind.all.map { ($0.way.words, FaultDraft(kind: $0)) }) }
-    guard let target = draft.target else {
-      let point = kind.target == .step ? "" : nil
-      return (
-        "Where?",
-        targets(kind.target).map { target in
-          let node = graph.nodeIDs.first { (target + ",").hasPrefix(FaultText.quoted(graph[$0].name) + ",") }
-          return (target, FaultDraft(kind: kind, target: target, node: node, point: point))
-        }
-      )
-    }
-    return ("When?", points(of: draft).map { ($0, FaultDraft(kind: kind, target: target, point: $1)) })
-  }
-
-  private func targets(_ kind: PickedKind.Target) -> [String] {
-    let texts = FaultMenuBuilder(state: self)
-    let links = edges.filter { $0.from != $0.to }.map {
-      (from: texts.written($0.from), to: texts.written($0.to), edge: $0)
-    }
-    let quoted = FaultText.quoted
-    let all: [String] =
-      switch kind {
-      case .node: graph.nodes.map(\.name).map(quoted)
-      case .release: graph.nodes.map(\.name).map(quoted) + changedSteps
-      case .machine: (graph.nodes.map(\.name) + graph.channels.map { "\($0.name)/broker" } + replicas).map(quoted)
-      case .pair: links.map { "[\(quoted($0.from)), \(quoted($0.to))]" }
-      case .link:
-        links.flatMap { ["\($0.from) -> \($0.to)"] + ($0.edge.isAnswered ? ["\($0.to) -> \($0.from)"] : []) }.map(
-          quoted)
-      case .step: graph.stepIDs.map(texts.texts.path).map(quoted)
+    guard let way = draft.way else { return ("What?", PickedWay.all.map { ($0.way.words, FaultDraft(way: $0)) }) }
+    guard let kind = draft.kind else {
+      let targets = way.faults(PickedTargets(self)).withoutRepeats.map { kind in
+        // A step says when, too.
+        let fault = way.keyword.target == .step ? Fault(kind: kind, point: .at(.start), text: "") : nil
+        return (target(of: kind), FaultDraft(way: way, kind: kind, fault: fault))
       }
-    return all.withoutRepeats
-  }
-
-  private var changedSteps: [String] {
-    graph.stepIDs.compactMap { step in
-      let node = graph[graph[graph[step].handler].node]
-      let names = [node.name, FaultText(graph: graph).stepName(step)].map(FaultText.quoted)
-      return node.work == .durable ? "\(names[0]), changes: \(names[1])" : nil
+      return ("Where?", targets)
     }
+    return ("When?", occasions(of: kind).map { ($0, FaultDraft(way: way, kind: kind, fault: $1)) })
   }
 
-  private var replicas: [String] {
-    let logs =
-      graph.channels.map { ("\($0.name)/log", $0.log) } + graph.nodes.map { ("\($0.name)/journal", $0.journal) }
-    return logs.flatMap { name, log in (log?.layout.addresses ?? []).map { "\(name)/\($0)" } }
-  }
-
-  private func points(of draft: FaultDraft) -> [(label: String, text: String)] {
-    if draft.kind?.target == .link {
-      return zip(["next", "second", "third"], 1...).map { ("the \($0) message", "nth: \($1)") }
+  private func occasions(of kind: FaultKind) -> [(label: String, fault: Fault)] {
+    guard kind.keyword.points != .counted else {
+      return zip(["next", "second", "third"], 1...).map {
+        ("the \($0) message", Fault(kind: kind, point: .at(.start), nth: $1, text: ""))
+      }
     }
-    let now = isAtEnd ? .zero : moment.time - .start
-    let times = [SimDuration.zero, .milliseconds(10), .milliseconds(100), .seconds(1)].map { (now + $0).written }
-    var points = times.map { ("at \($0)", "at: \($0)") }
-    guard let node = draft.node, ["crash", "pause", "deploy"].contains(draft.kind?.keyword) else { return points }
-    let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }.map(FaultText(graph: graph).stepName)
-    points.insert(contentsOf: steps.map { ("after \($0)", "after: \(FaultText.quoted($0))") }, at: 0)
-    return ["after", "during", "before"].map { ("\($0) its work", "\($0): work") } + points
+    var points: [(String, FaultPoint)] = []
+    if kind.keyword.points == .required, case .node(let node) = kind.targets.first {
+      points = [("after its work", .after(.work(node))), ("before its work", .before(.work(node)))]
+      for step in graph.stepIDs where graph[graph[step].handler].node == node {
+        points.append(("after \(FaultText(graph: graph).stepName(step))", .after(.step(step))))
+      }
+    }
+    let nextMillisecond = isAtEnd ? 0 : (moment.time.microseconds + 999) / 1_000
+    for offset: Int64 in [0, 10, 100, 1_000] {
+      let time = SimDuration.milliseconds(nextMillisecond + offset)
+      points.append(("at \(time.written)", .at(.start + time)))
+    }
+    return points.map { ($0, Fault(kind: kind, point: $1, text: "")) }
   }
 }
 

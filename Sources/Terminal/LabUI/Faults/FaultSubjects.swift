@@ -50,7 +50,7 @@ extension FaultMenuBuilder {
     let delivers = sendsLater { $0.from == .channel(channel) && $0.content == .delivery }
     for (way, word, fault) in Self.messageWays {
       add(
-        way, "\(word) the next record", .message(fault, .channel(channel)),
+        way, "\(word.rawValue) the next record", .message(fault, .channel(channel)),
         refusal: isTable ? "a table is read; it sends nothing" : delivers ? nil : Self.noLaterMessage)
     }
     refuse([.slow, .clock], because: "only for nodes")
@@ -118,9 +118,11 @@ extension FaultMenuBuilder {
     let isLast = state.moment.inFlight.last { ($0.from, $0.to) == (flight.from, flight.to) } == flight
     for (way, word, fault) in Self.messageWays {
       let isAlone = way == .reorder && isLast ? "nothing follows it yet" : nil
-      let label = way == .delay ? "delay it by 5s" : way == .reorder ? "let the next one overtake it" : "\(word) it"
+      let label =
+        way == .delay ? "delay it by 5s" : way == .reorder ? "let the next one overtake it" : "\(word.rawValue) it"
       add(
-        way, label, detail: "\(word) the \(name)", .message(fault, flight.code, text: "\(word) the \(name)"),
+        way, label, detail: "\(word.rawValue) the \(name)",
+        .message(fault, flight.code, text: "\(word.rawValue) the \(name)"),
         refusal: isAlone)
     }
     addPartition(flight.from, flight.to)
@@ -170,7 +172,7 @@ extension FaultMenuBuilder {
     func addFaults(of flight: Flight?) {
       guard let flight else { return }
       for (way, word, fault) in Self.messageWays where way != .reorder {
-        let text = "\(word) the \(state.graph.words(for: flight))"
+        let text = "\(word.rawValue) the \(state.graph.words(for: flight))"
         add(way, text, detail: "it is in flight now", .message(fault, flight.code, text: text))
       }
     }
@@ -190,7 +192,9 @@ extension FaultMenuBuilder {
     if open.isEmpty { refuse(Self.messageWays.map(\.way), because: Self.noLaterMessage) }
     for (way, word, fault) in Self.messageWays {
       for link in open {
-        add(way, "\(word) the next \(link.words)", .message(fault, .link(from: end(link.from), to: end(link.to))))
+        add(
+          way, "\(word.rawValue) the next \(link.words)", .message(fault, .link(from: end(link.from), to: end(link.to)))
+        )
       }
     }
   }

@@ -41,8 +41,8 @@ extension FaultMenuBuilder {
     guard let code = message.code else { return }
     let name = log.words(for: message)
     for (way, word, fault) in Self.messageWays where way != .reorder {
-      let label = way == .delay ? "delay it by 5s" : "\(word) it"
-      add(way, label, detail: "\(word) \(name)", .message(fault, code, text: "\(word) \(name)"))
+      let label = way == .delay ? "delay it by 5s" : "\(word.rawValue) it"
+      add(way, label, detail: "\(word.rawValue) \(name)", .message(fault, code, text: "\(word.rawValue) \(name)"))
     }
     add(
       .reorder, "deliver it now", detail: "before all other messages", .next("deliver \(code)", text: "deliver \(name)")

@@ -25,7 +25,8 @@ import Testing
   func faultsReadBack(text: String) throws {
     let graph = try graph()
     let read = try Intervention(reading: "fault 137501 \(text)", in: graph)
-    guard case .fault(let fault) = read else { return }
+    let injected: Fault? = if case .fault(let fault) = read { fault } else { nil }
+    let fault = try #require(injected, "\(read)")
     #expect(fault.text == text)
     #expect(fault.point == .at(SimInstant(microseconds: 137_501)))
     #expect((try? Intervention(reading: read.code, in: graph)) == read)

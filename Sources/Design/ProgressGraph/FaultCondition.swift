@@ -15,8 +15,9 @@ public enum FaultCondition: Hashable, Sendable {
     return keywords.map(Self.fault) + (faults.contains(where: isLongOutage) ? [.longOutage] : [])
   }
 
+  /// Slowness is long if it lasts long, and also if it holds up one work unit for long.
   public static func isLongOutage(_ fault: FaultKind) -> Bool {
-    fault.keyword.has(.outage) && (fault.keyword == .slow ? fault.addedDelay : fault.duration) > longestShortFault
+    fault.keyword.has(.outage) && max(fault.duration, fault.addedDelay) > longestShortFault
   }
 }
 

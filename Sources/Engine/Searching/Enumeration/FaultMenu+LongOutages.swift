@@ -108,6 +108,16 @@ extension FaultMenu {
       .enumerated().map { offer(base, lasting: $1, variant: tried.count + $0 + 2) }
   }
 
+  /// Slowness with a short delay is a long outage only by how long it lasts. So each such delay is also tried as a
+  /// short fault, or `under: [long_outage]` would hide what it breaks.
+  func briefSlowdowns(among tried: [FaultSite.Offer]) -> [FaultSite.Offer] {
+    let limit = FaultCondition.longestShortFault
+    let lasting = tried.map(\.fault.kind).filter { $0.keyword == .slow && $0.addedDelay < limit && $0.duration > limit }
+    return lasting.map(\.addedDelay).withoutRepeats.enumerated().map {
+      offer(tried[0], lasting: limit, slowBy: $1, variant: tried.count + $0 + 2)
+    }
+  }
+
   /// True if `rides_out` asks for outages of the place, even where the search has no other reason to try them.
   func mustRideOut(_ place: Edge.End) -> Bool {
     let graph = deployment.graph

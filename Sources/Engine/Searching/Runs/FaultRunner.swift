@@ -91,6 +91,9 @@ struct FaultRunner: Sendable {
       if result.tally.isComplete { _ = attempt(other, from: snapshot, visited, &result, pace: pace) }
     }
     for offer in further { retry(with: offer) }
+    if setup.deployment.graph.expectations.toleratesByFault || blamesLongOutage(result.tally) {
+      for offer in setup.menu.briefSlowdowns(among: [site.offer] + offers + further) { retry(with: offer) }
+    }
     if site.offer.fault.kind.isFiniteOutage, blamesLongOutage(result.tally) {
       let variant = offers.count + further.count + 2
       retry(with: setup.menu.offer(site.offer, lasting: FaultCondition.longestShortFault, variant: variant))

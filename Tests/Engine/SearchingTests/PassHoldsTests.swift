@@ -1,5 +1,5 @@
 import EngineTesting
-import Glibc
+import GraphFile
 import GraphNodes
 import LabTesting
 import Primitives
@@ -15,25 +15,48 @@ import Testing
 /// No design that passes the search fails under a single fault that the search did not try.
 ///
 /// Method: random designs are searched, and those that pass are run under faults with arbitrary points and durations.
-/// `HEADWAY_DESIGNS=5000` runs that many and prints the counts.
 @Suite struct PassHoldsTests {
-  private static let asked = getenv("HEADWAY_DESIGNS").flatMap { Int(String(cString: $0)) }
-  private static let designs = asked ?? Sweep.count(300)
-  private static let batch = 10
   private static let faultsPerDesign = 100
 
-  @Test(arguments: Array(stride(from: 0, to: designs, by: batch)))
-  func `a design that passes holds under any one fault`(first: Int) throws {
-    var (passed, injected) = (0, 0)
-    for seed in UInt64(first)..<UInt64(first + Self.batch) {
-      guard let count = try Self.injectedFaults(seed: seed) else { continue }
-      passed += 1
-      injected += count
+  @Test func `a design that passes holds under any one fault`() {
+    Law.check(Sweep.seeds(300), minimumPercent: 30) { seed in
+      let (deployment, text) = try Self.design(seed: seed)
+      return try Self.checkPass(of: deployment, text, seed: seed)
     }
-    guard Self.asked == nil else {
-      return print("designs \(Self.batch), passed \(passed), faults injected \(injected)")
+  }
+
+  /// A tolerated fault must not stand for one that the same entry does not accept.
+  @Test func `a design that passes by a tolerance holds under any one fault`() {
+    Law.check(Sweep.seeds(300, small: 9), minimumPercent: 30) { seed in
+      let text = seed % 3 == 2 ? RandomWorkflow.text(seed: seed) : Self.impatient(seed: seed)
+      var graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph, "\(text)")
+      var generator = SeededGenerator(seed: seed).fork(label: "under")
+      let under = FaultCondition.allCases.filter { condition in
+        let isUsual = condition == .longOutage || condition == .fault(.poison)
+        return generator.next(below: 8) < (isUsual ? 7 : 1)
+      }
+      guard !under.isEmpty else { return .skipped("no fault is tolerated") }
+      graph.expectations.tolerate.append(.init(anomaly: nil, subject: nil, under: under, because: "rare"))
+      let context = "\(text)\n# tolerates all under \(under.map(\.rawValue))"
+      return try Self.checkPass(of: Deployment(graph, logs: .ideal), context, seed: seed)
     }
-    #expect(passed > 0 && injected > 0, "a batch in which nothing passes shows nothing")
+  }
+
+  /// A queue without dead letters, which loses work after an outage of seconds or of minutes.
+  private static func impatient(seed: UInt64) -> String {
+    var generator = SeededGenerator(seed: seed)
+    func pick(_ words: String...) -> String { words[Int(generator.next(below: UInt64(words.count)))] }
+    return """
+      channels:
+        jobs: {kind: queue, lease: \(pick("2s", "10s", "30s")), max_deliveries: \(pick("2", "3", "5"))}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker:
+          trigger: jobs
+          do: [{call: pay, timeout: \(pick("200ms", "1s", "3s")), retry: \(pick("0", "1"))}, {effect: mail, key: id}]
+        pay: {concurrency: \(pick("1", "4")), do: [\(pick("{read: card}", "{effect: charge, key: id}"))]}
+      expect: {once: [mail]}
+      """
   }
 
   /// The heuristics that only large designs get.
@@ -45,14 +68,14 @@ import Testing
   @Test(arguments: Selector.allCases)
   func `a heuristic misses no kind of violation`(selector: Selector) throws {
     var omissions = Omissions()
-    for seed in 0..<UInt64(Self.designs / 2) {
+    Law.check(Sweep.seeds(150, small: 5), minimumPercent: 20, label: "\(selector)") { seed in
       let (deployment, text) = try Self.design(seed: seed, isBranching: selector == .section && seed.isMultiple(of: 2))
       var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
       reduced.run()
       let omitted = reduced.tally.omissions
-      guard reduced.isComplete,
-        omitted[.symmetry] + omitted[.knownOutcome] + omitted[.outageLength] + omitted[.otherSection] > 0
-      else { continue }
+      guard reduced.isComplete else { return .skipped("the search is incomplete") }
+      guard omitted[.symmetry] + omitted[.knownOutcome] + omitted[.outageLength] + omitted[.otherSection] > 0
+      else { return .skipped("no fault was left out") }
       omissions.merge(omitted)
       var whole = FaultSearch(deployment, SearchOptions(seed: 1))
       whole.run()
@@ -60,6 +83,7 @@ import Testing
       let found = reduced.findings.map(\.anomaly?.code)
       let missed = whole.findings.filter { !found.contains($0.anomaly?.code) }
       #expect(missed.map { $0.faults.map(\.text) } == [], "seed \(seed)\n\(text)")
+      return .checked
     }
     #expect(omissions[selector == .section ? .knownOutcome : .symmetry] > 0, "the heuristic never applied")
   }
@@ -102,17 +126,27 @@ import Testing
     return (Deployment(graph, logs: seed % 3 == 0 ? .replicated : .ideal), text)
   }
 
-  /// Nil for a design that does not pass.
-  private static func injectedFaults(seed: UInt64) throws -> Int? {
-    let (deployment, text) = try design(seed: seed)
+  /// Slowness has two lengths, and arbitrary ones seldom lie on different sides of the end of a short fault.
+  private static func slowdowns(in graph: Graph) throws -> [Fault] {
+    let workers = graph.nodes.filter { $0.kind != .client && !$0.isManaged && !$0.handlers.isEmpty }
+    let lengths = [
+      "by: 1500ms, for: 5s", "by: 1500ms, for: 1h", "by: 4s, for: 5s", "by: 4s, for: 1h", "by: 1h, for: 4s",
+    ]
+    return try workers.flatMap { node in
+      try lengths.map { try GraphReader.decodeFault("{slow: \(node.name), \($0)}", in: graph).get() }
+    }
+  }
+
+  private static func checkPass(of deployment: Deployment, _ text: String, seed: UInt64) throws -> Law.Outcome {
     let graph = deployment.graph
     var search = FaultSearch(deployment, SearchOptions(seed: 1))
     search.run()
-    guard search.isComplete, search.findings.isEmpty else { return nil }
+    guard search.findings.isEmpty else { return .skipped("the design fails") }
+    guard search.isComplete else { return .skipped("the search is incomplete") }
     var faults = ArbitraryFaults(deployment, calmLength: search.longestPath ?? .zero, seed: seed)
     var injected = 0
-    for _ in 0..<faultsPerDesign {
-      let fault = faults.next()
+    let arbitrary = (0..<faultsPerDesign).map { _ in faults.next() }
+    for fault in try arbitrary + (graph.expectations.toleratesByFault ? slowdowns(in: graph) : []) {
       var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [fault], seed: 1)
       run.finish()
       if run.unstruck.isEmpty { injected += 1 }
@@ -120,6 +154,7 @@ import Testing
       let broken = judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: graph) }
       #expect(broken.isEmpty, "seed \(seed): \(fault.text) shows \(judgement.outcome)\n\(text)")
     }
-    return injected
+    #expect(injected > 0, "seed \(seed): no fault struck")
+    return .checked
   }
 }

@@ -34,9 +34,9 @@ extension GraphReport {
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
       rest = Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
     }
-    if delivery.format == .text { offerTolerances(of: loaded, options.run, pace: pace) }
     if delivery.format == .text || delivery.format == .sarif && loaded.isPatchQuotable {
       lookForFix(of: loaded, options, failOn: failOn, within: rest, pace: pace)
     }
+    if delivery.format == .text { offerTolerances(of: loaded, options, pace: pace) }
   }
 }

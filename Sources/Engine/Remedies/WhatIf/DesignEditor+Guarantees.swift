@@ -89,12 +89,12 @@ extension WhatIfDraft {
     guard !problems.contains(where: { $0.violation?.breaksRidesOut == true }) else {
       return .refused("no tolerance applies to `rides_out`: lower it instead")
     }
-    let offers = problems.map { problem in
-      problem.violation.flatMap { $0.offer ?? $0.narrowestTolerance(in: draft.loaded, RunOptions()) { .goOn } }
-    }
-    let parts = zip(problems, offers).filter { $1 == nil }.flatMap { problem, _ in [problem] + problem.merged }
-    let question = EditDialog.Question("why is this acceptable?", sample: "it is rare") { reason in
+    // A trial is too slow for a menu that only asks whether there is an edit, and a rare failure always has one.
+    let hasTrial = problems.contains { $0.violation?.needsRareFault == true }
+    let question = EditDialog.Question("why is this acceptable?", sample: hasTrial ? nil : "it is rare") { reason in
       guard !reason.isEmpty else { return .refused("a risk needs a reason") }
+      let offers = problems.map { $0.violation.flatMap(narrowTolerance) }
+      let parts = zip(problems, offers).filter { $1 == nil }.flatMap { problem, _ in [problem] + problem.merged }
       let everyday = parts.flatMap(risks).map { ToleranceOffer(anomaly: $0.code, subject: $0.subject, under: []) }
       let risks = (offers.compactMap(\.self) + everyday).withoutRepeats
       var operations = risks.map { Change.Operation.append(.path(["expect"]), "tolerate", $0.entry(because: reason)) }
@@ -113,6 +113,19 @@ extension WhatIfDraft {
       return making([Change(.setting, title, operations)], title)
     }
     return .question(question)
+  }
+
+  /// The user waits for the trial of a tolerance.
+  private static let mostTrialRuns = 5_000
+
+  /// Nil if everyday faults show the failure too. A trial that is cut short leaves the entry narrow, which hides less.
+  private func narrowTolerance(of violation: ViolationReport) -> ToleranceOffer? {
+    if let offer = violation.offer { return offer }
+    guard let offer = violation.narrowestTolerance(in: draft.loaded, RunOptions(), pace: { .goOn }) else { return nil }
+    let trial = ToleranceTrial([(violation, offer)], in: draft.loaded, CheckOptions(), mostRuns: Self.mostTrialRuns) {
+      .goOn
+    }
+    return trial.stillShows(violation) ? nil : offer
   }
 
   /// The anomalies of a problem, each with one name that `tolerate` takes.

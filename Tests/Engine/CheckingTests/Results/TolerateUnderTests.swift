@@ -75,13 +75,37 @@ import Testing
     #expect(try ResultDesign(text).verdict == (hasFault ? .fail : .pass))
   }
 
+  /// Only a search under the tolerance tries the delay of 5 s that also lets the second webhook overtake the first.
+  @Test func `a tolerance that leaves its failure is not offered`() throws {
+    let design = try ResultDesign(
+      """
+      rows: {payment: {by: id, states: [created, processing, paid], initial: created}}
+      nodes:
+        provider:
+          kind: client
+          do: [{call: shop.processing, timeout: 5s, retry: 3}, {call: shop.succeeded, timeout: 5s, retry: 3}]
+        shop:
+          instances: 2
+          handlers:
+            processing: [{write: payment, to: processing}]
+            succeeded: [{write: payment, to: paid}, {effect: receipt, key: id}]
+      expect: {implies: [{if: receipt, then: {payment: paid}}]}
+      """)
+    var report = design.check()
+    let violation = try #require(report.search?.violations.first)
+    try #require(report.search?.isComplete == true)
+    try #require(violation.narrowestTolerance(in: design.loaded, ResultDesign.options) { .goOn } != nil)
+    report.offerTolerances(of: design.loaded, CheckOptions(run: ResultDesign.options)) { .goOn }
+    #expect(report.search?.violations.compactMap(\.offer) == [])
+  }
+
   @Test func `the offered tolerance names every rare fault, and makes the check pass`() throws {
     func design(_ rest: String) throws -> ResultDesign {
       try ResultDesign(ResultDesign.queued("do: [{call: pay}]", queue: "max_deliveries: 4", rest: rest))
     }
     let failing = try design("expect: {once: [charge]}")
     var report = failing.check()
-    report.offerTolerances(of: failing.loaded, ResultDesign.options) { .goOn }
+    report.offerTolerances(of: failing.loaded, CheckOptions(run: ResultDesign.options)) { .goOn }
     let offer = ToleranceOffer(anomaly: .lost, subject: "jobs", under: [.longOutage, .fault(.poison)])
     #expect(report.search?.violations.map(\.offer) == [offer])
     let entry = "{anomaly: LOST, of: jobs, under: [long_outage, poison], because: rare}"

@@ -57,12 +57,42 @@ import Tracing
     #expect(run.codes.isEmpty && run.failed > 0)
   }
 
-  /// Examples of terms are runs that strike what they name.
+  /// The outcome of each term's run, and an event that shows what the term is about.
+  private static let termRuns: [String: (codes: [AnomalyCode], event: TraceEvent.Verb?)] = [
+    "backlog": ([.overload], nil), "bottleneck": ([.overload], nil), "choreography": ([.parked], .published),
+    "compensation": ([], .compensating), "core": ([.orphan], .gaveUp), "dead-letter queue": ([.parked], .parked),
+    "durable": ([.orphan], .replayed), "excuse": ([], .gaveUp), "fresh_write": ([.dup, .stale], .overwrote),
+    "hold": ([.dup, .stale], .held), "idempotent": ([], .deduplicated), "inbox": ([], .deduplicated),
+    "journal": ([.diverge], .journaled), "lease": ([], .leaseExpired), "long outage": ([], .gaveUp),
+    "metastable": ([.overload], nil), "orchestration": ([], .compensating), "outbox": ([], .crashed),
+    "poison": ([.stuck], .poisoned), "progressable work": ([], .wrote), "race": ([.dup, .stale], .overwrote),
+    "recovery": ([.parked], .recoveryBegan), "redrive": ([], .redriven), "reliable progress": ([], .deduplicated),
+    "reliable trigger": ([], .leaseExpired), "result": ([], .gaveUp), "rides out": ([], .did),
+    "row": ([], .foundRow), "tolerance": ([.dup], .duplicated), "unlocks": ([.parked, .stuck], .locked),
+    "work unit": ([], .retrying), "zombie": ([], .deduplicated),
+  ]
+
   @Test(arguments: Article.written(.term).map(\.code))
   func aTermsExampleRuns(_ word: String) throws {
     let article = try #require(Article.find(word))
-    guard case .design = article.example else { return }
-    #expect(try outcome(of: article).unstruck.isEmpty)
+    guard case .design = article.example else { return #expect(Self.termRuns[word] == nil) }
+    let expected = try #require(Self.termRuns[word], "list what the example shows")
+    let run = try run(of: article)
+    #expect(run.unstruck.isEmpty)
+    #expect(run.outcome == expected.codes)
+    let events = run.trace.map(\.verb).withoutRepeats
+    if let event = expected.event { #expect(events.contains(event)) }
+  }
+
+  @Test(arguments: ["durable", "idempotent", "inbox", "outbox", "reliable trigger"])
+  func `the example of a pattern passes, and fails without the pattern`(_ word: String) throws {
+    let article = try #require(Article.find(word))
+    let without = try #require(article.sections.first { $0.heading == "Without it" }).text
+    let with = try #require(article.sections.first { $0.heading == "With it" }).text
+    #expect(article.exampleDesign == with)
+    #expect(try !run(of: article, on: without).passed)
+    let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
+    #expect(Lab.check(Lab.load(Array(with.utf8), file: "try.yaml"), options).verdict(failOn: .error) == .pass)
   }
 
   @Test(arguments: [.product, .engine, .key].flatMap(Article.written).map(\.code))
@@ -131,10 +161,16 @@ import Tracing
   }
 
   private func outcome(of article: Article) throws -> (codes: [AnomalyCode], failed: Int, unstruck: [String]) {
+    let run = try run(of: article)
+    return (run.outcome, run.failed, run.unstruck.texts)
+  }
+
+  /// Runs the article's command, by default on its example.
+  private func run(of article: Article, on design: String? = nil) throws -> ScenarioReport {
     guard case .design(let text, let then) = article.example, then.first == "run" else {
       throw Unrunnable(why: "\(article.code) has no run")
     }
-    let loaded = Lab.load(Array(text.utf8), file: "try.yaml")
+    let loaded = Lab.load(Array((design ?? text).utf8), file: "try.yaml")
     let run = then.dropFirst().filter { $0 != "--summary" }
     let pairs = stride(from: 0, to: run.count, by: 2).map { (option: run[$0], value: run[$0 + 1]) }
     let faults = pairs.filter { $0.option == "--fault" }.map(\.value)
@@ -148,7 +184,6 @@ import Tracing
       throw Unrunnable(why: "\(article.code): \(faults) is no run of its example")
     }
     let report = Lab.run(loaded, plan, RunOptions())
-    let scenario = try #require(report.scenarios.first)
-    return (scenario.outcome, scenario.failed, scenario.unstruck.texts)
+    return try #require(report.scenarios.first)
   }
 }

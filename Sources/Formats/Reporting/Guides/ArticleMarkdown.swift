@@ -6,9 +6,9 @@ public enum ArticleMarkdown {
   public static func bytes(of article: Article) -> [UInt8] {
     // A term is its meaning, which begins with the title. Its page leaves keys to docs/keys.md.
     let isTerm = article.kind == .term
-    let title = isTerm ? article.sections.map(\.text).joined(separator: " ") : article.title + "."
+    let title = isTerm ? article.sections[0].text : article.title + "."
     var lines = ["# \(article.code)", "", title.capitalizedFirst, ""]
-    for section in isTerm ? [] : article.sectionsWithKeyUses {
+    for section in isTerm ? Array(article.sections.dropFirst()) : article.sectionsWithKeyUses {
       lines += ["## \(section.heading)", ""]
       if section.isVerbatim {
         lines += ["```\(section.language)", section.text, "```", ""]
@@ -19,7 +19,10 @@ public enum ArticleMarkdown {
     }
     guard !ArticleText.commands(for: article).isEmpty else { return Array(lines.joined(separator: "\n").utf8) }
     lines += ["## Try it", ""]
-    if case .design(let text, _) = article.example, Article.isReadable(text) { lines += ["```yaml", text, "```", ""] }
+    let isPrinted = isTerm && article.sections.contains(where: \.isVerbatim)
+    if case .design(let text, _) = article.example, Article.isReadable(text), !isPrinted {
+      lines += ["```yaml", text, "```", ""]
+    }
     lines.append("```sh")
     for command in ArticleText.commands(for: article) {
       lines.append("$ \(command)")

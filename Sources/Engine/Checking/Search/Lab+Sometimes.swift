@@ -61,13 +61,6 @@ extension Lab {
 extension Step {
   /// True for a step whose effect an expectation can call by this name.
   fileprivate func isNamed(_ name: NameID, _ channelNames: [NameID]) -> Bool {
-    switch verb {
-    case .write(let effect, _, _), .effect(let effect, _): effect == name
-    case .send(let send): channelNames[send.channel.index] == name
-    case .publish(let publish): publish.event == name || channelNames[publish.channel.index] == name
-    case .compute, .call, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail,
-      .stop:
-      false
-    }
+    verb.ownEffect == name || verb.event == name || verb.output.map { channelNames[$0.index] } == name
   }
 }

@@ -173,14 +173,8 @@ struct SearchSummary {
         guard anomaly.code != .stale || anomaly.site.map({ $0 == id }) ?? (graph[id].handler == anomaly.handler) else {
           return false
         }
-        return switch graph[id].verb {
-        case .write(name, _, _), .effect(name, _): true
-        case .send(let send): deployment.channelNames[send.channel.index] == name
-        case .publish(let publish): deployment.channelNames[publish.channel.index] == name
-        case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-          .signal, .reply, .fail, .stop:
-          false
-        }
+        let verb = graph[id].verb
+        return verb.ownEffect == name || verb.output.map { deployment.channelNames[$0.index] } == name
       }
       return step.map { step in
         let node = graph[graph[step].handler].node

@@ -289,17 +289,13 @@ package final class FaultMenu: Sendable {
     if graph.isOnPlatform, graph[node].isManaged {
       guard case .call = graph[step].verb else { return [] }
     }
-    switch graph[step].verb {
-    case .transaction, .fail, .stop: return []
-    case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .choose, .parallel, .each,
-      .signal, .reply:
-      // Only a bad record behind a good one brings that back with it.
-      let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
-      // A stream job goes back to its checkpoint, which may lie before the first of two triggers.
-      let isReplayed = graph[node].kind == .stream && graph.usualLoad.count > 1
-      return (isBatched || isReplayed ? [1, 2] : [1]).map {
-        offer(.poison(step), .at(.start), $0, .init(.poison, step.index, nth: $0))
-      }
+    guard !graph[step].verb.isTransaction, !graph[step].verb.endsHandler else { return [] }
+    // Only a bad record behind a good one brings that back with it.
+    let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
+    // A stream job goes back to its checkpoint, which may lie before the first of two triggers.
+    let isReplayed = graph[node].kind == .stream && graph.usualLoad.count > 1
+    return (isBatched || isReplayed ? [1, 2] : [1]).map {
+      offer(.poison(step), .at(.start), $0, .init(.poison, step.index, nth: $0))
     }
   }
 

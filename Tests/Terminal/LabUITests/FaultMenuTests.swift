@@ -1,3 +1,4 @@
+import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -33,6 +34,21 @@ import Testing
       _ = Checkout.press("4jjj", on: &state)
     }
     return state
+  }
+
+  @Test func `every fault of the picker can be read`() throws {
+    let base = try Self.selecting("node")
+    var drafts = [FaultDraft()]
+    var keywords: Set<FaultKeyword> = []
+    while let draft = drafts.popLast() {
+      var state = base
+      if case .plan(let text) = state.pick(draft).last {
+        keywords.insert(try GraphReader.decodeFault(text, in: state.graph).get().kind.keyword)
+      } else if case .menu(let menu) = state.layers.last {
+        for case .pick(let next)? in menu.items.map(\.effect) { drafts.append(next) }
+      }
+    }
+    #expect(keywords == Set(FaultKeyword.allCases.filter { !$0.has(.breaksNothing) }))
   }
 
   /// Method: the menu of each kind of thing has a line for each way; at least one applies and one does not, with a

@@ -61,14 +61,10 @@ import Testing
     try checkEntries(of: loaded, Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }, text)
   }
 
-  /// The narrowest tolerance of a rare fault promises only its own run, so another can have the same code and subject.
-  private func isAccepted(_ problem: Problem, in design: LoadedGraph) -> Bool {
-    if problem.isMissing(in: check(design)) { return true }
-    guard let violation = problem.violation, violation.needsRareFault else { return false }
-    return rerun(RunSpecification(violation), on: design)?.failures.contains(violation.failure) == false
-  }
-
-  @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml"])
+  @Test(
+    arguments: Sweep.sample(library) + [
+      "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml", "late-webhook/last-event-wins.yaml",
+    ])
   func `the fix of an entry removes that entry, and so does accepting its risk`(path: String) throws {
     guard let (loaded, report) = try broken(path) else { return }
     let draft = try #require(WhatIfDraft(loaded))
@@ -76,7 +72,7 @@ import Testing
       let name: Comment = "\(problem.code) \(problem.subject)"
       guard case .question(let question) = draft.accepting([problem]) else { continue }
       let accepted = question.answer("it is rare: 1 in 10^6")
-      #expect(accepted.result.map { isAccepted(problem, in: $0.design) } == true, "\(name): \(accepted.text)")
+      #expect(accepted.result.map { problem.isMissing(in: check($0.design)) } == true, "\(name): \(accepted.text)")
       let fix = FixSearch.fix(for: problem, in: report, of: loaded, FixRequest(run: idealLogs)) {
         $0 > 5_000 ? .stop : .goOn
       }

@@ -10,16 +10,18 @@ import Testing
 
 /// Method: random designs run under random faults, and the product and `ReferenceJudge` judge each run.
 @Suite struct JudgeAgreementTests {
-  private static let seeds = 0..<UInt64(Sweep.count(5_000))
+  private static let fewerSeeds = Sweep.seeds(5_000)
+  /// The first 500 break every common kind of expectation.
+  private static let seeds = Sweep.seeds(5_000, small: 500)
 
-  @Test func `both judges agree on every expectation`() throws {
+  @Test func `both judges agree on every expectation`() {
     var (judged, recovered) = (0, 0)
     var held: Set<Substring> = []
     var broken: Set<Substring> = []
     var excuses: Set<ReferenceJudge.Excuse> = []
-    for seed in Self.seeds {
+    Law.check(Self.seeds, minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed)
-      guard let verdicts = Verdicts(run) else { continue }
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       judged += 1
       if verdicts.hasRecovery { recovered += 1 }
       let problems = verdicts.disagreements + Self.silentLosses(in: verdicts)
@@ -30,6 +32,7 @@ import Testing
         if expectation.isBroken { broken.insert(kind) }
       }
       excuses.formUnion(verdicts.violations.values.joined().compactMap(\.excuse))
+      return .checked
     }
     let common: Set<Substring> = [
       "once", "at_most_once", "eventually", "all_or_none", "exclusive", "ordered", "never", "must_complete", "max_age",
@@ -39,15 +42,16 @@ import Testing
     #expect(kinds.subtracting(held) == [])
     #expect(kinds.subtracting(broken) == [])
     #expect(Set(ReferenceJudge.Excuse.allCases).subtracting(excuses).isSubset(of: Sweep.isComplete ? [] : [.ignored]))
-    #expect(judged * 100 >= Self.seeds.count * 98, "too many runs were too long")
     #expect(recovered * 40 >= judged, "too few runs had a recovery")
   }
 
-  @Test func `tolerating one effect changes no expectation about another`() throws {
+  @Test func `tolerating one effect changes no expectation about another`() {
     var changed = 0
-    for seed in Self.seeds {
+    Law.check(Self.fewerSeeds, minimumPercent: 20) { seed in
       let run = try RandomRun(seed: seed)
-      guard let before = run.report()?.scenarios[0].violated, !before.isEmpty else { continue }
+      guard let before = run.report()?.scenarios[0].violated, !before.isEmpty else {
+        return .skipped("nothing is broken")
+      }
       let effects = run.graph.steps.compactMap(\.verb.ownEffect).map { run.graph[$0] }
       let effect = effects[Int(seed) % effects.count]
       let entries = AnomalyCode.allCases.map { "{anomaly: \($0.rawValue), of: \(effect), because: added}" }
@@ -59,16 +63,17 @@ import Testing
         return !named.isEmpty && !named.contains(effect)
       }
       #expect(aboutOthers == [], "seed \(seed)\n\(tolerant.reproduction)")
+      return .checked
     }
-    #expect(changed > Self.seeds.count / 50, "tolerances that change nothing show nothing")
+    #expect(changed > Self.fewerSeeds.count / 50, "tolerances that change nothing show nothing")
   }
 
   /// Method: the judge gets the anomalies of a run without those of one detector, and then without any.
-  @Test func `no expectation on effects holds because a detector is switched off`() throws {
+  @Test func `no expectation on effects holds because a detector is switched off`() {
     var silenced: Set<AnomalyCode> = []
-    for seed in Self.seeds {
+    Law.check(Self.seeds, minimumPercent: 20) { seed in
       let run = try RandomRun(seed: seed)
-      guard run.report() != nil else { continue }
+      guard run.report() != nil else { return .skipped("the run is too long") }
       var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
       execution.recoveryMode = .never
       while execution.advance() != nil {}
@@ -80,7 +85,9 @@ import Testing
         let judgement = ExpectationJudge(Outcome(evidence, isSettled: true), anomalies: rest).judgement
         #expect(Set(broken).isSubset(of: judgement.violations.map(\.expectation)), "\(run.reproduction)")
       }
-      if !broken.isEmpty { silenced.formUnion(whole.outcome) }
+      guard !broken.isEmpty else { return .skipped("nothing is broken") }
+      silenced.formUnion(whole.outcome)
+      return .checked
     }
     #expect(silenced.isSuperset(of: [.lost, .stuck, .partial, .saga, .dup, .diverge, .parked]))
   }

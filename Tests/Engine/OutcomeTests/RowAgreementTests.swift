@@ -6,14 +6,14 @@ import Testing
 /// Method: random designs with declared rows run under random faults. The product must break what the reference
 /// breaks without an excuse, and nothing in which the reference finds no violation.
 @Suite struct RowAgreementTests {
-  @Test func `both judges agree on the states of rows`() throws {
+  @Test func `both judges agree on the states of rows`() {
     var (held, broken, excused): (Set<Substring>, Set<Substring>, Int) = ([], [], 0)
     // It is rare that a record expires, as it does with seed 9206.
-    for seed in [9206] + (0..<UInt64(Sweep.count(10_000))) {
+    Law.check([9206] + Sweep.seeds(10_000), minimumPercent: 80) { seed in
       let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed))
-      guard let verdicts = Verdicts(run) else { continue }
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       // A row in a livelock has no final state.
-      if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { continue }
+      if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { return .skipped("a livelock") }
       for (name, violations) in verdicts.violations {
         let expectation = try #require(verdicts.expectations.first { $0.name == name }, "\(name)\n\(run.reproduction)")
         let isBroken = violations.contains { $0.excuse == nil }
@@ -22,6 +22,7 @@ import Testing
         if expectation.isBroken { broken.insert(kind) } else { held.insert(kind) }
         if !expectation.isBroken, !violations.isEmpty, kind == "ends" { excused += 1 }
       }
+      return .checked
     }
     #expect(held == ["once", "ends", "implies", "range"] && broken == held && excused > 0)
   }

@@ -72,11 +72,15 @@ struct LoadCommandTests {
   }
 
   /// In 52 and 484, work piles up although the file expects nothing of a load.
-  @Test(arguments: Sweep.isComplete ? Array(0..<500) : [4, 8, 10, 52, 484] as [UInt64])
-  func `each command of a random design shows its result`(seed: UInt64) throws {
-    let folder = try Folder()
-    let file = try folder.write("design.yaml", OddNames.design(seed: seed))
-    try expectReplays(ofLoad: [file])
+  @Test func `each command of a random design shows its result`() {
+    Law.check(
+      Sweep.isComplete ? Sweep.seeds(500) : Sweep.table([52, 4, 8, 10, 484]),
+      minimumPercent: Sweep.isComplete ? 50 : 100
+    ) { seed in
+      let folder = try Folder()
+      let file = try folder.write("design.yaml", OddNames.design(seed: seed))
+      return try expectReplays(ofLoad: [file])
+    }
   }
 
   /// In the first, a consumer backs off for three minutes. The second is close to its capacity.
@@ -84,13 +88,14 @@ struct LoadCommandTests {
     ("trip-booking/events-that-take-back", "down: rental"), ("marketplace/saga-in-memory", "pause: cart"),
   ])
   func `a backlog is reported as its printed run shows it`(design: String, fault: String) throws {
-    try expectReplays(ofLoad: [Repository.path("Graphs/\(design).yaml"), "--fault", "{\(fault), at: 30s, for: 10s}"])
+    #expect(
+      try expectReplays(ofLoad: [Repository.path("Graphs/\(design).yaml"), "--fault", "{\(fault), at: 30s, for: 10s}"])
+        == .checked)
   }
 
-  private func expectReplays(ofLoad arguments: [String]) throws {
+  private func expectReplays(ofLoad arguments: [String]) throws -> Law.Outcome {
     let program = try Program.run(["load"] + arguments + ["--load", "2/s", "--logs", "ideal", "--format", "json"])
-    // Some designs have no entry point that takes a load.
-    guard program.status != 2 || !Sweep.isComplete else { return }
+    guard program.status != 2 else { return .skipped("no entry point takes a load") }
     func runs(in value: Any) -> [[String: Any]] {
       guard let object = value as? [String: Any] else { return (value as? [Any] ?? []).flatMap(runs) }
       return object["again"] == nil ? object.values.flatMap(runs) : [object]
@@ -98,6 +103,7 @@ struct LoadCommandTests {
     let printed = runs(in: try JSONReport(program.output).root)
     #expect(!printed.isEmpty || program.status == 3)
     try expectReplays(of: printed.filter { $0["result"] as? String != "undecided" })
+    return .checked
   }
 
   private func expectReplays(of runs: [[String: Any]]) throws {

@@ -28,6 +28,14 @@ public enum Sweep {
     level.seeds(all, small: small, fresh: UInt32(setting("HEADWAY_FRESH_SEED"))).map { first + $0 }
   }
 
+  /// The number of random designs that `HEADWAY_DESIGNS` asks for, in the laws that take it.
+  public static let askedDesigns = UInt64(setting("HEADWAY_DESIGNS"))
+
+  /// Like `seeds`, unless `HEADWAY_DESIGNS` asks for a number.
+  public static func designs(_ all: Int, small: Int? = nil) -> [UInt64] {
+    askedDesigns.map { Array(0..<$0) } ?? seeds(all, small: small)
+  }
+
   /// The cases of a list that run.
   ///
   /// - Parameter small: the size of the small sample; by default a fiftieth.

@@ -171,39 +171,42 @@ import Testing
     #expect(user.lab.screen.text.contains("+1 edit"))
   }
 
-  @Test(arguments: 1...UInt64(Sweep.count(10)))
-  func `random edits leave a file that loads, and undoing them restores its bytes`(seed: UInt64) throws {
-    let design = "\u{FEFF}" + Designs.naive.split(separator: "\n").map { "\($0)  # note\r\n" }.joined()
-    let path = try folder.write("naive.yaml", design)
-    let (user, original) = (
-      try User(["lab", "naive.yaml", "--step", "0"], in: folder), FileManager.default.contents(atPath: path)
-    )
-    var generator = SeededGenerator(seed: seed)
-    func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
-    try user.lab.wait(for: "W edit")
-    for _ in 0..<3 {
-      try user.press("W", until: "Edit: ")
-      for _ in 0..<200 where !shows("+6 edits") {
-        try user.press(String(try #require("sssacndompkt".randomElement(using: &generator))))
-        for _ in 0..<6 {
+  @Test func `random edits leave a file that loads, and undoing them restores its bytes`() {
+    Law.check(Sweep.seeds(10, from: 1), minimumPercent: 100) { seed in
+      let folder = try Folder()
+      let design = "\u{FEFF}" + Designs.naive.split(separator: "\n").map { "\($0)  # note\r\n" }.joined()
+      let path = try folder.write("naive.yaml", design)
+      let (user, original) = (
+        try User(["lab", "naive.yaml", "--step", "0"], in: folder), FileManager.default.contents(atPath: path)
+      )
+      var generator = SeededGenerator(seed: seed)
+      func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
+      try user.lab.wait(for: "W edit")
+      for _ in 0..<3 {
+        try user.press("W", until: "Edit: ")
+        for _ in 0..<200 where !shows("+6 edits") {
+          try user.press(String(try #require("sssacndompkt".randomElement(using: &generator))))
+          for _ in 0..<6 {
+            try user.lab.settleWholly()
+            guard !shows("arrows select") else { break }
+            for _ in 0..<Int.random(in: 0..<4, using: &generator) { user.lab.type("\u{1B}OB") }
+            try user.press("\r")
+          }
           try user.lab.settleWholly()
-          guard !shows("arrows select") else { break }
-          for _ in 0..<Int.random(in: 0..<4, using: &generator) { user.lab.type("\u{1B}OB") }
-          try user.press("\r")
+          if !shows("arrows select") { try user.press("\u{1B}", until: "arrows select") }
         }
-        try user.lab.settleWholly()
-        if !shows("arrows select") { try user.press("\u{1B}", until: "arrows select") }
+        try user.press("w", until: "Write this to")
+        try user.press("\r", until: "wrote")
+        #expect(try Program.run(["run", "naive.yaml"], in: folder.url).status <= 1)
       }
-      try user.press("w", until: "Write this to")
-      try user.press("\r", until: "wrote")
-      #expect(try Program.run(["run", "naive.yaml"], in: folder.url).status <= 1)
+      for _ in 0..<3 {
+        let before = FileManager.default.contents(atPath: path)
+        try user.press("u")
+        try user.lab.wait(until: "restored a write") { FileManager.default.contents(atPath: path) != before }
+      }
+      #expect(FileManager.default.contents(atPath: path) == original)
+      return .checked
     }
-    for _ in 0..<3 {
-      let before = FileManager.default.contents(atPath: path)
-      try user.press("u")
-      try user.lab.wait(until: "restored a write") { FileManager.default.contents(atPath: path) != before }
-    }
-    #expect(FileManager.default.contents(atPath: path) == original)
   }
 
   @Test func `pending edits outlive Ctrl-C, and an editor opens without them`() throws {

@@ -99,8 +99,12 @@ import Testing
     #expect(try checkedVerdict() == "PASS")
   }
 
-  @Test(arguments: 1...UInt64(Sweep.count(20)))
-  func `under random keys and saves, the title has the verdict of check or none`(seed: UInt64) throws {
+  @Test func `under random keys and saves, the title has the verdict of check or none`() {
+    // Each seed needs a folder without a saved session.
+    Law.check(Sweep.seeds(20, from: 1), minimumPercent: 100) { try Self().compareTitles(seed: $0) }
+  }
+
+  private func compareTitles(seed: UInt64) throws -> Law.Outcome {
     let half = shop.replacing("charge}", with: "charge, key: id}")
     let sound = half.replacing("order}", with: "order, key: id}")
     let known = shop + "scenarios: {lost: {faults: [{drop: shop -> web}], outcome: [DUP]}}\n"
@@ -127,6 +131,6 @@ import Testing
       #expect(word == checked[text], "\(text)\n\(lab.screen.text)")
       shown.append(word)
     }
-    #expect(Set(shown).count > 1, "the title has to show verdicts for this to test anything")
+    return Set(shown).count > 1 ? .checked : .skipped("the title showed fewer than two verdicts")
   }
 }

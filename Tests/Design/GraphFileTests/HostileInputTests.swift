@@ -1,8 +1,9 @@
-@testable import GraphFile
 import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
+
+@testable import GraphFile
 
 /// Files that try to crash, hang or mislead the reader. Each must end in diagnostics with the named code; a crash or an
 /// endless loop fails the whole run.
@@ -20,7 +21,7 @@ import Testing
 
   private static func repeated(_ text: String, _ count: Int) -> String { String(repeating: text, count: count) }
 
-  @Test(arguments: Sweep.sample([10_000, 1_000_000]))
+  @Test(arguments: [10_000] + Sweep.ifComplete(1_000_000))
   func `deep nesting is refused in every style`(depth: Int) {
     let tooDeep = ["HW008"]
     #expect(Self.codes(Self.repeated("[", depth)) == tooDeep)
@@ -139,8 +140,10 @@ import Testing
 
   @Test func `huge numbers are out of range, not traps`() {
     let nines = Self.repeated("9", 400)
-    for value in ["concurrency: \(nines)", "latency: \(nines)s", "latency: \(nines)h..\(nines)d", "latency: ~\(nines)d",
-      "availability: \(nines)%", "instances: -\(nines)", "instances: 0", "max_runtime: 99999999999d"] {
+    for value in [
+      "concurrency: \(nines)", "latency: \(nines)s", "latency: \(nines)h..\(nines)d", "latency: ~\(nines)d",
+      "availability: \(nines)%", "instances: -\(nines)", "instances: 0", "max_runtime: 99999999999d",
+    ] {
       #expect(Self.codes("nodes: {a: {do: [], \(value)}}\n") == ["HW020"], "\(value)")
     }
     #expect(Self.codes("nodes: {a: {do: [{each: \(nines), do: []}]}}\n") == ["HW020"])

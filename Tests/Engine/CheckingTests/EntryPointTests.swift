@@ -212,41 +212,46 @@ import Tracing
     #expect(isLostInCrash == hasOtherLoss)
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.count(100)))
-  func `the order of the nodes changes no verdict`(seed: UInt64) throws {
-    var generator = SeededGenerator(seed: seed)
-    func pick(_ options: String...) -> String { options[Int(generator.next(below: UInt64(options.count)))] }
-    var nodes: [String] = []
-    var channels: [String] = []
-    for name in ["a", "b"] {
-      let kind = pick("kind: client", "kind: external", "kind: service", "trigger: in_\(name)", "trigger: cron 1m")
-      if kind.contains("in_") { channels.append("in_\(name): {kind: queue, dlq: true, max_deliveries: 2}") }
-      nodes.append("\(name): {\(kind), do: [{call: shop.\(name), retry: \(pick("0", "1"))}]}")
+  @Test func `the order of the nodes changes no verdict`() {
+    Law.check(Sweep.seeds(100), minimumPercent: 100) { seed throws in
+      var generator = SeededGenerator(seed: seed)
+      func pick(_ options: String...) -> String { options[Int(generator.next(below: UInt64(options.count)))] }
+      var nodes: [String] = []
+      var channels: [String] = []
+      for name in ["a", "b"] {
+        let kind = pick("kind: client", "kind: external", "kind: service", "trigger: in_\(name)", "trigger: cron 1m")
+        if kind.contains("in_") { channels.append("in_\(name): {kind: queue, dlq: true, max_deliveries: 2}") }
+        nodes.append("\(name): {\(kind), do: [{call: shop.\(name), retry: \(pick("0", "1"))}]}")
+      }
+      let handlers = ["a", "b"].map { name in
+        let step = pick(
+          "effect: \(name)_done", "effect: \(name)_done, key: id", "write: \(name)_done, row: id, key: id")
+        return "\(name): [{\(step)}]"
+      }
+      nodes.append("shop: {concurrency: 4, handlers: {\(handlers.joined(separator: ", "))}}")
+      let goal = pick(
+        "workflow: {must_complete: true}", "expect: {once: [a_done]}", "expect: {eventually: [b_done]}",
+        "expect: {exclusive: [[a_done, b_done]]}")
+      let head = "max_outage: 10s\n\(goal)\nchannels: {\(channels.joined(separator: ", "))}\nnodes:\n  "
+      let texts = [nodes, nodes.reversed()].map { head + $0.joined(separator: "\n  ") }
+      #expect(try verdicts(check(texts[0])) == verdicts(check(texts[1])), "\(texts[0])")
+      return .checked
     }
-    let handlers = ["a", "b"].map { name in
-      let step = pick("effect: \(name)_done", "effect: \(name)_done, key: id", "write: \(name)_done, row: id, key: id")
-      return "\(name): [{\(step)}]"
-    }
-    nodes.append("shop: {concurrency: 4, handlers: {\(handlers.joined(separator: ", "))}}")
-    let goal = pick(
-      "workflow: {must_complete: true}", "expect: {once: [a_done]}", "expect: {eventually: [b_done]}",
-      "expect: {exclusive: [[a_done, b_done]]}")
-    let head = "max_outage: 10s\n\(goal)\nchannels: {\(channels.joined(separator: ", "))}\nnodes:\n  "
-    let texts = [nodes, nodes.reversed()].map { head + $0.joined(separator: "\n  ") }
-    #expect(try verdicts(check(texts[0])) == verdicts(check(texts[1])), "\(texts[0])")
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.count(100)))
-  func `the order of the nodes changes no verdict of a branching workflow`(seed: UInt64) throws {
-    let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
-    let first = try #require(lines.firstIndex(of: "nodes:")) + 1
-    let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })
-    var reversed = lines
-    reversed[first..<end].reverse()
-    let texts = [lines, reversed].map { $0.joined(separator: "\n") }
-    let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
-    let results = try texts.map { verdicts(Lab.check(try load($0), options)) }
-    #expect(results[0] == results[1], "\(texts[0])")
+  @Test func `the order of the nodes changes no verdict of a branching workflow`() {
+    Law.check(Sweep.seeds(100), minimumPercent: 100) { seed in
+      let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
+      let first = try #require(lines.firstIndex(of: "nodes:")) + 1
+      let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })
+      var reversed = lines
+      reversed[first..<end].reverse()
+      let texts = [lines, reversed].map { $0.joined(separator: "\n") }
+      let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
+      let results = try texts.map { verdicts(Lab.check(try load($0), options)) }
+      #expect(results[0] == results[1], "\(texts[0])")
+      return .checked
+    }
   }
 
   private func verdicts(_ report: GraphReport) -> [String] {

@@ -43,9 +43,11 @@ import Tracing
     }
   }
 
-  @Test(arguments: Sweep.sample(Files.library))
-  func `the trace of a violation shows what its report says`(file: String) throws {
-    try expectAgreement(in: Files.load(file))
+  @Test func `the trace of a violation shows what its report says`() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 100) { file in
+      try expectAgreement(in: Files.load(file))
+      return .checked
+    }
   }
 
   @discardableResult private func expectAgreement(in loaded: LoadedGraph) throws -> GraphReport {

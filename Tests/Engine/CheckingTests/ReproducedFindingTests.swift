@@ -8,16 +8,12 @@ import Tracing
 /// Method: valid designs drawn by seed (`RandomGraph`) are searched with single faults. Whatever is found is looked for
 /// in a run with the faults as they are printed, read again as from the command line.
 @Suite struct ReproducedFindingTests {
-  private static let batch = 8
-
-  @Test(arguments: Sweep.sample(0..<4))
-  func whatTheSearchFindsHappensAgainWithThePrintedFaults(_ batch: Int) throws {
-    var found = 0
-    for seed in batch * Self.batch..<(batch + 1) * Self.batch {
-      var design = RandomGraph(seed: UInt64(seed))
-      found += try check(design.text(), seed: "seed \(seed)")
+  @Test func whatTheSearchFindsHappensAgainWithThePrintedFaults() {
+    Law.check(Sweep.seeds(32, small: 2), minimumPercent: 20) { seed in
+      var design = RandomGraph(seed: seed)
+      let found = try check(design.text(), seed: "seed \(seed)")
+      return found > 0 ? .checked : .skipped("nothing is found")
     }
-    #expect(found > 0, "where nothing is found, nothing is proved")
   }
 
   @Test func `two steps of one object are told apart`() throws {

@@ -9,25 +9,24 @@ import Tracing
 /// every tenth on replicated logs, and every tenth twice. None may trap, none may end without a verdict, and equal runs
 /// are equal.
 @Suite struct FuzzTests {
-  private static let batch = 100
-
-  @Test(arguments: Sweep.sample(0..<20))
-  func everyValidDesignRunsToAVerdict(_ batch: Int) throws {
+  @Test func everyValidDesignRunsToAVerdict() {
     var outcomes: Set<[AnomalyCode]> = []
-    for position in 0..<Self.batch {
-      let seed = UInt64(batch * Self.batch + position)
+    Law.check(Sweep.seeds(2_000), minimumPercent: 100) { seed in
       var design = RandomGraph(seed: seed)
       let text = design.text()
       let loaded = Lab.load(Array(text.utf8), file: "fuzz.yaml")
       let errors = loaded.diagnostics.filter { $0.severity == .error }.map { "\($0.code): \($0.message)" }
       #expect(loaded.graph != nil, "seed \(seed): \(errors)\n\(text)")
-      guard let graph = loaded.graph, let plan = Lab.plan(graph, scenario: "fuzz", faults: []) else { continue }
-      let logs: LogChoice = position % 10 == 0 ? .replicated : .ideal
+      guard let graph = loaded.graph, let plan = Lab.plan(graph, scenario: "fuzz", faults: []) else {
+        return .skipped("no scenario")
+      }
+      let logs: LogChoice = seed % 10 == 0 ? .replicated : .ideal
       let run = try scenario(loaded, plan, logs)
       #expect(run.isComplete && !run.isEndless, "seed \(seed) came to no verdict in \(run.steps) steps\n\(text)")
       outcomes.insert(run.outcome)
-      guard position % 10 == 1 else { continue }
+      guard seed % 10 == 1 else { return .checked }
       #expect(try scenario(loaded, plan, logs) == run, "seed \(seed) is not the same twice\n\(text)")
+      return .checked
     }
     // Where nothing ever goes wrong, or always the same, the designs prove nothing.
     #expect(outcomes.count > 8, "\(outcomes)")

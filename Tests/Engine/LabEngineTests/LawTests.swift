@@ -94,7 +94,7 @@ import Tracing
   }
 
   static let seeds = 1...60 as ClosedRange<UInt64>
-  static let sample = Sweep.sample(seeds)
+  static let sample = Sweep.seeds(seeds.count, from: 1, small: 6)
 
   static func design(_ seed: UInt64) -> Design {
     var generator = SeededGenerator(seed: seed)
@@ -108,48 +108,62 @@ import Tracing
     #expect(outcomes.count { $0 == ["FAIL 0"] } < 45)
   }
 
-  @Test(arguments: sample) func `renaming and reordering nodes changes no outcome`(seed: UInt64) throws {
-    let design = Self.design(seed)
-    var other = design
-    other.worker = "zebra"
-    other.isReversed = true
-    #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
+  @Test func `renaming and reordering nodes changes no outcome`() {
+    Law.check(Self.sample, minimumPercent: 100) { seed throws in
+      let design = Self.design(seed)
+      var other = design
+      other.worker = "zebra"
+      other.isReversed = true
+      #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
+      return .checked
+    }
   }
 
-  @Test(arguments: sample) func `another consumer of a topic changes nothing for the others`(seed: UInt64) throws {
-    var design = Self.design(seed)
-    design.entry = .topic
-    var other = design
-    other.hasBystander = true
-    #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
+  @Test func `another consumer of a topic changes nothing for the others`() {
+    Law.check(Self.sample, minimumPercent: 100) { seed throws in
+      var design = Self.design(seed)
+      design.entry = .topic
+      var other = design
+      other.hasBystander = true
+      #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
+      return .checked
+    }
   }
 
-  @Test(arguments: sample) func `keys that are unique per trigger never add an anomaly`(seed: UInt64) throws {
-    let design = Self.design(seed)
-    var keyed = design
-    keyed.isKeyed = true
-    #expect(try keyed.codes().isSubset(of: design.codes()), "\(design.fault)\n\(design.text)")
+  @Test func `keys that are unique per trigger never add an anomaly`() {
+    Law.check(Self.sample, minimumPercent: 100) { seed throws in
+      let design = Self.design(seed)
+      var keyed = design
+      keyed.isKeyed = true
+      #expect(try keyed.codes().isSubset(of: design.codes()), "\(design.fault)\n\(design.text)")
+      return .checked
+    }
   }
 
-  @Test(arguments: sample) func `acknowledging before the work never removes lost work`(seed: UInt64) throws {
-    var design = Self.design(seed)
-    if design.entry == .call { design.entry = .queue }
-    var early = design
-    early.acknowledgesBefore = true
-    let isLost = try design.codes().contains("LOST")
-    #expect(try !isLost || early.codes().contains("LOST"), "\(design.fault)\n\(design.text)")
+  @Test func `acknowledging before the work never removes lost work`() {
+    Law.check(Self.seeds, minimumPercent: 1) { seed in
+      var design = Self.design(seed)
+      if design.entry == .call { design.entry = .queue }
+      var early = design
+      early.acknowledgesBefore = true
+      guard try design.codes().contains("LOST") else { return .skipped("no work is lost") }
+      #expect(try early.codes().contains("LOST"), "\(design.fault)\n\(design.text)")
+      return .checked
+    }
   }
 
   /// A durable edge turns a FAIL into OK, PARKED or STUCK; what it is given it keeps. The faults are shorter than any
   /// retention.
-  @Test(arguments: sample, [Design.Entry.queue, .topic])
-  func `a durable edge never adds lost work`(seed: UInt64, entry: Design.Entry) throws {
-    var call = Self.design(seed)
-    call.entry = .call
-    var durable = call
-    durable.entry = entry
-    let isLost = try durable.codes().contains("LOST")
-    #expect(try !isLost || call.codes().contains("LOST"), "\(durable.fault)\n\(durable.text)")
+  @Test func `a durable edge never adds lost work`() {
+    Law.check(Self.sample.flatMap { [($0, Design.Entry.queue), ($0, .topic)] }, minimumPercent: 100) { seed, entry in
+      var call = Self.design(seed)
+      call.entry = .call
+      var durable = call
+      durable.entry = entry
+      let isLost = try durable.codes().contains("LOST")
+      #expect(try !isLost || call.codes().contains("LOST"), "\(durable.fault)\n\(durable.text)")
+      return .checked
+    }
   }
 
   /// Method: the same over the fire-and-forget call, which does lose work: a durable edge in its place ends that.
@@ -179,22 +193,27 @@ import Tracing
     #expect(!lost.isEmpty)
   }
 
-  @Test(arguments: sample) func `ideal and replicated logs agree where no replica is touched`(seed: UInt64) throws {
-    let design = Self.design(seed)
-    #expect(try design.outcome(logs: .ideal) == design.outcome(logs: .replicated), "\(design.fault)\n\(design.text)")
+  @Test func `ideal and replicated logs agree where no replica is touched`() {
+    Law.check(Self.sample, minimumPercent: 100) { seed throws in
+      let design = Self.design(seed)
+      #expect(try design.outcome(logs: .ideal) == design.outcome(logs: .replicated), "\(design.fault)\n\(design.text)")
+      return .checked
+    }
   }
 
   /// Method: every design of the library with what its first scenario breaks, twice. Every event, state and time is the
   /// same.
-  @Test(arguments: Sweep.sample(Files.library))
-  func `the same seed tells the same trace`(name: String) throws {
-    let loaded = try Files.load(name)
-    let graph = try #require(loaded.graph)
-    let scenario = graph.scenarios.first { !$0.faults.isEmpty } ?? graph.scenarios.first
-    let plan = try #require(Lab.plan(graph, scenario: scenario?.name, faults: []))
-    let options = RunOptions(seed: 7, logs: .replicated)
-    let first = Lab.run(loaded, plan, options)
-    #expect(first.scenarios.first?.trace.isEmpty == false)
-    #expect(first == Lab.run(loaded, plan, options))
+  @Test func `the same seed tells the same trace`() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 100) { name in
+      let loaded = try Files.load(name)
+      let graph = try #require(loaded.graph)
+      let scenario = graph.scenarios.first { !$0.faults.isEmpty } ?? graph.scenarios.first
+      let plan = try #require(Lab.plan(graph, scenario: scenario?.name, faults: []))
+      let options = RunOptions(seed: 7, logs: .replicated)
+      let first = Lab.run(loaded, plan, options)
+      #expect(first.scenarios.first?.trace.isEmpty == false)
+      #expect(first == Lab.run(loaded, plan, options))
+      return .checked
+    }
   }
 }

@@ -36,21 +36,23 @@ import Testing
     return Execution(deployment, load: load, faults: faults, seed: seed)
   }
 
-  @Test(arguments: 1...UInt64(Sweep.count(40)))
-  func `it is in the same state wherever it is cut`(seed: UInt64) throws {
-    let load = Load(count: 3, every: .milliseconds(Int64(seed % 3) * 5))
-    var stepped = try randomRun(seed, load: load, logs: seed % 4 < 2 ? .replicated : .ideal)
-    var hurried = stepped
-    for last in [3, 7, 20, 50, 150, 600] {
-      while stepped.simulator.steps < last, stepped.advance() != nil {
-        try #require(stepped.simulator.brokenInvariant == nil, "step \(stepped.simulator.steps)")
+  @Test func `it is in the same state wherever it is cut`() {
+    Law.check(Sweep.seeds(40, from: 1, small: 4), minimumPercent: 100) { seed in
+      let load = Load(count: 3, every: .milliseconds(Int64(seed % 3) * 5))
+      var stepped = try randomRun(seed, load: load, logs: seed % 4 < 2 ? .replicated : .ideal)
+      var hurried = stepped
+      for last in [3, 7, 20, 50, 150, 600] {
+        while stepped.simulator.steps < last, stepped.advance() != nil {
+          try #require(stepped.simulator.brokenInvariant == nil, "step \(stepped.simulator.steps)")
+        }
+        hurried.finish(atStep: last)
+        #expect(hurried.simulator.brokenInvariant == nil)
+        #expect(hurried.simulator.steps == stepped.simulator.steps && hurried.simulator.now == stepped.simulator.now)
+        #expect(hurried.simulator.cluster == stepped.simulator.cluster && hurried.fingerprint == stepped.fingerprint)
       }
-      hurried.finish(atStep: last)
-      #expect(hurried.simulator.brokenInvariant == nil)
-      #expect(hurried.simulator.steps == stepped.simulator.steps && hurried.simulator.now == stepped.simulator.now)
-      #expect(hurried.simulator.cluster == stepped.simulator.cluster && hurried.fingerprint == stepped.fingerprint)
+      #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
+      return .checked
     }
-    #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
   }
 
   /// Their descriptions show all fields, but not the inside of an object or a `Boxed` value.
@@ -91,18 +93,22 @@ import Testing
   }
 
   /// A clone that lacked a field, or shared one, would let a snapshot differ from the run that it was taken of.
-  @Test(arguments: 1...UInt64(Sweep.count(40)))
-  func `snapshots change neither the run nor each other`(seed: UInt64) throws {
-    let load = Load(count: 3, every: .milliseconds(5))
-    var (alone, copied) = (try randomRun(seed, load: load, logs: .ideal), try randomRun(seed, load: load, logs: .ideal))
-    alone.finish(atStep: 300)
-    while copied.simulator.steps < 300 {
-      let (snapshot, fingerprint, events) = (copied, copied.fingerprint, copied.simulator.events)
-      guard copied.advance(pace: { .goOn }) != nil else { break }
-      try #require(snapshot.fingerprint == fingerprint && snapshot.simulator.events == events)
+  @Test func `snapshots change neither the run nor each other`() {
+    Law.check(Sweep.seeds(40, from: 1, small: 2), minimumPercent: 100) { seed in
+      let load = Load(count: 3, every: .milliseconds(5))
+      var (alone, copied) = (
+        try randomRun(seed, load: load, logs: .ideal), try randomRun(seed, load: load, logs: .ideal)
+      )
+      alone.finish(atStep: 300)
+      while copied.simulator.steps < 300 {
+        let (snapshot, fingerprint, events) = (copied, copied.fingerprint, copied.simulator.events)
+        guard copied.advance(pace: { .goOn }) != nil else { break }
+        try #require(snapshot.fingerprint == fingerprint && snapshot.simulator.events == events)
+      }
+      #expect(copied.fingerprint == alone.fingerprint && copied.stateHash == alone.stateHash)
+      #expect(copied.judgement == alone.judgement && copied.judge.deepestCalls == alone.judge.deepestCalls)
+      return .checked
     }
-    #expect(copied.fingerprint == alone.fingerprint && copied.stateHash == alone.stateHash)
-    #expect(copied.judgement == alone.judgement && copied.judge.deepestCalls == alone.judge.deepestCalls)
   }
 
   /// Shows the run to cohorts of one root beside its own judge.

@@ -14,20 +14,22 @@ import Tracing
   private static let designs = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? [])
     .filter { $0.hasSuffix(".yaml") }.sorted()
 
-  @Test(arguments: Sweep.sample(designs))
-  func `spans show what the run did`(_ file: String) throws {
-    let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
-    let loaded = Lab.load(Array(text.utf8), file: file)
-    let graph = try #require(loaded.graph)
-    for scenario in graph.scenarios {
-      let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
-      let run = Lab.run(loaded, plan, RunOptions(), isTold: false).scenarios[0]
-      // The styles differ in how they join messages, which a large load does not test any better.
-      for style in plan.load.count > 100 ? [.parent] : SpanStyle.allCases {
-        let bytes = OTLPExport.bytes(of: loaded, plan, RunOptions(), style: style)
-        let mistakes = try mistakes(in: bytes, of: run, loaded)
-        #expect(mistakes.isEmpty, "\(file) \(scenario.name) \(style): \(mistakes)")
+  @Test func `spans show what the run did`() {
+    Law.check(Sweep.sample(Self.designs), minimumPercent: 50) { file in
+      let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
+      let loaded = Lab.load(Array(text.utf8), file: file)
+      let graph = try #require(loaded.graph)
+      for scenario in graph.scenarios {
+        let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
+        let run = Lab.run(loaded, plan, RunOptions(), isTold: false).scenarios[0]
+        // The styles differ in how they join messages, which a large load does not test any better.
+        for style in plan.load.count > 100 ? [.parent] : SpanStyle.allCases {
+          let bytes = OTLPExport.bytes(of: loaded, plan, RunOptions(), style: style)
+          let mistakes = try mistakes(in: bytes, of: run, loaded)
+          #expect(mistakes.isEmpty, "\(file) \(scenario.name) \(style): \(mistakes)")
+        }
       }
+      return graph.scenarios.isEmpty ? .skipped("no scenario") : .checked
     }
   }
 

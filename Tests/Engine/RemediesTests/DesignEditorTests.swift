@@ -134,32 +134,34 @@ import Testing
     #expect(try walk(Self.shop, .channel("orders"), .rename, name).result == nil)
   }
 
-  @Test(arguments: Sweep.sample(library.enumerated().map { ($1, UInt64($0)) }))
-  func `every offered edit leaves a file that loads, with its comments`(path: String, seed: UInt64) throws {
-    let text = try libraryText(path).split(separator: "\n").enumerated().map { number, line in
-      (line.prefixMatch(of: /\s*(-\s|[\w-]+:(\s|$))/) == nil ? "" : "# note \(number);\n") + line + "\n"
-    }.joined()
-    var (draft, generator) = (try #require(WhatIfDraft(load(text))), SeededGenerator(seed: seed))
-    guard draft.draft.graph.nodes.count < 15 else { return }
-    for _ in 0..<25 {
-      let graph = draft.draft.graph
-      let subjects = graph.nodes.map { DesignEditor.Subject.node($0.name) } + graph.channels.map { .channel($0.name) }
-      let editor = DesignEditor(draft, at: try #require(subjects.randomElement(using: &generator)))
-      var dialog = editor.dialog(
-        try #require(DesignEditor.Action.allCases.filter(editor.offers).randomElement(using: &generator)))
-      while dialog.result == nil {
-        switch dialog {
-        case .menu(_, let all): dialog = try #require(editor.offered(all).randomElement(using: &generator)).next()
-        case .question(let question): dialog = question.sample.map(question.answer) ?? .done(draft)
-        case .done, .refused: throw Refused(titles: draft.titles, reason: dialog.text)
+  @Test func `every offered edit leaves a file that loads, with its comments`() {
+    Law.check(Sweep.sample(zip(library, UInt64(0)...)), minimumPercent: 60) { path, seed in
+      let text = try libraryText(path).split(separator: "\n").enumerated().map { number, line in
+        (line.prefixMatch(of: /\s*(-\s|[\w-]+:(\s|$))/) == nil ? "" : "# note \(number);\n") + line + "\n"
+      }.joined()
+      var (draft, generator) = (try #require(WhatIfDraft(load(text))), SeededGenerator(seed: seed))
+      guard draft.draft.graph.nodes.count < 15 else { return .skipped("15 nodes or more") }
+      for _ in 0..<25 {
+        let graph = draft.draft.graph
+        let subjects = graph.nodes.map { DesignEditor.Subject.node($0.name) } + graph.channels.map { .channel($0.name) }
+        let editor = DesignEditor(draft, at: try #require(subjects.randomElement(using: &generator)))
+        var dialog = editor.dialog(
+          try #require(DesignEditor.Action.allCases.filter(editor.offers).randomElement(using: &generator)))
+        while dialog.result == nil {
+          switch dialog {
+          case .menu(_, let all): dialog = try #require(editor.offered(all).randomElement(using: &generator)).next()
+          case .question(let question): dialog = question.sample.map(question.answer) ?? .done(draft)
+          case .done, .refused: throw Refused(titles: draft.titles, reason: dialog.text)
+          }
         }
+        draft = try #require(dialog.result)
+        #expect(load(dialog.text).graph == draft.design.graph, "\(draft.titles)")
       }
-      draft = try #require(dialog.result)
-      #expect(load(dialog.text).graph == draft.design.graph, "\(draft.titles)")
+      let after = String(decoding: draft.bytes, as: UTF8.self)
+      #expect(text.matches(of: /# note \d+;/).allSatisfy { after.contains($0.output) }, "\(draft.titles)")
+      #expect(draft.edit.before == Array(text.utf8) && draft.titles.count >= 15)
+      return .checked
     }
-    let after = String(decoding: draft.bytes, as: UTF8.self)
-    #expect(text.matches(of: /# note \d+;/).allSatisfy { after.contains($0.output) }, "\(draft.titles)")
-    #expect(draft.edit.before == Array(text.utf8) && draft.titles.count >= 15)
   }
 
   private struct Refused: Error {

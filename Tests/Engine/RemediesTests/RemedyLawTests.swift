@@ -27,13 +27,12 @@ import Testing
   }
 
   @Test func remediesPassKeepCommentsAndAreMinimal() throws {
-    var mended = 0
-    for seed in 1...UInt64(Sweep.count(14)) {
+    Law.check(Sweep.seeds(14, from: 1), minimumPercent: 36) { seed in
       let text = Self.design(seed)
       let loaded = load(text)
-      guard let original = Draft(loaded) else { continue }
+      guard let original = Draft(loaded) else { return .skipped("the file cannot be edited") }
       let found = plan(loaded, mostRuns: 700)
-      if !found.fixes.isEmpty { mended += 1 }
+      guard !found.fixes.isEmpty else { return .skipped("no remedy") }
       let warned = Set(check(loaded).findings.map { "\($0.code) \($0.subject)" })
       func holds(_ design: LoadedGraph) -> Bool {
         let report = check(design)
@@ -56,8 +55,8 @@ import Testing
           #expect(!holds(without) || !passesLint, "\(change.kind) of \(context)")
         }
       }
+      return .checked
     }
-    #expect(mended >= Sweep.count(5))
   }
 
   @Test func aPatchLeadsFromTheOldTextToTheNew() {

@@ -21,45 +21,48 @@ struct OrderedRunTests {
   }
 
   /// Method: random designs with rows, under a random fault and random pairs of holds.
-  @Test(arguments: 0..<UInt64(Sweep.count(200)))
-  func `holds that join a snapshot do what they would have done from the start`(seed: UInt64) throws {
-    let text = RandomRows.text(seed: seed)
-    let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
-    let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
-    var generator = SeededGenerator(seed: seed)
-    func pick<Element>(_ all: [Element]) -> Element { all[Int(generator.next(below: UInt64(all.count)))] }
-    let path = ExecutionPath(.init(), number: 0, setup) { .goOn }
-    let fault = pick(path.sites).offer.fault
-    var base = OrderedRun(setup.start([fault], .none))
-    let snapshots = (0..<300).map { step in
-      base.finish(atStep: step) { .goOn }
-      return base
-    }
-    let gates = base.order.events.compactMap(\.gate)
-    for _ in 0..<10 {
-      let holds = [pick(gates), pick(gates)].map { gate in
-        let kind = FaultKind.hold(setup.menu.end(gate.machine), until: pick(base.order.events).access?.step, times: 1)
-        return setup.menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
+  @Test func `holds that join a snapshot do what they would have done from the start`() {
+    Law.check(Sweep.seeds(200), minimumPercent: 100) { seed in
+      let text = RandomRows.text(seed: seed)
+      let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+      let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
+      var generator = SeededGenerator(seed: seed)
+      func pick<Element>(_ all: [Element]) -> Element { all[Int(generator.next(below: UInt64(all.count)))] }
+      let path = ExecutionPath(.init(), number: 0, setup) { .goOn }
+      let fault = pick(path.sites).offer.fault
+      var base = OrderedRun(setup.start([fault], .none))
+      let snapshots = (0..<300).map { step in
+        base.finish(atStep: step) { .goOn }
+        return base
       }
-      var resumed = OrderedRun.resuming(snapshots, under: holds)
-      resumed.finish(atStep: 2_000) { .goOn }
-      var whole = setup.start([fault] + holds, .none)
-      whole.finish(atStep: 2_000)
-      let context: Comment = "\(whole.faults.map(\.text))\n\(text)"
-      #expect(summary(of: resumed.execution) == summary(of: whole), context)
+      let gates = base.order.events.compactMap(\.gate)
+      for _ in 0..<10 {
+        let holds = [pick(gates), pick(gates)].map { gate in
+          let kind = FaultKind.hold(setup.menu.end(gate.machine), until: pick(base.order.events).access?.step, times: 1)
+          return setup.menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
+        }
+        var resumed = OrderedRun.resuming(snapshots, under: holds)
+        resumed.finish(atStep: 2_000) { .goOn }
+        var whole = setup.start([fault] + holds, .none)
+        whole.finish(atStep: 2_000)
+        let context: Comment = "\(whole.faults.map(\.text))\n\(text)"
+        #expect(summary(of: resumed.execution) == summary(of: whole), context)
+      }
+      return .checked
     }
   }
 
   /// Method: random designs with rows, every second one under a fault, against a search that makes every run.
   @Test func `forking and reusing the runs of holds changes nothing but the work`() throws {
     var saved = 0
-    for seed in 0..<UInt64(Sweep.count(200)) {
+    Law.check(Sweep.seeds(200), minimumPercent: 100) { seed in
       let text = RandomRows.text(seed: seed)
       let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
       let reusing = search(design, seed: seed, reusesRuns: true)
       let reference = search(design, seed: seed, reusesRuns: false)
       #expect(reusing.summary == reference.summary, "\(text)")
       saved += reference.work - reusing.work
+      return .checked
     }
     #expect(saved > 0)
   }

@@ -38,20 +38,22 @@ import Testing
     return run.simulator.steps
   }
 
-  @Test(arguments: Sweep.sample(Files.library))
-  func `of every design of the library`(name: String) throws {
-    for seed in 1...2 as ClosedRange<UInt64> { #expect(try follow(Files.text(name), seed: seed) > 5) }
+  @Test func `of every design of the library`() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 100) { name throws in
+      for seed in 1...2 as ClosedRange<UInt64> { #expect(try follow(Files.text(name), seed: seed) > 5) }
+      return .checked
+    }
   }
 
   @Test func `of a sweep that is slower than its schedule`() throws {
     #expect(try follow(Files.text("invoice-sweep/no-lock.yaml"), seed: 1) > 5)
   }
 
-  @Test(arguments: Sweep.sample(0..<10))
-  func `of random designs`(batch: UInt64) throws {
-    for seed in batch * 10..<batch * 10 + 10 {
+  @Test func `of random designs`() {
+    Law.check(Sweep.seeds(100, small: 5), minimumPercent: 100) { seed in
       var design = RandomGraph(seed: seed)
       _ = try follow(design.text(), seed: seed)
+      return .checked
     }
   }
 }

@@ -33,31 +33,33 @@ import Testing
 
   /// Method: every file of the library. What the search leaves out of single faults are those that do the same in the
   /// same action as one that it tries. Both are tried here, and end in the same state with the same judgement.
-  @Test(arguments: Sweep.sample(Files.library))
-  func `a fault that is left out does what another one does`(name: String) throws {
-    let deployment = Deployment(try Self.graph(name), logs: .ideal)
-    let planner = FaultPlanner(deployment: deployment)
-    var trail = Trail(
-      Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: 1), FaultMenu(deployment))
-    _ = trail.begin()
-    var (tried, leftOut) = (0, 0)
-    while trail.run.simulator.steps < 2_000 {
-      let before = trail
-      guard let sites = trail.advance(pace: { .goOn }) else { break }
-      let kept = sites.withoutRepetitions()
-      tried += kept.count
-      for site in sites where !kept.contains(where: { $0.offer.fault == site.offer.fault }) {
-        let twin = try #require(
-          kept.first {
-            ($0.offer.fault.kind, $0.offer.fault.instance) == (site.offer.fault.kind, site.offer.fault.instance)
-          })
-        #expect(
-          Self.told(site, before, planner) == Self.told(twin, before, planner),
-          "\(site.offer.fault.text) and \(twin.offer.fault.text)")
-        leftOut += 1
+  @Test func `a fault that is left out does what another one does`() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 100) { name in
+      let deployment = Deployment(try Self.graph(name), logs: .ideal)
+      let planner = FaultPlanner(deployment: deployment)
+      var trail = Trail(
+        Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: 1), FaultMenu(deployment))
+      _ = trail.begin()
+      var (tried, leftOut) = (0, 0)
+      while trail.run.simulator.steps < 2_000 {
+        let before = trail
+        guard let sites = trail.advance(pace: { .goOn }) else { break }
+        let kept = sites.withoutRepetitions()
+        tried += kept.count
+        for site in sites where !kept.contains(where: { $0.offer.fault == site.offer.fault }) {
+          let twin = try #require(
+            kept.first {
+              ($0.offer.fault.kind, $0.offer.fault.instance) == (site.offer.fault.kind, site.offer.fault.instance)
+            })
+          #expect(
+            Self.told(site, before, planner) == Self.told(twin, before, planner),
+            "\(site.offer.fault.text) and \(twin.offer.fault.text)")
+          leftOut += 1
+        }
       }
+      #expect(tried > 0 && leftOut > 0, "something is pruned")
+      return .checked
     }
-    #expect(tried > 0 && leftOut > 0, "something is pruned")
   }
 
   private static func told(_ site: FaultSite, _ before: Trail, _ planner: FaultPlanner) -> Told? {

@@ -1,5 +1,4 @@
 import Exploration
-import Glibc
 import GraphNodes
 import LabTesting
 import Primitives
@@ -14,15 +13,11 @@ import Testing
 
 /// The search for races runs a few orders, and has to find what all interleavings show.
 ///
-/// Method: random designs with rows, searched both ways. `HEADWAY_DESIGNS=2000` runs that many and prints the counts.
+/// Method: random designs with rows, searched both ways. `HEADWAY_DESIGNS=2000` runs that many.
 @Suite struct RaceEquivalenceTests {
-  private static let asked = getenv("HEADWAY_DESIGNS").flatMap { Int(String(cString: $0)) }
-  private static let batch = 10
-
   private struct Comparison {
     let raced: Set<SearchTally.Thing>
     let explored: Set<SearchTally.Thing>
-    let needsHold: Bool
     /// False where the exploration ended at its bound. What it found until then is still real.
     let isWhole: Bool
   }
@@ -40,53 +35,44 @@ import Testing
       raced.merge(search.tally)
       let all = InterleavingSearch(
         deployment: deployment, budgets: GraphRules.Budgets(crashes: faults),
-        bounds: ExplorationBounds(states: asked == nil ? 20_000 : 150_000), isUntimed: true, same: same)
+        bounds: ExplorationBounds(states: Sweep.askedDesigns == nil ? 20_000 : 150_000), isUntimed: true, same: same)
       if all.run(into: &explored, progress: { _ in .goOn }).bound != nil { isWhole = false }
     }
     return Comparison(
       raced: Set(raced.findings.map(\.thing)), explored: Set(explored.findings.map(\.thing)),
-      needsHold: raced.findings.contains { $0.faults.contains(where: \.kind.isHold) }, isWhole: isWhole)
+      isWhole: isWhole)
   }
 
-  @Test(arguments: Array(stride(from: 0, to: asked ?? Sweep.count(40), by: batch)))
-  func `without a fault both find the same`(first: Int) throws {
-    var (compared, kinds) = ([Comparison](), Set<Bool>())
-    for seed in UInt64(first)..<UInt64(first + Self.batch) {
+  @Test func `without a fault both find the same`() {
+    var kinds: Set<Bool> = []
+    Law.check(Sweep.designs(40, small: 4), minimumPercent: 20) { seed in
       let text = RandomRows.text(seed: seed)
       let comparison = try Self.compare(text, faults: 0)
       #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed)\n\(text)")
       kinds.insert(comparison.explored.isEmpty)
-      guard comparison.isWhole else { continue }
+      guard comparison.isWhole else { return .skipped("too many states to compare both ways") }
       #expect(comparison.raced.isSubset(of: comparison.explored), "seed \(seed)\n\(text)")
-      compared.append(comparison)
+      return .checked
     }
-    let counts = (compared.count, compared.count { !$0.explored.isEmpty }, compared.count(where: \.needsHold))
-    guard Self.asked == nil else { return print("no fault: compared, failing, by a hold \(counts)") }
-    #expect(counts.0 > 0 && kinds == [true, false], "a batch needs both sound and broken designs")
+    #expect(kinds == [true, false], "the sample needs both sound and broken designs")
   }
 
-  @Test(arguments: 0..<(Self.asked ?? Sweep.count(100)) / 2)
-  func `the search finds all that the interleavings show of declared rows`(seed: Int) throws {
-    for faults in 0...1 {
-      let text = RandomStates.text(seed: UInt64(seed), isTiny: faults == 1)
-      let comparison = try Self.compare(text, faults: faults)
-      #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed), \(faults) faults\n\(text)")
-      if Self.asked != nil {
-        print(
-          "\(faults) faults: whole, failing \((comparison.isWhole ? 1 : 0, comparison.explored.isEmpty ? 0 : 1))"
-        )
-      }
+  @Test(arguments: 0...1) func `the search finds all that the interleavings show of declared rows`(faults: Int) {
+    Law.check(Sweep.designs(50), minimumPercent: 20, label: "\(faults) faults") { seed in
+      try Self.expectNothingMissed(in: RandomStates.text(seed: seed, isTiny: faults == 1), faults: faults)
     }
   }
 
   /// The search also tries faults other than a crash, so it may find more.
-  @Test(arguments: Array(stride(from: 0, to: (Self.asked ?? Sweep.count(50)) / 5, by: 1)))
-  func `with a crash the search finds all that the interleavings show`(seed: Int) throws {
-    let text = RandomRows.text(seed: UInt64(seed), isTiny: true)
-    let comparison = try Self.compare(text, faults: 1)
-    #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed)\n\(text)")
-    if Self.asked != nil {
-      print("one crash: whole, failing \((comparison.isWhole ? 1 : 0, comparison.explored.isEmpty ? 0 : 1))")
+  @Test func `with a crash the search finds all that the interleavings show`() {
+    Law.check(Sweep.designs(10), minimumPercent: 20) { seed in
+      try Self.expectNothingMissed(in: RandomRows.text(seed: seed, isTiny: true), faults: 1)
     }
+  }
+
+  private static func expectNothingMissed(in text: String, faults: Int) throws -> Law.Outcome {
+    let comparison = try compare(text, faults: faults)
+    #expect(comparison.explored.isSubset(of: comparison.raced), "\(text)")
+    return comparison.isWhole || !comparison.explored.isEmpty ? .checked : .skipped("nothing found within the bound")
   }
 }

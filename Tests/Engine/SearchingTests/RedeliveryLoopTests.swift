@@ -1,4 +1,3 @@
-import Glibc
 import GraphNodes
 import LabTesting
 import Primitives
@@ -16,9 +15,6 @@ import Testing
 ///
 /// Method: runs and searches are done with and without the shortcut. `HEADWAY_DESIGNS=2000` tries that many designs.
 @Suite struct RedeliveryLoopTests {
-  private static let designs = getenv("HEADWAY_DESIGNS").flatMap { Int(String(cString: $0)) } ?? Sweep.count(40)
-  private static let batch = 10
-
   /// All that a search keeps of a run, but for the counts of repeated effects.
   private struct Outcome: Equatable {
     let steps: Int
@@ -64,34 +60,33 @@ import Testing
 
   private struct InvalidFault: Error {}
 
-  @Test(arguments: Array(stride(from: 0, to: designs, by: batch)))
-  func `a poison at any step of a random design ends alike`(first: Int) throws {
-    var skipping = 0
-    for seed in UInt64(first)..<UInt64(first + Self.batch) {
+  @Test func `a poison at any step of a random design ends alike`() {
+    Law.check(Sweep.designs(40, small: 3), minimumPercent: 20) { seed in
       let text = RandomConsumers.text(seed: seed)
       let deployment = Deployment(try #require(load(text).graph), logs: seed % 2 == 0 ? .replicated : .ideal)
       let menu = FaultMenu(deployment)
-      for poison in deployment.graph.stepIDs.flatMap(menu.poisons)
-      where skippedRounds(deployment, [poison.fault], "seed \(seed)\n\(text)") > 0 {
-        skipping += 1
+      let rounds = deployment.graph.stepIDs.flatMap(menu.poisons).map {
+        skippedRounds(deployment, [$0.fault], "seed \(seed)\n\(text)")
       }
+      return rounds.contains { $0 > 0 } ? .checked : .skipped("the shortcut is never taken")
     }
-    #expect(skipping > 0, "a batch in which nothing is skipped shows nothing")
   }
 
-  @Test(arguments: 0..<UInt64(max(1, designs / 20)))
-  func `a search finds the same witnesses and states`(seed: UInt64) throws {
-    let text = RandomConsumers.text(seed: seed)
-    let deployment = Deployment(try #require(load(text).graph), logs: .ideal)
-    let (short, plain) = (search(deployment, skipsLoops: true), search(deployment, skipsLoops: false))
-    #expect(
-      (short.runs, short.tally.states.count, short.isComplete) == (
-        plain.runs, plain.tally.states.count, plain.isComplete
-      ))
-    #expect(short.tally.observed == plain.tally.observed && short.tally.coverage == plain.tally.coverage)
-    #expect(short.findings.map(\.thing) == plain.findings.map(\.thing), "\(text)")
-    #expect(short.findings.map(\.faults) == plain.findings.map(\.faults), "\(text)")
-    #expect(short.findings.map(\.steps) == plain.findings.map(\.steps), "\(text)")
+  @Test func `a search finds the same witnesses and states`() {
+    Law.check(Sweep.askedDesigns.map { Array(0...$0 / 20) } ?? Sweep.seeds(2), minimumPercent: 100) { seed in
+      let text = RandomConsumers.text(seed: seed)
+      let deployment = Deployment(try #require(load(text).graph), logs: .ideal)
+      let (short, plain) = (search(deployment, skipsLoops: true), search(deployment, skipsLoops: false))
+      #expect(
+        (short.runs, short.tally.states.count, short.isComplete) == (
+          plain.runs, plain.tally.states.count, plain.isComplete
+        ))
+      #expect(short.tally.observed == plain.tally.observed && short.tally.coverage == plain.tally.coverage)
+      #expect(short.findings.map(\.thing) == plain.findings.map(\.thing), "\(text)")
+      #expect(short.findings.map(\.faults) == plain.findings.map(\.faults), "\(text)")
+      #expect(short.findings.map(\.steps) == plain.findings.map(\.steps), "\(text)")
+      return .checked
+    }
   }
 
   private func search(_ deployment: Deployment, skipsLoops: Bool) -> FaultSearch {

@@ -89,18 +89,21 @@ import Testing
   }
 
   /// Seed 1 has a variant that different faults show in different shards.
-  @Test(arguments: [0, 1] + Sweep.sample(UInt64(2)..<40), [nil, 0, 60] as [Int?])
-  func `shards of a design with rows find what one search finds`(seed: UInt64, optionalRuns: Int?) throws {
-    let loaded = load(seed == 0 ? Self.shop : RandomStates.text(seed: seed, isTiny: true))
-    let options = options(optionalRuns == nil ? .full : .faults, optionalRuns: optionalRuns)
-    let whole = Lab.check(loaded, options)
-    let parts = (1...3).map { Lab.part(of: loaded, options, Share($0, of: 3, design: 0), crew: Backwards()) }
-    let merged = Lab.join(parts, of: loaded, options)
-    let (one, all) = (try #require(whole.search), try #require(merged.search))
-    #expect(merged.verdict(failOn: .error) == whole.verdict(failOn: .error) && all.violations == one.violations)
-    #expect(all.runs == one.runs && all.rounds == one.rounds && all.races == one.races)
-    guard seed == 0 else { return }
-    let runs = parts.map { Lab.join([$0], of: loaded, options, isAll: false).search?.runs ?? 0 }
-    #expect(runs.allSatisfy { $0 > one.runs / 10 })
+  @Test func `shards of a design with rows find what one search finds`() {
+    let cases = Sweep.seeds(40, small: 2).flatMap { seed in [nil, 0, 60].map { (seed, $0 as Int?) } }
+    Law.check(cases, minimumPercent: 100) { seed, optionalRuns in
+      let loaded = load(seed == 0 ? Self.shop : RandomStates.text(seed: seed, isTiny: true))
+      let options = options(optionalRuns == nil ? .full : .faults, optionalRuns: optionalRuns)
+      let whole = Lab.check(loaded, options)
+      let parts = (1...3).map { Lab.part(of: loaded, options, Share($0, of: 3, design: 0), crew: Backwards()) }
+      let merged = Lab.join(parts, of: loaded, options)
+      let (one, all) = (try #require(whole.search), try #require(merged.search))
+      #expect(merged.verdict(failOn: .error) == whole.verdict(failOn: .error) && all.violations == one.violations)
+      #expect(all.runs == one.runs && all.rounds == one.rounds && all.races == one.races)
+      guard seed == 0 else { return .checked }
+      let runs = parts.map { Lab.join([$0], of: loaded, options, isAll: false).search?.runs ?? 0 }
+      #expect(runs.allSatisfy { $0 > one.runs / 10 })
+      return .checked
+    }
   }
 }

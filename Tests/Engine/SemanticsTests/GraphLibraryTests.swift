@@ -43,42 +43,52 @@ import Testing
     }
   }
 
-  @Test(arguments: Sweep.sample(files)) func scenariosShowTheSameOnIdealLogs(_ file: String) throws {
-    let text = try #require(TextFile.read(file))
-    let loaded = Lab.load(Array(text.utf8), file: file)
-    let graph = try #require(loaded.graph)
-    for scenario in graph.scenarios {
-      var outcome = try #require(scenario.outcome)
-      // What is told of the replicas of a protocol does not happen to a log that has none.
-      if scenario.faults.contains(where: \.breaksReplica) { outcome = [] }
-      let run = try LabRun(text, scenario: scenario.name, logs: .ideal)
-      #expect(run.codes == Set(outcome), "\(file) \(scenario.name): \(run.outcome) | \(run.details)")
+  @Test func scenariosShowTheSameOnIdealLogs() {
+    Law.check(Sweep.sample(Self.files), minimumPercent: 50) { file in
+      let text = try #require(TextFile.read(file))
+      let loaded = Lab.load(Array(text.utf8), file: file)
+      let graph = try #require(loaded.graph)
+      for scenario in graph.scenarios {
+        var outcome = try #require(scenario.outcome)
+        // What is told of the replicas of a protocol does not happen to a log that has none.
+        if scenario.faults.contains(where: \.breaksReplica) { outcome = [] }
+        let run = try LabRun(text, scenario: scenario.name, logs: .ideal)
+        #expect(run.codes == Set(outcome), "\(file) \(scenario.name): \(run.outcome) | \(run.details)")
+      }
+      return graph.scenarios.isEmpty ? .skipped("no scenario") : .checked
     }
   }
 
   /// Every queue, topic and journal is moved to another protocol. A scenario that breaks a machine of a log is about
   /// the protocol that the file names.
-  @Test(arguments: Sweep.sample(files), [LogProtocol.sequencedLog, .objectLog].map { LogSpecification(protocol: $0) })
-  func scenariosShowTheSameWithOrderAndDataApart(_ file: String, _ log: LogSpecification) throws {
-    var log = log
-    // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.
-    if log.protocol == .objectLog, file.hasSuffix("/round-robin.yaml") {
-      log.settings = [.init(key: "flush_interval", value: .duration(.milliseconds(1)))]
-    }
-    let written = Lab.load(Array(try #require(TextFile.read(file)).utf8), file: file)
-    var graph = try #require(written.graph)
-    // Large designs add no protocol behaviour, only time.
-    guard graph.nodes.count < 15 else { return }
-    for channel in graph.channels.indices where graph.channels[channel].log != nil { graph.channels[channel].log = log }
-    for node in graph.nodes.indices where graph.nodes[node].work == .durable { graph.nodes[node].journal = log }
-    guard graph.channels.contains(where: { $0.log == log }) || graph.nodes.contains(where: { $0.journal == log }) else {
-      return
-    }
-    let moved = LoadedGraph(file: file, graph: graph, diagnostics: [], decoded: written.decoded)
-    for scenario in graph.scenarios where !scenario.faults.contains(where: \.breaksReplica) {
-      let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
-      let run = try #require(Lab.run(moved, plan, RunOptions(seed: 1, logs: .replicated)).scenarios.first)
-      #expect(run.isComplete && run.outcome == scenario.outcome, "\(file) \(scenario.name): \(run.outcome)")
+  @Test func scenariosShowTheSameWithOrderAndDataApart() {
+    Law.check(
+      Sweep.sample(Self.files).flatMap { [($0, LogProtocol.sequencedLog), ($0, .objectLog)] }, minimumPercent: 30
+    ) { file, kind in
+      var log = LogSpecification(protocol: kind)
+      // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.
+      if log.protocol == .objectLog, file.hasSuffix("/round-robin.yaml") {
+        log.settings = [.init(key: "flush_interval", value: .duration(.milliseconds(1)))]
+      }
+      let written = Lab.load(Array(try #require(TextFile.read(file)).utf8), file: file)
+      var graph = try #require(written.graph)
+      // Large designs add no protocol behaviour, only time.
+      guard graph.nodes.count < 15 else { return .skipped("15 nodes or more") }
+      for channel in graph.channels.indices where graph.channels[channel].log != nil {
+        graph.channels[channel].log = log
+      }
+      for node in graph.nodes.indices where graph.nodes[node].work == .durable { graph.nodes[node].journal = log }
+      guard graph.channels.contains(where: { $0.log == log }) || graph.nodes.contains(where: { $0.journal == log })
+      else {
+        return .skipped("no log")
+      }
+      let moved = LoadedGraph(file: file, graph: graph, diagnostics: [], decoded: written.decoded)
+      for scenario in graph.scenarios where !scenario.faults.contains(where: \.breaksReplica) {
+        let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
+        let run = try #require(Lab.run(moved, plan, RunOptions(seed: 1, logs: .replicated)).scenarios.first)
+        #expect(run.isComplete && run.outcome == scenario.outcome, "\(file) \(scenario.name): \(run.outcome)")
+      }
+      return .checked
     }
   }
 }

@@ -180,10 +180,13 @@ import Testing
       ])
   }
 
-  @Test(arguments: Sweep.sample(Files.library)) func everyStepIsFoundByItsAnchor(name: String) throws {
-    let graph = try #require(try Files.load(name).graph)
-    let branch = LabSession(graph, .calm(of: graph), RunOptions()).branches[0]
-    let steps = Array(0...min(branch.tip, 300))
-    #expect(steps.map(branch.chronology.anchor).map(branch.chronology.step) == steps)
+  @Test func everyStepIsFoundByItsAnchor() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 100) { name in
+      let graph = try #require(try Files.load(name).graph)
+      let branch = LabSession(graph, .calm(of: graph), RunOptions()).branches[0]
+      let steps = Array(0...min(branch.tip, 300))
+      #expect(steps.map(branch.chronology.anchor).map(branch.chronology.step) == steps)
+      return .checked
+    }
   }
 }

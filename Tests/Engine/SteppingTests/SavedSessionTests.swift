@@ -61,24 +61,26 @@ import Testing
 
   /// Method: random sessions; each is saved, made anew from what was saved, and compared in everything there is to see.
   /// Both then undo everything, and must still agree.
-  @Test(arguments: Sweep.sample(1...12 as ClosedRange<UInt64>))
-  func aSavedSessionGoesOn(seed: UInt64) throws {
-    let loaded = loaded()
-    let graph = try #require(loaded.graph)
-    var chance = SeededGenerator(seed: seed)
-    var session = LabSession(graph, .calm(of: graph), RunOptions(seed: seed))
-    for _ in 0..<16 { try act(on: &session, &chance) }
-    let saved = session.saved(of: loaded, screen: ["focus=5"])
-    var again = try LabSession(resuming: saved, of: graph)
-    #expect(again.history == session.history)
-    #expect(again.moment == session.moment)
-    #expect(again.saved(of: loaded, screen: ["focus=5"]) == saved)
-    while session.history.canUndo {
-      session.undo()
-      again.undo()
+  @Test func aSavedSessionGoesOn() {
+    Law.check(Sweep.seeds(12, from: 1), minimumPercent: 100) { seed in
+      let loaded = loaded()
+      let graph = try #require(loaded.graph)
+      var chance = SeededGenerator(seed: seed)
+      var session = LabSession(graph, .calm(of: graph), RunOptions(seed: seed))
+      for _ in 0..<16 { try act(on: &session, &chance) }
+      let saved = session.saved(of: loaded, screen: ["focus=5"])
+      var again = try LabSession(resuming: saved, of: graph)
+      #expect(again.history == session.history)
       #expect(again.moment == session.moment)
+      #expect(again.saved(of: loaded, screen: ["focus=5"]) == saved)
+      while session.history.canUndo {
+        session.undo()
+        again.undo()
+        #expect(again.moment == session.moment)
+      }
+      #expect(again.history == session.history)
+      return .checked
     }
-    #expect(again.history == session.history)
   }
 
   /// Method: what was saved is changed in one place each; no session may come of it.

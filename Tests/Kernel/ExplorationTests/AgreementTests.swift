@@ -21,16 +21,22 @@ import Testing
     #expect(paths == reference.paths && done.transitions == reference.transitions)
   }
 
-  @Test(arguments: BenchKind.allCases, Sweep.sample(0..<6 as Range<UInt64>))
-  func `on random logs`(kind: BenchKind, seed: UInt64) throws {
-    Self.compare(from: try Bench(randomOrder(kind, seed: seed)).origin.walked(Int(seed) * 4, seed: seed))
+  @Test func `on random logs`() {
+    Law.check(Sweep.seeds(6).flatMap { seed in BenchKind.allCases.map { ($0, seed) } }, minimumPercent: 100) {
+      kind, seed in
+      Self.compare(from: try Bench(randomOrder(kind, seed: seed)).origin.walked(Int(seed % 6) * 4, seed: seed))
+      return .checked
+    }
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.count(24)))
-  func `on random designs`(seed: UInt64) throws {
-    var design = RandomGraph(seed: seed)
-    let rules = GraphRules(try GraphExplorationTests.deployment(design.text()))
-    Self.compare(from: rules.start(GraphRules.Budgets(crashes: 2, early: Int(seed % 2))).walked(Int(seed), seed: seed))
+  @Test func `on random designs`() {
+    Law.check(Sweep.seeds(24), minimumPercent: 100) { seed in
+      var design = RandomGraph(seed: seed)
+      let rules = GraphRules(try GraphExplorationTests.deployment(design.text()))
+      Self.compare(
+        from: rules.start(GraphRules.Budgets(crashes: 2, early: Int(seed % 2))).walked(Int(seed % 24), seed: seed))
+      return .checked
+    }
   }
 
   /// Instances share a store and are routed to, and a consumer's connection tells the broker of its crash at once.

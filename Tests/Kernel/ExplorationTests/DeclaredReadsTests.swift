@@ -27,9 +27,12 @@ import Testing
     return wrong
   }
 
-  @Test(arguments: BenchKind.allCases, Sweep.sample(10..<13 as Range<UInt64>))
-  func `a log reads no more than it declares`(kind: BenchKind, seed: UInt64) throws {
-    #expect(Self.wrongLookUps(from: try Bench(randomOrder(kind, seed: seed)).origin, walks: 4) == 0)
+  @Test func `a log reads no more than it declares`() {
+    Law.check(Sweep.seeds(3, from: 10).flatMap { seed in BenchKind.allCases.map { ($0, seed) } }, minimumPercent: 100) {
+      kind, seed throws in
+      #expect(Self.wrongLookUps(from: try Bench(randomOrder(kind, seed: seed)).origin, walks: 4) == 0)
+      return .checked
+    }
   }
 
   @Test(arguments: ["raft", "kafka", "striped"])

@@ -81,7 +81,7 @@ import Testing
   }
 
   /// The lattice is wide enough for many pieces and several batches in one layer, and the bounds cut within them.
-  @Test(arguments: Sweep.sample([9_999, 1_000_000]) + [3])
+  @Test(arguments: [3, 9_999] + Sweep.ifComplete(1_000_000))
   func whoDoesWhichPartFirstChangesNothing(_ states: Int) {
     let runs = ([OneByOne(), Backwards(), Threads()] as [any Crew]).map { crew in
       Self.run(Self.explorer([5, 5, 5, 5, 5, 4], states: states), crew: crew)

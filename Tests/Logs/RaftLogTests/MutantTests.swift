@@ -56,12 +56,13 @@ import Testing
     var withCommits = 0
     var withElections = 0
     var withReads = 0
-    for seed in 1...UInt64(Sweep.count(100)) {
+    Law.check(Sweep.seeds(100, from: 1, small: 10), minimumPercent: 100) { seed in
       let group = Self.run(seed: seed, RaftGroup.machines(servers: seed % 4 == 0 ? 5 : 3))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
       if group.elections > 1 { withElections += 1 }
       if group.readsAnswered > 0 { withReads += 1 }
+      return .checked
     }
     // *Sometimes* checks: a machine that never did anything would break nothing either.
     #expect(withCommits >= Sweep.count(76) && withElections >= Sweep.count(51) && withReads >= Sweep.count(26))
@@ -76,25 +77,28 @@ import Testing
   ])
   func `settings that weaken nothing break nothing`(knobs: [(String, String)]) {
     var withCommits = 0
-    for seed in 1...UInt64(Sweep.count(30)) {
+    Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
       let group = Self.run(seed: seed, RaftGroup.machines(knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
+      return .checked
     }
     #expect(withCommits >= Sweep.count(30) * 7 / 10)
   }
 
-  @Test(arguments: [
-    [], [("reconfig_mode", "single")], [("replication", "pull")], [("pipelining", "off")], [("check_quorum", "on")],
-    [("snapshot_entries", "1")], [("snapshot_entries", "2"), ("replication", "pull")],
-  ] as [[(String, String)]])
+  @Test(
+    arguments: [
+      [], [("reconfig_mode", "single")], [("replication", "pull")], [("pipelining", "off")], [("check_quorum", "on")],
+      [("snapshot_entries", "1")], [("snapshot_entries", "2"), ("replication", "pull")],
+    ] as [[(String, String)]])
   func `members that change break nothing`(knobs: [(String, String)]) {
     var withChanges = 0
-    for seed in 1...UInt64(Sweep.count(30)) {
+    Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
       let group = Self.run(
         seed: seed, changesMembers: true, RaftGroup.machines(servers: 3, spares: 2, knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.judge.laws.committed.membershipIndex > 0 { withChanges += 1 }
+      return .checked
     }
     #expect(withChanges >= Sweep.count(30) / 5)
   }

@@ -6,12 +6,13 @@ import Testing
 
 /// Once faults stop, a group elects somebody and every replica catches up: random faults by seed, then fair rounds.
 @Suite struct RaftLivenessTests {
-  @Test(arguments: [
-    [], [("pre_vote", "on")], [("check_quorum", "on")], [("pipelining", "off")],
-    [("follower_fsync_before_reply", "off")],
-  ] as [[(String, String)]])
+  @Test(
+    arguments: [
+      [], [("pre_vote", "on")], [("check_quorum", "on")], [("pipelining", "off")],
+      [("follower_fsync_before_reply", "off")],
+    ] as [[(String, String)]])
   func `after the last fault every replica catches up`(knobs: [(String, String)]) {
-    for seed in Sweep.sample(300...320 as ClosedRange<UInt64>) {
+    Law.check(Sweep.seeds(21, from: 300), minimumPercent: 100, label: "\(knobs)") { seed in
       var group = MutantTests.run(seed: seed, steps: 250, RaftGroup.machines(knobs: knobs))
       mend(&group)
       let settled = (0..<12).contains { round in
@@ -23,6 +24,7 @@ import Testing
       group.propose(leader(of: group) ?? 0, "one more")
       group.settle()
       #expect(group.committed == last + 1, "seed \(seed)")
+      return .checked
     }
   }
 

@@ -12,10 +12,11 @@ import Testing
   /// Method: 5,000 seeded random diagrams of up to 40 boxes, every zoom and glyph set in turn, each made for a screen
   /// of a random size, so that some are compact or turned; the checker follows each line of the painted grid and
   /// compares what it finds with what was declared. A failure names its seed.
-  @Test(arguments: Sweep.sample(0..<10)) func randomGraphs(batch: Int) {
+  @Test func randomGraphs() {
     var (fitted, turned) = (0, 0)
-    for index in 0..<500 {
-      let seed = UInt64(batch * 500 + index)
+    let seeds = Sweep.seeds(5_000)
+    Law.check(seeds, minimumPercent: 100) { seed in
+      let index = Int(seed % 500)
       var generator = SeededGenerator(seed: seed)
       // Few large ones: they cost a hundred times as much as small ones and find little more.
       let size = index % 100 == 99 ? 40 : [2, 3, 4, 5, 6, 7, 8, 10, 14][index % 9]
@@ -27,9 +28,9 @@ import Testing
       if drawing.isTopDown { turned += 1 }
       let complaints = DrawingChecker.complaints(about: drawing)
       #expect(complaints.isEmpty, "seed \(seed)")
-      if !complaints.isEmpty { return }
+      return .checked
     }
-    #expect(fitted > 20 && turned > 5, "too few that had to give something up")
+    #expect(fitted > seeds.count / 25 && turned > seeds.count / 100, "too few that had to give something up")
   }
 
   /// Method: shapes that are known to be drawn wrongly elsewhere are drawn at every zoom in both glyph sets, side by
@@ -49,12 +50,13 @@ import Testing
 
   /// Method: the same diagram is drawn twice from scratch, and all that can be painted is compared.
   @Test func theSameDiagramGivesTheSameCells() {
-    for seed in Sweep.sample(0..<50 as Range<UInt64>) {
+    Law.check(Sweep.seeds(50), minimumPercent: 100) { seed in
       var generator = SeededGenerator(seed: seed)
       let diagram = randomDiagram(using: &generator, boxes: 20)
       let (first, second) = (draw(diagram, zoom: 2, glyphs: .unicode), draw(diagram, zoom: 2, glyphs: .unicode))
       #expect(first == second, "seed \(seed)")
       #expect(DrawingChecker.painted(first) == DrawingChecker.painted(second), "seed \(seed)")
+      return .checked
     }
   }
 }

@@ -9,7 +9,7 @@ import Testing
   /// Method: random diagrams with random groups and random boxes left out. Every link is where its ends are, or gone
   /// for one of the two reasons there are; no link is made up; and the drawing of the rest does not lie.
   @Test func nothingIsLostInAFold() {
-    for seed in Sweep.sample(0..<300 as Range<UInt64>) {
+    Law.check(Sweep.seeds(300), minimumPercent: 100) { seed in
       var generator = SeededGenerator(seed: seed)
       let whole = randomDiagram(using: &generator, boxes: 12)
       let owner = whole.boxes.indices.map { _ in Int(generator.next(below: 6)) }
@@ -29,6 +29,7 @@ import Testing
       #expect(!isNamed.contains(false), "seed \(seed)")
       let complaints = DrawingChecker.complaints(about: draw(folding.shown, zoom: 2, glyphs: .unicode))
       #expect(complaints.isEmpty, "seed \(seed)")
+      return .checked
     }
   }
 

@@ -171,20 +171,23 @@ import Tracing
   }
 
   /// Method: a branch is forked in the middle, and its record is compared with its events and with the nodes.
-  @Test(arguments: Sweep.sample(UInt64(1)...200))
-  func `in a random design with a crash, events name their attempts`(seed: UInt64) throws {
-    var run = try session(RandomWorkflow.branchingText(seed: seed))
-    run.go(to: run.history.tip / 2)
-    let node = run.graph.nodes[Int(seed) % run.graph.nodes.count].name
-    _ = run.intervene(.fault(try run.fault(written: "{crash: \(node)}")))
-    let record = try #require(run.moment.requests).attempts
-    for event in run.history.events.prefix(150) where [.began, .called, .did, .sent, .failed].contains(event.verb) {
-      let attempt = record.entries[try #require(event.owner, "\(event)").attempt]
-      #expect(attempt.root == event.root && .node(attempt.node) == event.place && attempt.start.step <= event.step)
-      guard event.verb == .began else { continue }
-      run.go(to: event.step)
-      #expect(attempt.start.step == event.step)
-      #expect(run.moment.requests?.progress(of: attempt.root).works.contains { $0.handler == attempt.handler } == true)
+  @Test func `in a random design with a crash, events name their attempts`() {
+    Law.check(Sweep.seeds(200, from: 1), minimumPercent: 100) { seed in
+      var run = try session(RandomWorkflow.branchingText(seed: seed))
+      run.go(to: run.history.tip / 2)
+      let node = run.graph.nodes[Int(seed) % run.graph.nodes.count].name
+      _ = run.intervene(.fault(try run.fault(written: "{crash: \(node)}")))
+      let record = try #require(run.moment.requests).attempts
+      for event in run.history.events.prefix(150) where [.began, .called, .did, .sent, .failed].contains(event.verb) {
+        let attempt = record.entries[try #require(event.owner, "\(event)").attempt]
+        #expect(attempt.root == event.root && .node(attempt.node) == event.place && attempt.start.step <= event.step)
+        guard event.verb == .began else { continue }
+        run.go(to: event.step)
+        #expect(attempt.start.step == event.step)
+        #expect(
+          run.moment.requests?.progress(of: attempt.root).works.contains { $0.handler == attempt.handler } == true)
+      }
+      return .checked
     }
   }
 }

@@ -50,21 +50,23 @@ import Tracing
     #expect(text.contains(/running.*crashes.*scans job.*to done/) && !text.contains("api-3"), "\(text)")
   }
 
-  @Test(arguments: designs)
-  func `only work that is done survives, and it waits only where the map has it`(name: String) throws {
-    guard let graph = try graph(name) else { return }
-    for scenario in graph.scenarios where scenario.load.count < 100 {
-      var session = try session(graph, scenario.name)
-      let story = Story(session.explainRun())
-      let context: Comment = "\(scenario.name): \(story.lines.map(\.text))"
-      #expect(!story.lines.isEmpty && story.lines.allSatisfy { $0.step <= session.history.tip }, context)
-      #expect(zip(story.lines, story.lines.dropFirst()).allSatisfy { $0 != $1 }, context)
-      if story.title.contains("survive") { #expect((scenario.outcome ?? []).allSatisfy { $0 == .orphan }, context) }
-      for line in story.lines where line.text.hasPrefix("the message waits in") {
-        guard case .channel? = line.place, let place = line.place else { continue }
-        session.go(to: line.step)
-        #expect(session.moment[place].inHand > 0 || session.moment[place].health != .up, context)
+  @Test func `only work that is done survives, and it waits only where the map has it`() {
+    Law.check(Self.designs, minimumPercent: 50) { name in
+      let graph = try #require(try graph(name))
+      for scenario in graph.scenarios where scenario.load.count < 100 {
+        var session = try session(graph, scenario.name)
+        let story = Story(session.explainRun())
+        let context: Comment = "\(scenario.name): \(story.lines.map(\.text))"
+        #expect(!story.lines.isEmpty && story.lines.allSatisfy { $0.step <= session.history.tip }, context)
+        #expect(zip(story.lines, story.lines.dropFirst()).allSatisfy { $0 != $1 }, context)
+        if story.title.contains("survive") { #expect((scenario.outcome ?? []).allSatisfy { $0 == .orphan }, context) }
+        for line in story.lines where line.text.hasPrefix("the message waits in") {
+          guard case .channel? = line.place, let place = line.place else { continue }
+          session.go(to: line.step)
+          #expect(session.moment[place].inHand > 0 || session.moment[place].health != .up, context)
+        }
       }
+      return graph.scenarios.contains { $0.load.count < 100 } ? .checked : .skipped("no small scenario")
     }
   }
 }

@@ -11,8 +11,8 @@ import Testing
 @Suite struct StepBackTests {
   /// Method: 200 random designs with random faults. Each is stepped forward over a stretch at a random place and back
   /// over the same one; every step must show the same hash and the same cells both times.
-  @Test(arguments: Sweep.sample(0..<10)) func steppingBackShowsTheSame(tenth: Int) throws {
-    for seed in UInt64(tenth * 20)..<UInt64(tenth * 20 + 20) {
+  @Test func steppingBackShowsTheSame() {
+    Law.check(Sweep.seeds(200), minimumPercent: 100) { seed in
       var design = RandomGraph(seed: seed)
       let text = design.text()
       let graph = try #require(Lab.load(Array(text.utf8), file: "fuzz.yaml").graph, "seed \(seed)")
@@ -36,6 +36,7 @@ import Testing
         #expect(again.hash == seen[step - first].hash, "seed \(seed), step \(step)")
         #expect(again.screen == seen[step - first].screen, "seed \(seed), step \(step)")
       }
+      return .checked
     }
   }
 }

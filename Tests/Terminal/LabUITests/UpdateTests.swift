@@ -284,32 +284,34 @@ import Testing
 
   /// Method: after seeded random keys, sizes and clicks the state is sound and can be drawn: a selection that exists,
   /// a step within the branch, at most two layers.
-  @Test(arguments: Sweep.sample(1...6 as ClosedRange<UInt64>))
-  func randomInputKeepsTheStateSound(seed: UInt64) throws {
-    var state = try Checkout.state()
-    var chance = SeededGenerator(seed: seed)
-    let special: [Key] = [
-      .up, .down, .left, .right, .enter, .escape, .tab, .backTab, .backspace, .pageUp, .pageDown, .home, .end,
-    ]
-    for _ in 0..<400 {
-      switch UInt8.random(in: 0..<10, using: &chance) {
-      case 0:
-        let (width, height) = (Int.random(in: 0...170, using: &chance), Int.random(in: 0...50, using: &chance))
-        Checkout.perform(update(&state, .input(.resized(width: width, height: height))), on: &state)
-      case 1:
-        let point = Point(x: Int.random(in: 0..<170, using: &chance), y: Int.random(in: 0..<50, using: &chance))
-        let button = [MousePress.Button.left, .right, .wheelUp, .wheelDown].randomElement(using: &chance) ?? .left
-        Checkout.perform(update(&state, .input(.mouse(MousePress(button, at: point)))), on: &state)
-      case 2: Checkout.perform(update(&state, .tick), on: &state)
-      case 3, 4: _ = Checkout.press([special.randomElement(using: &chance) ?? .up], on: &state)
-      default:
-        let key = Unicode.Scalar(UInt8.random(in: 0x20..<0x7F, using: &chance))
-        _ = Checkout.press([.character(key)], on: &state)
+  @Test func randomInputKeepsTheStateSound() {
+    Law.check(Sweep.seeds(6, from: 1), minimumPercent: 100) { seed in
+      var state = try Checkout.state()
+      var chance = SeededGenerator(seed: seed)
+      let special: [Key] = [
+        .up, .down, .left, .right, .enter, .escape, .tab, .backTab, .backspace, .pageUp, .pageDown, .home, .end,
+      ]
+      for _ in 0..<400 {
+        switch UInt8.random(in: 0..<10, using: &chance) {
+        case 0:
+          let (width, height) = (Int.random(in: 0...170, using: &chance), Int.random(in: 0...50, using: &chance))
+          Checkout.perform(update(&state, .input(.resized(width: width, height: height))), on: &state)
+        case 1:
+          let point = Point(x: Int.random(in: 0..<170, using: &chance), y: Int.random(in: 0..<50, using: &chance))
+          let button = [MousePress.Button.left, .right, .wheelUp, .wheelDown].randomElement(using: &chance) ?? .left
+          Checkout.perform(update(&state, .input(.mouse(MousePress(button, at: point)))), on: &state)
+        case 2: Checkout.perform(update(&state, .tick), on: &state)
+        case 3, 4: _ = Checkout.press([special.randomElement(using: &chance) ?? .up], on: &state)
+        default:
+          let key = Unicode.Scalar(UInt8.random(in: 0x20..<0x7F, using: &chance))
+          _ = Checkout.press([.character(key)], on: &state)
+        }
+        #expect(state.places.contains(state.selection))
+        #expect((0...Checkout.tip).contains(state.moment.step))
+        #expect(state.layers.count <= 2)
+        _ = state.drawn()
       }
-      #expect(state.places.contains(state.selection))
-      #expect((0...Checkout.tip).contains(state.moment.step))
-      #expect(state.layers.count <= 2)
-      _ = state.drawn()
+      return .checked
     }
   }
 }

@@ -11,12 +11,8 @@ import Testing
 /// Method: random designs get a `rides_out` and a tolerance with `under`. Whatever their check says holds must also
 /// hold under arbitrary faults, which the search did not choose, and agree with the measured limits.
 @Suite struct FaultDemandTests {
-  private static let batch = 10
-
-  @Test(arguments: Array(stride(from: 0, to: Sweep.count(300), by: batch)))
-  func `no arbitrary fault breaks what a check has confirmed`(first: Int) throws {
-    var compared = 0
-    for number in first..<first + Self.batch {
+  @Test func `no arbitrary fault breaks what a check has confirmed`() {
+    Law.check(Sweep.seeds(300, small: 4).map(Int.init), minimumPercent: 20) { number in
       let under = ["long_outage, poison", "drop, duplicate", "crash, long_outage"][number % 3]
       let keys = "rides_out: \(["2s", "40s"][number % 2]), tolerate: [{under: [\(under)], because: rare}, "
       let text = RandomWorkflow.branchingText(seed: UInt64(number)).replacing(/(\d+ms)\.\.\d+ms/) { $0.1 }
@@ -31,15 +27,15 @@ import Testing
       where limit.bound == .result && limit.request.isAccepted {
         #expect(limit.length * 5 >= promised * 4, "design \(number), \(limit.run.faults.texts)\n\(text)")
       }
+      guard !held.isEmpty else { return .skipped("no expectation holds") }
       var faults = ArbitraryFaults(
         Deployment(graph, logs: .ideal), calmLength: .milliseconds(80), seed: UInt64(number), isBrief: true)
-      for _ in 0..<40 where !held.isEmpty {
+      for _ in 0..<40 {
         let fault = faults.next()
         let broken = try design.run([fault.text]).violated.filter(held.contains)
         #expect(broken == [], "design \(number), \(fault.text)\n\(text)")
-        compared += 1
       }
+      return .checked
     }
-    #expect(compared > 0)
   }
 }

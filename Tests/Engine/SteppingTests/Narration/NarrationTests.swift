@@ -17,12 +17,12 @@ import Testing
         #"(\d|\b[A-G]) and (\w\d|broker|[A-G]\b|\d more)|\d of \d|\d (entr|uncom|unused|member|working|bookie)|a majority has s|on a majority|every member"#
     )
     let claims = SentenceClaim.all[kind] ?? []
-    var checked = 0
-    for seed in Sweep.sample(1...200) {
+    Law.check(Sweep.seeds(200, from: 1).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
       let report = try Self.order(kind, seed: seed).carryOut(crew: OneByOne()) { _ in true }
       let graph = try #require(try Lab.load(BenchRecipe(replaying: report), file: "log").graph)
       let session = LabSession(graph, .calm(of: graph), RunOptions())
       try #require(session.history.tip == report.told.count)
+      var checked = 0
       for moment in session.history.logStory.moments where moment.event.kind != .fault {
         let sentence = moment.event.sentence
         let evidence = DecisionEvidence(of: moment, report, session)
@@ -36,8 +36,8 @@ import Testing
         }
         checked += own.count
       }
+      return checked > 0 ? .checked : .skipped("no sentence has a set or count")
     }
-    #expect(checked > 0)
   }
 
   private static func order(_ kind: BenchKind, seed: Int) -> BenchOrder {

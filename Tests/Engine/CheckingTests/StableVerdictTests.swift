@@ -7,9 +7,6 @@ import Testing
 
 /// Method: random designs with fixed latencies are checked again, with a setting changed that must not matter.
 @Suite struct StableVerdictTests {
-  private static let batch = 10
-  private static let batches = Array(stride(from: 0, to: Sweep.count(400), by: batch))
-
   private static func design(_ seed: Int) -> String {
     let text =
       switch seed % 4 {
@@ -21,11 +18,11 @@ import Testing
   }
 
   /// The violations of the search, each with its faults; nil if the search is not complete.
-  private static func violations(_ text: String, seed: UInt64 = 1) throws -> [String]? {
+  private static func violations(_ text: String, seed: UInt64 = 1, mostRuns: Int = 3_000) throws -> [String]? {
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     var options = CheckOptions(run: RunOptions(seed: seed, logs: .ideal))
     options.isTraced = false
-    let report = Lab.check(loaded, options) { $0.tried < 3_000 ? .goOn : .stop }
+    let report = Lab.check(loaded, options) { $0.tried < mostRuns ? .goOn : .stop }
     let search = try #require(report.search, "\(loaded.diagnostics.map(\.message))\n\(text)")
     return search.isComplete ? search.violations.map { "\($0.code) \($0.faults.map(\.text)) \($0.choices.text)" } : nil
   }
@@ -53,22 +50,25 @@ import Testing
     #expect(try Self.violations(text, seed: seed)?.contains { $0.hasPrefix("dup") } == true)
   }
 
-  @Test(arguments: batches)
-  func `no verdict depends on the seed, and a lower max_outage breaks nothing`(first: Int) throws {
-    var compared = 0
-    for number in first..<first + Self.batch {
-      let text = Self.design(number)
-      guard let found = try Self.violations(text) else { continue }
-      compared += 1
-      for seed: UInt64 in [2, 3] {
-        guard let other = try Self.violations(text, seed: seed) else { continue }
-        #expect(other.isEmpty == found.isEmpty, "design \(number), seed \(seed): \(found + other)\n\(text)")
-      }
-      guard found.isEmpty else { continue }
-      for limit in ["1s", "3s", "20s", "5m"] {
-        #expect(try Self.violations("max_outage: \(limit)\n" + text) ?? [] == [], "design \(number), \(limit)\n\(text)")
-      }
+  @Test func `no verdict depends on the seed`() {
+    Law.check(Sweep.seeds(400, small: 4), minimumPercent: 50) { number in
+      let text = Self.design(Int(number))
+      guard let found = try Self.violations(text) else { return .skipped("the search is incomplete") }
+      let others = try [2, 3].compactMap { try Self.violations(text, seed: $0) }
+      for other in others { #expect(other.isEmpty == found.isEmpty, "\(found + other)\n\(text)") }
+      return others.count == 2 ? .checked : .skipped("the search is incomplete with another seed")
     }
-    #expect(compared > 0, "no search of this batch was complete")
+  }
+
+  @Test func `a lower max_outage breaks nothing`() {
+    Law.check(Sweep.seeds(400, small: 4), minimumPercent: 10) { number in
+      let text = Self.design(Int(number))
+      guard let found = try Self.violations(text) else { return .skipped("the search is incomplete") }
+      guard found.isEmpty else { return .skipped("the design fails") }
+      for limit in ["1s", "3s", "20s", "5m"] {
+        #expect(try Self.violations("max_outage: \(limit)\n" + text, mostRuns: .max) == [], "\(limit)\n\(text)")
+      }
+      return .checked
+    }
   }
 }

@@ -21,9 +21,10 @@ import Testing
     return report.verdict(failOn: .error) == .fail ? (loaded, report) : nil
   }
 
-  /// Returns how many entries got an edit.
-  @discardableResult
-  private func checkEntries(of loaded: LoadedGraph, _ checked: GraphReport, _ text: String = "") throws -> Int {
+  /// Returns how many entries got an edit, and for how many of those it was tested because it covers every fault.
+  private func checkEntries(of loaded: LoadedGraph, _ checked: GraphReport, _ text: String = "") throws -> (
+    advised: Int, tested: Int
+  ) {
     var report = checked
     var budget = AdviceBudget(after: report)
     let advised = Lab.addAdvice(to: &report, of: loaded, idealLogs, within: &budget)
@@ -33,32 +34,40 @@ import Testing
         run.failures.contains(violation.failure) && run.faults.texts == violation.faults.texts,
         "\(violation.faults.texts)\n\(text)")
     }
+    var tested = 0
     for (position, draft) in advised {
       let entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
       let violation = try #require(entry.violation)
       guard let advice = violation.advice, advice.coversEveryFault else { continue }
+      tested += 1
       let after = check(load(String(decoding: draft.bytes, as: UTF8.self)))
       let context: Comment = "\(entry.code) \(violation.subject): \(draft.changes.title)\n\(text)"
       #expect(after.search?.violations.contains(where: violation.isSameAnomaly) == false, context)
       #expect(entry.diagnostic == nil || !advice.remainingFindings.isEmpty || entry.isMissing(in: after), context)
     }
-    return advised.count
+    return (advised.count, tested)
   }
 
-  @Test(arguments: Sweep.sample(library) + ["naive-checkout.yaml"])
-  func `the advice of an entry removes that entry`(path: String) throws {
-    guard let (loaded, report) = try broken(path) else { return }
-    #expect(try checkEntries(of: loaded, report) >= (path == "naive-checkout.yaml" ? 3 : 0))
+  @Test func `the advice of an entry removes that entry`() {
+    Law.check(Sweep.sample(library, small: 1) + ["naive-checkout.yaml"], minimumPercent: 20) { path in
+      guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
+      let counts = try checkEntries(of: loaded, report)
+      if path == "naive-checkout.yaml" { #expect(counts.advised >= 3) }
+      return counts.tested > 0 ? .checked : .skipped("no advice covers every fault")
+    }
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.isComplete ? 500 : 12))
-  func `with odd names, the printed faults of an entry show it and its advice removes it`(seed: UInt64) throws {
-    let text = OddNames.design(seed: seed)
-    let loaded = load(text)
-    try #require(loaded.graph != nil, "\(text)")
-    var options = CheckOptions(run: idealLogs, rules: RuleOptions())
-    options.isTraced = false
-    try checkEntries(of: loaded, Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }, text)
+  @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
+    Law.check(Sweep.seeds(Sweep.isComplete ? 500 : 120), minimumPercent: 10) { seed in
+      let text = OddNames.design(seed: seed)
+      let loaded = load(text)
+      try #require(loaded.graph != nil, "\(text)")
+      var options = CheckOptions(run: idealLogs, rules: RuleOptions())
+      options.isTraced = false
+      let report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
+      guard report.search?.violations.isEmpty == false else { return .skipped("nothing is found") }
+      return try checkEntries(of: loaded, report, text).tested > 0 ? .checked : .skipped("no advice covers every fault")
+    }
   }
 
   @Test(

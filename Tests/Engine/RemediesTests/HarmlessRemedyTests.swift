@@ -21,16 +21,18 @@ import Testing
     channels: {placed: {kind: queue, dlq: true, redrive: ops}}
     """
 
-  private func expectNoHarm(by fix: Fix, to loaded: LoadedGraph) {
+  private func expectNoHarm(by fix: Fix, to loaded: LoadedGraph) -> Law.Outcome {
     func repeats(_ run: ScenarioReport) -> Set<String> {
       Set(run.anomalies.filter { $0.code == .dup && $0.account?.reason != .sentTwice }.map(\.subject))
     }
+    func losses(_ run: ScenarioReport) -> Set<String> { Set(run.anomalies.filter { $0.code == .lost }.map(\.subject)) }
     func isUnfinished(_ run: ScenarioReport) -> Bool {
       run.requests.contains { [.lost, .partial].contains($0.result) }
     }
     let tolerated = fix.price?.tolerated ?? []
     // After an edit, the same draws can lead to other branches.
-    guard !fix.text.contains("choose") else { return }
+    guard !fix.text.contains("choose") else { return .skipped("the design has a choose") }
+    #expect(fix.report.search?.harms.isEmpty == false, "the check of the remedy lists no run to compare")
     for run in (fix.report.search?.harms ?? []).map(\.run) where !run.faults.contains(where: \.isHold) {
       guard let new = rerun(run, on: fix.design), !repeats(new).isEmpty || isUnfinished(new),
         let old = rerun(run, on: loaded), old.unstruck.isEmpty
@@ -41,17 +43,24 @@ import Testing
         new.requests.contains(where: { $0.told == .ok })
           || !Set(new.outcome).isDisjoint(with: [.lost, .partial, .saga])
       else { continue }
-      // A request that is compensated or stuck can have lost work too.
-      let wasHarmed = isUnfinished(old) || old.failures.contains { $0.code == .lost } && old.outcome.contains(.lost)
-      #expect(!isUnfinished(new) || wasHarmed || tolerated.contains { $0.code != .dup }, context)
+      guard !isUnfinished(old) else { continue }
+      // A request that is compensated or stuck can have lost work too, which excuses a loss of the same subject only.
+      let lostBefore = losses(old).intersection(old.failures.filter { $0.code == .lost }.map(\.subject))
+      for request in new.requests where [.lost, .partial].contains(request.result) {
+        let holder = request.holder ?? fix.design.graph?.name ?? ""
+        let isTolerated = tolerated.contains(FailureID(request.result == .lost ? .lost : .partial, holder))
+        let subjects = losses(new).isEmpty ? [holder] : losses(new)
+        #expect(isTolerated || subjects.isSubset(of: lostBefore), context)
+      }
     }
+    return .checked
   }
 
   @Test func `no remedy pays twice, and a workflow engine comes last`() throws {
     let loaded = load(Self.paysTwice)
     let fixes = plan(loaded).fixes
     for fix in fixes {
-      expectNoHarm(by: fix, to: loaded)
+      #expect(expectNoHarm(by: fix, to: loaded) == .checked)
       #expect(fix.changes.contains { $0.kind == .providerKeys && $0.assumption != nil })
     }
     #expect(fixes.firstIndex { $0.changes.contains { $0.kind == .durable } } == fixes.count - 1 && fixes.count > 1)
@@ -60,18 +69,24 @@ import Testing
   }
 
   /// The mutants lack their first key, or acknowledge before their first consumer's work.
-  @Test(arguments: Sweep.sample(library), 0..<(Sweep.isComplete ? 3 : 1))
-  func `the first remedy of a library design adds no harm`(path: String, mutant: Int) throws {
-    let text = OddNames.withoutScenarios(try libraryText(path))
-    let texts = [
-      text, text.replacing(/((?:effect|write): \w+), key: \w+/, maxReplacements: 1) { $0.1 },
-      text.replacing("\n    trigger: ", with: "\n    ack: before\n    trigger: ", maxReplacements: 1),
-    ]
-    let loaded = load(texts[mutant])
-    guard mutant == 0 || texts[mutant] != text, loaded.graph?.nodes.count ?? .max < 15,
-      let fix = plan(loaded, mostRuns: 4_000).fixes.first
-    else { return }
-    expectNoHarm(by: fix, to: loaded)
+  @Test func `the first remedy of a library design adds no harm`() {
+    let paths = (["naive-checkout.yaml"] + Sweep.sample(library, small: 1)).withoutRepeats
+    let cases = paths.flatMap { path in ([0] + Sweep.ifComplete(1, 2)).map { (path, $0) } }
+    Law.check(cases, minimumPercent: 15) { path, mutant in
+      let text = OddNames.withoutScenarios(try libraryText(path))
+      let texts = [
+        text, text.replacing(/((?:effect|write): \w+), key: \w+/, maxReplacements: 1) { $0.1 },
+        text.replacing("\n    trigger: ", with: "\n    ack: before\n    trigger: ", maxReplacements: 1),
+      ]
+      let loaded = load(texts[mutant])
+      guard mutant == 0 || texts[mutant] != text, let graph = loaded.graph else { return .skipped("no such mutant") }
+      guard graph.nodes.count < 15 else { return .skipped("15 nodes or more") }
+      let found = plan(loaded, mostRuns: 4_000)
+      guard let fix = found.fixes.first else {
+        return .skipped(found.holds ? "the design passes" : "no remedy is found")
+      }
+      return expectNoHarm(by: fix, to: loaded)
+    }
   }
 
   @Test(arguments: [

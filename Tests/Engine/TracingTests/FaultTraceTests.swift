@@ -54,7 +54,9 @@ import Testing
   @Test func `what a fault ends is told too`() throws {
     let (loaded, _) = try graph(Self.design)
     let faults = ["{slow: pay, by: 2s, for: 1s}", "{skew: shop, at: 1ms, by: 5s, for: 1s}"]
-    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else { return }
+    let request = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault")
+    let read: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
+    let plan = try #require(read, "\(request)")
     let trace = try #require(Lab.run(loaded, plan, RunOptions()).scenarios.first).trace
     let lines = trace.filter { $0.kind == .recovery }.map { "\($0.actor) \($0.text)" }
     #expect(lines.contains("pay is as fast as before"))

@@ -44,7 +44,7 @@ import Testing
 
   /// Method: each link of each violation is looked for in what the anomaly's events can know of, which is worked out
   /// here forwards, as sets that travel with messages. Each fault is tested by the run without it.
-  private func checkChains(_ text: String) throws {
+  private func checkChains(_ text: String) throws -> Law.Outcome {
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
     var options = CheckOptions(run: RunOptions(logs: .ideal))
@@ -89,16 +89,47 @@ import Testing
         #expect(faults.isEmpty == needsNoFault, context)
       }
     }
+    return report.search?.violations.isEmpty == false ? .checked : .skipped("no short run fails")
   }
 
-  @Test(arguments: Sweep.sample(Files.library))
-  func `every link of a library failure is an ancestor or a necessary fault`(name: String) throws {
-    try checkChains(OddNames.withoutScenarios(try #require(TextFile.read(Repository.path("Graphs/" + name)))))
+  @Test func `every link of a library failure is an ancestor or a necessary fault`() {
+    Law.check(Sweep.sample(Files.library), minimumPercent: 20) { name in
+      try checkChains(OddNames.withoutScenarios(try #require(TextFile.read(Repository.path("Graphs/" + name)))))
+    }
   }
 
-  @Test(arguments: 0..<UInt64(Sweep.isComplete ? 500 : 24))
-  func `every link of a random failure is an ancestor or a necessary fault`(seed: UInt64) throws {
-    try checkChains(OddNames.design(seed: seed))
+  @Test func `every link of a random failure is an ancestor or a necessary fault`() {
+    Law.check(Sweep.seeds(Sweep.isComplete ? 500 : 240, small: 3), minimumPercent: 20) { seed in
+      try checkChains(OddNames.design(seed: seed))
+    }
+  }
+
+  /// For missing work the laws above accept nearly any event of the request, so this plants some that must not appear.
+  /// `audit` retries for the same request, before or after the damage, and `mailer` never hears from it.
+  @Test(
+    arguments: [
+      (AnomalyCode.lost, "ack: before", "{crash: mailer, before: email}"),
+      (.stuck, "ack: after", "{crash: mailer, before: email, restart: never}"),
+      (.parked, "ack: after", "{poison: mailer/email}"),
+      (.dup, "ack: after", "{crash: mailer, after: email}"),
+    ], ["100ms", "3s"])
+  func `a retry that has no part in a failure is not in its story`(
+    harm: (code: AnomalyCode, setting: String, fault: String), timeout: String
+  ) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{publish: orders}]}
+        audit: {trigger: orders, do: [{call: archive, retry: 2, timeout: \(timeout)}]}
+        archive: {do: [{write: copy, key: id}]}
+        mailer: {trigger: orders, \(harm.setting), do: [{compute: render, takes: 2s}, {effect: email}]}
+      channels: {orders: {kind: topic, dlq: true, max_deliveries: 2, retention: forever}}
+      """
+    let run = try JudgedRun(design, "{drop: audit -> archive}", harm.fault).report
+    try #require(run.trace.contains { $0.actor == "audit" && $0.verb == .retrying })
+    let chain = CausalChain(to: try #require(run.anomalies.first { $0.code == harm.code }), in: run.trace)
+    let story = chain.links.map { chain.trace[$0.position] }
+    #expect(story.contains { $0.kind == .fault && $0.actor == "mailer" })
+    #expect(story.map(\.sentence).filter { $0.contains("audit") || $0.contains("archive") } == [])
   }
 
   /// Method: a fault that does no harm before the one that does; only the latter is in the chain.

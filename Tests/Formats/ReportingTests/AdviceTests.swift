@@ -18,6 +18,8 @@ import Tracing
     var load = "1"
     var rest = ""
     var leaves: [AnomalyCode] = []
+    /// The advice if the design does not tolerate repeats; nil if it never does.
+    var plainAdvice: [String]?
 
     var testDescription: String { advice.joined(separator: ", ") }
 
@@ -42,15 +44,28 @@ import Tracing
     }
 
     /// For a remedy that would otherwise need a key too, because it lets another fault repeat an effect.
-    var toleratingRepeats: Case {
+    var toleratingRepeats: Case { toleratingRepeats(otherwise: advice + ["`key: request_id`"]) }
+
+    func toleratingRepeats(otherwise plainAdvice: [String]) -> Case {
       var copy = self
-      copy.rest += "\nexpect: {tolerate: [{anomaly: DUP, because: harmless}]}"
+      copy.plainAdvice = plainAdvice
+      return copy
+    }
+
+    /// The same design without its tolerance. Its second version has just the edits of that advice.
+    var plain: Case? {
+      guard let plainAdvice else { return nil }
+      var copy = self
+      (copy.advice, copy.plainAdvice) = (plainAdvice, nil)
+      if !plainAdvice.contains(advice[0]) { copy.nodes = nodes.map { $0.replacing(/«(.*?)\|.*?»/) { $0.1 } } }
+      copy.nodes = copy.nodes.map { $0.replacing(/effect: \w+/) { $0.0 + "«|, key: id»" } }
       return copy
     }
 
     func loaded(isMended: Bool = false) -> LoadedGraph {
       let scenario = "scenarios: {it: {load: \(load), faults: [\(fault)]}}"
-      let text = (["nodes:"] + nodes.map { "  " + $0 } + [rest, scenario]).joined(separator: "\n")
+      let tolerance = plainAdvice == nil ? "" : "\nexpect: {tolerate: [{anomaly: DUP, because: harmless}]}"
+      let text = (["nodes:"] + nodes.map { "  " + $0 } + [rest + tolerance, scenario]).joined(separator: "\n")
       return Lab.load(Array(text.replacing(/«(.*?)\|(.*?)»/) { isMended ? $0.2 : $0.1 }.utf8), file: "test.yaml")
     }
 
@@ -101,7 +116,7 @@ import Tracing
     .worker(
       "`commit: record`", "kind: topic, partitions: 1", reader: "commit: «5s|record»",
       fault: "{crash: worker, before: mail, nth: 3}", load: "{count: 3, every: 100ms}"
-    ).toleratingRepeats,
+    ).toleratingRepeats(otherwise: ["`key: request_id`"]),
     .worker(
       "`max_deliveries: 10`", "kind: queue, max_deliveries: 2", reader: "«|max_deliveries: 10»", steps: "{call: smtp}",
       fault: "{down: smtp, at: 0s, for: 3m}"),
@@ -179,7 +194,7 @@ import Tracing
         "shop: {concurrency: 2, do: [{read: cart, row: id}, {wait: 50ms},"
           + " {write: cart, row: id«|, if: unchanged»}]}",
       ], load: "{count: 2, every: 1ms, same: [id]}"
-    ).toleratingRepeats,
+    ).toleratingRepeats(otherwise: ["make the write conditional (`if: unchanged` on step `cart-2` of `shop`)"]),
     // In this order only `a` overwrites, but a condition on `a` alone leaves the opposite order broken.
     Case(
       advice: ["`else: [{stop: done}]` on step `paid-2` of `shop.a`", "on step `paid-2` of `shop.b`"],
@@ -216,7 +231,9 @@ import Tracing
   private static let checkThenAct =
     "{read: paid, row: id, found: [{stop: done}]}, {write: paid, row: id«|, if: unchanged, else: [{stop: done}]»}"
 
-  @Test(arguments: deliveries + calls + rows)
+  private static let all = deliveries + calls + rows
+
+  @Test(arguments: all + all.compactMap(\.plain))
   func theRemedyFitsTheCauseAndHelps(_ design: Case) throws {
     let advice = try #require(try design.run().advice)
     #expect(

@@ -56,17 +56,12 @@ import Testing
     }
 
     /// Accepts the fix for the first problem until none is left, and writes the file.
-    func fixAll(tolerating risk: String? = nil) throws {
+    func fixAll() throws {
       for _ in 0..<20 {
         try lab.wait(for: "problems: ")
         guard lab.screen.text.contains("x fix") else { break }
-        if let risk, lab.screen.text.contains("risk:  \(risk)") {
-          try press("i", until: "why is this acceptable?")
-          try name("a second one is harmless")
-        } else {
-          try press("x", until: "Fixes: ")
-          try press("\r")
-        }
+        try press("x", until: "Fixes: ")
+        try press("\r")
       }
       try lab.wait(for: "PASS  problems: 0")
       try press("w", until: "Write this to")
@@ -135,11 +130,32 @@ import Testing
     let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: 14")
-    try user.fixAll(tolerating: "buy_label")
+    try user.fixAll()
     #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
     let text = try folder.text("parcels.yaml")
-    #expect(text.contains("tolerate: [{anomaly: DUP, of: buy_label, because: a second one is harmless}]"))
+    #expect(!text.contains("tolerate"))
     #expect(text.contains("gateway: {instances: 3, do:") && !text.contains("allow"))
+  }
+
+  @Test func `a risk is accepted with its reason`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        mailer: {trigger: jobs, do: [{effect: email}]}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      expect: {once: [email]}
+
+      """
+    try folder.write("mail.yaml", design)
+    let user = try User(["lab", "mail.yaml", "--step", "0"], in: folder)
+    try user.lab.wait(for: "W edit")
+    try user.press("W", until: "problems: 1")
+    try user.press("i", until: "why is this acceptable?")
+    try user.name("a second one is harmless")
+    try user.fixAll()
+    let text = try folder.text("mail.yaml")
+    #expect(text.contains("tolerate: [{anomaly: DUP, of: email, because: a second one is harmless}]"))
+    #expect(try verdict(of: "mail.yaml") == "PASS")
   }
 
   /// Method: each `s` moves the selection, so an unchanged title means that `settle` returned too early.

@@ -45,7 +45,7 @@ struct Design: Sendable {
 
   /// True if both steps can take effect for one trigger.
   func canBothRun(_ left: StepID, _ right: StepID) -> Bool {
-    if let one = index[left].event, let other = index[right].event, one != other { return false }
+    if index.areForDifferentEvents(left, right) { return false }
     // The `else` of a write runs only if the write was refused.
     let refusal = graph[min(left, right)].row?.otherwise ?? []
     return !index.excludes(left, right) && !graph.nesting(of: max(left, right)).contains(where: refusal.contains)

@@ -21,15 +21,26 @@ extension GraphIndex {
     return !exits.contains(.next)
   }
 
-  /// For each of these steps, how many of the earlier ones an attempt can have run before it.
+  /// True if the steps have different `when` conditions, so that no trigger runs both.
+  public func areForDifferentEvents(_ one: StepID, _ other: StepID) -> Bool {
+    guard let first = self[one].event, let second = self[other].event else { return false }
+    return first != second
+  }
+
+  /// Numbers the effects that these steps apply, from 0. Steps that exclude each other share a number, unless they are
+  /// for different events.
   ///
-  /// - Parameter steps: of one handler, in file order. Those that get the same number exclude each other.
-  public func ordinals(of steps: [StepID]) -> [Int] {
-    var ordinals: [Int] = []
+  /// - Parameter steps: of one handler, in file order.
+  public func occurrences(of steps: [StepID]) -> [Int] {
+    var numbers: [Int] = []
     for step in steps {
-      ordinals.append(zip(steps, ordinals).lazy.map { self.excludes($0, step) ? 0 : $1 + 1 }.max() ?? 0)
+      var isFree = Array(repeating: true, count: numbers.count)
+      for (earlier, number) in zip(steps, numbers) where isFree[number] {
+        isFree[number] = !areForDifferentEvents(earlier, step) && excludes(earlier, step)
+      }
+      numbers.append(isFree.firstIndex(of: true) ?? numbers.count)
     }
-    return ordinals
+    return numbers
   }
 
   /// True if every attempt that reaches `later` has passed `earlier`.

@@ -7,7 +7,8 @@ import Testing
 @Suite struct ControlFlowTests {
   private func handler(_ steps: String, node: String = "") throws -> (index: GraphIndex, a: StepID, b: StepID) {
     let steps = steps.replacing("A", with: "{effect: a}").replacing("B", with: "{effect: b}")
-    let decoded = GraphReader.decode("nodes: {shop: {\(node)do: [\(steps)]}, pay: {}}", file: "design.yaml")
+    let decoded = GraphReader.decode(
+      "channels: {news: {kind: topic}}\nnodes: {shop: {\(node)do: [\(steps)]}, pay: {}}", file: "design.yaml")
     let graph = try #require(decoded.graph, "\(decoded.diagnostics)")
     func step(_ label: String) throws -> StepID { try #require(graph.stepIDs.first { graph[$0].label == label }) }
     return try (GraphIndex(graph), step("a"), step("b"))
@@ -31,7 +32,7 @@ import Testing
   func `steps exclude each other only if no attempt runs both`(steps: String, excludes: Bool) throws {
     let (index, a, b) = try handler(steps)
     #expect(index.excludes(a, b) == excludes && index.excludes(b, a) == excludes)
-    #expect(index.ordinals(of: [a, b]) == [0, excludes ? 0 : 1])
+    #expect(index.occurrences(of: [a, b]) == [0, excludes ? 0 : 1])
   }
 
   @Test(arguments: [
@@ -44,6 +45,12 @@ import Testing
   func `a step can come first without being certain`(steps: String, precedes: Bool, neverFollows: Bool) throws {
     let (index, a, b) = try handler(steps)
     #expect(index.precedes(a, b) == precedes && index.neverFollows(a, b) == neverFollows)
+  }
+
+  @Test func `alternatives for different events are different effects`() throws {
+    let (index, a, b) = try handler(
+      "{tx: [A, {stop: done}], when: paid}, {tx: [B], when: shipped}", node: "trigger: news, ")
+    #expect(index.occurrences(of: [a, b]) == [0, 1])
   }
 
   @Test func `an undo is outside the transaction of its step`() throws {

@@ -45,6 +45,16 @@ import Tracing
     }
   }
 
+  @Test func `one key in all branches ends every duplicate`() {
+    Law.check(Self.seeds, minimumPercent: 10) { seed in
+      let design = RandomNesting(seed: seed, isRetried: true).text
+      guard try Run(design, seed: seed).duplicates.contains("mail") else { return .skipped("no duplicate") }
+      let keyed = try Run(design.replacing(/effect: mail[^}]*/, with: "effect: mail, key: id"), seed: seed)
+      #expect(!keyed.duplicates.contains("mail"), "\(keyed.text)")
+      return .checked
+    }
+  }
+
   @Test func `the random designs nest every kind of block in every other`() throws {
     var pairs: Set<[Block.Kind]> = []
     for seed in Self.seeds {
@@ -62,6 +72,9 @@ import Tracing
     ("{send: jobs}", "{send: jobs}", ["jobs"]),
     ("{call: psp}", "{call: psp}", ["psp"]),
     ("{each: 2, do: [{effect: voucher}]}", "{effect: voucher}", ["voucher"]),
+    ("{send: jobs, key: a}, {send: jobs, key: b}", "{send: jobs, key: b}", ["jobs"]),
+    ("{publish: single, event: late}", "{publish: single, event: declined}", ["single"]),
+    ("{call: psp, key: id}", "{call: psp, key: id}", []),
     ("{effect: voucher}", "{effect: apology}", []),
     ("{publish: news, event: late}", "{publish: news, event: declined}", []),
   ])
@@ -73,7 +86,8 @@ import Tracing
         web: {kind: client, do: [{call: shop, retry: 1}]}
         shop: {do: [{call: pay, on_error: {timeout: [\(first)], Declined: [\(second)]}}]}
         pay: {do: [{fail: Declined}]}
-        psp: {kind: external}
+        psp: {kind: external, idempotency: true}
+      expect: {at_most_once: [\(first.contains("single") ? "single" : "")]}
       """
     #expect(try Run(design, faults: ["{drop: shop -> pay}"]).duplicates == doubled)
   }

@@ -32,7 +32,7 @@ final class ExecutionBounds {
     (ordinals, counts) = ([:], [:])
     for handler in eachOnce(steps.map { design.graph[$0].handler }) {
       let own = steps.filter { design.graph[$0].handler == handler }
-      for (step, ordinal) in zip(own, design.index.ordinals(of: own)) { ordinals[step] = ordinal }
+      for (step, ordinal) in zip(own, design.index.occurrences(of: own)) { ordinals[step] = ordinal }
     }
     sources = Set(upstream.reached(from: steps.map { design.graph[$0].handler.index }))
     let starts = design.graph.handlerIDs.filter { handler in
@@ -65,10 +65,10 @@ final class ExecutionBounds {
     return min(Self.unlimited, effects.count + forked)
   }
 
-  /// A handler that has an effect twice means two. Each write of a row is its own.
+  /// A handler that has an effect twice means two. Each call of an external, and each write of a row, is its own.
   private func identity(of id: StepID) -> Identity {
     let step = design.graph[id]
-    guard step.row == nil else { return Identity(event: nil, ordinal: -1 - id.index) }
+    guard step.verb.callee == nil, step.row == nil else { return Identity(event: nil, ordinal: -1 - id.index) }
     return Identity(event: step.verb.event, ordinal: ordinals[id] ?? 0)
   }
 

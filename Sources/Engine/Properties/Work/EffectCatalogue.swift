@@ -64,8 +64,6 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var compensatingNames = IdentifierSet<NameID>()
   /// The steps at which work can wait with no limit.
   private(set) var endlessSteps = IdentifierSet<StepID>()
-  /// As `countRepeatsBefore` gives them.
-  private(set) var repeatsBefore: [Int] = []
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
@@ -126,7 +124,6 @@ package final class EffectCatalogue: @unchecked Sendable {
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
-    repeatsBefore = countRepeatsBefore()
     copied = effectsWithCopies()
     sharing = stepsSharingAnEffect()
     takenOver = queuesThatTakeOver()

@@ -37,7 +37,6 @@ private struct EffectClass: Hashable {
   }
 
   let names: [NameID]
-  let ordinal: Int
   let isCompensation: Bool
   let scope: Scope
 }
@@ -54,21 +53,24 @@ extension EffectCatalogue {
 
   /// For each step, which other steps apply its effect under another identity; empty if no step has any.
   func stepsSharingAnEffect() -> [EffectSharing?] {
-    let classes = graph.stepIDs.map(effectClass)
-    let groups = Dictionary(grouping: graph.stepIDs) { classes[$0.index] }
     var sharing: [EffectSharing?] = []
     lazy var fannedOut = fannedOutNames()
-    for step in graph.stepIDs {
-      guard let own = classes[step.index], let group = groups[own], hasSeveralIdentities(group) else { continue }
-      let alternatives = group.filter { graph[$0].handler == graph[step].handler }
+    for group in stepsByEffect() {
+      let first = group[0]
+      let byHandler = group.grouped { graph[$0].handler }
+      let hasOneKey = group.allSatisfy { graph[$0].verb.key == graph[first].verb.key }
+      let hasOneOrdinal = group.allSatisfy { ordinals[$0.index] == ordinals[first.index] }
+      // The ledger has one record for such steps anyway.
+      if hasOneKey, hasOneOrdinal, byHandler.count == group.count { continue }
       if sharing.isEmpty { sharing = Array(repeating: nil, count: graph.steps.count) }
-      let hasOneKey = group.allSatisfy { graph[$0].verb.key == graph[step].verb.key }
-      let isPerStrand = hasOneKey || own.isCompensation || own.names.contains { fannedOut.contains($0) }
-      let fanOuts = nestings[step.index].compactMap(index.block(around:)).filter { block in
-        block.kind == .strand && !alternatives.allSatisfy { nestings[$0.index].contains(block.owner) }
+      let isPerStrand =
+        hasOneKey || isCompensating[first.index] || names[first.index].contains { fannedOut.contains($0) }
+      for alternatives in byHandler {
+        for step in alternatives {
+          let strands = firstStrands(of: step, outside: alternatives)
+          sharing[step.index] = EffectSharing(first: first, isPerStrand: isPerStrand, firstStrands: strands)
+        }
       }
-      sharing[step.index] = EffectSharing(
-        first: group[0], isPerStrand: isPerStrand, firstStrands: fanOuts.map(\.position))
     }
     for entry in graph.expectations.oncePerValue {
       let steps = graph.stepIDs.filter { names[$0.index].contains(entry.effect) }
@@ -78,11 +80,30 @@ extension EffectCatalogue {
     return sharing
   }
 
-  /// A `write` goes to its own node's database. An `effect` of several nodes is one if the file expects it at most once.
-  /// Messages, calls, versioned rows and the state of a stream job are told apart by their keys.
+  /// The steps that apply one effect: those of one class that are the same occurrence in their handlers.
+  private func stepsByEffect() -> [[StepID]] {
+    let classified = graph.stepIDs.compactMap { step in effectClass(of: step).map { (step: step, class: $0) } }
+    return classified.grouped(by: \.class).filter { $0.count > 1 }.flatMap { members in
+      let numbered = members.map(\.step).grouped { graph[$0].handler }.flatMap { zip($0, index.occurrences(of: $0)) }
+      return numbered.grouped(by: \.1).map { $0.map(\.0) }
+    }
+  }
+
+  private func firstStrands(of step: StepID, outside alternatives: [StepID]) -> [Int] {
+    nestings[step.index].compactMap(index.block(around:)).filter { block in
+      block.kind == .strand && !alternatives.allSatisfy { nestings[$0.index].contains(block.owner) }
+    }.map(\.position)
+  }
+
+  /// A `write` goes to its own node's database. An `effect` of several nodes is one if the file expects it only once.
+  /// Messages, versioned rows and the state of a stream job are told apart by their keys.
   private func effectClass(of id: StepID) -> EffectClass? {
     let (step, node) = (graph[id], graph[graph[id].handler].node)
     guard !names[id.index].isEmpty, !step.writesRow, !isResend(id) else { return nil }
+    // A run scopes the key of a call by its step, so two such steps make two different requests.
+    if step.verb.callee != nil, let key = step.verb.key, !freshKeys.contains(key) { return nil }
+    // The events of a topic are one effect if the file expects the topic itself only once.
+    let channel = names[id.index].filter { $0 != step.verb.event && isExpectedOnce($0) }
     let scope: EffectClass.Scope =
       if case .effect(let name, _) = step.verb {
         isExpectedOnce(name) ? .design : .node(node)
@@ -92,16 +113,7 @@ extension EffectCatalogue {
         .handler(step.handler, key: step.verb.key, callee: step.verb.callee)
       }
     return EffectClass(
-      names: names[id.index], ordinal: repeatsBefore[id.index], isCompensation: isCompensating[id.index], scope: scope)
-  }
-
-  /// False if the ledger has one record for all of these steps anyway.
-  private func hasSeveralIdentities(_ steps: [StepID]) -> Bool {
-    let hasAlternatives = eachOnce(steps.map { graph[$0].handler }).count < steps.count
-    return hasAlternatives
-      || steps.contains {
-        graph[$0].verb.key != graph[steps[0]].verb.key || ordinals[$0.index] != ordinals[steps[0].index]
-      }
+      names: channel.isEmpty ? names[id.index] : channel, isCompensation: isCompensating[id.index], scope: scope)
   }
 
   /// The names under `once` that stand for several effects of one trigger: of a repeated step, or of a fan-out.
@@ -112,24 +124,14 @@ extension EffectCatalogue {
       graph.stepIDs.compactMap { step in
         guard let name = graph[step].verb.ownEffect, once.contains(name) else { return nil }
         let isPerBranch = fannedOut.contains(name) && graph[step].verb.identity.map(graph.isFresh) ?? true
-        return isPerBranch || repeatsBefore[step.index] > 0 ? name : nil
+        return isPerBranch || repeatsEarlierStep(step) ? name : nil
       })
   }
 
-  /// For each step, how many earlier steps of its handler can have applied an effect of the same name.
-  func countRepeatsBefore() -> [Int] {
-    var counts = Array(repeating: 0, count: graph.steps.count)
-    for handler in graph.handlerIDs {
-      let steps = index.steps(of: handler).filter { !names[$0.index].isEmpty }
-      let byName = Dictionary(grouping: steps) { names[$0.index] }
-      for first in steps {
-        guard let namesakes = byName[names[first.index]], namesakes[0] == first else { continue }
-        for (step, count) in zip(namesakes, index.ordinals(of: namesakes)) where ordinals[step.index] > 0 {
-          counts[step.index] = count
-        }
-      }
-    }
-    return counts
+  private func repeatsEarlierStep(_ step: StepID) -> Bool {
+    guard ordinals[step.index] > 0 else { return false }
+    let namesakes = index.steps(of: graph[step].handler).filter { $0 < step && names[$0.index] == names[step.index] }
+    return namesakes.contains { !index.excludes($0, step) || index.areForDifferentEvents($0, step) }
   }
 
   /// The effects that an `each` step, or more than one branch of a `parallel` step, applies directly or indirectly.

@@ -58,6 +58,11 @@ import Testing
     #expect(index[a].transaction == StepID(0) && index[b].transaction == nil)
   }
 
+  @Test func `an undo in a transaction may still ask for a lock`() throws {
+    let (index, _, b) = try handler("{tx: [{write: a, undo: {read: b, row: id, lock: true}}]}")
+    #expect(index.graph[b].row?.locks == true)
+  }
+
   @Test func `a wait takes only its own entry of on_error out of the journal`() throws {
     let (index, a, b) = try handler(
       "{call: pay, on_error: {timeout: [A], failed: [B, {wait: 1s}]}}", node: "work: durable, resume: checkpoint, ")

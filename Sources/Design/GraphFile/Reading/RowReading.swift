@@ -121,7 +121,7 @@ extension GraphAssembly {
         .missingKey, at: otherwise.key, "`else` needs `\(guardKey)`: no other write is refused",
         hint: "add `\(guardKey)`, or remove `else`")
     }
-    if access.locks, node.work != .transactional, let lock = item.pair("lock"), graph.transaction(around: id) == nil {
+    if access.locks, node.work != .transactional, let lock = item.pair("lock"), !isWrittenInTransaction(id) {
       findings.error(
         .misplacedKey, at: lock.key, "`lock` needs a `tx`: outside of one, the lock ends with the read",
         hint: "put this read and the writes that depend on it into one `tx`")
@@ -135,10 +135,15 @@ extension GraphAssembly {
     }
   }
 
+  /// By the file, because an enclosing step has no verb while its steps are read.
+  func isWrittenInTransaction(_ id: StepID) -> Bool {
+    graph.nesting(of: id).dropFirst().contains { sources.steps[$0.index]["tx"] != nil }
+  }
+
   mutating func readIsolation(of id: StepID, _ item: Item) {
     guard let pair = item.pair("isolation") else { return }
     graph.steps[id.index].isolation = pair.value.word(Isolation.self)
-    guard graph.transaction(around: id) != nil else { return }
+    guard isWrittenInTransaction(id) else { return }
     findings.error(.misplacedKey, at: pair.key, "a nested `tx` is part of the outer one, and has its `isolation`")
   }
 

@@ -46,7 +46,7 @@ extension GraphAssembly {
     }
     if graph[node].kind == .stream {
       findings.error(.misplacedKey, at: verb.key, "`scan` is not for stream jobs", hint: "move it to a service")
-    } else if graph.transaction(around: id) != nil {
+    } else if isWrittenInTransaction(id) {
       findings.error(
         .misplacedKey, at: verb.key, "a `scan` cannot be in a `tx`: each visit is a request of its own",
         hint: "put the `tx` under its `do`")

@@ -46,10 +46,8 @@ extension GraphAssembly {
       return nil
     }
     let id = StepID(graph.steps.count)
-    // Nested steps are read before the verb is complete, and ask whether they are in a transaction.
-    let placeholder: Verb = verb.name == "tx" ? .transaction(steps: [], dedup: true) : .checkpoint
     graph.steps.append(
-      Step(handler: handler, parent: parent, label: label(verb), verb: placeholder, when: intern(item["when"])))
+      Step(handler: handler, parent: parent, label: label(verb), verb: .checkpoint, when: intern(item["when"])))
     sources.steps.append(item)
     if verb.name != "choose" { readRecording(of: id) }
     guard let meaning = meaning(verb, item, id, handler) else {
@@ -60,7 +58,7 @@ extension GraphAssembly {
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
     if verb.name == "scan" { readScan(of: id, item) }
     if verb.name == "tx" { readIsolation(of: id, item) }
-    if meaning.isUnconfirmed, graph.transaction(around: id) != nil, let key = item.pair("await")?.key {
+    if meaning.isUnconfirmed, isWrittenInTransaction(id), let key = item.pair("await")?.key {
       findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")
     }
     if let undo = item["undo"] { graph.steps[id.index].undo = readStep(undo, handler, parent: id) }

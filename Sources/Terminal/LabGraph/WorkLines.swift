@@ -47,10 +47,6 @@ struct WorkLines {
   }
 
   private func isConditional(_ step: StepID) -> Bool {
-    guard let parent = state.graph[step].parent else { return false }
-    if state.graph[parent].undo == step { return true }
-    if case .transaction = state.graph[parent].verb { return isConditional(parent) }
-    if case .parallel = state.graph[parent].verb { return isConditional(parent) }
-    return true
+    state.graph.blocks(around: step).contains { $0.kind != .transaction && $0.kind != .strand }
   }
 }

@@ -29,8 +29,9 @@ import Testing
       let linked = graph.channelIDs.filter { channel in map.diagram.links.contains { $0.channel == channel } }
       let boxed = Arrangement(map.diagram.adding(channels: linked.map { Diagram.Box($0, in: graph) }))
       // Low panes make chains wrap.
-      for space in [(58, 11), (78, 8), (118, 17)] {
-        guard let drawing = boxed.whole(in: space, glyphs: .unicode) else { continue }
+      let drawings = [(58, 11), (78, 8), (118, 17)].compactMap { boxed.whole(in: $0, glyphs: .unicode) }
+      if graph.nodes.count + graph.channels.count <= 4 { #expect(!drawings.isEmpty, "\(name) is small enough to fit") }
+      for drawing in drawings {
         let text = drawing.text().joined(separator: "\n")
         #expect(DrawingChecker.complaints(about: drawing) == [], "\(name) with boxes for channels:\n\(text)")
       }

@@ -52,6 +52,10 @@ struct StackFace {
       add(["\(sign) \(status.health.word)", status.health.word, sign], status.health.style)
       border = status.health.style
     }
+    // Before the rest, since a box shows only its first lines.
+    if moment.anomalies.contains(where: { $0.place == place && $0.code == .lost }) {
+      add(["work lost", "lost"], Style(.bad, bold: true))
+    }
     let most = design.tally.places.mostWaiting(at: place)
     switch place {
     case .channel:
@@ -63,9 +67,6 @@ struct StackFace {
     case .node(let node):
       if design.graph[node].work == .durable { addBacklog(status.inHand, of: most, isCounted: rows - lines.count < 2) }
       addWork(of: node, in: design, at: moment)
-    }
-    if moment.anomalies.contains(where: { $0.place == place && $0.code == .lost }) {
-      add(["work lost", "lost"], Style(.bad, bold: true))
     }
   }
 

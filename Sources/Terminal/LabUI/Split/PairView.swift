@@ -48,7 +48,7 @@ struct PairView {
       write(lines, into: &grid, in: rows.words)
       drawTitle(of: side, note: rows.words.isEmpty ? lines[0] : note(of: side, rows), into: &grid, in: rows.title)
     }
-    let outages = state.digest.faults.map { fault in
+    let outages = (sides.map(\.digest.faults).first { !$0.isEmpty } ?? []).map { fault in
       let label = "\(fault.start.actor) \(fault.start.verb == .refusing ? "down" : fault.start.outageName ?? "")"
       return (span: fault.start.time...(fault.end?.time ?? .distantFuture), label: label)
     }
@@ -71,7 +71,8 @@ struct PairView {
   private func headline(width: Int) -> StyledLine {
     let faults = sides.map(\.struckFaults)
     let count = split.counterpart.designs[0].tally.totals.started
-    let traffic = count > 1 ? ", while \(thousands(count)) requests come in" : ""
+    let isSameLoad = count == split.counterpart.designs[1].tally.totals.started
+    let traffic = count > 1 && isSameLoad ? ", while \(thousands(count)) requests come in" : ""
     guard let struck = faults.first(where: { !$0.isEmpty }) else {
       let isCalm = state.history.branches[state.history.current].summary.isEmpty
       let isRace = state.history.events.contains { $0.verb == .held }
@@ -79,7 +80,9 @@ struct PairView {
       return StyledLine(isCalm ? hint : isRace ? "No fault; it is a race." : "No fault strikes.", Style(.warning))
     }
     var line = StyledLine(struck.joined(separator: ", "), Style(.bad, bold: true))
-    if faults.contains([]) {
+    if obstacle(of: 1) != nil {
+      line.append("; the lower design is not run", Style(.warning))
+    } else if faults.contains([]) {
       line.append(faults[0].isEmpty ? ", only in the lower design" : ", only in the upper design", Style(.warning))
     } else if faults[0] != faults[1] {
       line.append("; below, " + faults[1].joined(separator: ", "), Style(.bad, bold: true))

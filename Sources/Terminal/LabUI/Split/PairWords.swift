@@ -67,10 +67,11 @@ struct PairWords {
 extension AppState {
   /// The faults that strike in the run: a clean run proves nothing about one that does not.
   var struckFaults: [String] {
-    digest.faults.prefix(3).map { fault in
+    let all = digest.faults.map { fault in
       let start = fault.start
       guard start.verb == .refusing, let end = fault.end else { return machineNames(start.sentence) }
       return "\(start.actor) is down for \((end.time - start.time).rough)"
     }.withoutRepeats
+    return all.count > 3 ? all.prefix(3) + ["and \(all.count - 3) more"] : all
   }
 }

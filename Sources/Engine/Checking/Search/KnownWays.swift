@@ -41,11 +41,14 @@ extension FailureWay {
   static let branchPrefix = "branch "
 
   /// True if a team that accepts this way has accepted the other one too.
-  fileprivate func covers(_ found: WayWitness) -> Bool {
+  func covers(_ found: WayWitness) -> Bool {
     let other = found.way
     // Where work ends after a fault depends on its timing, if that work fails anyway or is also in a race.
     let isVariantAccidental = other.kind == .anyFault || kind == .always && other.needsFault
-    guard variant == other.variant || isVariantAccidental, cause <= other.cause else { return false }
+    // A variant with an ending does not say which mechanism it has.
+    let isNewMechanism =
+      Mechanism(rawValue: other.variant) != nil && (variant.isEmpty || Mechanism(rawValue: variant) != nil)
+    guard variant == other.variant || isVariantAccidental && !isNewMechanism, cause <= other.cause else { return false }
     if needsFault { return other.kind == .anyFault || kind == other.kind && places == other.places }
     // What needs no fault also shows with further requests, and in runs with a fault, whose branches are not recorded.
     let required = places.filter { other.cause == .noFault || !$0.hasPrefix(Self.branchPrefix) }

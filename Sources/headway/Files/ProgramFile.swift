@@ -22,8 +22,14 @@ enum ProgramFile {
     guard let path, let bytes = try? InputFile.read(path, limit: 1 << 30) else { return nil }
     var fingerprinter = Fingerprinter()
     bytes.withUnsafeBytes { buffer in
-      for offset in stride(from: 0, through: buffer.count - 8, by: 8) {
-        fingerprinter.feed(buffer.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+      guard let start = buffer.baseAddress else { return }
+      // The quick build does not optimize this target, and there a `for` over millions of words takes over a second.
+      var offset = 0
+      var word: UInt64 = 0
+      while offset + 8 <= buffer.count {
+        memcpy(&word, start + offset, 8)
+        fingerprinter.feed(word)
+        offset += 8
       }
     }
     return fingerprinter.value

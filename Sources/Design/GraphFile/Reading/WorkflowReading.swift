@@ -108,8 +108,9 @@ extension GraphAssembly {
         }
       }
     }
+    let clients = Set(starts.filter { graph[$0].kind == .client })
     graph.workflow.core = graph.nodeIDs.filter { id in
-      graph[id].handlers.contains { isReached[$0.index] } && !(starts.contains(id) && graph[id].kind == .client)
+      graph[id].handlers.contains { isReached[$0.index] } && !clients.contains(id)
     }
   }
 

@@ -34,9 +34,9 @@ struct EverydayWords: Sendable {
 
   /// - Parameter fits: whether the pair's value would be valid under another key.
   static func correction(of pair: Pair, among valid: [Table.Key], fits: (Table.Key) -> Bool) -> Correction? {
-    guard let entry = entry(for: pair.name, in: keys, where: { name in valid.contains { $0.name == name } }) else {
-      return nil
-    }
+    guard keyWords.contains(folded(pair.name)),
+      let entry = entry(for: pair.name, in: keys, where: { name in valid.contains { $0.name == name } })
+    else { return nil }
     let value = written(pair.value)
     // A list of groups has the right form already.
     if let advice = entry.advice, value != nil || entry.meant != "all_or_none" {
@@ -153,6 +153,8 @@ struct EverydayWords: Sendable {
 
   /// The first entry that applies counts. A later one with advice serves a word that stands beside its key.
   private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys
+  /// For lookup only. Most unknown keys are none of these, and a file can have thousands.
+  private static let keyWords = Set(keys.flatMap(\.words))
 
   private static let graphKeys: [EverydayWords] = [
     .init("services components functions apps", "nodes"),

@@ -49,7 +49,7 @@ import Testing
     #expect(try check(Self.sale(), "b.yaml").text.contains("assumes that transactions run at `serializable`"))
   }
 
-  @Test(arguments: ["isolation: repeatable_read", "isolation: read_committed", ""])
+  @Test(arguments: Sweep.table(["isolation: repeatable_read", "isolation: read_committed", ""]))
   func `on MySQL a plain read oversells, and a lock prevents it`(level: String) throws {
     let plain = try check(Self.sale(level) + "database: mysql")
     #expect(!plain.passes && plain.text.contains("STATE") && !plain.text.contains("transactions run at"))

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: a design with many problems is written into a baseline and then changed; the real program must fail for what
@@ -63,7 +64,7 @@ import Testing
     #expect(rules(report, known: false) == ["HW202", "HW906", "HW906"])
     let new = (report.search()?["violations"] as? [[String: Any]] ?? []).filter { $0["known"] == nil }
     #expect(new.map { $0["subject"] as? String } == ["bill"])
-    for format in Self.formats {
+    for format in Sweep.table(Self.formats) {
       let page = try self.run(["check", "naive.yaml", "--baseline", "known.json", "--format", format], in: folder)
       // JUnit has cases for what fails; a warning does not.
       #expect(page.output.contains("HW906") || format == "junit", "\(format)")
@@ -110,7 +111,8 @@ import Testing
   @Test func doubledEntriesAndRulesThatAreOffAreNoFindings() throws {
     let folder = try folder()
     let list = try folder.text("known.json")
-    let open = try #require(list.range(of: "[")), close = try #require(list.range(of: "\n  ]"))
+    let open = try #require(list.range(of: "["))
+    let close = try #require(list.range(of: "\n  ]"))
     let entries = list[open.upperBound..<close.lowerBound]
     try folder.write("known.json", list[..<close.lowerBound] + ",\(entries)" + list[close.lowerBound...])
     let arguments = ["check", "naive.yaml", "--baseline", "known.json", "--fail-on", "warning"]

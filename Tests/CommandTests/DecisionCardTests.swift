@@ -66,10 +66,11 @@ import Testing
     return try JSONDecoder().decode(Card.self, from: Data(run.output.utf8))
   }
 
-  @Test(arguments: library) func everyCellAgreesWithARunOfTheEditedFile(_ design: String) throws {
+  @Test(arguments: Sweep.table(library)) func everyCellAgreesWithARunOfTheEditedFile(_ design: String) throws {
     let file = Repository.path("Graphs/\(design).yaml")
     let listing = try Program.run(["compare", file, "--edge", "none"], in: folder.url).messages
-    let cards = try listing.matches(of: /`([^`]+ -> [^`]+)`/).compactMap { try card(file, String($0.1)) }
+    let edges = listing.matches(of: /`([^`]+ -> [^`]+)`/).map { String($0.1) }
+    let cards = try Sweep.table(edges).compactMap { try card(file, $0) }
     #expect(!cards.isEmpty)
     for card in cards {
       for column in card.columns {

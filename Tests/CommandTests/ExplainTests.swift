@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program, and what its articles tell people to type.
@@ -9,7 +10,7 @@ import Testing
     for word in ["HW201", "DUP", "R-I4", "lease"] { #expect(run.output.contains("  \(word) ")) }
   }
 
-  @Test(arguments: ["HW201", "DUP", "quorum", "sqs", "max_hold"])
+  @Test(arguments: Sweep.table(["HW201", "DUP", "quorum", "sqs", "max_hold"]))
   func whatItTellsToTryWorks(_ code: String) throws {
     let folder = try Folder()
     let article = try Program.run(["explain", code], in: folder.url)
@@ -32,7 +33,7 @@ import Testing
 
   /// Method: the codes whose examples need a run, several commands or a file that is no text; the last command must say
   /// the code, and nothing may be left to guess on the way.
-  @Test(arguments: ["HW001", "HW003"] + (1...6).flatMap { ["HW60\($0)", "HW90\($0)"] })
+  @Test(arguments: Sweep.table(["HW001", "HW003"] + (1...6).flatMap { ["HW60\($0)", "HW90\($0)"] }, small: 1))
   func whatItTellsToTryShowsTheCode(_ code: String) throws {
     let folder = try Folder()
     let article = try Program.run(["explain", code], in: folder.url)
@@ -46,7 +47,7 @@ import Testing
     #expect(last.contains("[\(code)]"), "\(last)")
   }
 
-  @Test(arguments: ["metastable", "AS DECLARED", "not tested", "inconclusive", "waivers", "backlog"])
+  @Test(arguments: Sweep.table(["metastable", "AS DECLARED", "not tested", "inconclusive", "waivers", "backlog"]))
   func theWordsOfReportsAreExplained(_ term: String) throws {
     let run = try Program.run(["explain"] + term.split(separator: " ").map(String.init))
     #expect(run.status == 0 && run.output.contains("MEANING"))

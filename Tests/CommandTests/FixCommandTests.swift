@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program on files in a folder of its own, judged by its output and by the files afterwards.
@@ -31,10 +32,11 @@ import Testing
     #expect(remedies?.first?["assumptions"] as? [String] == ["the receiver of a keyed `effect` drops a repeat"])
   }
 
-  @Test(arguments: [
-    ("y\ny\n", 0, "2 parts written"), ("what?\nn\ny\n", 1, "1 part written"), ("q\n", 1, "Nothing was written"),
-    ("", 1, "Nothing was written"), ("t\nno: 1\ny\n", 0, "2 parts written"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("y\ny\n", 0, "2 parts written"), ("what?\nn\ny\n", 1, "1 part written"), ("q\n", 1, "Nothing was written"),
+      ("", 1, "Nothing was written"), ("t\nno: 1\ny\n", 0, "2 parts written"),
+    ]))
   func `an interactive fix writes the accepted parts`(answers: String, status: Int32, result: String) throws {
     let fix = try Program.run(["fix", "shop.yaml", "--interactive"], in: folder.url, input: answers)
     #expect(fix.status == status && fix.output.contains(result) && fix.output.contains("ends: "), "\(fix.output)")

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// A known failure that gets worse is new, and one cause hides no other.
@@ -57,7 +58,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)])
+  @Test(arguments: Sweep.table([(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)]))
   func `a harmless edit or an improvement stays known`(before: String, after: String) throws {
     try edit(before, to: after)
     #expect(try run(Self.gate).status == 0)
@@ -74,7 +75,7 @@ import Testing
     #expect(try run(["run", "before.yaml"] + options).status == 0)
   }
 
-  @Test(arguments: [(mail, 0), (slower, 0), (alwaysDoubled, 1)] as [(String, Int32)])
+  @Test(arguments: Sweep.table([(mail, 0), (slower, 0), (alwaysDoubled, 1)] as [(String, Int32)]))
   func `a baseline without causes knows that its failure took a fault`(design: String, status: Int32) throws {
     try edit(Self.mail, to: design)
     try folder.write("known.json", folder.text("known.json").replacing("\"causes\"", with: "\"ignored\""))
@@ -95,11 +96,12 @@ import Testing
   }
 
   @Test(
-    arguments: [
-      (mail, mail.replacing("event: created", with: "event: paid"), 1),
-      (keyed.replacing("{once", with: "{at_most_once"), mail, 1),
-      (mail.replacing("{once", with: "{once: [], eventually"), mail, 0),
-    ] as [(String, String, Int32)])
+    arguments: Sweep.table(
+      [
+        (mail, mail.replacing("event: created", with: "event: paid"), 1),
+        (keyed.replacing("{once", with: "{at_most_once"), mail, 1),
+        (mail.replacing("{once", with: "{once: [], eventually"), mail, 0),
+      ] as [(String, String, Int32)]))
   func `diff fails for a new failure, unless only the expectations changed`(old: String, new: String, status: Int32)
     throws
   {

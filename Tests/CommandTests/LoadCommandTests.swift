@@ -84,9 +84,10 @@ struct LoadCommandTests {
   }
 
   /// In the first, a consumer backs off for three minutes. The second is close to its capacity.
-  @Test(arguments: [
-    ("trip-booking/events-that-take-back", "down: rental"), ("marketplace/saga-in-memory", "pause: cart"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("trip-booking/events-that-take-back", "down: rental"), ("marketplace/saga-in-memory", "pause: cart"),
+    ]))
   func `a backlog is reported as its printed run shows it`(design: String, fault: String) throws {
     #expect(
       try expectReplays(ofLoad: [Repository.path("Graphs/\(design).yaml"), "--fault", "{\(fault), at: 30s, for: 10s}"])
@@ -135,11 +136,13 @@ struct LoadCommandTests {
     #expect(one.output.contains(/\d\/m/) && !one.output.contains(/\d\/s/), "one unit of rate")
   }
 
-  @Test(arguments: [
-    ("--at 1/s", 0), ("--load 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
-    ("--budget 1ms", 3),
-    ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("--at 1/s", 0), ("--load 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
+        ("--budget 1ms", 3),
+        ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
+      ], small: 2))
   func theExitCode(options: String, status: Int) throws {
     #expect(
       try Int(Program.run(["load", Self.storm] + options.split(separator: " ").map(String.init)).status) == status)

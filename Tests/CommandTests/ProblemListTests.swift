@@ -1,5 +1,6 @@
 import Documents
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program reports on small designs, and the commands that it prints are run.
@@ -50,11 +51,13 @@ import Testing
     return problems.filter { $0["severity"]?.text == "error" }.compactMap { $0["cause"]?.text }
   }
 
-  @Test(arguments: [
-    ("--format=text", "(line ", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
-    ("--format=junit", "<failure ", "failures=\"2\""), ("--format=github", "::error ", ", 2 errors\n"),
-    ("--format=markdown", "**error ", " | 2 |\n"), ("--format=sarif", "\"ruleId\"", "\"codeFlows\""),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("--format=text", "(line ", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
+        ("--format=junit", "<failure ", "failures=\"2\""), ("--format=github", "::error ", ", 2 errors\n"),
+        ("--format=markdown", "**error ", " | 2 |\n"), ("--format=sarif", "\"ruleId\"", "\"codeFlows\""),
+      ], small: 2))
   func `every format lists and counts the same two problems`(option: String, entry: String, total: String) throws {
     let page = try run("check", Self.shop, option).output
     #expect(page.ranges(of: entry).count == 2 && page.contains(total), "\(page)")

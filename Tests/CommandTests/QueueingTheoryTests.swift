@@ -81,7 +81,9 @@ struct QueueingTheoryTests {
     }
   }
 
-  @Test(arguments: 1...3, [80, 120]) func retriesDivideTheLoadFromWhichItComesBack(retries: Int, percent: Int) throws {
+  @Test(arguments: Sweep.table(1...3, small: 1), [80, 120]) func retriesDivideTheLoadFromWhichItComesBack(
+    retries: Int, percent: Int
+  ) throws {
     let design = server("latency: 10ms", call: "retry: \(retries)") + "expect: {answers: [{recovers: 1m}]}"
     for run in try runs(design, "~\(percent / (retries + 1))/s for 2m", "--fault", "{pause: api, at: 10s, for: 5s}") {
       #expect(run["answers.0.judged.inTime"] == (percent < 100 ? run["answers.0.judged.started"] : 0))

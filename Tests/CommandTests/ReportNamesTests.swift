@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabTesting
 import Testing
 import Tracing
 
@@ -18,9 +19,10 @@ import Tracing
   }
 
   @Test(
-    arguments: formats.map { ["check", "--faults", "0", "--format", $0] }
-      + ["compare", "coupling", "diff"].flatMap { [[$0], [$0, "--format", "json"]] }
-      + [["compare", "--format", "markdown"], ["lint"]])
+    arguments: Sweep.table(
+      formats.map { ["check", "--faults", "0", "--format", $0] }
+        + ["compare", "coupling", "diff"].flatMap { [[$0], [$0, "--format", "json"]] }
+        + [["compare", "--format", "markdown"], ["lint"]], small: 3))
   func twoFilesOfOneNameAreToldApart(command: [String]) throws {
     let files = ["a/designs/shop.yaml", "b/designs/shop.yaml"]
     for above in ["..", folder.url.path] {

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Primitives
 import Testing
 
@@ -28,7 +29,7 @@ import Testing
     return folder
   }
 
-  @Test(arguments: [1, 2, 5]) func mergedIsWhole(_ count: Int) throws {
+  @Test(arguments: Sweep.table([1, 2, 5])) func mergedIsWhole(_ count: Int) throws {
     let folder = try designs()
     let arguments = ["designs", "--logs", "ideal", "--seeds", "5", "--rule", "HW103=off"]
     let parts = try share(count, arguments, in: folder)
@@ -89,7 +90,9 @@ import Testing
       (["part1.json", "seed.json", "part3.json"], "--seed is `2`, not `1`"),
       (["part1.json", "four.json", "part3.json"], "'four.json' is one of 4 parts, 'part1.json' one of 3"),
       (["part1.json", "changed.json", "part3.json"], "designs/sound.yaml has different contents in 'changed.json'"),
-      (["part1.json", "part4.json", "part3.json"], "cannot read 'part4.json': no such file or directory; did you mean"),
+      (
+        ["part1.json", "part4.json", "part3.json"], "cannot read 'part4.json': no such file or directory; did you mean"
+      ),
     ]
     for (parts, message) in cases {
       let merged = try run(["merge"] + parts + ["--exit-zero"], in: folder)

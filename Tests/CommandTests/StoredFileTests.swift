@@ -1,6 +1,7 @@
 import Documents
 import Foundation
 import LabEngine
+import LabTesting
 import Primitives
 import Reporting
 import SessionText
@@ -22,82 +23,89 @@ import Tracing
 
   @Test(
     arguments: ["0.1.0", "0.2.0"],
-    [
-      ("replay run.json", 0, "The same run"),
-      ("show run.json --pane events", 0, "second time"),
-      ("export run.json --to mermaid", 0, "second time"),
-      ("replay logruns/raft-persist_vote-R-I7.json", 0, "The same run: R-I7 is broken at step 7."),
-      ("show logruns/raft-persist_vote-R-I7.json --step 5", 0, "down t2"),
-      ("check try.yaml --faults 0", 1, "order-events-PARTIAL-shop.json still shows PARTIAL"),
-      ("lint try.yaml --baseline baseline.json", 0, "KNOWN  1 known failure in"),
-      ("config show", 0, "step_forward = [\".\", \"n\"]"),
-      ("learn 3 --plain", 0, "as you left it; --fresh starts over\n\nStep 2 of 4"),
-    ])
+    Sweep.table(
+      [
+        ("replay run.json", 0, "The same run"),
+        ("show run.json --pane events", 0, "second time"),
+        ("export run.json --to mermaid", 0, "second time"),
+        ("replay logruns/raft-persist_vote-R-I7.json", 0, "The same run: R-I7 is broken at step 7."),
+        ("show logruns/raft-persist_vote-R-I7.json --step 5", 0, "down t2"),
+        ("check try.yaml --faults 0", 1, "order-events-PARTIAL-shop.json still shows PARTIAL"),
+        ("lint try.yaml --baseline baseline.json", 0, "KNOWN  1 known failure in"),
+        ("config show", 0, "step_forward = [\".\", \"n\"]"),
+        ("learn 3 --plain", 0, "as you left it; --fresh starts over\n\nStep 2 of 4"),
+      ], small: 1))
   func aCommandOpensIt(release: String, _ row: (command: String, status: Int, expected: String)) throws {
     try StoredFiles(release).expect(row.command, row.status, row.expected)
   }
 
-  @Test(arguments: [
-    // A corrected result: its outbox sends again, and its consumer goes by the id of the record.
-    ("0.1.0", "check proj --faults 0 -v", 1, "scenario shop-dies shows DUP"),
-    // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
-    ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by different steps"),
-    ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "6 in the baseline"),
-    // These warnings have no subject, so the baseline matches on their messages.
-    ("0.2.0", "check warnings.yaml --faults 0 --fail-on warning --baseline baseline-warnings.json", 0, "14 known"),
-    ("0.2.0", "replay run-from-lab.json", 0, "The same run"),
-    // Today its late reply would be refused, and its timer would fire in both instances.
-    ("0.2.0", "replay run-durable.json", 0, "The same run"),
-    ("0.2.0", "replay infra/run.json", 0, "The same run"),
-    ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "run heal-mailer"),
-    ("0.2.0", "check infra/template.yaml", 0, "the one expectation holds"),
-    ("0.2.0", "learn", 0, "done see-the-graph"),
-    ("0.3.0", "show runs/log-by-hand.json --pane log", 0, "leader"),
-    ("0.3.0", "export runs/hold.json --to mermaid", 0, "expired"),
-    ("0.3.0", "replay logruns/raft-persist_vote-R-I7.json", 0, "R-I7 is broken"),
-    ("0.3.0", "lint try.yaml --baseline baseline.json", 0, "known"),
-    ("0.3.0", "check stock.yaml --baseline baseline-check.json", 0, "known"),
-    ("0.3.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
-    ("0.3.0", "observe shop.yaml spans.jsonl --baseline baseline-observe.json", 0, "KNOWN  2 known findings"),
-    ("0.3.0", "run measured.yaml --scenario observed --quiet", 0, "PASS"),
-    ("0.3.0", "check infra/template.yaml", 0, "the one expectation holds"),
-    ("0.3.0", "config show", 0, "fault_deploy = [\"D\"]"),
-    ("0.3.0", "learn", 0, "done see-the-graph"),
-    ("0.3.0", "learn 3 --plain", 0, "Step 3 of 4"),
-    ("0.4.0", "replay logruns/raft-persist_vote-R-I7.json", 0, "R-I7 is broken"),
-    ("0.4.0", "check claim.yaml counter.yaml", 1, "FAIL"),
-    ("0.4.0", "check claim.yaml counter.yaml --baseline baseline-rows.json", 0, "known"),
-    ("0.4.0", "check tf --strict", 1, "FAIL"),
-    ("0.4.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
-    ("0.4.0", "run built.yaml --quiet", 0, "PASS"),
-    ("0.4.0", "config show", 0, "theme = \"light\""),
-    ("0.4.0", "config show", 0, "matrix = [\"Z\"]"),
-    ("0.4.0", "learn status-or-workflow --plain", 0, "Step 3 of"),
-    ("0.5.0", "show headway-regressions/endless-STUCK-jobs.json --step 40 --pane graph", 0, "worker"),
-    ("0.5.0", "config show", 0, "crash_now = [\"F5\"]"),
-    ("0.5.0", "config show", 0, "compare_edge = [\"F6\"]"),
-    ("0.5.0", "config show", 0, "restore_rule = [\"F7\"]"),
-    ("0.5.0", "config show", 0, "boundaries = [\"F8\"]"),
-    ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
-    ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
-    ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of 8 Way C"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        // A corrected result: its outbox sends again, and its consumer goes by the id of the record.
+        ("0.1.0", "check proj --faults 0 -v", 1, "scenario shop-dies shows DUP"),
+        // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
+        ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by different steps"),
+        ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "6 in the baseline"),
+        // These warnings have no subject, so the baseline matches on their messages.
+        ("0.2.0", "check warnings.yaml --faults 0 --fail-on warning --baseline baseline-warnings.json", 0, "14 known"),
+        ("0.2.0", "replay run-from-lab.json", 0, "The same run"),
+        // Today its late reply would be refused, and its timer would fire in both instances.
+        ("0.2.0", "replay run-durable.json", 0, "The same run"),
+        ("0.2.0", "replay infra/run.json", 0, "The same run"),
+        ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "run heal-mailer"),
+        ("0.2.0", "check infra/template.yaml", 0, "the one expectation holds"),
+        ("0.2.0", "learn", 0, "done see-the-graph"),
+        ("0.3.0", "show runs/log-by-hand.json --pane log", 0, "leader"),
+        ("0.3.0", "export runs/hold.json --to mermaid", 0, "expired"),
+        ("0.3.0", "replay logruns/raft-persist_vote-R-I7.json", 0, "R-I7 is broken"),
+        ("0.3.0", "lint try.yaml --baseline baseline.json", 0, "known"),
+        ("0.3.0", "check stock.yaml --baseline baseline-check.json", 0, "known"),
+        ("0.3.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
+        ("0.3.0", "observe shop.yaml spans.jsonl --baseline baseline-observe.json", 0, "KNOWN  2 known findings"),
+        ("0.3.0", "run measured.yaml --scenario observed --quiet", 0, "PASS"),
+        ("0.3.0", "check infra/template.yaml", 0, "the one expectation holds"),
+        ("0.3.0", "config show", 0, "fault_deploy = [\"D\"]"),
+        ("0.3.0", "learn", 0, "done see-the-graph"),
+        ("0.3.0", "learn 3 --plain", 0, "Step 3 of 4"),
+        ("0.4.0", "replay logruns/raft-persist_vote-R-I7.json", 0, "R-I7 is broken"),
+        ("0.4.0", "check claim.yaml counter.yaml", 1, "FAIL"),
+        ("0.4.0", "check claim.yaml counter.yaml --baseline baseline-rows.json", 0, "known"),
+        ("0.4.0", "check tf --strict", 1, "FAIL"),
+        ("0.4.0", "check tf --strict --baseline baseline-strict.json", 0, "baseline"),
+        ("0.4.0", "run built.yaml --quiet", 0, "PASS"),
+        ("0.4.0", "config show", 0, "theme = \"light\""),
+        ("0.4.0", "config show", 0, "matrix = [\"Z\"]"),
+        ("0.4.0", "learn status-or-workflow --plain", 0, "Step 3 of"),
+        ("0.5.0", "show headway-regressions/endless-STUCK-jobs.json --step 40 --pane graph", 0, "worker"),
+        ("0.5.0", "config show", 0, "crash_now = [\"F5\"]"),
+        ("0.5.0", "config show", 0, "compare_edge = [\"F6\"]"),
+        ("0.5.0", "config show", 0, "restore_rule = [\"F7\"]"),
+        ("0.5.0", "config show", 0, "boundaries = [\"F8\"]"),
+        ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
+        ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
+        ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of 8 Way C"),
+      ], small: 1))
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)
   }
 
-  @Test(arguments: [
-    ("0.1.0", "raft --elections 2 --budget 30000 --checkpoint raft.search", "30000 distinct states, 41908 transitions"),
-    ("0.2.0", "raft --elections 2 --budget 8000 --checkpoint raft.search", "8000 distinct states, 10810 transitions"),
-    (
-      "0.2.0",
-      "object_log --set brokers=2 --crashes 1 --duplicates 1 --reconfigurations 1 --budget 4000 "
-        + "--checkpoint object.search",
-      "4000 distinct states, 9551 transitions"
-    ),
-    ("0.3.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
-    ("0.4.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      (
+        "0.1.0", "raft --elections 2 --budget 30000 --checkpoint raft.search",
+        "30000 distinct states, 41908 transitions"
+      ),
+      ("0.2.0", "raft --elections 2 --budget 8000 --checkpoint raft.search", "8000 distinct states, 10810 transitions"),
+      (
+        "0.2.0",
+        "object_log --set brokers=2 --crashes 1 --duplicates 1 --reconfigurations 1 --budget 4000 "
+          + "--checkpoint object.search",
+        "4000 distinct states, 9551 transitions"
+      ),
+      ("0.3.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
+      ("0.4.0", "raft --elections 2 --budget 3000 --checkpoint raft.search", "3000 distinct states"),
+    ]))
   func aSearchGoesOn(release: String, search: String, expected: String) throws {
     try StoredFiles(release).expect("log \(search) --exhaustive", 3, expected)
   }
@@ -114,10 +122,11 @@ import Tracing
     #expect(result.status == 2 && result.messages.contains("another version of headway made it (\(release))"))
   }
 
-  @Test(arguments: [
-    ("0.1.0", "token.txt"), ("0.2.0", "token.txt"), ("0.2.0", "token-from-lab.txt"), ("0.3.0", "token.txt"),
-    ("0.3.0", "token-from-lab.txt"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("0.1.0", "token.txt"), ("0.2.0", "token.txt"), ("0.2.0", "token-from-lab.txt"), ("0.3.0", "token.txt"),
+      ("0.3.0", "token-from-lab.txt"),
+    ]))
   func aTokenReplaysAndOneOfALaterFormatIsNamed(release: String, file: String) throws {
     let token = try StoredFiles(release).text(file).filter { !$0.isNewline }
     #expect(try Program.run(["replay", token]).output.contains("The same "))
@@ -126,29 +135,31 @@ import Tracing
 
   /// Method: the lab migrates the session. What it wrote then gets another version's name, so that this program is the
   /// third to open it.
-  @Test(arguments: [
-    ("0.1.0", "state/headway/sessions/shop-42da31c9e9280391.json"),
-    ("0.1.0", "state/headway/sessions/order-mail-b9632d34ec1291f2.json"),
-    ("0.1.0", "every-intervention.json"),
-    ("0.2.0", "state/headway/sessions/shop-42da31c9e9280391.json"),
-    ("0.2.0", "state/headway/sessions/template-dc0452a3e998d6c0.json"),
-    ("0.2.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
-    ("0.3.0", "state/headway/sessions/ledger-760410c71d213730.json"),
-    ("0.3.0", "state/headway/sessions/order-mail-08090779e086d909.json"),
-    ("0.3.0", "state/headway/sessions/order-mail-b9632d34ec1291f2.json"),
-    ("0.3.0", "state/headway/sessions/race-9fa3dbb05f6494e1.json"),
-    ("0.3.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
-    ("0.3.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
-    ("0.3.0", "state/headway/sessions/template-cb470c9bfd58e697.json"),
-    ("0.3.0", "state/headway/sessions/trip-5daee476674eb99c.json"),
-    ("0.4.0", "state/headway/sessions/doors-ac528f1900b2a69b.json"),
-    ("0.4.0", "state/headway/sessions/job-9fd963cb7ae2c0fc.json"),
-    ("0.4.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
-    ("0.4.0", "state/headway/sessions/template-c768eb3fa4eb809c.json"),
-    ("0.5.0", "state/headway/sessions/claim-9aff2e763e6c13e4.json"),
-    ("0.5.0", "state/headway/sessions/names-f881c29a4eab927a.json"),
-    ("0.5.0", "state/headway/sessions/orders-354e3490b404b457.json"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("0.1.0", "state/headway/sessions/shop-42da31c9e9280391.json"),
+        ("0.1.0", "state/headway/sessions/order-mail-b9632d34ec1291f2.json"),
+        ("0.1.0", "every-intervention.json"),
+        ("0.2.0", "state/headway/sessions/shop-42da31c9e9280391.json"),
+        ("0.2.0", "state/headway/sessions/template-dc0452a3e998d6c0.json"),
+        ("0.2.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
+        ("0.3.0", "state/headway/sessions/ledger-760410c71d213730.json"),
+        ("0.3.0", "state/headway/sessions/order-mail-08090779e086d909.json"),
+        ("0.3.0", "state/headway/sessions/order-mail-b9632d34ec1291f2.json"),
+        ("0.3.0", "state/headway/sessions/race-9fa3dbb05f6494e1.json"),
+        ("0.3.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
+        ("0.3.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
+        ("0.3.0", "state/headway/sessions/template-cb470c9bfd58e697.json"),
+        ("0.3.0", "state/headway/sessions/trip-5daee476674eb99c.json"),
+        ("0.4.0", "state/headway/sessions/doors-ac528f1900b2a69b.json"),
+        ("0.4.0", "state/headway/sessions/job-9fd963cb7ae2c0fc.json"),
+        ("0.4.0", "state/headway/sessions/shop-a1fb76c52e44d35c.json"),
+        ("0.4.0", "state/headway/sessions/template-c768eb3fa4eb809c.json"),
+        ("0.5.0", "state/headway/sessions/claim-9aff2e763e6c13e4.json"),
+        ("0.5.0", "state/headway/sessions/names-f881c29a4eab927a.json"),
+        ("0.5.0", "state/headway/sessions/orders-354e3490b404b457.json"),
+      ], small: 1))
   func aSessionPassesFromVersionToVersion(release: String, path: String) throws {
     let stored = try StoredFiles(release)
     let original = try stored.text(path)
@@ -254,7 +265,9 @@ import Tracing
     withExtendedLifetime(stored) {}
   }
 
-  @Test(arguments: ["refund-once", "refund-twice", "two-logs"]) func anAuthorsLessonStillWorks(name: String) throws {
+  @Test(arguments: Sweep.table(["refund-once", "refund-twice", "two-logs"])) func anAuthorsLessonStillWorks(
+    name: String
+  ) throws {
     let result = try StoredFiles("0.5.0").run("learn --check \(name)")
     #expect(result.status == 0 && result.messages.contains("1 step works"), "\(result.messages)")
   }
@@ -352,15 +365,16 @@ import Tracing
   }
 
   @Test(
-    arguments: [
-      ("0.1.0", "shop.yaml", "crash-web"), ("0.2.0", "shop.yaml", "by-hand"),
-      ("0.2.0", "real.yaml", "crash-api"), ("0.2.0", "infra/template.yaml", "crash-Jars"),
-      ("0.3.0", "shop.yaml", "by-hand"), ("0.3.0", "infra/template.yaml", "crash-Labeller"),
-      ("0.4.0", "job.yaml", "crash-worker"), ("0.4.0", "doors.yaml", "hold-shop"),
-      ("0.4.0", "infra/template.yaml", "crash-Labeller"),
-      ("0.5.0", "claim.yaml", "crash-worker"), ("0.5.0", "names.yaml", "crash-pay"),
-      ("0.5.0", "orders.yaml", "poison-pay"),
-    ], ["", "# A comment.\n"])
+    arguments: Sweep.table(
+      [
+        ("0.1.0", "shop.yaml", "crash-web"), ("0.2.0", "shop.yaml", "by-hand"),
+        ("0.2.0", "real.yaml", "crash-api"), ("0.2.0", "infra/template.yaml", "crash-Jars"),
+        ("0.3.0", "shop.yaml", "by-hand"), ("0.3.0", "infra/template.yaml", "crash-Labeller"),
+        ("0.4.0", "job.yaml", "crash-worker"), ("0.4.0", "doors.yaml", "hold-shop"),
+        ("0.4.0", "infra/template.yaml", "crash-Labeller"),
+        ("0.5.0", "claim.yaml", "crash-worker"), ("0.5.0", "names.yaml", "crash-pay"),
+        ("0.5.0", "orders.yaml", "poison-pay"),
+      ], small: 1), ["", "# A comment.\n"])
   func aDesignFindsItsSession(_ row: (release: String, design: String, branch: String), comment: String) throws {
     let stored = try StoredFiles(row.release)
     try stored.write(row.design, comment + stored.text(row.design))

@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// The runs and designs of 0.4.0 (rows, several entry points) and 0.5.0 (results, the recovery) keep their meaning.
@@ -101,7 +102,7 @@ import Testing
     return values.joined(separator: " ")
   }
 
-  @Test(arguments: runs, [false, true])
+  @Test(arguments: Sweep.table(runs, small: 3), [false, true])
   func aRunKeepsItsMeaning(_ row: (release: String, name: String), isSpoilt: Bool) throws {
     let stored = try StoredFiles(row.release)
     // Only `check --save` stores a run without its actions.

@@ -141,14 +141,15 @@ import Testing
     #expect(try run("diff", Self.jobs(), "b.yaml", "--format", "json").output.contains("\"shorter\": true"))
   }
 
-  @Test(arguments: [
-    ("rides_out: 20s", "rides_out: 10s"), ("rides_out: 20s", "rides_out: {pay: 20s}"), ("rides_out: {pay: 1s}", ""),
-    ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{anomaly: DUP, because: rare}]"),
-    ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{under: [poison], because: rare}]"),
-    ("tolerate: [{under: [poison], because: rare}]", "tolerate: [{under: [poison, crash], because: rare}]"),
-    ("}\nscenarios: {a: {result: done}", "}\nscenarios: {a: {}"),
-    ("}\nscenarios: {a: {effects: {charge: 1}}", "}\nscenarios: {a: {}"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("rides_out: 20s", "rides_out: 10s"), ("rides_out: 20s", "rides_out: {pay: 20s}"), ("rides_out: {pay: 1s}", ""),
+      ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{anomaly: DUP, because: rare}]"),
+      ("tolerate: [{anomaly: DUP, under: [poison], because: rare}]", "tolerate: [{under: [poison], because: rare}]"),
+      ("tolerate: [{under: [poison], because: rare}]", "tolerate: [{under: [poison, crash], because: rare}]"),
+      ("}\nscenarios: {a: {result: done}", "}\nscenarios: {a: {}"),
+      ("}\nscenarios: {a: {effects: {charge: 1}}", "}\nscenarios: {a: {}"),
+    ]))
   func `diff rates a weaker demand as risky, and a stricter one as safe`(strict: String, weak: String) throws {
     for (old, new, status) in [(strict, weak, 1), (weak, strict, 0)] {
       try folder.write("b.yaml", Self.jobs(expect: new))

@@ -11,7 +11,7 @@ struct TemplateCaseTests {
   private static let folder = LabTesting.Repository.path("Tests/Templates")
   private static let fields = "about check exit nodes channels started_by findings never absent named sources"
 
-  @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: folder).sorted())
+  @Test(arguments: Sweep.table(try FileManager.default.contentsOfDirectory(atPath: folder).sorted(), small: 3))
   func `a case holds`(_ name: String) throws {
     let scratch = try Folder()
     let copy = scratch.url.appendingPathComponent("case")

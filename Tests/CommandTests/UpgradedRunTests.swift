@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabTesting
 import Reporting
 import Results
 import Testing
@@ -51,7 +52,7 @@ import Tracing
     )
   }
 
-  @Test(arguments: anomalies, Change.allCases)
+  @Test(arguments: Sweep.table(anomalies, small: 1), Change.allCases)
   func aRunKeepsItsFaultsAndAnomalies(_ row: (run: String, expected: [String]), change: Change) throws {
     let path = "runs/\(row.run).json"
     try apply(change, to: path)

@@ -47,7 +47,8 @@ public enum Sweep {
   ///
   /// - Parameter small: the size of the small sample; by default a tenth.
   public static func table<Row>(_ all: some Sequence<Row>, small: Int? = nil) -> [Row] {
-    level.table(Array(all), small: small)
+    // A row that did not run would keep its old golden.
+    TextFile.acceptsChanges ? Array(all) : level.table(Array(all), small: small)
   }
 
   /// The size of an input: all of it in a full sweep, and otherwise a tenth. For seeds use `seeds`, which rotates.

@@ -165,7 +165,7 @@ import Testing
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: ")
     try user.lab.settleWholly()
-    for _ in 0..<100 {
+    for _ in Sweep.table(0..<100) {
       let before = user.selection
       try user.press("s")
       try #require(user.selection != before)
@@ -195,10 +195,11 @@ import Testing
       let (user, original) = (
         try User(["lab", "naive.yaml", "--step", "0"], in: folder), FileManager.default.contents(atPath: path)
       )
+      let rounds = Sweep.table(0..<3)
       var generator = SeededGenerator(seed: seed)
       func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
       try user.lab.wait(for: "W edit")
-      for _ in 0..<3 {
+      for _ in rounds {
         try user.press("W", until: "Edit: ")
         for _ in 0..<200 where !shows("+6 edits") {
           try user.press(String(try #require("sssacndompkt".randomElement(using: &generator))))
@@ -215,7 +216,7 @@ import Testing
         try user.press("\r", until: "wrote")
         #expect(try Program.run(["run", "naive.yaml"], in: folder.url).status <= 1)
       }
-      for _ in 0..<3 {
+      for _ in rounds {
         let before = FileManager.default.contents(atPath: path)
         try user.press("u")
         try user.lab.wait(until: "restored a write") { FileManager.default.contents(atPath: path) != before }

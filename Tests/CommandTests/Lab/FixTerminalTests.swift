@@ -36,7 +36,7 @@ import Testing
     verdict(in: try Program.run(["check", "shop.yaml", "-q"], in: folder.url).output)
   }
 
-  @Test(arguments: [(160, 48), (80, 24), (40, 10)])
+  @Test(arguments: Sweep.table([(160, 48), (80, 24), (40, 10)]))
   func `four Enters take the shop to a PASS, and two undos take it back`(columns: Int, rows: Int) throws {
     let lab = try open(columns: columns, rows: rows)
     try lab.show("Enter try the fix")
@@ -118,7 +118,7 @@ import Testing
     var shown: [Substring] = []
     let lab = try open()
     try lab.show("Enter try the fix")
-    for _ in 0..<80 {
+    for _ in Sweep.table(0..<80, small: 30) {
       if Int.random(in: 0..<5, using: &chance) == 0 {
         try folder.write("shop.yaml", #require(texts.randomElement(using: &chance)))
       } else {

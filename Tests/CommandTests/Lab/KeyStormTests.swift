@@ -15,14 +15,15 @@ import Testing
   /// Method: strikes in bursts; after each burst the program must come to rest. Now and then, and at the end, the
   /// screen has to be the one that is drawn anew, and after the program has ended, the session has to go on where it
   /// was.
-  @Test(arguments: [(160, 48), (80, 24), (40, 10), (20, 5), (1, 1)])
+  @Test(arguments: Sweep.table([(160, 48), (80, 24), (40, 10), (20, 5), (1, 1)]))
   func aStormDoesNoHarm(columns: Int, rows: Int) throws {
     try storm(
       StormBench(columns: columns, rows: rows), KeyStorm(seed: UInt64(columns), columns: columns, rows: rows),
       Self.strikes)
   }
 
-  @Test(arguments: ["raft", "multipaxos", "kafka", "bookkeeper", "virtual_log", "sequenced_log", "object_log"])
+  @Test(
+    arguments: Sweep.table(["raft", "multipaxos", "kafka", "bookkeeper", "virtual_log", "sequenced_log", "object_log"]))
   func aStormDoesNoHarmToALog(_ name: String) throws {
     let bench = try StormBench(columns: 80, rows: 24, log: name)
     try storm(

@@ -86,7 +86,7 @@ import Testing
 
   // MARK: What is seen
 
-  @Test(arguments: [(160, 48), (80, 24), (60, 16), (40, 10)])
+  @Test(arguments: Sweep.table([(160, 48), (80, 24), (60, 16), (40, 10)]))
   func theGraphShowsADoubleChargeFromItsStepOn(columns: Int, rows: Int) throws {
     let lab = try lab(Self.dies + ["--step", "32", "--focus", "pay"], columns, rows)
     lab.expect(not: "charge ×2")
@@ -110,9 +110,10 @@ import Testing
     try lab.explain(after: "G", until: "+ key: ")
   }
 
-  @Test(arguments: [
-    ("F+", "{crash: pya, after: work}", "did you mean `pay`"), ("t", "soon", "neither"), ("w", "pay.x", "has no"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("F+", "{crash: pya, after: work}", "did you mean `pay`"), ("t", "soon", "neither"), ("w", "pay.x", "has no"),
+    ]))
   func aMistypedLineStays(keys: String, line: String, message: String) throws {
     let lab = try lab([], 80, 24)
     try lab.press(keys + line + "\r", until: message)

@@ -21,12 +21,14 @@ import Testing
     let graphs: [Graph]
   }
 
-  @Test(arguments: [
-    ["checkout/sync-chain", "checkout/choreographed-outbox"],
-    ["checkout/queue-entry", "checkout/durable-orchestrator"],
-    ["email-notification/in-request", "email-notification/queue"],
-    ["marketplace/saga-in-memory", "marketplace/durable-saga"],
-  ]) func theCountsAndMarksAreThoseOfRun(names: [String]) throws {
+  @Test(
+    arguments: Sweep.table([
+      ["checkout/sync-chain", "checkout/choreographed-outbox"],
+      ["checkout/queue-entry", "checkout/durable-orchestrator"],
+      ["email-notification/in-request", "email-notification/queue"],
+      ["marketplace/saga-in-memory", "marketplace/durable-saga"],
+    ])) func theCountsAndMarksAreThoseOfRun(names: [String]) throws
+  {
     let files = names.map { Repository.path("Graphs/\($0).yaml") }
     let record = ["record", files[0], "--beside", files[1], "--size", "160x48", "--still", "text"]
     let first = try Program.run(record).output

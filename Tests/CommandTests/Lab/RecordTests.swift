@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test(arguments: ["80x24", "60x16"], ["calm", "payment-dies-after-charging"])
+  @Test(arguments: Sweep.table(["80x24", "60x16"], small: 1), ["calm", "payment-dies-after-charging"])
   func theGraphNeverStandsStill(size: String, scenario: String) throws {
     let run = [Self.checkout, "--size", size, "--scenario", scenario]
     let frames = try frames(run)
@@ -59,10 +59,11 @@ import Testing
     #expect(end.graph.contains { $0.contains(words) }, "\(end.lines.joined(separator: "\n"))")
   }
 
-  @Test(arguments: [
-    ("raft", "S1", "vote granted"), ("multipaxos", "compute-1", "promise"), ("kafka", "broker-1", "fetch, has up to"),
-    ("bookkeeper", "w1", "fence"), ("virtual_log", "S1", "seal"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("raft", "S1", "vote granted"), ("multipaxos", "compute-1", "promise"), ("kafka", "broker-1", "fetch, has up to"),
+      ("bookkeeper", "w1", "fence"), ("virtual_log", "S1", "seal"),
+    ]))
   func replicasTalkWhenTheirLeaderDies(log: String, leader: String, words: String) throws {
     let folder = try Folder()
     let design = """

@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  @Test(arguments: recoveries.indices)
+  @Test(arguments: Sweep.table(recoveries.indices))
   func `every phase of a recovery is a stop`(_ position: Int) throws {
     let (name, keys, phases) = Self.recoveries[position]
     let folder = try Folder()

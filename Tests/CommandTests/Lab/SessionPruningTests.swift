@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: a design is saved from outside while the real lab is open. Each version renames a node, to be seen.
@@ -29,11 +30,12 @@ import Testing
     return lab
   }
 
-  @Test(arguments: [
-    ([], "1g", 4), (["--scenario", "slow"], "1g", 4), ([], "1gb", 7), (["--step", "0", "--focus", "pay"], "fc", 7),
-    (["--fault", "{crash: pay, after: work}"], "1g", 7),
-    (["--scenario", "slow", "--fault", "{crash: pay, after: work}"], "1g", 7),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ([], "1g", 4), (["--scenario", "slow"], "1g", 4), ([], "1gb", 7), (["--step", "0", "--focus", "pay"], "fc", 7),
+      (["--fault", "{crash: pay, after: work}"], "1g", 7),
+      (["--scenario", "slow", "--fault", "{crash: pay, after: work}"], "1g", 7),
+    ]))
   func `only sessions without work are removed`(options: [String], keys: String, left: Int) throws {
     try save(0)
     let lab = try open(options)

@@ -1,12 +1,14 @@
 import Foundation
 import Glibc
+import LabTesting
 import Testing
 
 /// However the lab ends, the terminal is as it was: modes, main screen, cursor and mouse.
 @Suite(.serialized) struct TerminalRestoreTests {
   /// Method: the program is ended in every way a signal can end it; the terminal's modes are compared with those before
   /// it began, and the bytes with what turns everything off.
-  @Test(arguments: [SIGTERM, SIGINT, SIGHUP, SIGQUIT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGABRT])
+  @Test(
+    arguments: Sweep.table([SIGTERM, SIGINT, SIGHUP, SIGQUIT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGABRT], small: 3))
   func everySignalLeavesTheTerminalAsItWas(signal: Int32) throws {
     // Two are exits with a code by contract; the others stay deaths by their signal, for whoever waits.
     let status = signal == SIGTERM || signal == SIGINT ? 128 + signal : -signal
@@ -22,7 +24,8 @@ import Testing
   }
 
   /// Method: after a suspension and an editor, the last sequence for each private mode must give its usual value.
-  @Test(arguments: ["xterm-256color", "screen", "linux", "rxvt", "vt100"], [nil, SIGINT, SIGUSR1])
+  @Test(
+    arguments: Sweep.table(["xterm-256color", "screen", "linux", "rxvt", "vt100"], small: 1), [nil, SIGINT, SIGUSR1])
   func `every mode is left as it was found`(type: String, signal: Int32?) throws {
     let bench = try LabFolder()
     let terminal = try bench.open(environment: ["TERM": type, "EDITOR": "echo lent"])

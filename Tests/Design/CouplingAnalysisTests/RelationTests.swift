@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
@@ -47,7 +48,8 @@ import Testing
     }
   }
 
-  @Test(arguments: seeds) func `a call that nobody waits for enlarges no set, and costs no availability`(
+  @Test(arguments: Sweep.table(seeds, small: 15))
+  func `a call that nobody waits for enlarges no set, and costs no availability`(
     seed: UInt64
   ) throws {
     let before = try coupling(RandomDesign(seed: seed).yaml)

@@ -1,5 +1,6 @@
 import DesignDiff
 import Documents
+import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
@@ -118,17 +119,21 @@ import Testing
     let usual = settings(in: graph)
     for same in places.grouped(by: \.table.noun) {
       // Verbs and triggers are structure, which `diff` and the export list apart. Kinds need other edits too.
-      for key in same[0].table.keys where !key.isRequired && !["trigger", "kind"].contains(key.name) {
+      for key in Sweep.table(same[0].table.keys) where !key.isRequired && !["trigger", "kind"].contains(key.name) {
         let values = values(of: key.shape)
         var hasEffect = false
         for value in values {
-          let others = same.compactMap { edited($0, key.name, to: value) }.filter { settings(in: $0) != usual }
-          hasEffect = hasEffect || !others.isEmpty
+          // Each edit reads the design again, and the first place that shows a change is enough.
+          var (isSet, isInDiff) = (false, false)
+          for place in same where !isInDiff {
+            guard let other = edited(place, key.name, to: value), settings(in: other) != usual else { continue }
+            isSet = true
+            isInDiff = !DesignDiff(from: graph, to: other).changes.isEmpty
+          }
+          hasEffect = hasEffect || isSet
           // A default that is spelled out is no change, nor is a policy for calls in a node that makes none.
-          guard !others.isEmpty, key.defaultValue?.hasPrefix("`\(value)`") != true else { continue }
-          #expect(
-            others.contains { !DesignDiff(from: graph, to: $0).changes.isEmpty },
-            "\(key.name): \(value) at \(same[0].path)")
+          guard isSet, key.defaultValue?.hasPrefix("`\(value)`") != true else { continue }
+          #expect(isInDiff, "\(key.name): \(value) at \(same[0].path)")
         }
         #expect(
           hasEffect || values.isEmpty || needsOtherKeys(key, in: same[0].table), "\(key.name) of \(same[0].path)")
@@ -165,7 +170,7 @@ import Testing
   }
 
   /// An engine sets many keys at once. All of them have remarks, or are covered by that on `work`.
-  @Test(arguments: RealSystem.engines.map(\.name))
+  @Test(arguments: Sweep.table(RealSystem.engines.map(\.name), small: 3))
   func `an engine's defaults are all rated`(engine: String) {
     for node in ["web", "shop", "worker", "counter"] {
       guard let other = edited(Place(path: ["nodes", node], table: Tables.node), "engine", to: engine) else { continue }

@@ -1,4 +1,5 @@
 import GraphFile
+import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
@@ -13,7 +14,7 @@ import Testing
     "compute", "takes", "checkpoint", "serial", "ordered", "exclusive", "from", "every", "team", "log", "min_isr",
   ]
 
-  @Test(arguments: ["naive-checkout", "checkout-orchestrated", "checkout-choreographed", "support-agent"])
+  @Test(arguments: Sweep.table(["naive-checkout", "checkout-orchestrated", "checkout-choreographed", "support-agent"]))
   func `an unknown key is found where it stands`(name: String) throws {
     let file = try #require(FixtureFolder.files(in: "valid", name + ".yaml").first)
     let lines = try FixtureFolder.text(file).split(separator: "\n", omittingEmptySubsequences: false).map(String.init)

@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import LabTesting
 import Results
 import Testing
 
@@ -48,22 +49,25 @@ struct AlarmTests {
     #expect(hints == shown.map(\.hint))
   }
 
-  @Test(arguments: [
-    ("MessagesVisible", "MessagesVisibleNow", "does not exist"), ("Visible", "NotVisible", "does not count"),
-    ("AWS/SQS", "AWS/Sqs", "namespace"), ("AWS/SQS", "Shop", "namespace"), ("AWS/SQS", "!Ref P", ""),
-    ("Name: QueueName", "Name: Queue", "no dimension `QueueName`"), ("Dimensions", "Tags", "no dimension"),
-    ("D.QueueName}", "D.QueueName}, {Name: Stage, Value: live}", "no dimension `Stage`"),
-    ("!GetAtt D.QueueName", "!Ref D", "URL"), ("D.QueueName", "D.Arn", "ARN"), ("D.QueueName", "D.QueueUrl", "URL"),
-    ("!GetAtt D.QueueName", "!Sub '${D}'", "URL"), ("!GetAtt D.QueueName", "!Sub '${D.QueueName}'", ""),
-    ("!GetAtt D.QueueName", "'arn:aws:sqs:r:1:failed'", "ARN"), ("!GetAtt D.QueueName", "!ImportValue link", "URL"),
-    ("!GetAtt D.QueueName", "!Select [4, !Split [/, !Ref D]]", ""), ("Greater", "Less", "never falls"),
-    ("GreaterThan", "LessThanOrEqualTo", "fires below"), ("Than", "ThanOrEqualTo", "empty queue"),
-    ("[a]", "[a], ActionsEnabled: !Ref Live", ""), ("[a]", "[a], ActionsEnabled: !Ref P", ""),
-    ("AWS/SQS, MetricName: Approximate", "aws-shop, MetricName: Own", ""),
-    ("[a]", "[a], Unit: Seconds", "unit"), ("[a]", "[a], Unit: Count", ""), ("Maximum", "SampleCount", "data points"),
-    ("!GetAtt D.QueueName", "!Join ['', [!GetAtt D.QueueName, .fifo]]", "adds text"),
-    ("!GetAtt D.QueueName", "!Sub 'live-${D.QueueName}'", "adds text"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("MessagesVisible", "MessagesVisibleNow", "does not exist"), ("Visible", "NotVisible", "does not count"),
+        ("AWS/SQS", "AWS/Sqs", "namespace"), ("AWS/SQS", "Shop", "namespace"), ("AWS/SQS", "!Ref P", ""),
+        ("Name: QueueName", "Name: Queue", "no dimension `QueueName`"), ("Dimensions", "Tags", "no dimension"),
+        ("D.QueueName}", "D.QueueName}, {Name: Stage, Value: live}", "no dimension `Stage`"),
+        ("!GetAtt D.QueueName", "!Ref D", "URL"), ("D.QueueName", "D.Arn", "ARN"), ("D.QueueName", "D.QueueUrl", "URL"),
+        ("!GetAtt D.QueueName", "!Sub '${D}'", "URL"), ("!GetAtt D.QueueName", "!Sub '${D.QueueName}'", ""),
+        ("!GetAtt D.QueueName", "'arn:aws:sqs:r:1:failed'", "ARN"), ("!GetAtt D.QueueName", "!ImportValue link", "URL"),
+        ("!GetAtt D.QueueName", "!Select [4, !Split [/, !Ref D]]", ""), ("Greater", "Less", "never falls"),
+        ("GreaterThan", "LessThanOrEqualTo", "fires below"), ("Than", "ThanOrEqualTo", "empty queue"),
+        ("[a]", "[a], ActionsEnabled: !Ref Live", ""), ("[a]", "[a], ActionsEnabled: !Ref P", ""),
+        ("AWS/SQS, MetricName: Approximate", "aws-shop, MetricName: Own", ""),
+        ("[a]", "[a], Unit: Seconds", "unit"), ("[a]", "[a], Unit: Count", ""),
+        ("Maximum", "SampleCount", "data points"),
+        ("!GetAtt D.QueueName", "!Join ['', [!GetAtt D.QueueName, .fifo]]", "adds text"),
+        ("!GetAtt D.QueueName", "!Sub 'live-${D.QueueName}'", "adds text"),
+      ], small: 7))
   func `in a template and in serverless.yml`(_ old: String, _ new: String, _ reason: String) throws {
     let text = Self.template.replacing(old, with: new)
     try expect(reason, of: text)

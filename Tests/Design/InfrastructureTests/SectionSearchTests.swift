@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -96,29 +97,31 @@ struct SectionSearchTests {
     #expect(try compare(shop.load(expecting: "once: [C0, C1, C2], exclusive: []")).contains("DUP C2"))
   }
 
-  @Test(arguments: UInt64(1)...8)
-  func `random templates have the same violations`(seed: UInt64) throws {
-    var state = seed
-    func draw(_ bound: Int) -> Int {
-      state = (state &+ 0x9E37_79B9_7F4A_7C15).fingerprint
-      return Int(state % UInt64(bound))
+  @Test func `random templates have the same violations`() {
+    Law.check(Sweep.table(UInt64(1)...8), minimumPercent: 100) { seed in
+      var state = seed
+      func draw(_ bound: Int) -> Int {
+        state = (state &+ 0x9E37_79B9_7F4A_7C15).fingerprint
+        return Int(state % UInt64(bound))
+      }
+      var shop = Shop()
+      for number in 0..<4 {
+        var steps = ["{effect: e\(number)\(draw(3) > 0 ? ", key: id" : "")}"]
+        if draw(3) == 0 { steps.append("{write: table, key: id}") }
+        for target in (number + 1)..<4 where draw(4) == 0 { steps.insert("{send: F\(target)Q}", at: draw(2)) }
+        let setting = ["", "", "work: idempotent, ", "ack: before, "][draw(4)]
+        shop.add(
+          "F\(number)", parks: draw(3) > 0, retention: draw(4) == 0 ? 120 : 345_600,
+          node: "\(setting)do: [\(steps.joined(separator: ", "))]")
+      }
+      let first = draw(4)
+      let expectations = [
+        "eventually: [e\(draw(4))]", "all_or_none: [[e\(first), e\((first + 1 + draw(3)) % 4)]]",
+        "ordered: [{F\(draw(4))Q: customer}]", "never: [PARKED]",
+      ]
+      let once = "once: [e\(draw(4))]"
+      try compare(shop.load(expecting: ([once] + expectations.filter { _ in draw(3) == 0 }).joined(separator: ", ")))
+      return .checked
     }
-    var shop = Shop()
-    for number in 0..<4 {
-      var steps = ["{effect: e\(number)\(draw(3) > 0 ? ", key: id" : "")}"]
-      if draw(3) == 0 { steps.append("{write: table, key: id}") }
-      for target in (number + 1)..<4 where draw(4) == 0 { steps.insert("{send: F\(target)Q}", at: draw(2)) }
-      let setting = ["", "", "work: idempotent, ", "ack: before, "][draw(4)]
-      shop.add(
-        "F\(number)", parks: draw(3) > 0, retention: draw(4) == 0 ? 120 : 345_600,
-        node: "\(setting)do: [\(steps.joined(separator: ", "))]")
-    }
-    let first = draw(4)
-    let expectations = [
-      "eventually: [e\(draw(4))]", "all_or_none: [[e\(first), e\((first + 1 + draw(3)) % 4)]]",
-      "ordered: [{F\(draw(4))Q: customer}]", "never: [PARKED]",
-    ]
-    let once = "once: [e\(draw(4))]"
-    try compare(shop.load(expecting: ([once] + expectations.filter { _ in draw(3) == 0 }).joined(separator: ", ")))
   }
 }

@@ -30,7 +30,9 @@ import Tracing
     }
   }
 
-  @Test(arguments: Files.library) func `the trace of a scenario shows what its report says`(file: String) throws {
+  @Test(arguments: Sweep.table(Files.library, small: 5)) func `the trace of a scenario shows what its report says`(
+    file: String
+  ) throws {
     let loaded = try Files.load(file)
     let graph = try #require(loaded.graph)
     for scenario in graph.scenarios where scenario.outcome != [] && scenario.load.count <= 100 {

@@ -43,7 +43,8 @@ import Testing
     var description: String { "\(clients) \(rows.filter { $1 != "missing" }.map { "\($0)=\($1)" }.sorted())" }
   }
 
-  @Test(arguments: [("postgres", ""), ("postgres", "database: postgresql\n"), ("mysql", "database: mysql\n")])
+  @Test(
+    arguments: Sweep.table([("postgres", ""), ("postgres", "database: postgresql\n"), ("mysql", "database: mysql\n")]))
   func `the model has the real outcomes, but for the limits that the manual states`(system: String, key: String) throws
   {
     let limits = system == "mysql" ? Self.mySQLLimits : Self.postgresLimits
@@ -52,7 +53,7 @@ import Testing
     let observed = try #require(YamlDocument.read(&findings)?["experiments"])
     let manual = try #require(TextFile.read(Repository.path("docs/conformance.md")))
     #expect(Self.experiments.count >= 25)
-    for name in Self.experiments {
+    for name in Sweep.table(Self.experiments, small: 2) {
       let text = try #require(TextFile.read("\(Self.folder)/\(name).yaml"))
       for level in Isolation.allCases {
         let real = Self.outcomes(in: observed.all(name, "outcomes"), at: level)

@@ -2,6 +2,7 @@ import Checking
 import DesignRules
 import Diagnostics
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Properties
@@ -136,7 +137,7 @@ import Tracing
     ),
   ]
 
-  @Test(arguments: pairs)
+  @Test(arguments: Sweep.table(pairs))
   func `the check fails the mistake, and passes its fix`(_ code: AnomalyCode, _ text: String) throws {
     let before = try Self.check(text.replacing(/«(.*?)\|(.*?)»/) { $0.1 })
     #expect(before.search?.violations.contains { $0.code == code } == true)
@@ -209,7 +210,7 @@ import Tracing
     #expect(try Self.run(text).outcome == outcome)
   }
 
-  @Test(arguments: 0..<3)
+  @Test(arguments: Sweep.table(0..<3))
   func `each branch of a sweep is tried, although only a fault leads there`(_ wrong: Int) throws {
     let branches = (0..<3).map {
       "b\($0): [{write: job, from: [running], to: \($0 == wrong ? "void" : "done"), else: []}]"
@@ -328,12 +329,13 @@ import Tracing
     #expect(try Self.run(Self.sweep("dedup_window: 1d, ", visit: visit, rest: rest)).violated == [])
   }
 
-  @Test(arguments: [
-    ("a: [{effect: ship, key: id}], b: []", "c: [{effect: refund, key: id}], d: []"),
-    ("a: [{effect: ship, key: id}], b: []", "c: [], d: [{effect: refund, key: id}]"),
-    ("a: [], b: [{effect: ship, key: id}]", "c: [{effect: refund, key: id}], d: []"),
-    ("a: [], b: [{effect: ship, key: id}]", "c: [], d: [{effect: refund, key: id}]"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("a: [{effect: ship, key: id}], b: []", "c: [{effect: refund, key: id}], d: []"),
+      ("a: [{effect: ship, key: id}], b: []", "c: [], d: [{effect: refund, key: id}]"),
+      ("a: [], b: [{effect: ship, key: id}]", "c: [{effect: refund, key: id}], d: []"),
+      ("a: [], b: [{effect: ship, key: id}]", "c: [], d: [{effect: refund, key: id}]"),
+    ]))
   func `every combination of branches in a sweep is run`(first: String, second: String) throws {
     let visit = "{choose: {\(first)}}, {choose: {\(second)}}, \(Self.finish)"
     let text = Self.worker(

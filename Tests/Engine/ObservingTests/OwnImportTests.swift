@@ -24,7 +24,7 @@ import Testing
     #expect(try errors(Array(try Recording(name).text(of: "traces.jsonl").utf8)) == [])
   }
 
-  @Test(arguments: designs)
+  @Test(arguments: Sweep.table(designs, small: 5))
   func `nor have the spans of a library design`(_ file: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
     let loaded = Lab.load(Array(text.utf8), file: file)

@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -64,7 +65,7 @@ struct AgentCell: Sendable, CustomTestStringConvertible {
 }
 
 @Suite struct AgentCellTests {
-  @Test(arguments: AgentCell.all, LogChoice.allCases)
+  @Test(arguments: Sweep.table(AgentCell.all), LogChoice.allCases)
   func `the run has the codes of the table, and DIVERGE breaks what excludes`(
     _ cell: AgentCell, _ logs: LogChoice
   ) throws {

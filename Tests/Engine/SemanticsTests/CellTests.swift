@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -7,10 +8,10 @@ import Testing
 ///
 /// Method: one generated design per cell, run once by the engine; the lookup knows the tables and not the engine.
 @Suite struct CellTests {
-  @Test(arguments: Cells.all)
+  @Test(arguments: Sweep.table(Cells.all, small: 40))
   func overIdealLogs(_ cell: Cell) throws { try compare(cell, .ideal) }
 
-  @Test(arguments: Cells.all)
+  @Test(arguments: Sweep.table(Cells.all, small: 40))
   func overReplicatedLogs(_ cell: Cell) throws { try compare(cell, .replicated) }
 
   @Test(arguments: EdgeCase.all, [LogChoice.ideal, .replicated])

@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -56,7 +57,7 @@ struct ClientCell: Sendable, CustomTestStringConvertible {
 }
 
 @Suite struct ClientCellTests {
-  @Test(arguments: ClientCell.all, LogChoice.allCases)
+  @Test(arguments: Sweep.table(ClientCell.all), LogChoice.allCases)
   func `a press is a fresh id, a retry is not`(_ cell: ClientCell, _ logs: LogChoice) throws {
     let run = try LabRun(cell.text, scenario: CellGraph.scenario, logs: logs)
     #expect(
@@ -68,7 +69,7 @@ struct ClientCell: Sendable, CustomTestStringConvertible {
 /// A service (docs/failure-tables.md#kinds-of-nodes): a crash takes its memory and leaves its database.
 @Suite struct ServiceCellTests {
   /// Method: every cell of docs/failure-tables.md#plain-calls, its worker named a service.
-  @Test(arguments: RpcCells.all.filter { $0.trigger == .rpcOnce })
+  @Test(arguments: Sweep.table(RpcCells.all.filter { $0.trigger == .rpcOnce }))
   func `a service adds nothing to the tables`(_ cell: Cell) throws {
     let text = CellGraph(cell: cell).text.replacing("  worker:\n", with: "  worker:\n    kind: service\n")
     #expect(text.contains("kind: service"))

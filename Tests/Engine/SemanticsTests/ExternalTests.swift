@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -46,7 +47,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Cell.all, [LogChoice.ideal, .replicated])
+  @Test(arguments: Sweep.table(Cell.all), [LogChoice.ideal, .replicated])
   func `a second request is a second effect, unless a key says otherwise`(_ cell: Cell, _ logs: LogChoice) throws {
     let run = try LabRun(cell.text, scenario: "late", logs: logs)
     #expect(run.codes == cell.expected, "\(run.outcome) | \(run.details)\n\(cell.text)")

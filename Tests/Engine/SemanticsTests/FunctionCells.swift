@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -73,7 +74,7 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
 }
 
 @Suite struct FunctionCellTests {
-  @Test(arguments: FunctionCell.all, LogChoice.allCases)
+  @Test(arguments: Sweep.table(FunctionCell.all), LogChoice.allCases)
   func `a kill is a forced F2`(_ cell: FunctionCell, _ logs: LogChoice) throws {
     let run = try LabRun(cell.text, scenario: CellGraph.scenario, logs: logs)
     #expect(
@@ -83,7 +84,7 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
 
   /// Method: the overlapping cells of row F8, where a service with two hands becomes a function, which has a hundred of
   /// its own accord. With one hand nothing overlaps.
-  @Test(arguments: OrderCell.all.filter { $0.race == .overlapped }, LogChoice.allCases)
+  @Test(arguments: Sweep.table(OrderCell.all.filter { $0.race == .overlapped }), LogChoice.allCases)
   func `a function needs no setting for F8`(_ cell: OrderCell, _ logs: LogChoice) throws {
     let function = cell.text.replacing("    concurrency: 2\n", with: "    kind: function\n")
     #expect(function != cell.text)
@@ -100,7 +101,11 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
   func `an asynchronous invocation is dropped after few retries, unless it has a place to go`(
     _ control: Control, _ k: Int
   ) throws {
-    let cell = FunctionCell(cell: Cell(.queueAckAfter, .f6, control) { $0.k = k; $0.deadLetters = .after(3) })
+    let cell = FunctionCell(
+      cell: Cell(.queueAckAfter, .f6, control) {
+        $0.k = k
+        $0.deadLetters = .after(3)
+      })
     let parked = Expected(of: cell.cell)
     #expect(try LabRun(cell.text, scenario: CellGraph.scenario, logs: .ideal).outcome == parked)
     let dropping = cell.text

@@ -1,3 +1,4 @@
+import LabTesting
 import ProgressGraph
 import Testing
 
@@ -14,7 +15,7 @@ import Testing
   }
 
   /// A key that is unique per trigger never adds an anomaly.
-  @Test(arguments: Cells.all.filter { !$0.isKeyed })
+  @Test(arguments: Sweep.table(Cells.all.filter { !$0.isKeyed }, small: 40))
   func aKeyAddsNothing(_ cell: Cell) {
     let keyed = Expected(of: cell.with { $0.isKeyed = true })
     #expect(keyed.codes.isSubset(of: Expected(of: cell).codes))
@@ -22,7 +23,7 @@ import Testing
 
   /// Acknowledging early never removes a LOST, and acknowledging late never adds one.
   @Test(
-    arguments: Cells.all.filter {
+    arguments: Sweep.table(Cells.all, small: 40).filter {
       ($0.trigger == .queueAckAfter || $0.trigger == .topicCommitAfter) && !$0.isRetentionShort
     })
   func acknowledgingLateLosesNothing(_ cell: Cell) {
@@ -30,13 +31,13 @@ import Testing
   }
 
   /// A single effect cannot be left half done.
-  @Test(arguments: Cells.all.filter { $0.n == 1 })
+  @Test(arguments: Sweep.table(Cells.all.filter { $0.n == 1 }, small: 40))
   func aSingleEffectIsNeverPartial(_ cell: Cell) {
     #expect(!Expected(of: cell).codes.contains(.partial))
   }
 
   /// A clean failure is told to somebody who called, and leaves nothing behind.
-  @Test(arguments: Cells.all)
+  @Test(arguments: Sweep.table(Cells.all, small: 40))
   func aCleanFailureHasACaller(_ cell: Cell) {
     let expected = Expected(of: cell)
     guard expected.isFailure else { return }

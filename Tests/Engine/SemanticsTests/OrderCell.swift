@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -152,10 +153,10 @@ struct OrderCell: Equatable, Sendable, CustomTestStringConvertible {
 
 /// Method: as `CellTests`. Without the fault every one of these designs is in order.
 @Suite struct OrderCellTests {
-  @Test(arguments: OrderCell.all)
+  @Test(arguments: Sweep.table(OrderCell.all))
   func overIdealLogs(_ cell: OrderCell) throws { try compare(cell, .ideal) }
 
-  @Test(arguments: OrderCell.all)
+  @Test(arguments: Sweep.table(OrderCell.all))
   func overReplicatedLogs(_ cell: OrderCell) throws { try compare(cell, .replicated) }
 
   private func compare(_ cell: OrderCell, _ logs: LogChoice) throws {

@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -8,7 +9,7 @@ import Testing
 ///
 /// Method: as for the other tables, one generated design per cell; webhooks are plain calls with another sender.
 @Suite struct TimerCellTests {
-  @Test(arguments: TimerCells.all, [LogChoice.ideal, .replicated])
+  @Test(arguments: Sweep.table(TimerCells.all), [LogChoice.ideal, .replicated])
   func cell(_ cell: TimerCell, _ logs: LogChoice) throws {
     let text = TimerGraph(cell: cell).text
     let expected = TimerTable.lookup(cell)
@@ -24,7 +25,8 @@ import Testing
   }
 
   /// Without its fault a design shows nothing; but what comes late needs none to be so.
-  @Test(arguments: TimerCells.all.filter { $0.column != .late || $0.waker != .signal && $0.waker != .reply })
+  @Test(
+    arguments: Sweep.table(TimerCells.all.filter { $0.column != .late || $0.waker != .signal && $0.waker != .reply }))
   func calmRunsAreClean(_ cell: TimerCell) throws {
     let run = try LabRun(TimerGraph(cell: cell).text, scenario: nil, logs: .ideal)
     #expect(run.outcome == .fine, "CELL \(cell.testDescription): \(run.details)")

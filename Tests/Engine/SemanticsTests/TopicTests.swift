@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Reporting
 import Results
@@ -6,7 +7,7 @@ import Testing
 
 /// The cells of docs/failure-tables.md#stream-jobs, and what becomes of the records beside the one that fails.
 @Suite struct TopicTests {
-  @Test(arguments: StreamCell.all, [LogChoice.ideal, .replicated])
+  @Test(arguments: Sweep.table(StreamCell.all), [LogChoice.ideal, .replicated])
   func streamCell(_ cell: StreamCell, _ logs: LogChoice) throws {
     let run = try LabRun(cell.text, scenario: CellGraph.scenario, logs: logs)
     #expect(

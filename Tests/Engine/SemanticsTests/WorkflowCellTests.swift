@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Properties
 import Results
@@ -10,7 +11,7 @@ import Tracing
 /// Method: as for the other tables, one generated design for each cell. To see who knows the status, whoever is in the
 /// middle dies for good, and what is left stored is what anybody could still ask.
 @Suite struct WorkflowCellTests {
-  @Test(arguments: WorkflowCell.all, LogChoice.allCases)
+  @Test(arguments: Sweep.table(WorkflowCell.all), LogChoice.allCases)
   func cell(_ cell: WorkflowCell, _ logs: LogChoice) throws {
     let text = WorkflowGraph(cell: cell).text
     let expected = WorkflowTable.lookup(cell)
@@ -26,7 +27,7 @@ import Tracing
   }
 
   /// Without its fault a design shows nothing; what refuses by its own decision needs none to do so.
-  @Test(arguments: WorkflowCell.all.filter { $0.design != .outbox || $0.mishap != .refuses })
+  @Test(arguments: Sweep.table(WorkflowCell.all.filter { $0.design != .outbox || $0.mishap != .refuses }))
   func calmRunsAreClean(_ cell: WorkflowCell) throws {
     let run = try LabRun(WorkflowGraph(cell: cell).text, scenario: nil, logs: .ideal)
     #expect(run.outcome == .fine, "CELL \(cell.testDescription): \(run.details)")
@@ -55,9 +56,10 @@ import Tracing
     let run = try report(WorkflowCell(design: .durablePlan, mishap: .coordinatorDies, position: 2), logs)
     let plan = try #require(run.progress.first?.works.first?.steps.first?.below.first)
     #expect(plan.place == "plan" && plan.state.rawValue == "running" && run.progress.first?.isComplete == false)
-    #expect(plan.steps.map { "\($0.step) \($0.state)" } == [
-      "accepted done", "p1.book done", "p2.book done", "p3.book running",
-    ])
+    #expect(
+      plan.steps.map { "\($0.step) \($0.state)" } == [
+        "accepted done", "p1.book done", "p2.book done", "p3.book running",
+      ])
   }
 
   private func report(_ cell: WorkflowCell, _ logs: LogChoice) throws -> ScenarioReport {

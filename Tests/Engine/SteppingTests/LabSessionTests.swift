@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -34,7 +35,7 @@ import Tracing
 
   /// Method: every step of a run forward, then every step back, then at random: what is seen at a step is the same each
   /// time, changes included.
-  @Test(arguments: [1, 2, 3] as [UInt64]) func everyStepIsReachedExactly(seed: UInt64) throws {
+  @Test(arguments: Sweep.table([1, 2, 3] as [UInt64])) func everyStepIsReachedExactly(seed: UInt64) throws {
     var session = try session(seed: seed)
     session.start(try #require(Lab.plan(session.graph, scenario: "payment-dies", faults: [])))
     let tip = session.history.tip

@@ -1,6 +1,7 @@
 import ClusterModel
 import EngineTesting
 import GraphNodes
+import LabTesting
 import LabWorld
 import LogPictures
 import Primitives
@@ -76,12 +77,14 @@ import Testing
     return gallery
   }
 
-  @Test(arguments: [
-    ("protocol: ideal", nil), ("protocol: raft", 1), ("protocol: kafka", 1), ("protocol: bookkeeper", 5),
-    ("protocol: multipaxos", 4), ("protocol: virtual_log", 1),
-    ("protocol: virtual_log, placement: disaggregated", 1), ("protocol: sequenced_log", 4),
-    ("protocol: object_log, flush_interval: 5ms", 5),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("protocol: ideal", nil), ("protocol: raft", 1), ("protocol: kafka", 1), ("protocol: bookkeeper", 5),
+        ("protocol: multipaxos", 4), ("protocol: virtual_log", 1),
+        ("protocol: virtual_log, placement: disaggregated", 1), ("protocol: sequenced_log", 4),
+        ("protocol: object_log, flush_interval: 5ms", 5),
+      ], small: 2))
   func `what is drawn as committed is held, and never taken back`(_ log: String, _ orderer: Int?) throws {
     let faults = orderer.map { ["{crash: orders/log/\($0), at: 45ms, restart: 3s}"] } ?? []
     let gallery = try gallery(log: log, faults: faults)

@@ -2,6 +2,7 @@ import Checking
 import EngineTesting
 import GraphNodes
 import LabEngine
+import LabTesting
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -11,7 +12,7 @@ import Tracing
 
 /// Method: the attempts of every small scenario of the library are counted against the engine's own observations.
 @Suite struct RunAttemptsTests {
-  @Test(arguments: Files.library)
+  @Test(arguments: Sweep.table(Files.library, small: 5))
   func `every application has one successful try, and every attempt its cause`(name: String) throws {
     let graph = try #require(try Files.load(name).graph)
     let deployment = Deployment(graph, logs: .ideal)

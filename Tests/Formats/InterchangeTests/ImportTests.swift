@@ -2,6 +2,7 @@ import Foundation
 import GraphDrawing
 import Interchange
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
@@ -221,7 +222,7 @@ import Testing
   }
 
   /// Method: nesting, size and names that are meant to exhaust a reader; it must answer, whatever it answers.
-  @Test(arguments: DesignImport.Source.allCases)
+  @Test(arguments: Sweep.table(DesignImport.Source.allCases))
   func hostileFilesEndInAnAnswer(_ source: DesignImport.Source) {
     let texts = [
       "", "\u{0}", String(repeating: "[", count: 100_000), String(repeating: "{\"a\":", count: 50_000),

@@ -40,7 +40,7 @@ import Testing
   }
 
   /// Instances share a store and are routed to, and a consumer's connection tells the broker of its crash at once.
-  @Test(arguments: ["sqs", "rabbitmq", "kafka"], 1...2)
+  @Test(arguments: Sweep.table(["sqs", "rabbitmq", "kafka"], small: 1), 1...2)
   func `where a step involves several machines`(product: String, instances: Int) throws {
     let text = """
       name: shared

@@ -35,7 +35,7 @@ import Testing
     }
   }
 
-  @Test(arguments: ["raft", "kafka", "striped"])
+  @Test(arguments: Sweep.table(["raft", "kafka", "striped"]))
   func `nor does a virtual log of other loglets`(loglet: String) throws {
     var order = BenchOrder(.virtualLog)
     (order.settings, order.limits[.reconfigurations]) = ([BenchOrder.Choice("loglet", loglet)], 2)

@@ -12,7 +12,9 @@ import Testing
   ]
 
   /// Method: every cell of a line or a label is replaced by each of several other glyphs, one at a time.
-  @Test(arguments: [GlyphSet.unicode, .ascii], 0...2) func rejectsEveryChangedCell(glyphs: GlyphSet, zoom: Int) {
+  @Test(arguments: Sweep.table([GlyphSet.unicode, .ascii], small: 1), 0...2) func rejectsEveryChangedCell(
+    glyphs: GlyphSet, zoom: Int
+  ) {
     let drawing = draw(diagram(Self.sample), zoom: zoom, glyphs: glyphs)
     let painted = DrawingChecker.painted(drawing)
     #expect(DrawingChecker.complaints(about: drawing).isEmpty)

@@ -23,7 +23,7 @@ import Tracing
       "job-table/claim-and-watchdog", "fraud-detection/stream-with-side-call", "research-agent/durable-steps",
       "video-transcode/durable-join",
     ]
-    return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : sample.map { $0 + ".yaml" }
+    return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : Sweep.table(sample).map { $0 + ".yaml" }
   }()
 
   @Test(arguments: designs)

@@ -17,8 +17,8 @@ import Testing
 @Suite struct StoryMapTests {
   private static let designs: [String] = {
     let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
-    let sample = Sweep.sample(all.filter { $0.hasSuffix(".yaml") }.sorted())
-    return (sample + ["marketplace/saga-in-memory.yaml", "three-logs/cheap.yaml"]).withoutRepeats
+    let sample = Sweep.sample(all.filter { $0.hasSuffix(".yaml") }.sorted(), small: 1)
+    return (sample + Sweep.table(["three-logs/cheap.yaml", "marketplace/saga-in-memory.yaml"])).withoutRepeats
   }()
 
   private func load(_ name: String) throws -> LoadedGraph {

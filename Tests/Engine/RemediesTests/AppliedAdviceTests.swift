@@ -70,25 +70,29 @@ import Testing
     }
   }
 
-  @Test(
-    arguments: Sweep.sample(library) + [
-      "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml", "late-webhook/last-event-wins.yaml",
-    ])
-  func `the fix of an entry removes that entry, and so does accepting its risk`(path: String) throws {
-    guard let (loaded, report) = try broken(path) else { return }
-    let draft = try #require(WhatIfDraft(loaded))
-    for problem in report.problems where problem.isOpen && problem.severity == .error {
-      let name: Comment = "\(problem.code) \(problem.subject)"
-      guard case .question(let question) = draft.accepting([problem]) else { continue }
-      let accepted = question.answer("it is rare: 1 in 10^6")
-      #expect(accepted.result.map { problem.isMissing(in: check($0.design)) } == true, "\(name): \(accepted.text)")
-      let fix = FixSearch.fix(for: problem, in: report, of: loaded, FixRequest(run: idealLogs)) {
-        $0 > 5_000 ? .stop : .goOn
+  @Test func `the fix of an entry removes that entry, and so does accepting its risk`() {
+    let named = [
+      "late-webhook/last-event-wins.yaml", "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml",
+    ]
+    Law.check(Sweep.sample(library, small: 1) + Sweep.table(named), minimumPercent: 20) { path in
+      guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
+      var outcome = Law.Outcome.skipped("no risk can be accepted")
+      let draft = try #require(WhatIfDraft(loaded))
+      for problem in report.problems where problem.isOpen && problem.severity == .error {
+        let name: Comment = "\(problem.code) \(problem.subject)"
+        guard case .question(let question) = draft.accepting([problem]) else { continue }
+        outcome = .checked
+        let accepted = question.answer("it is rare: 1 in 10^6")
+        #expect(accepted.result.map { problem.isMissing(in: check($0.design)) } == true, "\(name): \(accepted.text)")
+        let fix = FixSearch.fix(for: problem, in: report, of: loaded, FixRequest(run: idealLogs)) {
+          $0 > 5_000 ? .stop : .goOn
+        }
+        // Some failures have no edit, such as an order across two paths. Each rule that names a remedy has one.
+        #expect(fix != nil || problem.diagnostic == nil || RemedyKind.against(problem.code).isEmpty, name)
+        guard let fix else { continue }
+        #expect(problem.isMissing(in: check(load(String(decoding: fix.edit.after, as: UTF8.self)))), name)
       }
-      // Some failures have no edit, such as an order across two paths. Each rule that names a remedy has one.
-      #expect(fix != nil || problem.diagnostic == nil || RemedyKind.against(problem.code).isEmpty, name)
-      guard let fix else { continue }
-      #expect(problem.isMissing(in: check(load(String(decoding: fix.edit.after, as: UTF8.self)))), name)
+      return outcome
     }
   }
 

@@ -19,7 +19,7 @@ import Testing
   private static let faultsPerDesign = 100
 
   @Test func `a design that passes holds under any one fault`() {
-    Law.check(Sweep.seeds(300), minimumPercent: 30) { seed in
+    Law.check(Sweep.designs(300), minimumPercent: 30) { seed in
       let (deployment, text) = try Self.design(seed: seed)
       return try Self.checkPass(of: deployment, text, seed: seed)
     }
@@ -27,7 +27,7 @@ import Testing
 
   /// A tolerated fault must not stand for one that the same entry does not accept.
   @Test func `a design that passes by a tolerance holds under any one fault`() {
-    Law.check(Sweep.seeds(300, small: 9), minimumPercent: 30) { seed in
+    Law.check(Sweep.designs(300, small: 9), minimumPercent: 30) { seed in
       let text = seed % 3 == 2 ? RandomWorkflow.text(seed: seed) : Self.impatient(seed: seed)
       var graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph, "\(text)")
       var generator = SeededGenerator(seed: seed).fork(label: "under")

@@ -10,14 +10,14 @@ import Testing
 /// Method: random schedules of the bench are narrated in the lab. Each set or count in a sentence is worked out again
 /// from the bench's own record of messages and states, which shares no code with the narrators.
 @Suite struct NarrationTests {
-  @Test(arguments: BenchKind.allCases)
+  @Test(arguments: Sweep.table(BenchKind.allCases))
   func `every set and count of a sentence is what the machine used`(_ kind: BenchKind) throws {
     let setOrCount = try NSRegularExpression(
       pattern:
         #"(\d|\b[A-G]) and (\w\d|broker|[A-G]\b|\d more)|\d of \d|\d (entr|uncom|unused|member|working|bookie)|a majority has s|on a majority|every member"#
     )
     let claims = SentenceClaim.all[kind] ?? []
-    Law.check(Sweep.seeds(200, from: 1).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
+    Law.check(Sweep.seeds(200, from: 1, small: 1).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
       let report = try Self.order(kind, seed: seed).carryOut(crew: OneByOne()) { _ in true }
       let graph = try #require(try Lab.load(BenchRecipe(replaying: report), file: "log").graph)
       let session = LabSession(graph, .calm(of: graph), RunOptions())

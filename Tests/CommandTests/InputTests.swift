@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program reads files and folders as bad as people and machines can make them; every one must end in
@@ -164,10 +165,13 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    "", "\u{FEFF}", "\0\0\0", "# only a comment\n", "a: &a [*a, *a]\n", "name: x\n---\nname: y\n",
-    "name: \u{1B}[2J\nnodes: {}\n", "nodes: {}\n", "just text", "[1, 2]", "<<: {a: 1}\n", "name: !!python/object x\n",
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        "", "\u{FEFF}", "\0\0\0", "# only a comment\n", "a: &a [*a, *a]\n", "name: x\n---\nname: y\n",
+        "name: \u{1B}[2J\nnodes: {}\n", "nodes: {}\n", "just text", "[1, 2]", "<<: {a: 1}\n",
+        "name: !!python/object x\n",
+      ], small: 4))
   func malformedTextEndsInADiagnostic(_ text: String) throws {
     let folder = try Folder()
     try folder.write("bad.yaml", text)

@@ -186,13 +186,14 @@ import Tracing
   }
 
   /// A bookmark follows an event in the protocol's own words, which may change, so only its branch is compared.
-  @Test(arguments: [
-    ("0.4.0", "raft-eba0a1baec9341f6", "--protocol raft"),
-    ("0.4.0", "kafka-2af35448870ee79d", "--protocol kafka --set elr=off --weaken truncation=none"),
-    ("0.4.0", "raft-persist_vote-R-I7.json-861491ad3bc1e899", "logruns/raft-persist_vote-R-I7.json"),
-    ("0.5.0", "raft-figure-8-1f8d992a207192c5", "raft-figure-8"),
-    ("0.5.0", "virtual_log-ceb0491b2fe01f49", "--protocol virtual_log"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("0.4.0", "raft-eba0a1baec9341f6", "--protocol raft"),
+      ("0.4.0", "kafka-2af35448870ee79d", "--protocol kafka --set elr=off --weaken truncation=none"),
+      ("0.4.0", "raft-persist_vote-R-I7.json-861491ad3bc1e899", "logruns/raft-persist_vote-R-I7.json"),
+      ("0.5.0", "raft-figure-8-1f8d992a207192c5", "raft-figure-8"),
+      ("0.5.0", "virtual_log-ceb0491b2fe01f49", "--protocol virtual_log"),
+    ]))
   func aLogFindsItsSession(release: String, name: String, arguments: String) throws {
     let stored = try StoredFiles(release)
     let folder = "state/headway/sessions"

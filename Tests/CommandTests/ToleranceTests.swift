@@ -47,10 +47,12 @@ import Testing
     #expect(typed.output == clean.output && typed.messages.isEmpty, "\(typed.messages)")
   }
 
-  @Test(arguments: [
-    "zoom = 1.5", "since = 2027-01-31 10:00:00", "pane = {left = [1, 2], title = '}'}", "motd = '''\na = 1\n'''",
-    "[[plugin]]\nname = 'a'\n[[plugin]]\nname = 'b'", "theme = 'sepia'", "[keys]\nfly = 'F'", "rules.HW899 = 'off'",
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        "zoom = 1.5", "since = 2027-01-31 10:00:00", "pane = {left = [1, 2], title = '}'}", "motd = '''\na = 1\n'''",
+        "[[plugin]]\nname = 'a'\n[[plugin]]\nname = 'b'", "theme = 'sepia'", "[keys]\nfly = 'F'", "rules.HW899 = 'off'",
+      ], small: 2))
   func `a setting of a later version is a warning`(setting: String) throws {
     let rules = "\n[rules]\nHW202 = 'off'"
     try folder.write("naive.yaml", Designs.naive)

@@ -135,7 +135,7 @@ import Testing
     #expect(terminal.screen.text.contains(/resume after \d+ms +≠ resume after 9s/))
   }
 
-  @Test(arguments: [(160, 48), (80, 24)], Set(recoveries.map(\.name)).sorted())
+  @Test(arguments: Sweep.table([(160, 48), (80, 24)], small: 2), Set(recoveries.map(\.name)).sorted())
   func `the lanes are visible`(size: (columns: Int, rows: Int), name: String) throws {
     let folder = try Folder()
     let terminal = try open(["--protocol", name], in: folder, columns: size.columns, rows: size.rows)

@@ -50,7 +50,9 @@ import Testing
     #expect(try [whole, single].map { try coupling($0).graph.usualLoad.count } == [2, 1])
   }
 
-  @Test(arguments: 1...200 as ClosedRange<UInt64>) func workReachesEveryRandomSystem(seed: UInt64) throws {
+  @Test(arguments: Sweep.table(1...200 as ClosedRange<UInt64>, small: 66)) func workReachesEveryRandomSystem(
+    seed: UInt64
+  ) throws {
     #expect(try !coupling(RandomSystem.text(seed: seed)).exposure.effects.isEmpty)
   }
 }

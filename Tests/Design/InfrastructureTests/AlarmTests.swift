@@ -93,11 +93,13 @@ struct AlarmTests {
     try expect(reason, of: template(computing: expression).replacing("Threshold: 0", with: "Threshold: \(threshold)"))
   }
 
-  @Test(arguments: [
-    ("FILL(m1, 0) + m10", true), ("m1 > 0", true), ("IF(m1 + m10 >= 1, 5, 0)", true), ("m1 * 0", false),
-    ("m1 - m1", false), ("m1 + 1", false), ("m1 >= 0", false), ("m1 < 0", false), ("IF(m1 > 0, 0, 1)", false),
-    ("RATE(m1) > 0", false), ("m1 * 100", true), ("2*m1", true), ("m1 * m10", false), ("m1 * -1", false),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("FILL(m1, 0) + m10", true), ("m1 > 0", true), ("IF(m1 + m10 >= 1, 5, 0)", true), ("m1 * 0", false),
+        ("m1 - m1", false), ("m1 + 1", false), ("m1 >= 0", false), ("m1 < 0", false), ("IF(m1 > 0, 0, 1)", false),
+        ("RATE(m1) > 0", false), ("m1 * 100", true), ("2*m1", true), ("m1 * m10", false), ("m1 * -1", false),
+      ], small: 4))
   func `metric math that is not understood does not count`(_ expression: String, _ isUnderstood: Bool) throws {
     let text = template(computing: expression)
     let reason = isUnderstood ? "" : "not verified"

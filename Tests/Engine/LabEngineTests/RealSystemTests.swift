@@ -26,7 +26,7 @@ import Testing
     try graph(String(contentsOf: Self.fixtures.appendingPathComponent(file), encoding: .utf8))
   }
 
-  @Test(arguments: cases) func aDesignEndsAsItsSourceSays(file: String) throws {
+  @Test(arguments: Sweep.table(cases, small: 42)) func aDesignEndsAsItsSourceSays(file: String) throws {
     let (loaded, graph) = try design(file)
     #expect(!graph.scenarios.isEmpty)
     for scenario in graph.scenarios {

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import LabTesting
 import Results
 import SpanChecking
 import Testing
@@ -20,13 +21,15 @@ import Testing
     return try observe(design, "shop server POST 0-99" + outline.joined(), isComplete: true)
   }
 
-  @Test(arguments: [
-    "sql.conn.prepare \(a)", "db.Prepare \(a)", "prepare+INSERT \(a)", "mysqli_prepare \(a)", "PDO::prepare \(a) !",
-    "INSERT+a \(a) db.operation.name=prepare", "PDOStatement::fetchAll \(a)", "sql.conn.prepare", "sql.rows",
-    "sql.conn.reset_session", "sql.conn.begin_tx", "PDO::__construct", "PDO::beginTransaction", "pool.acquire",
-    "sql:rows_next", "PDO::lastInsertId", "ResultSet.next", "java.sql.Connection.prepareStatement \(a)",
-    "mysqli_stmt::prepare \(a)", "sql-conn-prepare \(a)", "Store.prepare \(a) db.operation.name=prepare",
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        "sql.conn.prepare \(a)", "db.Prepare \(a)", "prepare+INSERT \(a)", "mysqli_prepare \(a)", "PDO::prepare \(a) !",
+        "INSERT+a \(a) db.operation.name=prepare", "PDOStatement::fetchAll \(a)", "sql.conn.prepare", "sql.rows",
+        "sql.conn.reset_session", "sql.conn.begin_tx", "PDO::__construct", "PDO::beginTransaction", "pool.acquire",
+        "sql:rows_next", "PDO::lastInsertId", "ResultSet.next", "java.sql.Connection.prepareStatement \(a)",
+        "mysqli_stmt::prepare \(a)", "sql-conn-prepare \(a)", "Store.prepare \(a) db.operation.name=prepare",
+      ], small: 7))
   func `a span that runs no statement is skipped, and not counted as mapped`(_ span: String) throws {
     let system = try observed([span, "db \(Self.a)", "db \(Self.b)"])
     #expect(system.verdict == .pass && system.findings == [] && system.report.spans?.mapped == 3)
@@ -88,20 +91,22 @@ import Testing
     #expect(try observed(lines).verdict == .pass)
   }
 
-  @Test(arguments: [
-    ("a SAVEPOINT+s b ROLLBACK+TO+s", Verdict.fail), ("a SAVEPOINT+s b ROLLBACK+WORK+TO+SAVEPOINT+S b", .pass),
-    ("a SAVEPOINT+s b RELEASE+s", .pass), ("a b SAVEPOINT+s ROLLBACK+TO+s b", .fail),
-    ("a SAVEPOINT+s b ROLLBACK+TO+s b ROLLBACK+TO+s b", .pass),
-    ("SAVEPOINT+s a SAVEPOINT+t b ROLLBACK+TO+s a b", .pass),
-    ("a SAVEPOINT+s SAVEPOINT+t b RELEASE+SAVEPOINT+t ROLLBACK+TO+s", .fail),
-    ("SAVEPOINT+s a SAVEPOINT+s b ROLLBACK+TO+s b", .pass),
-    ("SAVEPOINT+s a SAVEPOINT+s RELEASE+s ROLLBACK+TO+s b", .fail),
-    ("a SAVE+TRANSACTION+[s] b ROLLBACK+TRAN+s b", .pass), ("BEGIN+TRAN+t a b ROLLBACK+TRAN+t a b", .pass),
-    ("a SAVEPOINT+s;INSERT+INTO+b;ROLLBACK+TO+s b", .pass), ("a SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
-    ("a b ROLLBACK+TO+s", .inconclusive), ("a SAVEPOINT+s? b SAVEPOINT+s? ROLLBACK+TO+s?", .inconclusive),
-    ("a SAVEPOINT+? b ROLLBACK+TO+? SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
-    ("SAVEPOINT+s COMMIT a b ROLLBACK+TO+s", .inconclusive),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("a SAVEPOINT+s b ROLLBACK+TO+s", Verdict.fail), ("a SAVEPOINT+s b ROLLBACK+WORK+TO+SAVEPOINT+S b", .pass),
+        ("a SAVEPOINT+s b RELEASE+s", .pass), ("a b SAVEPOINT+s ROLLBACK+TO+s b", .fail),
+        ("a SAVEPOINT+s b ROLLBACK+TO+s b ROLLBACK+TO+s b", .pass),
+        ("SAVEPOINT+s a SAVEPOINT+t b ROLLBACK+TO+s a b", .pass),
+        ("a SAVEPOINT+s SAVEPOINT+t b RELEASE+SAVEPOINT+t ROLLBACK+TO+s", .fail),
+        ("SAVEPOINT+s a SAVEPOINT+s b ROLLBACK+TO+s b", .pass),
+        ("SAVEPOINT+s a SAVEPOINT+s RELEASE+s ROLLBACK+TO+s b", .fail),
+        ("a SAVE+TRANSACTION+[s] b ROLLBACK+TRAN+s b", .pass), ("BEGIN+TRAN+t a b ROLLBACK+TRAN+t a b", .pass),
+        ("a SAVEPOINT+s;INSERT+INTO+b;ROLLBACK+TO+s b", .pass), ("a SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
+        ("a b ROLLBACK+TO+s", .inconclusive), ("a SAVEPOINT+s? b SAVEPOINT+s? ROLLBACK+TO+s?", .inconclusive),
+        ("a SAVEPOINT+? b ROLLBACK+TO+? SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
+        ("SAVEPOINT+s COMMIT a b ROLLBACK+TO+s", .inconclusive),
+      ], small: 4))
   func `a rollback to a savepoint undoes what followed it`(_ script: String, _ verdict: Verdict) throws {
     let lines = (script + " COMMIT").split(separator: " ").map { "db sql=\($0.count == 1 ? "INSERT+INTO+" : "")\($0)" }
     #expect(try observed(lines, steps: "{tx: [{write: a}, {write: b}], dedup: false}").verdict == verdict)

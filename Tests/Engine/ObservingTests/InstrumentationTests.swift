@@ -40,7 +40,7 @@ import Testing
     (["\(system.verdict)"] + system.findings).joined(separator: " ")
   }
 
-  @Test(arguments: recordings)
+  @Test(arguments: Sweep.table(recordings))
   func `the verdict is right, or says that the spans do not show enough`(
     _ name: String, _ plain: String, _ complete: String
   ) throws {
@@ -49,10 +49,11 @@ import Testing
     try Recording(name).checkUnderDamage()
   }
 
-  @Test(arguments: [
-    "confluent-killed-after-effect", "kafka-python-raises-after-effect", "sqs-boto3sqs-raises-after-effect",
-    "kafka-python-healthy", "sqs-botocore-healthy",
-  ])
+  @Test(
+    arguments: Sweep.table([
+      "confluent-killed-after-effect", "kafka-python-raises-after-effect", "sqs-boto3sqs-raises-after-effect",
+      "kafka-python-healthy", "sqs-botocore-healthy",
+    ]))
   func `a business key ties work outside a delivery to its order`(_ name: String) throws {
     #expect(try Recording(name).observed().gaps.contains("outside a delivery"))
     let keyed = Recording(name, adding: Self.key)

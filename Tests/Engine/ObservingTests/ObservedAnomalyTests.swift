@@ -1,4 +1,5 @@
 import Checking
+import LabTesting
 import Results
 import SpanChecking
 import Testing
@@ -113,12 +114,13 @@ import Testing
     #expect(try observe(worker("{tx: [{write: mail}], dedup: false}"), outline, isComplete: true).findings == findings)
   }
 
-  @Test(arguments: [
-    ("", "STUCK jobs"), ("\n  worker consumer process 2-9 to=jobs !", "STUCK jobs"), (" offset=8", "LOST jobs"),
-    ("\n  worker consumer process 2-9 to=jobs", "LOST jobs"),
-    ("\n  worker consumer receive 2-9 to=jobs messaging.operation=receive scope=pika", "LOST jobs"),
-    ("\n  worker consumer process 2-9 to=jobs\n    worker internal mail 3-4", "PARTIAL worker"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("", "STUCK jobs"), ("\n  worker consumer process 2-9 to=jobs !", "STUCK jobs"), (" offset=8", "LOST jobs"),
+      ("\n  worker consumer process 2-9 to=jobs", "LOST jobs"),
+      ("\n  worker consumer receive 2-9 to=jobs messaging.operation=receive scope=pika", "LOST jobs"),
+      ("\n  worker consumer process 2-9 to=jobs\n    worker internal mail 3-4", "PARTIAL worker"),
+    ]))
   func `missing work needs the promise`(_ rest: String, _ finding: String) throws {
     let design = worker("{effect: mail}, {effect: bill}")
     let outline = "web producer send 0-1 to=jobs" + rest + Self.healthy

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import LabTesting
 import Results
 import SpanChecking
 import Testing
@@ -19,7 +20,7 @@ import Testing
     #expect(system.report.spans?.triggers == charges && system.report.spans?.open == 0)
   }
 
-  @Test(arguments: doubled, [false, true])
+  @Test(arguments: Sweep.table(doubled, small: 1), [false, true])
   func `the orders that were charged twice are named, and a run fits`(_ name: String, _ isComplete: Bool) throws {
     let charged = try Recording(name).text(of: "effects.txt").split(separator: "\n").filter { $0.contains("charge") }
       .compactMap { $0.firstMatch(of: /[0-9a-f]{32}/).map { String($0.output) } }
@@ -42,7 +43,7 @@ import Testing
     #expect(keyed.report.spans?.evidence.map(\.count) == [2, 2] && keyed.report.spans?.triggers == 30)
   }
 
-  @Test(arguments: healthy + doubled + ["http-client-retries"])
+  @Test(arguments: Sweep.table(healthy + doubled + ["http-client-retries"]))
   func `order, copies and spilling change nothing, and losses add no error`(_ name: String) throws {
     try Recording(name).checkUnderDamage()
   }

@@ -44,9 +44,10 @@ import Testing
     Set(try violations(text).filter { $0.faults.allSatisfy(\.isHold) }.map(\.code))
   }
 
-  @Test(arguments: [
-    (52, [.dup, .stale]), (54, [.dup, .stale]), (56, [.stale]), (58, [.stale]), (60, [AnomalyCode.diverge]),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      (52, [.dup, .stale]), (54, [.dup, .stale]), (56, [.stale]), (58, [.stale]), (60, [AnomalyCode.diverge]),
+    ]))
   func `a reported race needs neither its scenario nor a fault`(number: Int, codes: [AnomalyCode]) throws {
     #expect(try Self.races(Self.fixture(number)) == Set(codes))
   }

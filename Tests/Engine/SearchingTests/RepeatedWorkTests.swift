@@ -1,5 +1,6 @@
 import GraphNodes
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -40,10 +41,11 @@ struct RepeatedWorkTests {
     #expect(large.isComplete && large.tally.omissions[.counterValue] > 0)
   }
 
-  @Test(arguments: [
-    "{read: stock, is: {15: [{effect: prize}]}}",
-    "{write: stock, from: [15], else: [{stop: no}]}, {effect: prize}",
-  ])
+  @Test(
+    arguments: Sweep.table([
+      "{read: stock, is: {15: [{effect: prize}]}}",
+      "{write: stock, from: [15], else: [{stop: no}]}, {effect: prize}",
+    ]))
   func `a race at a value that only the other side tests is found`(steps: String) throws {
     let text = counter(to: 30, buyer: "{effect: visit}, \(steps)", expect: "{exclusive: [[visit, prize]]}")
     let found = try search(text) { $0.faults = 0 }.findings

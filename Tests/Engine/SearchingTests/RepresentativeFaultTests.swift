@@ -31,7 +31,7 @@ import Testing
     """,
   ]
 
-  @Test(arguments: designs) func representativesFindWhatAllFaultsFind(design: String) throws {
+  @Test(arguments: Sweep.table(designs)) func representativesFindWhatAllFaultsFind(design: String) throws {
     let loaded = try graph(design).loaded
     let (whole, reduced) = (Lab.check(loaded, Self.every), Lab.check(loaded, Self.few))
     let (all, few) = (try #require(whole.search), try #require(reduced.search))
@@ -44,7 +44,9 @@ import Testing
   }
 
   /// Without long outages, since only the run of one shows whether it has to be repeated with a short length.
-  @Test(arguments: designs) func `every fault is either run or counted as represented`(design: String) throws {
+  @Test(arguments: Sweep.table(designs)) func `every fault is either run or counted as represented`(design: String)
+    throws
+  {
     let loaded = try graph("max_outage: 5s\n" + design).loaded
     let few = try #require(Lab.check(loaded, Self.few).search)
     #expect(few.represented > 0 && few.runs + few.represented == Lab.check(loaded, Self.every).search?.runs)

@@ -90,7 +90,7 @@ import Testing
 
   /// Seed 1 has a variant that different faults show in different shards.
   @Test func `shards of a design with rows find what one search finds`() {
-    let cases = Sweep.seeds(40, small: 2).flatMap { seed in [nil, 0, 60].map { (seed, $0 as Int?) } }
+    let cases = Sweep.seeds(40, small: 2).flatMap { seed in Sweep.table([60, 0, nil]).map { (seed, $0 as Int?) } }
     Law.check(cases, minimumPercent: 100) { seed, optionalRuns in
       let loaded = load(seed == 0 ? Self.shop : RandomStates.text(seed: seed, isTiny: true))
       let options = options(optionalRuns == nil ? .full : .faults, optionalRuns: optionalRuns)

@@ -1,5 +1,6 @@
 import EngineTesting
 import GraphNodes
+import LabTesting
 import Primitives
 import ProgressGraph
 import Properties
@@ -91,7 +92,7 @@ import Testing
 
   // MARK: Actions
 
-  @Test(arguments: ["naive-checkout.yaml", "checkout/queue-entry.yaml"], LogChoice.allCases)
+  @Test(arguments: Sweep.table(["naive-checkout.yaml", "checkout/queue-entry.yaml"], small: 1), LogChoice.allCases)
   func `no action of a saved failure can be left out`(name: String, logs: LogChoice) throws {
     let loaded = try Files.load(name)
     let graph = try #require(loaded.graph)

@@ -112,7 +112,7 @@ import Testing
     #expect(new.changes(since: saved).count == 7 && new.history.bookmarks.count == 1)
   }
 
-  @Test(arguments: 0..<7) func aSavedRunComesToItsOutcome(branch: Int) throws {
+  @Test(arguments: Sweep.table(0..<7, small: 2)) func aSavedRunComesToItsOutcome(branch: Int) throws {
     var old = try practised()
     old.switchBranch(to: branch)
     var file = try #require(old.recorded(of: loaded))

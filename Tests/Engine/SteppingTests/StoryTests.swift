@@ -2,6 +2,7 @@ import Checking
 import EngineTesting
 import Explaining
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Remedies
 import Reporting
@@ -110,13 +111,14 @@ import Tracing
     #expect(chain.links.map { run.trace[$0.position].verb } == verbs)
   }
 
-  @Test(arguments: [
-    ("invoice-sweep/lock-with-a-lease", AnomalyCode.dup, TraceEvent.Verb.lockExpired, true),
-    ("job-table/claim-only", .stuck, .writeRefused, true),
-    ("order-cancellation/check-then-ship", .diverge, .movedRow, true),
-    ("agent-swarm/blackboard", .stuck, .published, true),
-    ("trip-booking/events-one-is-deaf", .saga, .delivered, false),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("invoice-sweep/lock-with-a-lease", AnomalyCode.dup, TraceEvent.Verb.lockExpired, true),
+      ("job-table/claim-only", .stuck, .writeRefused, true),
+      ("order-cancellation/check-then-ship", .diverge, .movedRow, true),
+      ("agent-swarm/blackboard", .stuck, .published, true),
+      ("trip-booking/events-one-is-deaf", .saga, .delivered, false),
+    ]))
   func `the library's failures have their deciding events`(
     name: String, code: AnomalyCode, verb: TraceEvent.Verb, decides: Bool
   ) throws {

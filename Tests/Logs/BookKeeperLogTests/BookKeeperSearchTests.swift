@@ -1,4 +1,5 @@
 import BookKeeperLog
+import LabTesting
 import LogBench
 import Primitives
 import Testing
@@ -45,18 +46,19 @@ import Testing
   }
 
   /// The shortest violation that each rule's absence allows, at the smallest sizes that show it.
-  @Test(arguments: [
-    (sizes(2, 2, 2, 1), ("fencing_on", "off"), [.appends: 1], "B-I1"),
-    (sizes(2, 2, 2, 1), ("fence_unknown_ledger", "off"), [.appends: 1], "B-I1"),
-    (sizes(2, 2, 2, 1), ("recovery_negative_threshold", "1"), [.appends: 1], "B-I1"),
-    (sizes(1, 1, 1, 1), ("chain_close_first", "off"), [.appends: 2, .reconfigurations: 1], "S-2"),
-    (sizes(1, 1, 1, 1), ("metadata_cas", "off"), [.appends: 2, .reconfigurations: 1], "B-I7"),
-    (sizes(3, 2, 2, 2), ("drop_failed_acks", "off"), [.appends: 1, .reconfigurations: 1], "B-I3"),
-    (
-      sizes(2, 1, 1, 1) + [("auto_recovery", "on")], ("replicate_before_cas", "off"),
-      [.appends: 1, .reconfigurations: 2], "B-I3"
-    ),
-  ] as [(Knobs, (String, String), [Budget: Int], String)])
+  @Test(
+    arguments: [
+      (sizes(2, 2, 2, 1), ("fencing_on", "off"), [.appends: 1], "B-I1"),
+      (sizes(2, 2, 2, 1), ("fence_unknown_ledger", "off"), [.appends: 1], "B-I1"),
+      (sizes(2, 2, 2, 1), ("recovery_negative_threshold", "1"), [.appends: 1], "B-I1"),
+      (sizes(1, 1, 1, 1), ("chain_close_first", "off"), [.appends: 2, .reconfigurations: 1], "S-2"),
+      (sizes(1, 1, 1, 1), ("metadata_cas", "off"), [.appends: 2, .reconfigurations: 1], "B-I7"),
+      (sizes(3, 2, 2, 2), ("drop_failed_acks", "off"), [.appends: 1, .reconfigurations: 1], "B-I3"),
+      (
+        sizes(2, 1, 1, 1) + [("auto_recovery", "on")], ("replicate_before_cas", "off"),
+        [.appends: 1, .reconfigurations: 2], "B-I3"
+      ),
+    ] as [(Knobs, (String, String), [Budget: Int], String)])
   func `a rule left out is found`(sizes: Knobs, weak: (String, String), limits: [Budget: Int], law: String) throws {
     let clients = ["drop_failed_acks", "replicate_before_cas"].contains(weak.0) ? 1 : 2
     let finding = try Self.finding(.exhaustive, sizes, weak: [weak], clients: clients, limits)
@@ -70,11 +72,13 @@ import Testing
     .pauses: 1, .drops: 3, .duplicates: 3, .partitions: 2,
   ]
 
-  @Test(arguments: [
-    [], sizes(5, 4, 3, 2), sizes(4, 2, 2, 2), sizes(3, 3, 3, 2) + [("pre_append", "on")],
-    sizes(5, 5, 3, 2) + [("inflight", "2"), ("pre_append", "on")], sizes(5, 3, 3, 2) + [("auto_recovery", "on")],
-    sizes(5, 3, 2, 2) + [("auto_recovery", "on")],
-  ] as [Knobs])
+  @Test(
+    arguments: Sweep.table(
+      [
+        [], sizes(5, 4, 3, 2), sizes(4, 2, 2, 2), sizes(3, 3, 3, 2) + [("pre_append", "on")],
+        sizes(5, 5, 3, 2) + [("inflight", "2"), ("pre_append", "on")], sizes(5, 3, 3, 2) + [("auto_recovery", "on")],
+        sizes(5, 3, 2, 2) + [("auto_recovery", "on")],
+      ] as [Knobs], small: 2))
   func `the sound protocol breaks nothing under all faults, and gets work done`(settings: Knobs) throws {
     let finding = try Self.finding(.seeds(12), settings, clients: 3, Self.everything)
     #expect(finding.verdict == .pass && finding.acknowledging > 3, "\(String(describing: finding.violation))")

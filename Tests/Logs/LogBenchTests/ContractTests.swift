@@ -1,3 +1,4 @@
+import LabTesting
 import LogBench
 import Primitives
 import Testing
@@ -36,7 +37,7 @@ import Testing
     return (complaints, answers)
   }
 
-  @Test(arguments: BenchKind.allCases) func `what clients see is what a log without a protocol may show`(
+  @Test(arguments: Sweep.table(BenchKind.allCases)) func `what clients see is what a log without a protocol may show`(
     _ kind: BenchKind
   ) throws {
     let (complaints, answers) = try Self.complaints(Self.order(kind), seeds: 16)

@@ -1,5 +1,6 @@
 import ClusterModel
 import Exploration
+import LabTesting
 import LogContract
 import LogPictures
 import LogViews
@@ -63,7 +64,9 @@ import Testing
     script: "docs/stories/corfu-hole.steps", breaks: [],
     control: ["client: b is acknowledged at 2", "A2: hole time-out", "A2 reads · at 1", "A2 reads b at 2"])
 
-  @Test(arguments: cards) func `a rule left out breaks what its card says`(_ card: Card) throws { try card.check() }
+  @Test(arguments: Sweep.table(cards, small: 3)) func `a rule left out breaks what its card says`(_ card: Card) throws {
+    try card.check()
+  }
 
   /// A run ends at the first broken invariant, which is the protocol's own. Here it goes on until a client can tell.
   @Test(arguments: [("Q-A1", "C6"), ("Q-A5", "C6"), ("Q-A6", "C2")])

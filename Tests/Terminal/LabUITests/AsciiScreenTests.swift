@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import Reporting
 import Results
 import Screen
@@ -10,7 +11,7 @@ import Testing
 /// In everything that is drawn with the ASCII set, no cell holds anything else, whatever names a file
 /// has. `LabTerminalTests` looks at the bytes of the real program.
 @Suite struct AsciiScreenTests {
-  @Test(arguments: ScreenSizeTests.sizes)
+  @Test(arguments: Sweep.table(ScreenSizeTests.sizes, small: 1))
   func everyScreenIsAscii(width: Int, height: Int) throws {
     var opened = try Checkout.state(step: 31, width: width, height: height, glyphs: .ascii)
     opened.history.events[0].key = "schläft ☾ 眠"

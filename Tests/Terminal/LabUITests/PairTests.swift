@@ -35,7 +35,9 @@ import Testing
     return (state, sessions[0])
   }
 
-  @Test(arguments: pairs) func equalNamesShareAColumnAndNoLineCrossesABox(own: String, other: String) throws {
+  @Test(arguments: Sweep.table(pairs)) func equalNamesShareAColumnAndNoLineCrossesABox(own: String, other: String)
+    throws
+  {
     var state = try Self.lab((own, other)).state
     for (width, height) in [(40, 10), (60, 16), (80, 24), (120, 35), (160, 48)] {
       _ = update(&state, .input(.resized(width: width, height: height)))

@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import LabUI
 import Primitives
 import ProgressGraph
@@ -41,7 +42,7 @@ import Tracing
     "1s", "steps", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic", "memory",
   ])
 
-  @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs, .story].contains($0) })
+  @Test(arguments: Sweep.table(Pane.allCases.filter { ![.time, .problems, .runs, .story].contains($0) }))
   func theTwinHasEveryFact(pane: Pane) throws {
     let loaded = Lab.load(Array(Self.text.utf8), file: "shop.yaml")
     let graph = try #require(loaded.graph)

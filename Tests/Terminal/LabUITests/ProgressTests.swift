@@ -73,15 +73,17 @@ import Tracing
     #expect(missing.isEmpty, "\(text)", sourceLocation: sourceLocation)
   }
 
-  @Test(arguments: [
-    worker("trigger: jobs,"), worker("trigger: jobs, ack: before,"), worker("trigger: jobs, ack: fetch,"),
-    worker("trigger: jobs, work: durable,"), worker("trigger: jobs,", middle: "{checkpoint: half}"),
-    worker("trigger: jobs,", start: "{publish: jobs}"), worker(start: "{call: worker, await: false}"),
-    worker(start: "{call: worker}"), worker(start: "{call: worker, retry: 2}"),
-    worker(start: "{call: worker, reliable: true}"), worker("work: durable,", start: "{call: worker}"),
-    worker("engine: temporal,", start: "{call: worker, reliable: true}", middle: "{wait: 5s}"),
-    worker("trigger: jobs,") + "\nchannels: {jobs: {kind: queue, max_deliveries: 1}}",
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        worker("trigger: jobs,"), worker("trigger: jobs, ack: before,"), worker("trigger: jobs, ack: fetch,"),
+        worker("trigger: jobs, work: durable,"), worker("trigger: jobs,", middle: "{checkpoint: half}"),
+        worker("trigger: jobs,", start: "{publish: jobs}"), worker(start: "{call: worker, await: false}"),
+        worker(start: "{call: worker}"), worker(start: "{call: worker, retry: 2}"),
+        worker(start: "{call: worker, reliable: true}"), worker("work: durable,", start: "{call: worker}"),
+        worker("engine: temporal,", start: "{call: worker, reliable: true}", middle: "{wait: 5s}"),
+        worker("trigger: jobs,") + "\nchannels: {jobs: {kind: queue, max_deliveries: 1}}",
+      ], small: 3))
   func `a crash at any step does what the map has said`(design: String) throws {
     var run = try session(design)
     let (graph, node) = (run.graph, try #require(run.graph.node(named: "worker")))

@@ -1,3 +1,4 @@
+import LabTesting
 import Screen
 import Testing
 
@@ -12,7 +13,7 @@ import Testing
   ]
 
   /// Method: every pane, every menu and both prompts at each size, entered at that size and shrunk to from a large one.
-  @Test(arguments: sizes)
+  @Test(arguments: Sweep.table(sizes, small: 1))
   func everythingIsDrawn(width: Int, height: Int) throws {
     let keys = ["", ":", "?", "f", "S", "B", "e", "O", "P", "y", "/a", "t1"]
     for (first, last) in [((width, height), (width, height)), ((160, 48), (width, height))] {
@@ -32,7 +33,7 @@ import Testing
     }
   }
 
-  @Test(arguments: sizes)
+  @Test(arguments: Sweep.table(sizes, small: 6))
   func theGalleryIsDrawn(width: Int, height: Int) {
     for text in ["", "?", "/box"] {
       var state = GalleryTests.state()

@@ -25,7 +25,7 @@ import Testing
     Lab.load(Array(try #require(TextFile.read(Repository.path("Graphs/" + name))).utf8), file: name)
   }
 
-  @Test(arguments: designs)
+  @Test(arguments: Sweep.table(designs, small: 1))
   func `the map has the selected line at 80x24, and the whole story at 120x35`(name: String) throws {
     let loaded = try load(name)
     let graph = try #require(loaded.graph)

@@ -27,7 +27,7 @@ import Testing
 
   @Test func whatIsKnownPassesAndIsCountedInEveryFormat() throws {
     let folder = try folder()
-    for format in Self.formats {
+    for format in Sweep.table(Self.formats) {
       let run = try run(["check", "naive.yaml", "--baseline", "known.json", "--format", format], in: folder)
       #expect(run.status == 0, "\(format)")
       let listed = ["junit", "markdown"].contains(format) ? "already listed in the baseline" : "known"

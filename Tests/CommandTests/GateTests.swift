@@ -47,7 +47,7 @@ import Testing
   @Test func `a failure that needs less than before fails in every format, and after a merge`() throws {
     try edit(Self.mail, to: Self.alwaysDoubled)
     for number in 1...2 { _ = try run(Self.gate + ["--shard", "\(number)/2", "--output", "\(number).json"]) }
-    for format in ["text", "json", "sarif", "junit", "github", "markdown", "concise"] {
+    for format in Sweep.table(["text", "json", "sarif", "junit", "github", "markdown", "concise"]) {
       let check = try run(Self.gate + ["--format", format])
       #expect(check.status == 1 && check.output.contains("was: after a crash; now: always"), "\(check.output)")
       #expect(try run(["merge", "1.json", "2.json", "--format", format]).output == check.output)

@@ -17,9 +17,11 @@ struct LoadCommandTests {
     """
 
   @Test func publishedFailuresComeOutAsReported() throws {
-    let report = try JSONReport(
-      Program.run(["check", Repository.path("Tests/Fixtures/load"), "--faults", "0", "--format", "json"]).output)
-    #expect(report.graphs.count == 10)
+    let folder = Repository.path("Tests/Fixtures/load")
+    let names = try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasSuffix(".yaml") }.sorted()
+    let files = Sweep.table(names).map { "\(folder)/\($0)" }
+    let report = try JSONReport(Program.run(["check"] + files + ["--faults", "0", "--format", "json"]).output)
+    #expect(names.count == 10 && report.graphs.count == files.count)
     for (position, file) in report.files.enumerated() {
       #expect(report.list("scenarios", ofGraph: position).map { $0["passed"] as? Bool } == [true], "\(file)")
     }

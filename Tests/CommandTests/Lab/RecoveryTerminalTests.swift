@@ -148,8 +148,8 @@ import Testing
   private static let stories = Repository.path("docs/stories")
 
   @Test func `every story ends as on the bench, and explains itself in five lines`() throws {
-    for name in try FileManager.default.contentsOfDirectory(atPath: Self.stories).sorted()
-    where name.hasSuffix(".steps") {
+    let names = try FileManager.default.contentsOfDirectory(atPath: Self.stories).filter { $0.hasSuffix(".steps") }
+    for name in Sweep.table(names.sorted()) {
       let path = "\(Self.stories)/\(name)"
       let command = try String(contentsOfFile: path, encoding: .utf8).prefix { $0 != "\n" }.split(separator: " ")
       let bench = try Program.run(command.dropFirst(2).map(String.init) + ["--script", path, "--quiet"])

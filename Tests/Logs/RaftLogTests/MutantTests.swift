@@ -68,13 +68,15 @@ import Testing
     #expect(withCommits >= Sweep.count(76) && withElections >= Sweep.count(51) && withReads >= Sweep.count(26))
   }
 
-  @Test(arguments: [
-    [("pre_vote", "on")], [("check_quorum", "on")], [("pre_vote", "on"), ("check_quorum", "on")],
-    [("pipelining", "off")], [("leader_fsync_before_append_entries", "on")], [("noop_on_election", "off")],
-    [("election_quorum", "3"), ("replication_quorum", "2")], [("replication", "pull")],
-    [("replication", "pull"), ("check_quorum", "on")], [("snapshot_entries", "1")],
-    [("snapshot_entries", "2"), ("replication", "pull")],
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        [("pre_vote", "on")], [("check_quorum", "on")], [("pre_vote", "on"), ("check_quorum", "on")],
+        [("pipelining", "off")], [("leader_fsync_before_append_entries", "on")], [("noop_on_election", "off")],
+        [("election_quorum", "3"), ("replication_quorum", "2")], [("replication", "pull")],
+        [("replication", "pull"), ("check_quorum", "on")], [("snapshot_entries", "1")],
+        [("snapshot_entries", "2"), ("replication", "pull")],
+      ], small: 3))
   func `settings that weaken nothing break nothing`(knobs: [(String, String)]) {
     var withCommits = 0
     Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
@@ -87,10 +89,11 @@ import Testing
   }
 
   @Test(
-    arguments: [
-      [], [("reconfig_mode", "single")], [("replication", "pull")], [("pipelining", "off")], [("check_quorum", "on")],
-      [("snapshot_entries", "1")], [("snapshot_entries", "2"), ("replication", "pull")],
-    ] as [[(String, String)]])
+    arguments: Sweep.table(
+      [
+        [], [("reconfig_mode", "single")], [("replication", "pull")], [("pipelining", "off")], [("check_quorum", "on")],
+        [("snapshot_entries", "1")], [("snapshot_entries", "2"), ("replication", "pull")],
+      ] as [[(String, String)]], small: 2))
   func `members that change break nothing`(knobs: [(String, String)]) {
     var withChanges = 0
     Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
@@ -114,13 +117,15 @@ import Testing
   // MARK: Rules left out
 
   /// Each knob whose rule guards a law, and the observer that has to notice its absence.
-  @Test(arguments: [
-    ("election_quorum", "1", "R-I1"), ("prev_log_check", "off", "R-I2"), ("up_to_date_check", "off", "R-I4"),
-    ("follower_fsync_before_reply", "off", "R-I4"), ("prev_log_check", "off", "R-I5"),
-    ("truncate_only_on_conflict", "off", "R-I5"), ("replication_quorum", "1", "R-I6"),
-    ("persist_vote", "off", "R-I7"), ("persist_term", "off", "R-I7"), ("truncate_only_on_conflict", "off", "R-I8"),
-    ("up_to_date_check", "off", "C1"), ("read_mode", "leader_local", "C6"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("election_quorum", "1", "R-I1"), ("prev_log_check", "off", "R-I2"), ("up_to_date_check", "off", "R-I4"),
+        ("follower_fsync_before_reply", "off", "R-I4"), ("prev_log_check", "off", "R-I5"),
+        ("truncate_only_on_conflict", "off", "R-I5"), ("replication_quorum", "1", "R-I6"),
+        ("persist_vote", "off", "R-I7"), ("persist_term", "off", "R-I7"), ("truncate_only_on_conflict", "off", "R-I8"),
+        ("up_to_date_check", "off", "C1"), ("read_mode", "leader_local", "C6"),
+      ], small: 1))
   func `a rule left out is noticed`(knob: String, value: String, law: String) {
     #expect(firstCatch(law, within: 1...200, RaftGroup.machines(knobs: [(knob, value)])) != nil)
   }
@@ -144,9 +149,10 @@ import Testing
     #expect(firstCatch(law, within: 1...50, changesMembers: sabotage == .changesMembersTwice, machines) != nil)
   }
 
-  @Test(arguments: [
-    (Saboteur.Sabotage.coversItsWholeLog, "R-I10"), (.forgetsMembers, "R-I5"), (.takesAnySnapshot, "R-I8"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      (Saboteur.Sabotage.coversItsWholeLog, "R-I10"), (.forgetsMembers, "R-I5"), (.takesAnySnapshot, "R-I8"),
+    ]))
   func `a wrong snapshot is noticed`(sabotage: Saboteur.Sabotage, law: String) {
     let machines = RaftGroup.machines(spares: 1, knobs: [("snapshot_entries", "1")]).map {
       (Saboteur(honest: $0.machine, sabotage: sabotage), $0.store)

@@ -13,7 +13,7 @@ import Testing
     let folder = URL(filePath: Repository.path("Graphs"))
     let names = try FileManager.default.subpathsOfDirectory(atPath: folder.path()).filter { $0.hasSuffix(".yaml") }
     try #require(!names.isEmpty)
-    for name in names.sorted() {
+    for name in Sweep.table(names.sorted()) {
       let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
       let graph = try #require(GraphReader.decode(text, file: name).graph)
       let diagram = Diagram(graph)

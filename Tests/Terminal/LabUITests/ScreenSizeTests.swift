@@ -47,7 +47,7 @@ import Testing
   /// why it does not.
   @Test func thePaletteGivesEveryCommand() throws {
     let opened = try Checkout.state(step: 20)
-    for binding in KeyMap.standard where binding.action != .palette {
+    for binding in Sweep.table(KeyMap.standard) where binding.action != .palette {
       var state = opened
       _ = Checkout.press(":" + binding.help, on: &state)
       guard case .menu(let menu)? = state.layers.last, case .action(binding.action)? = menu.selected?.effect else {

@@ -1,5 +1,6 @@
 import LabEngine
 import LabGraph
+import LabTesting
 import Primitives
 import ProgressGraph
 import Screen
@@ -14,7 +15,7 @@ import Testing
   @Test func everySizeIsDrawn() throws {
     let base = try Checkout.state(glyphs: .ascii)
     let sizes = [1, 2, 3, 5, 8, 13, 21, 39, 40, 59, 60, 79, 80, 139, 140, 200]
-    for width in sizes {
+    for width in Sweep.table(sizes, small: 3) {
       for height in [1, 2, 3, 4, 9, 10, 15, 16, 23, 24, 39, 40, 70] {
         var state = base
         _ = update(&state, .input(.resized(width: width, height: height)))

@@ -1,3 +1,4 @@
+import Glibc
 import LabEngine
 import LabTesting
 import ProgressGraph
@@ -12,8 +13,11 @@ import Testing
     for seed in 0..<UInt64(5_000) where !unused.isEmpty {
       let faults = unused.contains { $0.hasPrefix("a fault") } ? try RandomRun(seed: seed).plan.faults : []
       var keys = SchemaKeys()
-      keys.add(RandomRun.text(seed: seed))
-      keys.add(RandomStates.text(seed: seed))
+      // Parsing is slow, and few designs have one of the last keys.
+      let names = unused.compactMap { $0.split(separator: " ").last }
+      for text in [RandomRun.text(seed: seed), RandomStates.text(seed: seed)] {
+        if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }
+      }
       for fault in faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
       unused.subtract(keys.found)
     }

@@ -96,6 +96,27 @@ import Testing
     }
   }
 
+  @Test func `accepting a rare failure writes the entry that the report offers`() throws {
+    let loaded = load(
+      """
+      channels: {jobs: {kind: queue, lease: 10s, max_deliveries: 4}}
+      nodes:
+        web: {kind: client, do: [{send: jobs, key: id}]}
+        worker: {trigger: jobs, do: [{call: pay}]}
+        pay: {do: [{effect: charge, key: id}]}
+      expect: {once: [charge]}
+      """)
+    let under: [FaultCondition] = [.longOutage, .fault(.poison)]
+    var report = check(loaded)
+    try #require(report.search?.violations.map(\.conditions) == [under])
+    // As if poison caused another variant of the failure, which only the trial tells of.
+    report.search?.violations[0].conditions = [.longOutage]
+    let dialog = try #require(WhatIfDraft(loaded)).accepting(report.problems.filter { $0.violation != nil })
+    let accepted: WhatIfDraft? =
+      if case .question(let question) = dialog { question.answer("rare").result } else { nil }
+    #expect(accepted?.design.graph?.expectations.tolerate.map(\.under) == [under])
+  }
+
   @Test func `a second durable run gets a key, and no longer timeout`() throws {
     let loaded = load(try fixture("parcels/one-key-missing.yaml"))
     var report = check(loaded)

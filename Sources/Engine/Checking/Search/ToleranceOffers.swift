@@ -25,10 +25,13 @@ package struct ToleranceTrial {
     var decoded = loaded.decoded
     decoded.graph = entries.reduce(loaded.graph) { $0?.tolerating($1.offer) }
     let edited = LoadedGraph(file: loaded.file, graph: decoded.graph, diagnostics: [], decoded: decoded)
-    // The further lengths are tried as single faults. `under` already describes the pairs and random schedules.
-    var options = CheckOptions(run: checked.run, rules: checked.rules)
-    options.depth = checked.depth
-    options.mostActions = checked.mostActions
+    var options = checked
+    // A tolerance only adds lengths of single faults, so longer searches are repeated only for what they alone show.
+    if entries.allSatisfy(\.violation.needsOnlyUsualSearch) {
+      options.faults = min(checked.faults, 1)
+      options.seeds = 0
+      options.isExhaustive = false
+    }
     options.isTraced = false
     options.omittedScenarios = Set(edited.graph?.scenarios.map(\.name) ?? [])
     let areAllRefuted = Atomic(false)
@@ -42,16 +45,26 @@ package struct ToleranceTrial {
     search = report.search
   }
 
-  package func stillShows(_ violation: ViolationReport) -> Bool {
-    search?.violations.contains { $0.isSameAnomaly(as: violation) && !$0.breaksRidesOut } == true
+  /// The variants of the failure that the search still shows.
+  package func remains(of violation: ViolationReport) -> [ViolationReport] {
+    search?.violations.filter { $0.isSameAnomaly(as: violation) && !$0.breaksRidesOut } ?? []
   }
 
   fileprivate func accepts(_ violation: ViolationReport) -> Bool {
-    search?.isComplete == true && !stillShows(violation)
+    search?.isComplete == true && remains(of: violation).isEmpty
   }
 }
 
 extension ViolationReport {
+  fileprivate var needsOnlyUsualSearch: Bool { faults.withoutHolds.count <= 1 && seed == nil && path == nil }
+
+  /// Adds the conditions of other variants of its failure, since an entry cannot tell them apart.
+  package func covering(_ variants: [ViolationReport]) -> ViolationReport {
+    var whole = self
+    whole.conditions = variants.map(\.conditions).reduce(conditions, FaultCondition.union)
+    return whole
+  }
+
   /// True if all its runs need a fault that a team may well decide to live with.
   public var needsRareFault: Bool {
     let rare: [FaultCondition] = [.longOutage, .fault(.poison), .fault(.duplicate), .fault(.skew)]
@@ -99,11 +112,7 @@ extension GraphReport {
     guard let checked = search, checked.isComplete else { return }
     let open = checked.violations.enumerated().filter { !$1.isDeclared && $1.needsRareFault }.prefix(Self.mostOffers)
     let candidates = open.compactMap { position, violation -> (position: Int, entry: ToleranceTrial.Entry)? in
-      // An entry cannot tell the variants of a failure apart.
-      var whole = violation
-      for variant in checked.violations where violation.isSameFailure(as: variant) {
-        whole.conditions = FaultCondition.union(whole.conditions, variant.conditions)
-      }
+      let whole = violation.covering(checked.violations.filter(violation.isSameFailure))
       return whole.narrowestTolerance(in: loaded, options.run, pace: pace).map { (position, (violation, $0)) }
     }
     var actionsLeft = max(checked.actions, Self.leastTrialActions)

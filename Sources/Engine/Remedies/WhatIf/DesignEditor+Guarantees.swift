@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Properties
 public import Results
+import Synchronization
 import Text
 
 /// States what must hold, and offers the remedies that reports recommend.
@@ -93,7 +94,9 @@ extension WhatIfDraft {
     let hasTrial = problems.contains { $0.violation?.needsRareFault == true }
     let question = EditDialog.Question("why is this acceptable?", sample: hasTrial ? nil : "it is rare") { reason in
       guard !reason.isEmpty else { return .refused("a risk needs a reason") }
-      let offers = problems.map { $0.violation.flatMap(narrowTolerance) }
+      let work = Atomic(0)
+      let pace: @Sendable () -> Pace = { work.add(1, ordering: .relaxed).newValue > Self.mostTrialWork ? .stop : .goOn }
+      let offers = problems.map { $0.violation.flatMap { narrowTolerance(of: $0, pace: pace) } }
       let parts = zip(problems, offers).filter { $1 == nil }.flatMap { problem, _ in [problem] + problem.merged }
       let everyday = parts.flatMap(risks).map { ToleranceOffer(anomaly: $0.code, subject: $0.subject, under: []) }
       let risks = (offers.compactMap(\.self) + everyday).withoutRepeats
@@ -115,17 +118,18 @@ extension WhatIfDraft {
     return .question(question)
   }
 
-  /// The user waits for the trial of a tolerance.
-  private static let mostTrialRuns = 5_000
+  /// The user waits for the trials of one answer. They are counted in runs, and a long run counts as several.
+  private static let mostTrialWork = 5_000
 
   /// Nil if everyday faults show the failure too. A trial that is cut short leaves the entry narrow, which hides less.
-  private func narrowTolerance(of violation: ViolationReport) -> ToleranceOffer? {
+  private func narrowTolerance(of violation: ViolationReport, pace: @escaping @Sendable () -> Pace) -> ToleranceOffer? {
     if let offer = violation.offer { return offer }
     guard let offer = violation.narrowestTolerance(in: draft.loaded, RunOptions(), pace: { .goOn }) else { return nil }
-    let trial = ToleranceTrial([(violation, offer)], in: draft.loaded, CheckOptions(), mostRuns: Self.mostTrialRuns) {
-      .goOn
-    }
-    return trial.stillShows(violation) ? nil : offer
+    let trial = ToleranceTrial([(violation, offer)], in: draft.loaded, CheckOptions(), mostRuns: .max, pace: pace)
+    let remains = trial.remains(of: violation)
+    guard !remains.isEmpty else { return offer }
+    let wider = violation.covering(remains)
+    return wider.conditions == violation.conditions ? nil : narrowTolerance(of: wider, pace: pace)
   }
 
   /// The anomalies of a problem, each with one name that `tolerate` takes.

@@ -12,8 +12,8 @@ package struct Repeats: Sendable {
     package var steps: Set<StepID> = []
     /// The steps that repeat without a fault.
     package var faultless: Set<StepID> = []
-    /// False unless the faults that outlast a deduplication window were all tried, or there is no such window.
-    package var coversLongFaults = false
+    /// False if nothing was run, or a limit has left out some faults.
+    package var isWhole = false
 
     package init() {}
   }
@@ -26,7 +26,7 @@ package struct Repeats: Sendable {
 
   init(_ wiring: Wiring, _ redrive: RedriveHorizon, _ boundary: ResponsibilityBoundary, _ measured: Measured) {
     let graph = wiring.graph
-    let estimate = RepeatEstimate(wiring, redrive, delay: measured.coversLongFaults ? .brief : .planned)
+    let estimate = RepeatEstimate(wiring, redrive, delay: measured.isWhole ? .brief : .planned)
     let unsafe = Set(estimate.nodes(repeating: estimate.steps))
     let retried = Set(boundary.repeated(from: boundary.owners + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
     let unshown = estimate.steps.filter { !measured.steps.contains($0) }
@@ -35,9 +35,14 @@ package struct Repeats: Sendable {
     verdicts = graph.nodeIDs.map {
       measured.verdicts[$0] ?? (!unsafe.contains($0) ? .safe : retried.contains($0) ? .repeats : .unsafe)
     }
-    doubtfulNodes = Set(estimate.nodes(repeating: unshown) + wiring.index.nodes(of: faultless))
+    // That one node repeats a step clears the others only if all their faults were tried.
+    let open = measured.isWhole ? unshown : estimate.steps
+    doubtfulNodes = Set(estimate.nodes(repeating: open) + wiring.index.nodes(of: faultless))
     suspectedSteps = Set(unshown)
   }
+
+  /// To follow a statement that nothing repeats.
+  var caveat: String { measured.isWhole ? "" : " (estimate)" }
 
   package func verdict(on node: NodeID) -> RetryVerdict { verdicts[node.index] }
 

@@ -10,11 +10,12 @@ import Searching
 
 /// Makes the work of each node run again, and collects the effects that repeat (docs/coupling.md#retries).
 struct RetryRuns {
-  /// An effect that a run has repeated.
-  private struct Sighting {
-    let anomaly: Anomaly
-    let verdict: RetryVerdict
-    let witness: Witness
+  /// A step that a run has repeated.
+  private struct Repeat {
+    let step: StepID
+    /// The node that performed it again.
+    let node: NodeID
+    let claim: RetryClaim
   }
 
   /// For lookup only. It lacks a node that no fault runs again, or whose runs were cut before one found a repeat.
@@ -25,7 +26,11 @@ struct RetryRuns {
   /// Indexed by baseline.
   private let faults: [[RetryFault]]
   private let flow: Arcs
-  private var sightings: [Sighting] = []
+  /// The first run with each verdict on each step.
+  private var repeats: [Repeat] = []
+  /// The worst verdict with which each step counts for some node. For lookup only.
+  private var claimed: [StepID: RetryVerdict] = [:]
+  private var hasCutRun = false
   private var graph: Graph { experiments.deployment.graph }
 
   private static let mostStepsOfSearch = 500_000
@@ -55,23 +60,20 @@ struct RetryRuns {
         }
       }
     }
-    if !isWhole, claims[node]?.verdict != .repeats { claims[node] = nil }
+    guard !isWhole else { return }
+    hasCutRun = true
+    if claims[node]?.verdict == .safe { claims[node] = nil }
   }
 
   /// Looks for the repeats that need another fault, and gives each repeat that no claim has to its own node.
   mutating func finish(pace: @escaping @Sendable () -> Pace) {
     addIndirectRetries()
-    let suspects = RepeatEstimate(of: experiments.graph, delay: .unlimited).steps
-    measured.coversLongFaults = true
-    if !measured.steps.isSuperset(of: suspects) { searchOtherFaults(pace: pace) }
-    for sighting in sightings {
-      let effect = sighting.anomaly.subject.name(in: graph)
-      let isClaimed = graph.nodeIDs.contains { node in
-        claims[node].map { $0.verdict >= sighting.verdict && $0.allEffects.contains(effect) } ?? false
-      }
-      guard !isClaimed, let handler = sighting.anomaly.handler else { continue }
-      add(RetryClaim(verdict: sighting.verdict, effects: [effect], witness: sighting.witness), to: graph[handler].node)
-    }
+    measured.isWhole = !hasCutRun && pace() == .goOn
+    let estimate = RepeatEstimate(of: experiments.graph, delay: .unlimited)
+    let hasOpenStep = estimate.steps.contains { claimed[$0] != .repeats }
+    let hasOpenNode = estimate.nodes(repeating: estimate.steps).contains { claims[$0]?.verdict != .repeats }
+    if hasOpenStep || hasOpenNode { searchOtherFaults(for: estimate, pace: pace) }
+    for found in repeats where found.claim.verdict > claimed[found.step] ?? .safe { add(found.claim, to: found.node) }
     measured.verdicts = claims.mapValues(\.verdict)
   }
 
@@ -98,35 +100,45 @@ struct RetryRuns {
       effects: repeats.map { $0.subject.name(in: graph) }.withoutRepeats,
       witness: Witness(plan: run.plan, step: repeats.map(\.step).min() ?? run.steps, baseline: baseline.run.plan),
       repeatsMessage: own.contains { $0.reason == .sentTwice && !counts($0) }, rerun: rerun)
+    for step in repeats.compactMap(\.site) { claimed[step] = max(claim.verdict, claimed[step] ?? .safe) }
     add(claim, to: retry.node)
   }
 
   /// Pauses, long outages and lost confirmations repeat work too. They cost much more, so they are tried only while the
-  /// estimate has an effect that no run has repeated.
-  private mutating func searchOtherFaults(pace: @escaping @Sendable () -> Pace) {
+  /// estimate has a step or a node for which no retry has shown a repeat.
+  private mutating func searchOtherFaults(for estimate: RepeatEstimate, pace: @escaping @Sendable () -> Pace) {
     let plans = experiments.baselines.map(\.run.plan).grouped(by: \.load.starts).map { $0[0] }
     for baseline in plans {
       let survey = AnomalySurvey(
         of: experiments.deployment, under: baseline.load, seed: experiments.seed,
         mostSteps: Self.mostStepsOfSearch / plans.count, pace: pace)
-      if !survey.isComplete { measured.coversLongFaults = false }
-      for (anomaly, plan) in survey.repeats {
-        if plan.faults.count == 1 {
-          note(anomaly, in: plan, baseline: baseline)
-        } else if plan.faults.isEmpty, counts(anomaly), let step = anomaly.site {
-          measured.faultless.insert(step)
-        }
+      if !survey.isComplete { measured.isWhole = false }
+      let usual = survey.repeats.filter { $0.faults.isEmpty && counts($0.value) }
+      measured.faultless.formUnion(usual.compactMap(\.value.site))
+      for run in survey.repeats where run.faults.count == 1 {
+        // A repeat that needs no fault shows in nearly every run, and is no retry's doing.
+        if usual.contains(where: { $0.value.site == run.value.site && $0.value.count >= run.value.count }) { continue }
+        let plan = RunPlan(name: "repeat", load: baseline.load, faults: run.faults, choices: run.choices, outcome: nil)
+        guard let found = note(run.value, in: plan, baseline: baseline), let crashed = run.faults[0].crashedNode,
+          crashed == found.node || estimate.nodes(repeating: [found.step]).contains(crashed)
+        else { continue }
+        claimed[found.step] = .repeats
+        add(found.claim, to: crashed)
       }
     }
   }
 
-  private mutating func note(_ anomaly: Anomaly, in plan: RunPlan, baseline: RunPlan) {
-    guard counts(anomaly), let step = anomaly.site else { return }
-    let verdict = Self.verdict(ofRepeatAfter: plan.faults[0])
-    guard !sightings.contains(where: { $0.anomaly.site == step && $0.verdict >= verdict }) else { return }
+  /// Nil if the anomaly is no repeat that counts.
+  @discardableResult
+  private mutating func note(_ anomaly: Anomaly, in plan: RunPlan, baseline: RunPlan) -> Repeat? {
+    guard counts(anomaly), let step = anomaly.site else { return nil }
+    let claim = RetryClaim(
+      verdict: Self.verdict(ofRepeatAfter: plan.faults[0]), effects: [anomaly.subject.name(in: graph)],
+      witness: Witness(plan: plan, step: anomaly.step, baseline: baseline))
+    let found = Repeat(step: step, node: graph[anomaly.handler ?? graph[step].handler].node, claim: claim)
     measured.steps.insert(step)
-    let witness = Witness(plan: plan, step: anomaly.step, baseline: baseline)
-    sightings.append(Sighting(anomaly: anomaly, verdict: verdict, witness: witness))
+    if !repeats.contains(where: { $0.step == step && $0.claim.verdict >= claim.verdict }) { repeats.append(found) }
+    return found
   }
 
   /// A tolerated repeat counts too.
@@ -136,7 +148,7 @@ struct RetryRuns {
   }
 
   private static func verdict(ofRepeatAfter fault: Fault) -> RetryVerdict {
-    if case .message(.duplicate, _) = fault.kind { .unsafe } else { .repeats }
+    fault.isDuplicate ? .unsafe : .repeats
   }
 
   // MARK: Claims

@@ -98,6 +98,7 @@ final class Timeline {
       let steps = design.index.steps(of: first.handler)
       // A version rejects the older write, and a key skips a message that comes again.
       let isVersioned = steps.contains { design.graph[$0].verb.version != nil }
+      // Any `work` knows a message that it has finished, even where a crash can repeat one of its steps.
       let hasWorkControl = design.graph[design.graph[first.handler].node].work != .none
       let skipsRepeats = steps.contains { design[$0].isProtected || hasWorkControl && !design.graph[$0].verb.isOutside }
       var (highest, handled): (UInt64, Set<UInt64>) = (0, [])

@@ -33,6 +33,12 @@ final class RepeatAnswers {
 
   var servers: [NodeID] { graph.nodeIDs.filter { graph[$0].kind != .client } }
 
+  /// True for a run of a single request, without a race.
+  func isOneRequest(_ run: RunSpecification) -> Bool {
+    let isSingle = graph.usualLoad.count == 1 || run.same == []
+    return isSingle && run.starts?.count ?? 1 == 1 && !run.faults.contains { $0.text.hasPrefix("{hold") }
+  }
+
   /// The writes, effects and calls to externals that are counted under this name.
   func steps(named name: String) -> [StepID] { graph.stepIDs.filter { self.name(of: $0) == name } }
 

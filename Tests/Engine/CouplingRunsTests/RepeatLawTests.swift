@@ -34,7 +34,8 @@ import Testing
     guard answers.servers.contains(where: answers.study.report.repeats.isMeasured) else {
       return .skipped("no node was retried")
     }
-    var differences = contradictions(in: answers) + misses(in: answers) + missesOfMap(in: answers)
+    var differences = contradictions(in: answers) + misses(in: answers) + mildVerdicts(in: answers)
+    differences += missesOfMap(in: answers)
     if answers.search.isComplete { differences += falseAlarms(in: answers) }
     #expect(differences.isEmpty, "\(name)")
     return answers.search.isComplete ? .checked : .skipped("the search was cut short")
@@ -55,14 +56,27 @@ import Testing
     let claims = answers.servers.map(answers.study.retry)
     return answers.repeats.grouped(by: \.effect).compactMap { runs in
       let steps = answers.steps(named: runs[0].effect)
-      let isOneRequest = runs.contains { _, run in
-        let isSingle = answers.graph.usualLoad.count == 1 || run.same == []
-        return isSingle && run.starts?.count ?? 1 == 1 && !run.faults.contains { $0.text.hasPrefix("{hold") }
-      }
+      let isOneRequest = runs.contains { answers.isOneRequest($0.run) }
       let isTold = steps.contains(where: repeats.isShown) || !isOneRequest && steps.contains(where: repeats.isSuspected)
       let hasWarning = claims.contains { $0.verdict != .safe || $0.isDoubtful }
       return isTold && hasWarning ? nil : "coupling misses \(runs[0].effect) under \(runs[0].run.faults.map(\.text))"
     }
+  }
+
+  /// A node whose crash repeats its own effect is not safe, and more than a duplicate makes the verdict `repeats`.
+  private func mildVerdicts(in answers: RepeatAnswers) -> [String] {
+    let graph = answers.graph
+    let faultless = answers.repeats.filter(\.run.faults.isEmpty).map(\.effect)
+    let retried = answers.servers.map(answers.study.retry).filter { $0.verdict == .repeats }.flatMap(\.allEffects)
+    return answers.repeats.compactMap { effect, run -> String? in
+      guard answers.isOneRequest(run), !faultless.contains(effect), let fault = run.faults.first?.text else {
+        return nil
+      }
+      if !fault.hasPrefix("{duplicate"), !retried.contains(effect) { return "no retry is said to repeat \(effect)" }
+      let owners = eachOnce(answers.steps(named: effect).map { graph[graph[$0].handler].node })
+      guard owners.count == 1, fault.hasPrefix("{crash: \(graph[owners[0]].name),") else { return nil }
+      return answers.study.retry(of: owners[0]).verdict == .repeats ? nil : "the owner of \(effect) is called safe"
+    }.withoutRepeats
   }
 
   /// The map judges a step alone. So a step that it does not mark may repeat under a new request id, under the key of

@@ -34,6 +34,28 @@ import Testing
     #expect(study.report.gap.nodes == [worker] && study.report.exposure.exposure(of: "x") == .dup)
   }
 
+  @Test(arguments: [
+    ("do: [{send: next}]", "trigger: next, work: idempotent, dedup_window: 1m, do: [{effect: x}]"),
+    ("do: [{write: x}, {send: next}]", "trigger: next, dedup_window: 1m, do: [{write: x, key: id}]"),
+    ("do: [{call: two, key: id}]", "dedup_window: 1m, do: [{effect: x, key: id}]"),
+  ])
+  func `the repeat of one node does not clear another`(one: String, two: String) throws {
+    let study = try study(
+      "nodes: {web: {kind: client, do: [{send: jobs}]}, one: {trigger: jobs, \(one)}, two: {\(two)}}")
+    #expect(study.retrySummary == ["one and two: a retry repeats x"])
+  }
+
+  @Test func `a duplicate does not hide that the sender retries`() throws {
+    let study = try study(WorkerDesign(worker: "ack: before", steps: "{effect: x}").text)
+    #expect(study.retry(of: worker).words == "a retry repeats x")
+  }
+
+  @Test func `safety without a run is called an estimate`() throws {
+    let report = CouplingStudy(measuring: try load(WorkerDesign().text).graph, RunOptions()) { _, _ in .stop }.report
+    #expect(report.gap.reading(in: report.graph).sentence.hasSuffix("safe to repeat (estimate)."))
+    #expect(report.exposure.reading(in: report.graph).sentence.hasSuffix("at any point (estimate)."))
+  }
+
   @Test func `an inbox is safe`() throws {
     let study = try study(worker: "work: none", steps: "{tx: [{write: x}]}")
     #expect(study.retry(of: worker).words == "safe to retry")

@@ -63,11 +63,8 @@ import Testing
     } when: {
       bad == "latest"
     }
-    withKnownIssue("a record that is stored twice repeats a stream job's write") {
-      #expect(!safe.contains(code))
-    } when: {
-      good == "rewound"
-    }
+    // A record that is stored twice repeats the write of any stream job. `RepeatGridTests` tells the two states apart.
+    #expect(safe.contains(code) == (good == "rewound"))
   }
 
   @Test func `the list has exactly the codes that runs show`() throws {

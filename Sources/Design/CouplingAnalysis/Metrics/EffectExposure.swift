@@ -88,10 +88,10 @@ public struct EffectExposure: CouplingMetric {
     switch worst.exposure {
     case .safe:
       guard let suspect = graph.stepIDs.first(where: repeats.isSuspected).flatMap(graph.effectName) else {
-        return MetricReading(figure, .good, "Every effect survives a crash at any point.")
+        return MetricReading(figure, .good, "Every effect survives a crash at any point\(repeats.caveat).")
       }
       return MetricReading(
-        figure, .plain, "No run repeats an effect, but a race or further faults may repeat \(suspect).")
+        figure, .plain, "A race or a fault that was not run may repeat \(suspect) (estimate).")
     case .dup:
       let shown = exposed.first { repeats.isShown($0.step) }
       let basis = shown == nil ? " (estimate)" : ""

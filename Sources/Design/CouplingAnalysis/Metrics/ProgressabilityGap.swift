@@ -53,8 +53,7 @@ public struct ProgressabilityGap: CouplingMetric {
         "0", .plain,
         "One retry is safe, but a late, concurrent or compensating one of \(graph.listed(doubtful)) may not be.")
     }
-    let basis = graph.nodeIDs.contains(where: repeats.isMeasured) ? "" : " (estimate)"
-    return MetricReading("0", .good, "Every node that can be retried is safe to repeat\(basis).")
+    return MetricReading("0", .good, "Every node that can be retried is safe to repeat\(repeats.caveat).")
   }
 
   private func caveat(on nodes: [NodeID], in graph: Graph) -> String {

@@ -69,7 +69,7 @@ package struct RetryFault {
     if case .message(.drop, .link(.node(let sender), _)) = fault.kind {
       return site.message == .reply ? (.lostReply, sender) : nil
     }
-    guard case .crash(.node(let node), _, _) = fault.kind else { return nil }
+    guard let node = fault.crashedNode else { return nil }
     switch fault.point {
     case .after(.work): return (.crashAfterWork, node)
     case .after(.step(let step)), .during(.step(let step)):
@@ -77,6 +77,13 @@ package struct RetryFault {
     case .before, .during, .after, .at: return nil
     }
   }
+}
+
+extension Fault {
+  package var crashedNode: NodeID? { if case .crash(.node(let node), _, _) = kind { node } else { nil } }
+
+  /// True if it repeats a message, whether or not anything in the design would.
+  package var isDuplicate: Bool { kind.keyword == .duplicate }
 }
 
 extension WorkObservation {

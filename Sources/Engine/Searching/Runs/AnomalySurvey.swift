@@ -1,5 +1,4 @@
 package import GraphNodes
-package import LabEngine
 import Primitives
 package import ProgressGraph
 package import Properties
@@ -11,8 +10,9 @@ package struct AnomalySurvey {
   package let codes: [AnomalyCode]
   /// False if a bound or `pace` ended the search, or no run without faults ends.
   package let isComplete: Bool
-  /// The mildest run for each repeated effect.
-  package let repeats: [(anomaly: Anomaly, plan: RunPlan)]
+  /// For each repeated step, the mildest run with a crash of each node, with a duplicate, and with any other fault.
+  /// Only the search of one load collects them.
+  package let repeats: [Sighting<Anomaly>]
 
   /// The search of a check, with its loads and races.
   package init(of deployment: Deployment, seed: UInt64, mostSteps: Int, pace: @escaping @Sendable () -> Pace) {
@@ -20,9 +20,7 @@ package struct AnomalySurvey {
     // One search of races is a single job, which `mostSteps` does not interrupt.
     options.stateLimit = mostSteps / Self.stepsPerState
     let result = WholeSearch(deployment, options, crew: OneByOne()).run { _ in pace() }
-    self.init(result.tally, isCut: result.rounds.stop != nil || result.isEndless) {
-      deployment.graph.usualLoad(sharing: $0, starts: $1)
-    }
+    self.init(result.tally, isCut: result.rounds.stop != nil || result.isEndless)
   }
 
   /// The faults of one load, without races.
@@ -31,26 +29,15 @@ package struct AnomalySurvey {
   ) {
     var options = Self.options(seed: seed, mostSteps: mostSteps)
     options.onlyLoad = load
+    options.notesHarms = true
     var search = FaultSearch(
       [RunSetup(deployment, load: load, seed: seed, thinsRepeats: true)], options, crew: OneByOne())
     search.run { _ in pace() }
-    self.init(search.tally, isCut: search.rounds.stop != nil) { _, _ in load }
+    self.init(search.tally, isCut: search.rounds.stop != nil)
   }
 
-  private init(_ tally: SearchTally, isCut: Bool, load: (_ same: [NameID]?, _ starts: [Int]) -> Load) {
-    func plan(_ faults: [Fault], _ choices: ForcedChoices, _ load: Load) -> RunPlan {
-      RunPlan(name: "repeat", load: load, faults: faults, choices: choices, outcome: nil)
-    }
-    var runs: [(anomaly: Anomaly, plan: RunPlan)] = []
-    for found in tally.findings {
-      guard let anomaly = found.anomaly else { continue }
-      runs.append((anomaly, plan(found.faults, found.choices, load(found.same, found.starts))))
-    }
-    for seen in tally.incidents.entries.map(\.value) {
-      guard case .anomaly(let anomaly) = seen.value else { continue }
-      runs.append((anomaly, plan(seen.faults, seen.choices, load(seen.same, seen.starts))))
-    }
-    repeats = runs.filter { $0.anomaly.code == .dup }
+  private init(_ tally: SearchTally, isCut: Bool) {
+    repeats = tally.repeats.entries.map(\.value)
     codes = AnomalyCode.allCases.filter { code in
       tally.observed[code] != nil || tally.found.contains { $0.code == code }
     }

@@ -88,6 +88,13 @@ package struct SearchTally: Sendable {
     let kind: Excuse.Kind
   }
 
+  /// A step that a run has repeated, with what decides whose retry that is.
+  struct Repeat: Hashable, Sendable {
+    let step: StepID?
+    let crashed: [NodeID?]
+    let isDuplicate: Bool
+  }
+
   /// A finished run as the tally needs it.
   struct Run {
     var judgement: Judgement
@@ -200,6 +207,8 @@ package struct SearchTally: Sendable {
   package private(set) var risks = BestRuns<Risk, Anomaly>()
   /// Empty unless `SearchOptions.notesHarms`.
   private var harms: [Sighting<[Harm]>] = []
+  /// Empty unless `SearchOptions.notesHarms`.
+  private(set) var repeats = BestRuns<Repeat, Sighting<Anomaly>>()
   package var coverage: SearchCoverage
   @Boxed private var graph: Graph
   private let toleratesByFault: Bool
@@ -271,6 +280,12 @@ package struct SearchTally: Sendable {
 
   mutating func noteHarms(of run: Run, in graph: Graph) {
     harms.append(Sighting(Harm.all(in: run.judgement, of: graph), in: run))
+    for anomaly in run.judgement.anomalies where anomaly.code == .dup {
+      let key = Repeat(
+        step: anomaly.site, crashed: run.faults.map(\.crashedNode),
+        isDuplicate: run.faults.contains(where: \.isDuplicate))
+      repeats.keep(Sighting(anomaly, in: run), for: key, Standing(run, code: .dup))
+    }
   }
 
   package func harms(in graph: Graph) -> [RunHarms] { harms.map { RunHarms($0.value, in: $0.run(in: graph)) } }
@@ -339,6 +354,7 @@ package struct SearchTally: Sendable {
     ways.merge(other.ways) { $0.same = same ?? $0.same }
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
+    repeats.merge(other.repeats) { $0.same = same ?? $0.same }
     risks.merge(other.risks) { _ in }
     for var sighting in other.harms {
       sighting.same = same ?? sighting.same

@@ -84,6 +84,8 @@ struct OutputFile {
 
   /// Creates a folder and those above it.
   static func makeFolder(_ path: String) throws(Failure) {
+    // Unpacking the examples asks for each file's folder, and taking a path apart is slow.
+    if GraphPaths.isFolder(path), access(path, W_OK | X_OK) == 0 { return }
     var made = FilePath(root: FilePath(path).root)
     for component in FilePath(path).components {
       made.append(component)

@@ -246,7 +246,7 @@ let tests: [Module] = [
   test("Engine/RemediesTests", "LabTesting Remedies"),
   test("Engine/ObservingTests", "LabTesting Interchange SpanChecking"),
   test("Formats/DocumentsTests", "Documents"),
-  test("Formats/SpansTests", "Primitives Spans"),
+  test("Formats/SpansTests", "LabTesting Spans"),
   test("Formats/ReportingTests", "LabTesting SessionText", data: "Fixtures"),
   test("Formats/InterchangeTests", "LabTesting Interchange", data: "Fixtures"),
   test("Terminal/ScreenTests", "LabTesting"),

@@ -60,7 +60,7 @@ struct LoadCommandTests {
     let study = try JSONReport(Program.run(["load", folder.write("shop.yaml", design), "--format", "json"]).output).root
     let runs = (study["faults"] as? [[String: Any]] ?? []).compactMap { $0["run"] as? [String: Any] }
     #expect(runs.count > 10)
-    try expectReplays(of: runs)
+    try expectReplays(of: Sweep.table(runs))
   }
 
   @Test func `the faults of a durable node's instance are ones that run accepts`() throws {

@@ -284,10 +284,11 @@ import Tracing
   }
 
   /// The solution of `one-coupon` was played, which earns no score.
-  @Test(arguments: [
-    ("charge-once", "charge-once.yaml"), ("fast-and-safe", "fast-and-safe.yaml"), ("one-coupon", "one-coupon.yaml"),
-    ("refund-once", "refunds.yaml"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("charge-once", "charge-once.yaml"), ("fast-and-safe", "fast-and-safe.yaml"), ("one-coupon", "one-coupon.yaml"),
+      ("refund-once", "refunds.yaml"),
+    ]))
   func aVisitKeepsTheDesignAndScoreOfAChallenge(lesson: String, design: String) throws {
     let stored = try StoredFiles("0.5.0")
     func progress() throws -> [String] {

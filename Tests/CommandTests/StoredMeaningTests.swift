@@ -112,10 +112,12 @@ import Testing
     #expect(meaning == Self.meanings[row.release]?[row.name])
   }
 
-  @Test(arguments: [
-    ("0.4.0", "starts"), ("0.4.0", "sweep"), ("0.4.0", "template"),
-    ("0.5.0", "long"), ("0.5.0", "quoted"), ("0.5.0", "recovery"), ("0.5.0", "redrive"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("0.4.0", "starts"), ("0.4.0", "sweep"), ("0.4.0", "template"),
+        ("0.5.0", "long"), ("0.5.0", "quoted"), ("0.5.0", "recovery"), ("0.5.0", "redrive"),
+      ], small: 2))
   func aTokenKeepsItsMeaning(release: String, name: String) throws {
     let stored = try StoredFiles(release)
     let token: String = try stored.text("token-\(name).txt").filter { !$0.isNewline }
@@ -124,7 +126,7 @@ import Testing
   }
 
   /// A shrunk run that is rerun from its faults goes on, and can show more than the code that it was saved for.
-  @Test(arguments: regressions, [false, true])
+  @Test(arguments: Sweep.table(regressions, small: 2), [false, true])
   func aRegressionStillFails(_ row: (release: String, design: String, runs: [String], codes: [String]), isSpoilt: Bool)
     throws
   {
@@ -180,13 +182,14 @@ import Testing
     return (Int(result.status), states)
   }
 
-  @Test(arguments: [
-    ("orders.yaml", 0, "at_most_once survey held, rides_out pay 10s held, rides_out orders 5m held, redriven passed"),
-    ("impatient.yaml", 1, "once charge held, rides_out 2m broken"),
-    ("reminders.yaml", 0, "once mail held"),
-    ("seats.yaml", 1, "range seats broken"),
-    ("feed.yaml", 1, "once shown broken"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("orders.yaml", 0, "at_most_once survey held, rides_out pay 10s held, rides_out orders 5m held, redriven passed"),
+      ("impatient.yaml", 1, "once charge held, rides_out 2m broken"),
+      ("reminders.yaml", 0, "once mail held"),
+      ("seats.yaml", 1, "range seats broken"),
+      ("feed.yaml", 1, "once shown broken"),
+    ]))
   func aDesignKeepsItsVerdict(design: String, status: Int, states: String) throws {
     let found = try check(design, in: StoredFiles("0.5.0"))
     #expect(found.status == status)

@@ -66,9 +66,10 @@ import Tracing
   }
 
   @Test(
-    arguments: [
-      ("try.yaml", "order-events-PARTIAL-shop"), ("race.yaml", "race-DIVERGE-paid--expired"), ("order.yaml", "order"),
-    ], Change.allCases)
+    arguments: Sweep.table(
+      [
+        ("try.yaml", "order-events-PARTIAL-shop"), ("race.yaml", "race-DIVERGE-paid--expired"), ("order.yaml", "order"),
+      ], small: 1), Change.allCases)
   func aRegressionStillFails(_ row: (design: String, run: String), change: Change) throws {
     try stored.write("headway-regressions/order.json", stored.text("runs/interleaving.json"))
     try apply(change, to: "headway-regressions/\(row.run).json")

@@ -54,6 +54,9 @@ public enum Sweep {
   /// The size of an input: all of it in a full sweep, and otherwise a tenth. For seeds use `seeds`, which rotates.
   public static func count(_ all: Int) -> Int { isComplete ? all : (all + 9) / 10 }
 
+  /// A large input in CI, and by default a small one that shows the same behaviour.
+  public static func input<Input>(_ large: Input, small: Input) -> Input { level == .small ? small : large }
+
   /// Inputs that are too large for any but a full sweep.
   public static func ifComplete<Case>(_ cases: Case...) -> [Case] { isComplete ? cases : [] }
 

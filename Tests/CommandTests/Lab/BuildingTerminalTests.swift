@@ -165,7 +165,7 @@ import Testing
     try user.lab.wait(for: "W edit")
     try user.press("W", until: "problems: ")
     try user.lab.settleWholly()
-    for _ in Sweep.table(0..<100) {
+    for _ in 0..<Sweep.input(100, small: 10) {
       let before = user.selection
       try user.press("s")
       try #require(user.selection != before)
@@ -195,13 +195,13 @@ import Testing
       let (user, original) = (
         try User(["lab", "naive.yaml", "--step", "0"], in: folder), FileManager.default.contents(atPath: path)
       )
-      let rounds = Sweep.table(0..<3)
+      let rounds = 0..<Sweep.input(3, small: 1)
       var generator = SeededGenerator(seed: seed)
       func shows(_ text: String) -> Bool { user.lab.screen.text.contains(text) }
       try user.lab.wait(for: "W edit")
       for _ in rounds {
         try user.press("W", until: "Edit: ")
-        for _ in 0..<200 where !shows("+6 edits") {
+        for _ in 0..<200 where !shows("+\(Sweep.input(6, small: 2)) edits") {
           try user.press(String(try #require("sssacndompkt".randomElement(using: &generator))))
           for _ in 0..<6 {
             try user.lab.settleWholly()

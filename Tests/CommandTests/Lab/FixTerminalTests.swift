@@ -118,7 +118,7 @@ import Testing
     var shown: [Substring] = []
     let lab = try open()
     try lab.show("Enter try the fix")
-    for _ in Sweep.table(0..<80, small: 30) {
+    for _ in 0..<Sweep.input(80, small: 30) {
       if Int.random(in: 0..<5, using: &chance) == 0 {
         try folder.write("shop.yaml", #require(texts.randomElement(using: &chance)))
       } else {

@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import LabTesting
 import Testing
 
 /// The lab as the real program on a real (pseudo) terminal.
@@ -96,7 +97,7 @@ import Testing
   // MARK: Terminals and environments
 
   /// Method: every byte of a session with menus in it is below 0x80, under several terminal types.
-  @Test(arguments: ["xterm-256color", "screen-256color", "tmux-256color", "linux", "vt100"])
+  @Test(arguments: Sweep.table(["xterm-256color", "screen-256color", "tmux-256color", "linux", "vt100"]))
   func anAsciiLocaleGetsAsciiBytes(type: String) throws {
     let bench = try LabFolder()
     let terminal = try bench.open(environment: ["TERM": type, "LC_ALL": "C"])
@@ -144,7 +145,8 @@ import Testing
   }
 
   /// Method: names that terminfo does not have; the status line says what was used instead.
-  @Test(arguments: [("ghostty", "xterm-256color"), ("tmux-unheard-of", "screen-256color"), ("xyzzy", "vt100")])
+  @Test(
+    arguments: Sweep.table([("ghostty", "xterm-256color"), ("tmux-unheard-of", "screen-256color"), ("xyzzy", "vt100")]))
   func anUnknownTerminalFallsBack(type: String, substitute: String) throws {
     let bench = try LabFolder()
     let terminal = try bench.open(environment: ["TERM": type, "TERMINFO": "/nonexistent"])

@@ -29,7 +29,7 @@ import Testing
 
   // MARK: Opening
 
-  @Test(arguments: [(160, 48), (80, 24), (60, 16)])
+  @Test(arguments: Sweep.table([(160, 48), (80, 24), (60, 16)]))
   func `the first screen has the story, and Enter tries and then writes its fix`(columns: Int, rows: Int) throws {
     let lab = try open(columns: columns, rows: rows)
     try lab.show("Enter try the fix", "Why was charge done twice?", "retry: 2", "Fix, line 3")

@@ -50,10 +50,11 @@ import Testing
     #expect(try #require(times("─✗─").last) - #require(times("─✗─").first) >= 1)
   }
 
-  @Test(arguments: [
-    ("payment-is-down", "reserved ×3"), ("shop-dies-between-order-and-event", "half done"),
-    ("shop-dies-for-good-after-charging", "orphaned"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("payment-is-down", "reserved ×3"), ("shop-dies-between-order-and-event", "half done"),
+      ("shop-dies-for-good-after-charging", "orphaned"),
+    ]))
   func anAnomalyStaysOnTheGraph(scenario: String, words: String) throws {
     let end = try #require(try frames([Self.checkout, "--scenario", scenario, "--speed", "500"]).last)
     #expect(end.graph.contains { $0.contains(words) }, "\(end.lines.joined(separator: "\n"))")

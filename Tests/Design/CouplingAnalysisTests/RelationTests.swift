@@ -11,7 +11,7 @@ import Testing
 @Suite struct RelationTests {
   private static let seeds = Array(UInt64(1)...60)
 
-  @Test(arguments: seeds) func `who fails with a node is who needs it`(seed: UInt64) throws {
+  @Test(arguments: Sweep.table(seeds, small: 20)) func `who fails with a node is who needs it`(seed: UInt64) throws {
     let report = try coupling(RandomDesign(seed: seed).yaml)
     for node in report.graph.nodeIDs {
       let failing = report.blast.failing(with: node)
@@ -23,7 +23,7 @@ import Testing
     }
   }
 
-  @Test(arguments: seeds) func `the rules read the metrics of the report`(seed: UInt64) throws {
+  @Test(arguments: Sweep.table(seeds, small: 20)) func `the rules read the metrics of the report`(seed: UInt64) throws {
     let report = try coupling(RandomDesign(seed: seed).yaml)
     let rules = RuleMetrics(report.graph)
     let metrics: [any CouplingMetric] = [

@@ -161,11 +161,12 @@ import Testing
   }
 
   @Test func `thousands of mistakes are still reported`() {
-    let keys = (0..<20_000).map { "k\($0): 1" }.joined(separator: ", ")
+    let count = Sweep.input(20_000, small: 1_000)
+    let keys = (0..<count).map { "k\($0): 1" }.joined(separator: ", ")
     #expect(Self.codes("nodes: {a: {do: [], \(keys)}}\n").count >= 1_000)
-    let calls = (0..<20_000).map { "{cal\($0 % 7): x}" }.joined(separator: ", ")
+    let calls = (0..<count).map { "{cal\($0 % 7): x}" }.joined(separator: ", ")
     #expect(Self.codes("nodes: {\u{E9}: {do: [\(calls)]}}\n").count >= 1_000)
-    let doubled = Self.repeated("a: 1\n", 20_000)
+    let doubled = Self.repeated("a: 1\n", count)
     #expect(Self.codes(doubled).contains("HW014"))
   }
 

@@ -1,4 +1,5 @@
 import EngineTesting
+import LabTesting
 import Primitives
 import ProgressGraph
 import Reporting
@@ -22,7 +23,7 @@ import Testing
 
   private static let leaderDies = "{crash: order/journal/1, at: 28ms, restart: 1s}"
 
-  @Test(arguments: ["after: accepted", "before: reserved", "after: charged"])
+  @Test(arguments: Sweep.table(["after: accepted", "before: reserved", "after: charged"]))
   func `a step that the journal holds twice is one step`(point: String) throws {
     let text = """
       name: twice

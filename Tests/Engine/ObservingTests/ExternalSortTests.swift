@@ -1,3 +1,4 @@
+import LabTesting
 import Primitives
 import Testing
 
@@ -23,7 +24,7 @@ import Testing
     return (sort, records.sorted { ($0.sortKey, $0.rank, $0.serial) < ($1.sortKey, $1.rank, $1.serial) })
   }
 
-  @Test(arguments: [0, 1, 100, 10_000], [1, 4_800, 100_000, 1 << 20])
+  @Test(arguments: Sweep.table([0, 1, 100, 10_000], small: 2), [1, 4_800, 100_000, 1 << 20])
   func `the order is stable, and can be read again`(_ count: Int, _ bytes: Int) {
     let (sort, sorted) = filled(count, bytes: bytes)
     #expect(Array(AnyIterator(sort.sorted().next)) == sorted)

@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
-    Law.check(Sweep.seeds(Sweep.isComplete ? 500 : 120), minimumPercent: 10) { seed in
+    Law.check(Sweep.seeds(Sweep.isComplete ? 500 : 120, small: 2), minimumPercent: 10) { seed in
       let text = OddNames.design(seed: seed)
       let loaded = load(text)
       try #require(loaded.graph != nil, "\(text)")

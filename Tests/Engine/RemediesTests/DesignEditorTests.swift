@@ -135,7 +135,7 @@ import Testing
   }
 
   @Test func `every offered edit leaves a file that loads, with its comments`() {
-    Law.check(Sweep.sample(zip(library, UInt64(0)...)), minimumPercent: 60) { path, seed in
+    Law.check(Sweep.sample(zip(library, UInt64(0)...), small: 1), minimumPercent: 60) { path, seed in
       let text = try libraryText(path).split(separator: "\n").enumerated().map { number, line in
         (line.prefixMatch(of: /\s*(-\s|[\w-]+:(\s|$))/) == nil ? "" : "# note \(number);\n") + line + "\n"
       }.joined()

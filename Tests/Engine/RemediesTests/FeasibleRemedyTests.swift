@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Results
 import Testing
@@ -187,7 +188,9 @@ import Testing
     let first = plan(design).checkedRuns
     let stopped = stride(from: first, to: first + 120, by: 20).map { plan(design, mostRuns: $0) }
     #expect(stopped.contains { $0.partial?.isChecked == false })
-    for found in stopped { #expect(plan(design, mostRuns: found.runs).offers.map(\.text) == found.offers.map(\.text)) }
+    for found in Sweep.table(stopped, small: 2) {
+      #expect(plan(design, mostRuns: found.runs).offers.map(\.text) == found.offers.map(\.text))
+    }
   }
 
   @Test(arguments: [

@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import LabTesting
 import Results
 import Testing
 
@@ -12,7 +13,8 @@ import Testing
   private func load(_ text: String) -> LoadedGraph { Lab.load(Array(text.utf8), file: "shop.yaml") }
 
   @Test(
-    arguments: ["a status column with its sweep", "an outbox", "a saga", "a webhook", "a schedule"],
+    arguments: Sweep.table(
+      ["a status column with its sweep", "an outbox", "a saga", "a webhook", "a schedule"], small: 1),
     ["x", "no", "a, b"])
   func `a pattern passes its check`(label: String, name: String) throws {
     let editor = DesignEditor(try #require(WhatIfDraft(load(Self.shop))), at: .node("shop"))

@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import LabTesting
 import Results
 import Testing
 
@@ -98,18 +99,19 @@ import Testing
     "nodes:\n  job: {trigger: cron 1s, concurrency: 2, \(settings)do: [\(steps)]}"
   }
 
-  @Test(arguments: [
-    job("", guarded + ", {write: paid, row: order_id«|, if: unchanged, else: [{stop: is paid}]»}"),
-    // Only triggers that share the row, and not the field of the lock, meet.
-    job("serial: «user|order_id», ", guarded + ", {write: paid, row: order_id}, {read: seen, row: user}"),
-    job("serial: {by: user, lease: «forever|1m»}, ", "{write: seen, row: user}"),
-    """
-    nodes:
-      task: {work: durable, «|pinned: true, »do: [{effect: post, key: id}, {wait: 1m}, {effect: result, key: id}]}
-    workflow: {start: task}
-    scenarios: {release: {faults: [{deploy: task, at: 10s, changes: post}], outcome: [«PARTIAL, STUCK|»]}}
-    """,
-  ])
+  @Test(
+    arguments: Sweep.table([
+      job("", guarded + ", {write: paid, row: order_id«|, if: unchanged, else: [{stop: is paid}]»}"),
+      // Only triggers that share the row, and not the field of the lock, meet.
+      job("serial: «user|order_id», ", guarded + ", {write: paid, row: order_id}, {read: seen, row: user}"),
+      job("serial: {by: user, lease: «forever|1m»}, ", "{write: seen, row: user}"),
+      """
+      nodes:
+        task: {work: durable, «|pinned: true, »do: [{effect: post, key: id}, {wait: 1m}, {effect: result, key: id}]}
+      workflow: {start: task}
+      scenarios: {release: {faults: [{deploy: task, at: 10s, changes: post}], outcome: [«PARTIAL, STUCK|»]}}
+      """,
+    ]))
   func `the search finds it and a check passes it`(_ text: String) {
     let (before, after) = versions(text)
     let found = plan(load(before))

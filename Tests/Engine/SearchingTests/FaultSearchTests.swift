@@ -2,6 +2,7 @@ import ClusterModel
 import EngineTesting
 import GraphFile
 import GraphNodes
+import LabTesting
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -116,9 +117,10 @@ import Testing
     #expect(doubled.span?.line == 4)
   }
 
-  @Test(arguments: [
-    "naive-checkout.yaml", "checkout/queue-entry.yaml", "checkout/sync-chain.yaml",
-  ])
+  @Test(
+    arguments: Sweep.table([
+      "naive-checkout.yaml", "checkout/queue-entry.yaml", "checkout/sync-chain.yaml",
+    ]))
   func `leaving runs out loses no finding and no better run`(name: String) throws {
     let graph = try #require(try Files.load(name).graph)
     let search = Self.search(graph, logs: .ideal)
@@ -135,7 +137,7 @@ import Testing
 
   // MARK: What it tries
 
-  @Test(arguments: Files.names)
+  @Test(arguments: Sweep.table(Files.names))
   func `every fault reads back from its text as an equal fault`(name: String) throws {
     let graph = try #require(try Files.load(name).graph)
     try Self.expectReadable(graph)

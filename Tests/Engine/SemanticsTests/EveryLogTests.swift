@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -64,7 +65,7 @@ import Tracing
     return Set(search.violations.map { "\($0.code.rawValue) \($0.subject)" } + search.observed.map(\.code.rawValue))
   }
 
-  @Test(arguments: Kind.allCases)
+  @Test(arguments: Sweep.table(Kind.allCases))
   func `single faults come to the same over every log`(_ kind: Kind) throws {
     let wanted = try seen(kind.text("protocol: ideal"))
     for log in Self.protocols {
@@ -112,7 +113,7 @@ import Tracing
   /// A timeline has one place for its compute, in which the control plane starts it again; where that never happens,
   /// nobody writes. An object store and its metadata service each stand for a replicated service. Every other machine
   /// is one of several, or is not needed while nothing changes.
-  @Test(arguments: Kind.allCases, protocols)
+  @Test(arguments: Sweep.table(Kind.allCases, small: 3), protocols)
   func `work goes on without one machine of the log`(_ kind: Kind, _ log: LogProtocol) throws {
     let layout = LogSpecification(protocol: log).layout
     for machine in 1...layout.machineCount {

@@ -42,7 +42,7 @@ import Testing
     }
   }
 
-  @Test(arguments: webhooks, [LogChoice.ideal, .replicated])
+  @Test(arguments: Sweep.table(webhooks, small: 26), [LogChoice.ideal, .replicated])
   func webhook(_ cell: Cell, _ logs: LogChoice) throws {
     let text = CellGraph(cell: cell).text.replacing("{kind: client,", with: "{kind: external,")
     let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)

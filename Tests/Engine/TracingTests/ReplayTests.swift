@@ -2,6 +2,7 @@ import ClusterModel
 import EngineTesting
 import GraphFile
 import GraphNodes
+import LabTesting
 import LabWorld
 import Primitives
 import ProgressGraph
@@ -14,7 +15,7 @@ import Testing
 
 /// Records runs, executes them again from the file alone, and tampers with the file.
 @Suite struct ReplayTests {
-  @Test(arguments: Files.names)
+  @Test(arguments: Sweep.table(Files.names))
   func `every scenario replays exactly, over ideal and replicated logs`(name: String) throws {
     let loaded = try Files.load(name)
     let graph = try #require(loaded.graph)

@@ -1,5 +1,6 @@
 import Foundation
 import Interchange
+import LabTesting
 import Testing
 
 /// Method: recordings of real systems, and a few spans in Zipkin's JSON for each thing that an import infers.
@@ -29,16 +30,18 @@ import Testing
     return result.text
   }
 
-  @Test(arguments: [
-    ("http-healthy", "- call: stock\n      - call: pay\n"),
-    ("http-shop-retries", "{call: pay, timeout: 1000ms, retry: 1}"),
-    ("http-client-retries", "{call: shop, timeout: 1000ms}"),
-    ("celery-healthy", "orders: {kind: queue, product: celery_redis}"),
-    ("rabbit-healthy", "orders: {kind: queue, product: rabbitmq}"),
-    ("rabbit-killed-after-effect", "trigger: orders\n"), ("rabbit-killed-spans-unsent", "trigger: orders\n"),
-    ("temporal-healthy", "{call: checkout, await: false, reliable: true}"),
-    ("temporal-activity-times-out", "checkout:\n    engine: temporal"),
-  ])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("http-healthy", "- call: stock\n      - call: pay\n"),
+        ("http-shop-retries", "{call: pay, timeout: 1000ms, retry: 1}"),
+        ("http-client-retries", "{call: shop, timeout: 1000ms}"),
+        ("celery-healthy", "orders: {kind: queue, product: celery_redis}"),
+        ("rabbit-healthy", "orders: {kind: queue, product: rabbitmq}"),
+        ("rabbit-killed-after-effect", "trigger: orders\n"), ("rabbit-killed-spans-unsent", "trigger: orders\n"),
+        ("temporal-healthy", "{call: checkout, await: false, reliable: true}"),
+        ("temporal-activity-times-out", "checkout:\n    engine: temporal"),
+      ], small: 3))
   func `a recording gives its system, also when it was exported twice`(name: String, passage: String) throws {
     let result = try Imported([recording(name)])
     #expect(result.lacking([passage, "write: pay_state"]).isEmpty && !result.text.contains("choose"), "\(result.text)")

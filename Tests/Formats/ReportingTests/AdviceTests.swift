@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Remedies
 import Results
@@ -233,7 +234,7 @@ import Tracing
 
   private static let all = deliveries + calls + rows
 
-  @Test(arguments: all + all.compactMap(\.plain))
+  @Test(arguments: Sweep.table(all) + all.compactMap(\.plain))
   func theRemedyFitsTheCauseAndHelps(_ design: Case) throws {
     let advice = try #require(try design.run().advice)
     #expect(

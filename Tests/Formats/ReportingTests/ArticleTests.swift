@@ -45,7 +45,7 @@ import Tracing
   }
 
   /// What nothing has to run for. The others are tried by the real program (`ExplainTests`).
-  @Test(arguments: [.file, .spans, .budget, .check].flatMap(Article.written).map(\.code))
+  @Test(arguments: Sweep.table([.file, .spans, .budget, .check].flatMap(Article.written).map(\.code), small: 2))
   func aCodesExampleShowsIt(_ code: String) throws {
     guard case .design(let text, let then) = try #require(Article.find(code)).example, then == ["lint"] else { return }
     let report = Lab.lint(Lab.load(Array(text.utf8), file: "try.yaml"), RuleOptions(today: "2026-01-31"))
@@ -72,7 +72,7 @@ import Tracing
     "work unit": ([], .retrying), "zombie": ([], .deduplicated),
   ]
 
-  @Test(arguments: Article.written(.term).map(\.code))
+  @Test(arguments: Sweep.table(Article.written(.term).map(\.code), small: 21))
   func aTermsExampleRuns(_ word: String) throws {
     let article = try #require(Article.find(word))
     guard case .design = article.example else { return #expect(Self.termRuns[word] == nil) }
@@ -95,7 +95,7 @@ import Tracing
     #expect(Lab.check(Lab.load(Array(with.utf8), file: "try.yaml"), options).verdict(failOn: .error) == .pass)
   }
 
-  @Test(arguments: [.product, .engine, .key].flatMap(Article.written).map(\.code))
+  @Test(arguments: Sweep.table([.product, .engine, .key].flatMap(Article.written).map(\.code), small: 36))
   func aWordsExampleShowsWhatItSays(_ word: String) throws {
     let article = try #require(Article.find(word))
     let (run, example) = (try outcome(of: article), try #require(article.sections.last))

@@ -1,10 +1,11 @@
+import LabTesting
 import Primitives
 import Spans
 import Testing
 
 /// Method: one span in every format, whole, in pieces, cut at every byte, and with seeded damage.
 @Suite struct SpanReaderTests {
-  @Test(arguments: Samples.all.indices)
+  @Test(arguments: Sweep.table(Samples.all.indices, small: 2))
   func `every format gives the same span, in chunks of any size`(sample: Int) {
     // Enough copies for the window to move.
     let bytes = Array(repeatElement(Samples.all[sample], count: 1_100).joined())
@@ -15,7 +16,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Samples.all.indices)
+  @Test(arguments: Sweep.table(Samples.all.indices, small: 2))
   func `a cut is an error in the first record and a warning in a later one`(sample: Int) {
     let bytes = Samples.all[sample]
     for length in 8..<bytes.count {
@@ -25,7 +26,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Samples.all.indices)
+  @Test(arguments: Sweep.table(Samples.all.indices, small: 2))
   func `damage has one outcome, which does not quote the file`(sample: Int) {
     var generator = SeededGenerator(seed: UInt64(sample))
     for _ in 0..<500 {

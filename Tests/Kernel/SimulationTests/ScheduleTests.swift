@@ -1,3 +1,4 @@
+import LabTesting
 import Primitives
 import Testing
 
@@ -19,15 +20,17 @@ import Testing
 
   /// What a list sorted by instant, then by sequence, would give first.
   private static func takeFirst(_ reference: inout [Entry]) -> Entry? {
-    guard let first = reference.indices.min(by: { left, right in
-      let (left, right) = (reference[left], reference[right])
-      return (left.instant, left.sequence) < (right.instant, right.sequence)
-    }) else { return nil }
+    guard
+      let first = reference.indices.min(by: { left, right in
+        let (left, right) = (reference[left], reference[right])
+        return (left.instant, left.sequence) < (right.instant, right.sequence)
+      })
+    else { return nil }
     return reference.remove(at: first)
   }
 
   @Test func `what is due comes out by instant, and at one instant in the order in which it went in`() {
-    for seed in 1...100 as ClosedRange<UInt64> {
+    Law.check(Sweep.table(UInt64(1)...100), minimumPercent: 100) { seed in
       var generator = SeededGenerator(seed: seed)
       var schedule = Schedule<UInt64>()
       var reference: [Entry] = []
@@ -64,11 +67,12 @@ import Testing
         #expect(Entry(due.turn) == expected)
       }
       #expect(reference.isEmpty)
+      return .checked
     }
   }
 
   /// A backlog of timeouts of several lengths and random delays fills the sorted lists and the heap.
-  @Test(arguments: 1...10 as ClosedRange<UInt64>)
+  @Test(arguments: Sweep.table(1...10 as ClosedRange<UInt64>, small: 3))
   func `a large schedule and its copies keep the order`(seed: UInt64) {
     var generator = SeededGenerator(seed: seed)
     var schedule = Schedule<UInt64>()

@@ -58,13 +58,17 @@ import Testing
 
   @Test func `the sound machines break nothing and get work done`() {
     var (withAcks, withElections, withReads) = (0, 0, 0)
-    for seed in 1...20 as ClosedRange<UInt64> {
+    let seeds = Sweep.table(UInt64(1)...20, small: 4)
+    Law.check(seeds, minimumPercent: 100) { seed in
       let script = Self.run(seed: seed, [], spares: seed % 3 == 0 ? 1 : 0)
       #expect(script.broken.isEmpty, "seed \(seed): \(script.broken)")
       if !script.acknowledged.isEmpty { withAcks += 1 }
       if script.elections > 1 { withElections += 1 }
       if !script.reads.isEmpty { withReads += 1 }
+      return .checked
     }
-    #expect(withAcks > 12 && withElections > 10 && withReads > 6, "\(withAcks) \(withElections) \(withReads)")
+    #expect(
+      withAcks * 20 > seeds.count * 12 && withElections * 20 > seeds.count * 10 && withReads * 20 > seeds.count * 6,
+      "\(withAcks) \(withElections) \(withReads)")
   }
 }

@@ -131,10 +131,11 @@ import Testing
   }
 
   /// Laws that look at logs see as much where all that is committed is in snapshots.
-  @Test(arguments: [
-    ("prev_log_check", "R-I2"), ("up_to_date_check", "R-I4"), ("prev_log_check", "R-I5"),
-    ("truncate_only_on_conflict", "R-I8"), ("up_to_date_check", "C1"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("prev_log_check", "R-I2"), ("up_to_date_check", "R-I4"), ("prev_log_check", "R-I5"),
+      ("truncate_only_on_conflict", "R-I8"), ("up_to_date_check", "C1"),
+    ]))
   func `a rule left out is noticed behind snapshots`(knob: String, law: String) {
     let machines = RaftGroup.machines(knobs: [(knob, "off"), ("snapshot_entries", "1")])
     #expect(firstCatch(law, within: 1...20, machines) != nil)

@@ -1,3 +1,4 @@
+import LabTesting
 import LogBench
 import Primitives
 import Testing
@@ -19,7 +20,7 @@ import VirtualLog
     try Bench(order).carryOut(crew: OneByOne()) { _ in true }.finding
   }
 
-  @Test(arguments: ["converged", "disaggregated"], ["native", "backup", "striped"])
+  @Test(arguments: Sweep.table(["converged", "disaggregated"], small: 1), ["native", "backup", "striped"])
   func `the sound log breaks nothing and gets work done`(placement: String, loglet: String) throws {
     var order = Self.order([.init("placement", placement), .init("loglet", loglet)])
     order.mode = .seeds(12)
@@ -41,11 +42,13 @@ import VirtualLog
     #expect(finding.acknowledging >= 3)
   }
 
-  @Test(arguments: [
-    ("store_quorum", "1", ["D-I6"]), ("seal_first", "off", ["D-I10", "D-I2", "S-2"]),
-    ("meta_cas", "off", ["D-I1", "S-2"]),
-    ("repair_on_sealed_tail", "off", ["D-I11"]), ("request_ids", "off", ["C7"]),
-  ] as [(String, String, [String])])
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("store_quorum", "1", ["D-I6"]), ("seal_first", "off", ["D-I10", "D-I2", "S-2"]),
+        ("meta_cas", "off", ["D-I1", "S-2"]),
+        ("repair_on_sealed_tail", "off", ["D-I11"]), ("request_ids", "off", ["C7"]),
+      ] as [(String, String, [String])]))
   func `a rule left out is noticed by schedules too`(knob: String, value: String, laws: [String]) throws {
     var order = Self.order([.init("placement", "disaggregated")], [.init(knob, value)])
     order.mode = .seeds(60)

@@ -37,7 +37,8 @@ import Testing
     let drawing = draw(diagram(Self.sample), zoom: 2, glyphs: .unicode)
     let painted = DrawingChecker.painted(drawing)
     for y in 0..<painted.height {
-      for x in 0..<painted.width where painted[x, y] == .blank && drawing.box(at: Point(x: x, y: y)) == nil {
+      for x in Sweep.table(0..<painted.width) where painted[x, y] == .blank && drawing.box(at: Point(x: x, y: y)) == nil
+      {
         var changed = painted
         changed[x, y].glyph = "─"
         #expect(!DrawingChecker.complaints(about: drawing, grid: changed).isEmpty, "a line at \(x),\(y) unseen")

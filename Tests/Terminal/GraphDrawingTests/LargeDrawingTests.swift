@@ -1,3 +1,4 @@
+import LabTesting
 import Primitives
 import ProgressGraph
 import Screen
@@ -37,7 +38,7 @@ import Testing
     #expect(painted == arrangement.parts.reduce(0) { $0 + Ordering($1).crossings() })
   }
 
-  @Test(arguments: 0...3) func `its lines say what was declared`(zoom: Int) {
+  @Test(arguments: Sweep.table(0...3)) func `its lines say what was declared`(zoom: Int) {
     var generator = SeededGenerator(seed: UInt64(zoom))
     let lines = (1..<110).map { number in
       let (box, kind) = (number % 70, ["rpc", "queue", "topic"][number % 3])

@@ -1,5 +1,6 @@
 import GraphFile
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -120,7 +121,7 @@ import Testing
     let orders = try #require(graph.channel(named: "orders"))
     let shop = try #require(graph.node(named: "shop"))
     var labels: Set<String> = []
-    for step in stride(from: 0, through: session.history.tip, by: 3) {
+    for step in stride(from: 0, through: session.history.tip, by: Sweep.input(3, small: 12)) {
       session.go(to: step)
       state.moment = session.moment
       var builder = FaultMenuBuilder(state: state)

@@ -110,7 +110,7 @@ import Testing
     #expect(session.explain(.property("once charge")) { .stop }.evidence == nil)
   }
 
-  @Test(arguments: large, [(160, 48), (120, 35)])
+  @Test(arguments: Sweep.table(large, small: 1), [(160, 48), (120, 35)])
   func `only zoom and fold move the map`(name: String, size: (width: Int, height: Int)) throws {
     var (session, state) = try open(load(name), width: size.width, height: size.height)
     let (drawing, viewport) = (state.drawing, state.canvas?.viewport)

@@ -1,5 +1,6 @@
 import LabEngine
 import LabGraph
+import LabTesting
 import Primitives
 import ProgressGraph
 import Remedies
@@ -122,7 +123,7 @@ import Testing
     #expect(press("w\n").isEmpty && shows("there is no file"))
   }
 
-  @Test(arguments: [(40, 10), (80, 24), (160, 48)])
+  @Test(arguments: Sweep.table([(40, 10), (80, 24), (160, 48)]))
   mutating func theActionsFitEveryScreen(width: Int, height: Int) {
     _ = update(&state, .input(.resized(width: width, height: height)))
     press("Wq1", at: "shop")

@@ -10,8 +10,10 @@ package struct Repeats: Sendable {
     package var verdicts: [NodeID: RetryVerdict] = [:]
     /// The steps that a fault has repeated.
     package var steps: Set<StepID> = []
-    /// The steps that repeat without a fault.
-    package var faultless: Set<StepID> = []
+    /// The steps that repeat without a fault, in a race, or for a second request.
+    package var withoutRetry: Set<StepID> = []
+    /// The steps that every single fault and race was tried on.
+    package var searched: Set<StepID> = []
     /// False if nothing was run, or a limit has left out some faults.
     package var isWhole = false
 
@@ -27,17 +29,22 @@ package struct Repeats: Sendable {
   init(_ wiring: Wiring, _ redrive: RedriveHorizon, _ boundary: ResponsibilityBoundary, _ measured: Measured) {
     let graph = wiring.graph
     let estimate = RepeatEstimate(wiring, redrive, delay: measured.isWhole ? .brief : .planned)
-    let unsafe = Set(estimate.nodes(repeating: estimate.steps))
+    // A fallback or a compensation that no single fault repeats is only a doubt.
+    let likely = estimate.steps.filter {
+      !measured.isWhole || wiring.index[$0].role == .forward || measured.steps.contains($0)
+    }
+    let unsafe = Set(estimate.nodes(repeating: likely))
     let retried = Set(boundary.repeated(from: boundary.owners + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
-    let unshown = estimate.steps.filter { !measured.steps.contains($0) }
-    let faultless = graph.stepIDs.filter { measured.faultless.contains($0) && !measured.steps.contains($0) }
+    let refuted = measured.searched.subtracting(measured.withoutRetry)
+    let unshown = estimate.steps.filter { !measured.steps.contains($0) && !refuted.contains($0) }
+    let withoutRetry = graph.stepIDs.filter { measured.withoutRetry.contains($0) && !measured.steps.contains($0) }
     self.measured = measured
     verdicts = graph.nodeIDs.map {
       measured.verdicts[$0] ?? (!unsafe.contains($0) ? .safe : retried.contains($0) ? .repeats : .unsafe)
     }
     // That one node repeats a step clears the others only if all their faults were tried.
     let open = measured.isWhole ? unshown : estimate.steps
-    doubtfulNodes = Set(estimate.nodes(repeating: open) + wiring.index.nodes(of: faultless))
+    doubtfulNodes = Set(estimate.nodes(repeating: open) + wiring.index.nodes(of: withoutRetry))
     suspectedSteps = Set(unshown)
   }
 
@@ -48,11 +55,11 @@ package struct Repeats: Sendable {
 
   package func isMeasured(_ node: NodeID) -> Bool { measured.verdicts[node] != nil }
 
-  /// True if the node's retries were safe, but it leads to a step that may repeat in a race or after a second fault.
-  package func isDoubtful(_ node: NodeID) -> Bool { measured.verdicts[node] == .safe && doubtfulNodes.contains(node) }
+  /// True if the node's retries are safe, but it leads to a step that may repeat in a race or after a second fault.
+  package func isDoubtful(_ node: NodeID) -> Bool { verdict(on: node) == .safe && doubtfulNodes.contains(node) }
 
   /// True if a run has repeated the step.
-  package func isShown(_ step: StepID) -> Bool { measured.steps.contains(step) || measured.faultless.contains(step) }
+  package func isShown(_ step: StepID) -> Bool { measured.steps.contains(step) || measured.withoutRetry.contains(step) }
 
   /// True if only the estimate says that the step can repeat.
   package func isSuspected(_ step: StepID) -> Bool { suspectedSteps.contains(step) && !isShown(step) }

@@ -22,24 +22,26 @@ extension CouplingStudy {
   /// One line for the nodes with each result, the safe ones last.
   public var retrySummary: [String] {
     let nodes = graph.nodeIDs.filter { graph[$0].kind != .client }.map { id in
-      var claim = retry(of: id)
+      let claim = retry(of: id)
       // The effect of an external without steps has the name of that node.
-      claim.effects = claim.allEffects.map {
-        graph.node(named: $0).map { graph[$0].kind } == .external ? "whatever \($0) does" : $0
-      }
-      claim.otherEffects = []
-      return (name: graph[id].name, claim: claim)
+      let words = claim.words { graph.node(named: $0).map { graph[$0].kind } == .external ? "whatever \($0) does" : $0 }
+      return (name: graph[id].name, verdict: claim.verdict, words: words)
     }
     return [.repeats, .unsafe, .safe].flatMap { (verdict: RetryVerdict) in
-      nodes.filter { $0.claim.verdict == verdict }.grouped(by: \.claim.words)
-        .map { "\(enumerated($0.map(\.name), limit: 8)): \($0[0].claim.words)" }
+      nodes.filter { $0.verdict == verdict }.grouped(by: \.words)
+        .map { "\(enumerated($0.map(\.name), limit: 8)): \($0[0].words)" }
     }
   }
 }
 
 extension RetryClaim {
-  public var words: String {
-    let what = effects.isEmpty ? "its effects" : enumerated(allEffects, limit: 3)
+  public var words: String { words(naming: { $0 }) }
+
+  fileprivate func words(naming name: (String) -> String) -> String {
+    let duplicated = verdict == .repeats ? otherEffects.filter(\.witness.isDuplicate).map(\.name) : []
+    let repeated = allEffects.filter { !duplicated.contains($0) }
+    let what = repeated.isEmpty ? "its effects" : enumerated(repeated.map(name), limit: 3)
+    let more = duplicated.isEmpty ? "" : "; a duplicate repeats \(enumerated(duplicated.map(name), limit: 3))"
     let text =
       switch verdict {
       case .safe where isDoubtful: "one retry is safe, but a late, concurrent or compensating one may not be"
@@ -47,6 +49,6 @@ extension RetryClaim {
       case .unsafe: "only a duplicate repeats \(what)"
       case .repeats: "a retry repeats \(what)"
       }
-    return text + (witness == nil ? " (estimate)" : "")
+    return text + more + (witness == nil ? " (estimate)" : "")
   }
 }

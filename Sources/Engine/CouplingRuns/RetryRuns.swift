@@ -44,7 +44,7 @@ struct RetryRuns {
     }
     guard faults.count == experiments.baselines.count else { return nil }
     let usual = experiments.baselines.flatMap(\.run.execution.judgement.anomalies)
-    measured.faultless = Set(usual.filter(counts).compactMap(\.site))
+    measured.withoutRetry = Set(usual.filter(counts).compactMap(\.site))
   }
 
   mutating func retry(_ node: NodeID) {
@@ -73,6 +73,9 @@ struct RetryRuns {
     let hasOpenStep = estimate.steps.contains { claimed[$0] != .repeats }
     let hasOpenNode = estimate.nodes(repeating: estimate.steps).contains { claims[$0]?.verdict != .repeats }
     if hasOpenStep || hasOpenNode { searchOtherFaults(for: estimate, pace: pace) }
+    let hasRaces = graph.hasRows || graph.usualLoad.count > 1 || graph.workflow.entryPoints.count > 1
+    let isExplained = measured.steps.union(measured.withoutRetry).isSuperset(of: estimate.steps)
+    if hasRaces, measured.isWhole, !isExplained { searchRaces(pace: pace) }
     for found in repeats where found.claim.verdict > claimed[found.step] ?? .safe { add(found.claim, to: found.node) }
     measured.verdicts = claims.mapValues(\.verdict)
   }
@@ -114,7 +117,7 @@ struct RetryRuns {
         mostSteps: Self.mostStepsOfSearch / plans.count, pace: pace)
       if !survey.isComplete { measured.isWhole = false }
       let usual = survey.repeats.filter { $0.faults.isEmpty && counts($0.value) }
-      measured.faultless.formUnion(usual.compactMap(\.value.site))
+      measured.withoutRetry.formUnion(usual.compactMap(\.value.site))
       for run in survey.repeats where run.faults.count == 1 {
         // A repeat that needs no fault shows in nearly every run, and is no retry's doing.
         if usual.contains(where: { $0.value.site == run.value.site && $0.value.count >= run.value.count }) { continue }
@@ -125,6 +128,18 @@ struct RetryRuns {
         claimed[found.step] = .repeats
         add(found.claim, to: crashed)
       }
+    }
+  }
+
+  /// A race or a second request is no node's retry. But it confirms or refutes what is left of the estimate.
+  private mutating func searchRaces(pace: @escaping @Sendable () -> Pace) {
+    let survey = AnomalySurvey(
+      of: experiments.deployment, seed: experiments.seed, mostSteps: Self.mostStepsOfSearch, pace: pace)
+    measured.withoutRetry.formUnion(survey.repeats.map(\.value).filter(counts).compactMap(\.site))
+    guard survey.isComplete else { return }
+    // Any other step needs one fault to run at all, and another to repeat.
+    for entry in experiments.baselines.flatMap(\.run.entries) {
+      if case .began(_, let step) = entry.observation { measured.searched.insert(step) }
     }
   }
 
@@ -153,18 +168,8 @@ struct RetryRuns {
 
   // MARK: Claims
 
-  /// Keeps the first run with the worst verdict, and the effects that only later runs with that verdict repeat.
   private mutating func add(_ found: RetryClaim, to node: NodeID) {
-    guard let known = claims[node], found.verdict <= known.verdict else {
-      claims[node] = found
-      return
-    }
-    guard found.verdict == known.verdict, let witness = found.witness else { return }
-    if found.verdict == .safe, found.repeatsMessage, !known.repeatsMessage {
-      claims[node] = found
-      return
-    }
-    claims[node]?.otherEffects += found.effects.filter { !known.allEffects.contains($0) }.map { ($0, witness) }
+    claims[node] = claims[node]?.joined(with: found) ?? found
   }
 
   /// A node that its own caller does not retry still runs again with a node further up.
@@ -172,8 +177,27 @@ struct RetryRuns {
     for claim in graph.nodeIDs.compactMap({ claims[$0] }) where claim.verdict == .repeats {
       for node in claim.rerun where claims[node]?.verdict == .unsafe {
         let effects = claims[node]?.allEffects.filter(claim.effects.contains) ?? []
-        if !effects.isEmpty { claims[node] = RetryClaim(verdict: .repeats, effects: effects, witness: claim.witness) }
+        if !effects.isEmpty { add(RetryClaim(verdict: .repeats, effects: effects, witness: claim.witness), to: node) }
       }
     }
   }
+}
+
+extension RetryClaim {
+  /// The first run with the worst verdict, and a run for each other effect: a retry if there is one, else a duplicate.
+  fileprivate func joined(with later: RetryClaim) -> RetryClaim {
+    let addsMessage = verdict == .safe && later.repeatsMessage && !repeatsMessage
+    var worst = later.verdict > verdict || addsMessage ? later : self
+    let runs = [self, later].flatMap { claim in
+      claim.effects.compactMap { name in claim.witness.map { (name: name, witness: $0) } } + claim.otherEffects
+    }
+    worst.otherEffects = runs.filter { !worst.effects.contains($0.name) }.grouped(by: \.name).map { alike in
+      alike.first { !$0.witness.isDuplicate } ?? alike[0]
+    }
+    return worst
+  }
+}
+
+extension Witness {
+  var isDuplicate: Bool { plan.faults[0].isDuplicate }
 }

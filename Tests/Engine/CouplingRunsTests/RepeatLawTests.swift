@@ -50,14 +50,13 @@ import Testing
       + claimed.filter { report.exposure.exposure(of: $0) == .safe }.map { "M24 calls \($0) safe" }
   }
 
-  /// `coupling` runs one request without races. For a repeat that needs more, it must state its doubt.
+  /// Every repeat of the search is in M24, and some node has a warning.
   private func misses(in answers: RepeatAnswers) -> [String] {
     let repeats = answers.study.report.repeats
     let claims = answers.servers.map(answers.study.retry)
     return answers.repeats.grouped(by: \.effect).compactMap { runs in
       let steps = answers.steps(named: runs[0].effect)
-      let isOneRequest = runs.contains { answers.isOneRequest($0.run) }
-      let isTold = steps.contains(where: repeats.isShown) || !isOneRequest && steps.contains(where: repeats.isSuspected)
+      let isTold = steps.contains(where: repeats.isShown)
       let hasWarning = claims.contains { $0.verdict != .safe || $0.isDoubtful }
       return isTold && hasWarning ? nil : "coupling misses \(runs[0].effect) under \(runs[0].run.faults.map(\.text))"
     }

@@ -56,6 +56,18 @@ import Testing
     #expect(report.exposure.reading(in: report.graph).sentence.hasSuffix("at any point (estimate)."))
   }
 
+  @Test(arguments: [("look-then-write", true), ("unique-insert", false)])
+  func `races confirm or refute the doubt about a second request`(name: String, repeats: Bool) throws {
+    let study = try study(Library.text("double-click/\(name).yaml"))
+    #expect(study.report.exposure.exposure(of: "parcel") == (repeats ? .dup : .safe))
+    #expect(study.graph.nodeIDs.contains(where: study.report.repeats.isDoubtful) == repeats)
+  }
+
+  @Test func `a retry and a duplicate can repeat different effects`() throws {
+    let claim = try study(worker: "kind: stream", steps: "{write: count}, {effect: mail}").retry(of: worker)
+    #expect(claim.words == "a retry repeats mail; a duplicate repeats count")
+  }
+
   @Test func `an inbox is safe`() throws {
     let study = try study(worker: "work: none", steps: "{tx: [{write: x}]}")
     #expect(study.retry(of: worker).words == "safe to retry")

@@ -80,7 +80,7 @@ public struct EffectExposure: CouplingMetric {
 
   public func reading(in graph: Graph) -> MetricReading {
     guard let worst = effects.max(by: { $0.exposure < $1.exposure }) else {
-      return MetricReading("-", .plain, "The design has no effects.")
+      return MetricReading("-", .plain, "The normal path has no effects.")
     }
     let exposed = effects.filter { $0.exposure != .safe }
     let figure = "\(exposed.count) of \(effects.count)"

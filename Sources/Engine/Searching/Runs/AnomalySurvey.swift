@@ -11,7 +11,6 @@ package struct AnomalySurvey {
   /// False if a bound or `pace` ended the search, or no run without faults ends.
   package let isComplete: Bool
   /// For each repeated step, the mildest run with a crash of each node, with a duplicate, and with any other fault.
-  /// Only the search of one load collects them.
   package let repeats: [Sighting<Anomaly>]
 
   /// The search of a check, with its loads and races.
@@ -29,7 +28,6 @@ package struct AnomalySurvey {
   ) {
     var options = Self.options(seed: seed, mostSteps: mostSteps)
     options.onlyLoad = load
-    options.notesHarms = true
     var search = FaultSearch(
       [RunSetup(deployment, load: load, seed: seed, thinsRepeats: true)], options, crew: OneByOne())
     search.run { _ in pace() }
@@ -51,6 +49,7 @@ package struct AnomalySurvey {
     var options = SearchOptions(seed: seed)
     options.mostSteps = mostSteps
     options.thinsRepeats = true
+    options.notesHarms = true
     return options
   }
 }

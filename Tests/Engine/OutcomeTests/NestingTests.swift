@@ -74,6 +74,8 @@ import Tracing
     ("{each: 2, do: [{effect: voucher}]}", "{effect: voucher}", ["voucher"]),
     ("{send: jobs, key: a}, {send: jobs, key: b}", "{send: jobs, key: b}", ["jobs"]),
     ("{publish: single, event: late}", "{publish: single, event: declined}", ["single"]),
+    ("{call: psp, key: order}", "{call: psp, key: payment}", ["psp"]),
+    ("{parallel: [[{call: mailer}], [{compute: log}]]}", "{call: mailer}", ["mail"]),
     ("{call: psp, key: id}", "{call: psp, key: id}", []),
     ("{effect: voucher}", "{effect: apology}", []),
     ("{publish: news, event: late}", "{publish: news, event: declined}", []),
@@ -86,6 +88,7 @@ import Tracing
         web: {kind: client, do: [{call: shop, retry: 1}]}
         shop: {do: [{call: pay, on_error: {timeout: [\(first)], Declined: [\(second)]}}]}
         pay: {do: [{fail: Declined}]}
+        mailer: {do: [{effect: mail}]}
         psp: {kind: external, idempotency: true}
       expect: {at_most_once: [\(first.contains("single") ? "single" : "")]}
       """

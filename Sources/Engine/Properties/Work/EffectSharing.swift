@@ -33,7 +33,8 @@ private struct EffectClass: Hashable {
   enum Scope: Hashable {
     case design
     case node(NodeID)
-    case handler(HandlerID, key: NameID?, callee: HandlerID?)
+    case handler(HandlerID, key: NameID?)
+    case call(from: HandlerID, to: HandlerID)
   }
 
   let names: [NameID]
@@ -55,16 +56,18 @@ extension EffectCatalogue {
   func stepsSharingAnEffect() -> [EffectSharing?] {
     var sharing: [EffectSharing?] = []
     lazy var fannedOut = fannedOutNames()
+    let forkedInOneBranch = namesForkedInOneAlternative()
     for group in stepsByEffect() {
       let first = group[0]
       let byHandler = group.grouped { graph[$0].handler }
       let hasOneKey = group.allSatisfy { graph[$0].verb.key == graph[first].verb.key }
       let hasOneOrdinal = group.allSatisfy { ordinals[$0.index] == ordinals[first.index] }
-      // The ledger has one record for such steps anyway.
-      if hasOneKey, hasOneOrdinal, byHandler.count == group.count { continue }
+      var isFannedOut: Bool { names[first.index].contains { fannedOut.contains($0) } }
+      let changesStrand = names[first.index].contains(where: forkedInOneBranch.contains) && !isFannedOut
+      let isOneRecord = hasOneKey && hasOneOrdinal && byHandler.count == group.count && !changesStrand
+      if isOneRecord || hasOneKey && hasProviderKey(first) { continue }
       if sharing.isEmpty { sharing = Array(repeating: nil, count: graph.steps.count) }
-      let isPerStrand =
-        hasOneKey || isCompensating[first.index] || names[first.index].contains { fannedOut.contains($0) }
+      let isPerStrand = !changesStrand && (hasOneKey || isCompensating[first.index] || isFannedOut)
       for alternatives in byHandler {
         for step in alternatives {
           let strands = firstStrands(of: step, outside: alternatives)
@@ -83,10 +86,30 @@ extension EffectCatalogue {
   /// The steps that apply one effect: those of one class that are the same occurrence in their handlers.
   private func stepsByEffect() -> [[StepID]] {
     let classified = graph.stepIDs.compactMap { step in effectClass(of: step).map { (step: step, class: $0) } }
-    return classified.grouped(by: \.class).filter { $0.count > 1 }.flatMap { members in
+    return classified.grouped(by: \.class).flatMap { members in
       let numbered = members.map(\.step).grouped { graph[$0].handler }.flatMap { zip($0, index.occurrences(of: $0)) }
       return numbered.grouped(by: \.1).map { $0.map(\.0) }
     }
+  }
+
+  /// A provider drops the second call with such a key, although a run scopes the key by its step and makes both.
+  private func hasProviderKey(_ step: StepID) -> Bool {
+    guard case .call(let call) = graph[step].verb, let key = call.key else { return false }
+    return graph[call.target].acceptsKeys && !freshKeys.contains(key)
+  }
+
+  /// The effects that a step in a fan-out leads to, and that an alternative outside it leads to in another strand.
+  private func namesForkedInOneAlternative() -> IdentifierSet<NameID> {
+    var found = IdentifierSet<NameID>()
+    for step in graph.stepIDs where nestings[step.index].contains(where: { graph[$0].verb.forks }) {
+      for other in index.steps(of: graph[step].handler)
+      where index.excludes(step, other) && !firstStrands(of: step, outside: [other]).isEmpty {
+        let (inside, outside) = (reach(of: step), reach(of: other))
+        guard inside.intersects(outside) else { continue }
+        for name in names.joined() where inside.contains(name) && outside.contains(name) { found.insert(name) }
+      }
+    }
+    return found
   }
 
   private func firstStrands(of step: StepID, outside alternatives: [StepID]) -> [Int] {
@@ -100,8 +123,6 @@ extension EffectCatalogue {
   private func effectClass(of id: StepID) -> EffectClass? {
     let (step, node) = (graph[id], graph[graph[id].handler].node)
     guard !names[id.index].isEmpty, !step.writesRow, !isResend(id) else { return nil }
-    // A run scopes the key of a call by its step, so two such steps make two different requests.
-    if step.verb.callee != nil, let key = step.verb.key, !freshKeys.contains(key) { return nil }
     // The events of a topic are one effect if the file expects the topic itself only once.
     let channel = names[id.index].filter { $0 != step.verb.event && isExpectedOnce($0) }
     let scope: EffectClass.Scope =
@@ -109,8 +130,10 @@ extension EffectCatalogue {
         isExpectedOnce(name) ? .design : .node(node)
       } else if case .write(_, _, nil) = step.verb, !isStream[node.index] {
         .node(node)
+      } else if let callee = step.verb.callee {
+        .call(from: step.handler, to: callee)
       } else {
-        .handler(step.handler, key: step.verb.key, callee: step.verb.callee)
+        .handler(step.handler, key: step.verb.key)
       }
     return EffectClass(
       names: channel.isEmpty ? names[id.index] : channel, isCompensation: isCompensating[id.index], scope: scope)

@@ -86,7 +86,8 @@ public enum Expectation: Hashable, Sendable {
       if let field = expected.countingField(of: name), let row = graph.rows.first(where: { $0.field == field }) {
         return "counted for each `\(graph[field])`, the field of the row `\(graph[row.name])`, and not for each request"
       }
-      return expected.impliesOnce ? "the default for every `effect`, as the file lists none under `once`" : nil
+      let isDefault = expected.impliesOnce && !expected.optional.contains(name)
+      return isDefault ? "the default for every `effect`, as the file lists none under `once`" : nil
     case .wholeHandler: return "by default, the effects of one handler happen together or not at all"
     case .exclusive:
       return expected.impliesExclusive ? "by default, the branches of a `choose` exclude each other" : nil

@@ -7,7 +7,7 @@ import Testing
 struct OutageLengthTests {
   private func tried(_ series: String..., thinning: Bool = true) -> [Int] {
     let outcomes = Array(series.joined().utf8)
-    let lengths = series.flatMap { (1...$0.count).map { Optional(SimDuration.seconds(Int64($0))) } }
+    let lengths = series.flatMap { (1...$0.count).map { SimDuration.seconds(Int64($0)) } }
     var positions: [Int] = []
     let untried = FaultHistory.tryLengths(lengths, thinning: thinning) { position in
       positions.append(position)

@@ -37,7 +37,7 @@ struct BoundedWorkTests {
     #expect(try codes(with: "dlq: true").isEmpty)
   }
 
-  @Test(arguments: Sweep.table([[], ["--budget", "40"], ["--budget", "900"], ["--seeds", "70"]]))
+  @Test(arguments: Sweep.table([["--budget", "900"], ["--budget", "40"], [], ["--seeds", "70"]]))
   func `threads change nothing in a search with races`(options: [String]) throws {
     let check = ["check", Repository.path("Graphs/job-table/claim-and-watchdog.yaml"), "--format", "json"] + options
     let one = try Program.run(check + ["--jobs", "1"])

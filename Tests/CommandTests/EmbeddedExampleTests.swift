@@ -84,7 +84,7 @@ import Testing
   }
 
   /// Method: the home is a file, below which not even root can write.
-  @Test(arguments: Sweep.table([true, false])) func withoutAWritableHomeItUsesATemporaryFolder(hasHome: Bool) throws {
+  @Test(arguments: [true, false]) func withoutAWritableHomeItUsesATemporaryFolder(hasHome: Bool) throws {
     let copy = try CopiedProgram()
     let home = hasHome ? ["HOME": try copy.folder.write("home", "")] : [:]
     #expect(try copy.run("learn", home).output.contains("break-it"))

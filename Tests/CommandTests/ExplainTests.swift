@@ -47,7 +47,7 @@ import Testing
     #expect(last.contains("[\(code)]"), "\(last)")
   }
 
-  @Test(arguments: Sweep.table(["metastable", "AS DECLARED", "not tested", "inconclusive", "waivers", "backlog"]))
+  @Test(arguments: ["metastable", "AS DECLARED", "not tested", "inconclusive", "waivers", "backlog"])
   func theWordsOfReportsAreExplained(_ term: String) throws {
     let run = try Program.run(["explain"] + term.split(separator: " ").map(String.init))
     #expect(run.status == 0 && run.output.contains("MEANING"))

@@ -1,5 +1,4 @@
 import Foundation
-import LabTesting
 import Results
 import Testing
 
@@ -57,17 +56,16 @@ struct FolderScanTests {
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        "nodes: [", "nods:\n  shop: {}\n", "Nodes:\n  shop: {}\n", "nodes\n  shop: {}\n", "  nodes:\n    a: {knd: x}\n",
-        "name: a\nservices:\n  shop:\n    trigger: q\n    do: []\n", "nodes:\nshop:\n  do: []\nbank:\n  do: []\n",
-        "{name: a, nodes: {a: {knd: x}}}", "channels: {}\nexpect: {}\n", "from: gone.yaml\n",
-        "form: t.yaml\nnodes: {}\n",
-        "nodes:\n\ta: {}\n", "name: a\nchannels: {}\n", "node:\n  a:\n    do: []\n",
-        "apiVersion: 1\nnodes: {a: {do: []}}",
-        "nodes:\n  - {name: a, kind: service}\n", "name: a\nallow: [{rule: HW103}]\n",
-        "---\r\n# A note.\r\n\"nodes\": 1\r\n",
-      ], small: 6))
+    arguments: [
+      "nodes: [", "nods:\n  shop: {}\n", "Nodes:\n  shop: {}\n", "nodes\n  shop: {}\n", "  nodes:\n    a: {knd: x}\n",
+      "name: a\nservices:\n  shop:\n    trigger: q\n    do: []\n", "nodes:\nshop:\n  do: []\nbank:\n  do: []\n",
+      "{name: a, nodes: {a: {knd: x}}}", "channels: {}\nexpect: {}\n", "from: gone.yaml\n",
+      "form: t.yaml\nnodes: {}\n",
+      "nodes:\n\ta: {}\n", "name: a\nchannels: {}\n", "node:\n  a:\n    do: []\n",
+      "apiVersion: 1\nnodes: {a: {do: []}}",
+      "nodes:\n  - {name: a, kind: service}\n", "name: a\nallow: [{rule: HW103}]\n",
+      "---\r\n# A note.\r\n\"nodes\": 1\r\n",
+    ])
   func `a broken design is never taken for another tool's file`(text: String) throws {
     let folder = try Self.repository(["good.yaml": Designs.sound, "bad.yaml": text])
     let run = try Program.run(["lint", "."], in: folder.url)

@@ -47,7 +47,7 @@ import Testing
   @Test func `a failure that needs less than before fails in every format, and after a merge`() throws {
     try edit(Self.mail, to: Self.alwaysDoubled)
     for number in 1...2 { _ = try run(Self.gate + ["--shard", "\(number)/2", "--output", "\(number).json"]) }
-    for format in Sweep.table(["text", "json", "sarif", "junit", "github", "markdown", "concise"]) {
+    for format in Sweep.table(["text", "json", "sarif", "junit", "github", "markdown", "concise"], small: 2) {
       let check = try run(Self.gate + ["--format", format])
       #expect(check.status == 1 && check.output.contains("was: after a crash; now: always"), "\(check.output)")
       #expect(try run(["merge", "1.json", "2.json", "--format", format]).output == check.output)
@@ -58,7 +58,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Sweep.table([(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)]))
+  @Test(arguments: [(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)])
   func `a harmless edit or an improvement stays known`(before: String, after: String) throws {
     try edit(before, to: after)
     #expect(try run(Self.gate).status == 0)
@@ -75,7 +75,7 @@ import Testing
     #expect(try run(["run", "before.yaml"] + options).status == 0)
   }
 
-  @Test(arguments: Sweep.table([(mail, 0), (slower, 0), (alwaysDoubled, 1)] as [(String, Int32)]))
+  @Test(arguments: [(mail, 0), (slower, 0), (alwaysDoubled, 1)] as [(String, Int32)])
   func `a baseline without causes knows that its failure took a fault`(design: String, status: Int32) throws {
     try edit(Self.mail, to: design)
     try folder.write("known.json", folder.text("known.json").replacing("\"causes\"", with: "\"ignored\""))
@@ -96,12 +96,11 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        (mail, mail.replacing("event: created", with: "event: paid"), 1),
-        (keyed.replacing("{once", with: "{at_most_once"), mail, 1),
-        (mail.replacing("{once", with: "{once: [], eventually"), mail, 0),
-      ] as [(String, String, Int32)]))
+    arguments: [
+      (mail, mail.replacing("event: created", with: "event: paid"), 1),
+      (keyed.replacing("{once", with: "{at_most_once"), mail, 1),
+      (mail.replacing("{once", with: "{once: [], eventually"), mail, 0),
+    ] as [(String, String, Int32)])
   func `diff fails for a new failure, unless only the expectations changed`(old: String, new: String, status: Int32)
     throws
   {

@@ -139,12 +139,11 @@ struct LoadCommandTests {
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        ("--at 1/s", 0), ("--load 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
-        ("--budget 1ms", 3),
-        ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
-      ], small: 2))
+    arguments: [
+      ("--at 1/s", 0), ("--load 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
+      ("--budget 1ms", 3),
+      ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
+    ])
   func theExitCode(options: String, status: Int) throws {
     #expect(
       try Int(Program.run(["load", Self.storm] + options.split(separator: " ").map(String.init)).status) == status)

@@ -324,27 +324,26 @@ import Testing
   // MARK: Wrong usage
 
   @Test(
-    arguments: Sweep.table(
-      [
-        (["raff"], "did you mean `raft`?"), (["raft", "--set", "replicas"], "`--set replicas`: expected"),
-        (["raft", "--set", "=3"], "`--set =3`: expected"), (["raft", "--weaken", "x="], "`--weaken x=`: expected"),
-        (["raft", "--set", "replcas=3"], "did you mean `replicas`?"),
-        (["raft", "--set", "replicas=33"], "`replicas` takes a number from 1 to 9"),
-        (["raft", "--set", "persist_vote=off"], "use `--weaken` to disable a rule"),
-        (["raft", "--weaken", "replicas=3"], "use `--set` for a setting"),
-        (["raft", "--weaken", "persist_vot=off"], "did you mean `persist_vote`?"),
-        (["raft", "--weaken", "persist_vote=maybe"], "`persist_vote` takes `true` or `false`"),
-        (["raft", "--weaken", "read_mode=read_indx"], "did you mean `read_index`?"),
-        (["raft", "--appends", "x"], "from 0 to 64"), (["raft", "--appends", "-1"], "from 0 to 64"),
-        (["raft", "--crashes", "201"], "from 0 to 200"), (["raft", "--clients", "0"], "from 1 to 9"),
-        (["raft", "--seeds", "0"], "from 1 to"), (["raft", "--eletions", "1"], "Did you mean '--elections'?"),
-        (["raft", "--seeds", "3", "--exhaustive"], "exclude each"),
-        (["raft", "--run", "--exhaustive"], "exclude each"),
-        (["raft", "--exhaustive", "--without", "symetry"], "did you mean `symmetry`?"),
-        (["raft", "--without", "symmetry"], "`--exhaustive`"), (["raft", "--go-on"], "`--exhaustive`"),
-        (["raft", "--format", "xml"], "`text`, `json` or `mermaid`"), (["raft", "--budget", "5x"], "budget"),
-        (["raft", "kafka"], "kafka"), (["raft", "--late-answers", "0"], "`--exhaustive`"),
-      ], small: 8))
+    arguments: [
+      (["raff"], "did you mean `raft`?"), (["raft", "--set", "replicas"], "`--set replicas`: expected"),
+      (["raft", "--set", "=3"], "`--set =3`: expected"), (["raft", "--weaken", "x="], "`--weaken x=`: expected"),
+      (["raft", "--set", "replcas=3"], "did you mean `replicas`?"),
+      (["raft", "--set", "replicas=33"], "`replicas` takes a number from 1 to 9"),
+      (["raft", "--set", "persist_vote=off"], "use `--weaken` to disable a rule"),
+      (["raft", "--weaken", "replicas=3"], "use `--set` for a setting"),
+      (["raft", "--weaken", "persist_vot=off"], "did you mean `persist_vote`?"),
+      (["raft", "--weaken", "persist_vote=maybe"], "`persist_vote` takes `true` or `false`"),
+      (["raft", "--weaken", "read_mode=read_indx"], "did you mean `read_index`?"),
+      (["raft", "--appends", "x"], "from 0 to 64"), (["raft", "--appends", "-1"], "from 0 to 64"),
+      (["raft", "--crashes", "201"], "from 0 to 200"), (["raft", "--clients", "0"], "from 1 to 9"),
+      (["raft", "--seeds", "0"], "from 1 to"), (["raft", "--eletions", "1"], "Did you mean '--elections'?"),
+      (["raft", "--seeds", "3", "--exhaustive"], "exclude each"),
+      (["raft", "--run", "--exhaustive"], "exclude each"),
+      (["raft", "--exhaustive", "--without", "symetry"], "did you mean `symmetry`?"),
+      (["raft", "--without", "symmetry"], "`--exhaustive`"), (["raft", "--go-on"], "`--exhaustive`"),
+      (["raft", "--format", "xml"], "`text`, `json` or `mermaid`"), (["raft", "--budget", "5x"], "budget"),
+      (["raft", "kafka"], "kafka"), (["raft", "--late-answers", "0"], "`--exhaustive`"),
+    ])
   func wrongUsageIsPointedAt(_ arguments: [String], _ message: String) throws {
     let run = try log(arguments)
     #expect(run.status == 64 && run.output.isEmpty)

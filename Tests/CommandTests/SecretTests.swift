@@ -1,6 +1,5 @@
 import Foundation
 import Interchange
-import LabTesting
 import Testing
 
 /// Method: the word `canary` stands wherever a secret may, under names that do not give it away. No stored file has it.
@@ -115,10 +114,10 @@ struct SecretTests {
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       "sam/t.yaml", "sam/headway.yaml", "hook/t.yaml", "sls/serverless.yml", "tf/main.tf", "plan/plan.json",
       "asl/m.asl.json", "push/main.tf",
-    ]))
+    ])
   func `runs, tokens, shards and pages have no secret`(path: String) throws {
     try run("run \(path) --save run.json")
     #expect(try run("replay run.json").status == 0)
@@ -156,12 +155,11 @@ struct SecretTests {
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        ("lint sam/t.yaml", "sam/"), ("check sam -v", "sam/"), ("lint sls/serverless.yml", "secrets.json"),
-        ("run sls/serverless.yml", "*.json"), ("coupling sls/serverless.yml", "/sls/secrets.json"),
-        ("export sls/serverless.yml --format dot", "*.json"), ("check g.yaml", "g.yaml"), ("lint link.yaml", "g.yaml"),
-      ], small: 2))
+    arguments: [
+      ("lint sam/t.yaml", "sam/"), ("check sam -v", "sam/"), ("lint sls/serverless.yml", "secrets.json"),
+      ("run sls/serverless.yml", "*.json"), ("coupling sls/serverless.yml", "/sls/secrets.json"),
+      ("export sls/serverless.yml --format dot", "*.json"), ("check g.yaml", "g.yaml"), ("lint link.yaml", "g.yaml"),
+    ])
   func `no line of a file that git ignores is quoted`(command: String, pattern: String) throws {
     try folder.write("sls/secrets.json", #"{"seconds": 20 "a": "canary"}"#)
     try folder.write("g.yaml", "nodes: {a: {knd: client}} # canary\n")

@@ -29,7 +29,7 @@ import Testing
     return folder
   }
 
-  @Test(arguments: Sweep.table([1, 2, 5])) func mergedIsWhole(_ count: Int) throws {
+  @Test(arguments: Sweep.table([2, 1, 5])) func mergedIsWhole(_ count: Int) throws {
     let folder = try designs()
     let arguments = ["designs", "--logs", "ideal", "--seeds", "5", "--rule", "HW103=off"]
     let parts = try share(count, arguments, in: folder)

@@ -183,13 +183,13 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       ("orders.yaml", 0, "at_most_once survey held, rides_out pay 10s held, rides_out orders 5m held, redriven passed"),
       ("impatient.yaml", 1, "once charge held, rides_out 2m broken"),
       ("reminders.yaml", 0, "once mail held"),
       ("seats.yaml", 1, "range seats broken"),
       ("feed.yaml", 1, "once shown broken"),
-    ]))
+    ])
   func aDesignKeepsItsVerdict(design: String, status: Int, states: String) throws {
     let found = try check(design, in: StoredFiles("0.5.0"))
     #expect(found.status == status)

@@ -1,5 +1,4 @@
 import Foundation
-import LabTesting
 import Testing
 
 /// Method: the real program is run with right and wrong command lines; streams and exit codes are compared with
@@ -56,21 +55,19 @@ import Testing
     #expect(run.messages.contains("did you mean `headway run checkout.yaml`?"))
   }
 
-  @Test(
-    arguments: Sweep.table(
-      [
-        ["--sed", "1"], ["check"], ["check", "--seed", "x", "a.yaml"], ["check", "--sede", "1", "a.yaml"],
-        ["check", "--faults", "3", "a.yaml"], ["check", "--faults", "-1", "a.yaml"],
-        ["check", "--faults", "two", "a.yaml"],
-        ["check", "--seeds", "-1", "a.yaml"], ["check", "--seeds", "x", "a.yaml"],
-        ["check", "--seeds", "1000001", "a.yaml"], ["check", "--exhaustive=yes", "a.yaml"],
-        ["check", "--jobs", "0", "a.yaml"],
-        ["check", "--budget", "5x", "a.yaml"], ["check", "--format", "xml", "a.yaml"],
-        ["check", "--format", "xml", "a.yaml"], ["check", "--fail-on", "never", "a.yaml"],
-        ["check", "--color", "blue", "a.yaml"], ["check", "--logs", "paper", "a.yaml"], ["run"],
-        ["run", "a.yaml", "b.yaml"], ["replay"], ["completions"], ["completions", "csh"], ["schema", "x"],
-        ["show", "a.yaml", "--pane", "sky"], ["show", "a.yaml", "--step", "-1"],
-      ], small: 8))
+  @Test(arguments: [
+    ["--sed", "1"], ["check"], ["check", "--seed", "x", "a.yaml"], ["check", "--sede", "1", "a.yaml"],
+    ["check", "--faults", "3", "a.yaml"], ["check", "--faults", "-1", "a.yaml"],
+    ["check", "--faults", "two", "a.yaml"],
+    ["check", "--seeds", "-1", "a.yaml"], ["check", "--seeds", "x", "a.yaml"],
+    ["check", "--seeds", "1000001", "a.yaml"], ["check", "--exhaustive=yes", "a.yaml"],
+    ["check", "--jobs", "0", "a.yaml"],
+    ["check", "--budget", "5x", "a.yaml"], ["check", "--format", "xml", "a.yaml"],
+    ["check", "--format", "xml", "a.yaml"], ["check", "--fail-on", "never", "a.yaml"],
+    ["check", "--color", "blue", "a.yaml"], ["check", "--logs", "paper", "a.yaml"], ["run"],
+    ["run", "a.yaml", "b.yaml"], ["replay"], ["completions"], ["completions", "csh"], ["schema", "x"],
+    ["show", "a.yaml", "--pane", "sky"], ["show", "a.yaml", "--step", "-1"],
+  ])
   func wrongUsageEndsWith64AndSaysWhy(_ arguments: [String]) throws {
     let run = try Program.run(arguments)
     #expect(run.status == 64, "\(arguments): \(run.messages)")

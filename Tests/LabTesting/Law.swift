@@ -14,7 +14,7 @@ public enum Law {
   /// Runs every case, prints the counts, and fails if too few were checked.
   ///
   /// - Parameters:
-  ///   - minimumPercent: the share that must be checked, with every tenth. It is rounded down, but not to no case.
+  ///   - minimumPercent: the share that must be checked, with every tenth. It is rounded up.
   ///   - label: tells the lines of a test with arguments apart.
   public static func check<Case>(
     _ cases: some Sequence<Case>, minimumPercent: Int, label: String? = nil,
@@ -47,7 +47,7 @@ public enum Law {
     if !reasons.isEmpty { line += " (\(reasons.joined(separator: "; ")))" }
     if !failed.isEmpty { line += ", failed for \(failed.joined(separator: ", "))" }
 
-    let minimum = max(1, total * minimumPercent / 100)
+    let minimum = max(1, (total * minimumPercent + 99) / 100)
     if checked + failed.count < minimum {
       Issue.record("at least \(minimum) of \(total) cases must be checked; \(line)", sourceLocation: sourceLocation)
     }

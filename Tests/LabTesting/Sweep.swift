@@ -9,13 +9,17 @@ public enum Sweep {
   public enum Level: Equatable, Sendable {
     /// The default: the same few cases each time.
     case small
+    /// The small sample of each law, but whole tables: for whoever has just added a row.
+    case tables
     /// `0` to `9`. Together, the ten have every case.
     case tenth(Int)
     case full
   }
 
   public static let level: Level = {
-    guard let level = Level(setting("HEADWAY_SWEEP")) else { fatalError("HEADWAY_SWEEP can be 0 to 9, or full") }
+    guard let level = Level(setting("HEADWAY_SWEEP")) else {
+      fatalError("HEADWAY_SWEEP can be small, tables, 0 to 9, or full")
+    }
     return level
   }()
 
@@ -43,7 +47,7 @@ public enum Sweep {
     level.sample(Array(all), small: small)
   }
 
-  /// The rows of a table that CI runs whole.
+  /// The rows of a table that CI runs whole. The small sample starts with the first, so put a telling row there.
   ///
   /// - Parameter small: the size of the small sample; by default a tenth.
   public static func table<Row>(_ all: some Sequence<Row>, small: Int? = nil) -> [Row] {
@@ -66,7 +70,8 @@ public enum Sweep {
 extension Sweep.Level {
   init?(_ setting: String) {
     switch setting {
-    case "": self = .small
+    case "", "small": self = .small
+    case "tables": self = .tables
     case "full": self = .full
     default:
       guard let number = Int(setting), (0..<10).contains(number) else { return nil }

@@ -30,6 +30,7 @@ import Testing
     let small = Sweep.Level.small.table(cells, small: nil)
     #expect(small.map { $0 / 10 } == Array(0..<10))
     #expect(Set(small.map { $0 % 10 }).count == 10)
+    #expect(Sweep.Level.tables.table(cells, small: nil) == cells)
     #expect(Sweep.Level.tenth(4).table(cells, small: nil) == cells)
   }
 

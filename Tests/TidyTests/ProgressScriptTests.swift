@@ -68,6 +68,13 @@ import Testing
     #expect(result.output.split(separator: "\n").map { $0.prefix(10) } == ["law: a law", "✘ Test wro"])
   }
 
+  @Test(arguments: [([], "small"), (["--filter", "A"], "tables")])
+  func `a filter runs whole tables, and the level is named`(arguments: [String], level: String) throws {
+    try bench.write("while-testing", "echo level $HEADWAY_SWEEP")
+    let result = try bench.run("Scripts/test", arguments)
+    #expect(result.output.contains("level \(level)\n") && result.messages.contains("(HEADWAY_SWEEP=\(level))"))
+  }
+
   @Test func `a crash is repeated with the same settings and arguments`() throws {
     let settings = ["FAKE_TESTS": "Fatal error", "HEADWAY_SWEEP": "full", "HEADWAY_FRESH_SEED": "70000"]
     let result = try bench.run("Scripts/test", ["--filter", "a b"], with: settings)

@@ -146,7 +146,7 @@ import Testing
 
   /// Method: names that terminfo does not have; the status line says what was used instead.
   @Test(
-    arguments: Sweep.table([("ghostty", "xterm-256color"), ("tmux-unheard-of", "screen-256color"), ("xyzzy", "vt100")]))
+    arguments: [("ghostty", "xterm-256color"), ("tmux-unheard-of", "screen-256color"), ("xyzzy", "vt100")])
   func anUnknownTerminalFallsBack(type: String, substitute: String) throws {
     let bench = try LabFolder()
     let terminal = try bench.open(environment: ["TERM": type, "TERMINFO": "/nonexistent"])

@@ -111,9 +111,9 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       ("F+", "{crash: pya, after: work}", "did you mean `pay`"), ("t", "soon", "neither"), ("w", "pay.x", "has no"),
-    ]))
+    ])
   func aMistypedLineStays(keys: String, line: String, message: String) throws {
     let lab = try lab([], 80, 24)
     try lab.press(keys + line + "\r", until: message)

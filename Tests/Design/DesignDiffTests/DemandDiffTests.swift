@@ -1,5 +1,4 @@
 import DesignDiff
-import LabTesting
 import Testing
 
 /// What is demanded of a design: a pull request that asks for less must not pass unseen.
@@ -57,7 +56,7 @@ import Testing
     Case(part: "calm: {outcome: []}", other: "calm: {outcome: [DUP]}", subject: "calm", change: "may show DUP now"),
   ]
 
-  @Test(arguments: Sweep.table(weakenings, small: 5)) func aWeakerDemandIsARisk(_ weakening: Case) throws {
+  @Test(arguments: weakenings) func aWeakerDemandIsARisk(_ weakening: Case) throws {
     let found = try ShopVersions.changes(weakening.part, to: weakening.other)
     let change = found.first { $0.subject == weakening.subject && $0.change == weakening.change }
     #expect(change?.weight == .risky && change?.basis == weakening.basis, "\(found)")

@@ -1,5 +1,4 @@
 import DesignDiff
-import LabTesting
 import Testing
 
 /// Method: a modifier of one step or one part is another one, and the change is named, weighed, placed and reasoned;
@@ -66,7 +65,7 @@ import Testing
       basis: nil),
   ]
 
-  @Test(arguments: Sweep.table(risks, small: 6)) func aRiskIsNamed(_ risk: Case) throws {
+  @Test(arguments: risks) func aRiskIsNamed(_ risk: Case) throws {
     let found = try ShopVersions.changes(risk.part, to: risk.other)
     let change = found.first { $0.subject == risk.subject && $0.change == risk.change }
     #expect(change?.weight == .risky && change?.basis == risk.basis, "\(found)")

@@ -1,7 +1,6 @@
 import Checking
 import DesignRules
 import LabEngine
-import LabTesting
 import Results
 import Testing
 
@@ -35,7 +34,7 @@ import Testing
     ("with more blanks", { $0.replacing("{", with: "{   ") }),
   ]
 
-  @Test(arguments: Sweep.table(RuleBook.guides.map(\.code), small: 13))
+  @Test(arguments: RuleBook.guides.map(\.code))
   func theSpanIsTheWordThatIsMeant(_ code: String) throws {
     let example = try #require(RuleBook.guide(to: code)).failing
     let token = try #require(Self.tokens[code], "say what \(code) underlines")

@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table([("postgres", ""), ("postgres", "database: postgresql\n"), ("mysql", "database: mysql\n")]))
+    arguments: [("postgres", ""), ("postgres", "database: postgresql\n"), ("mysql", "database: mysql\n")])
   func `the model has the real outcomes, but for the limits that the manual states`(system: String, key: String) throws
   {
     let limits = system == "mysql" ? Self.mySQLLimits : Self.postgresLimits

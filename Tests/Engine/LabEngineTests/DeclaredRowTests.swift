@@ -210,7 +210,7 @@ import Tracing
     #expect(try Self.run(text).outcome == outcome)
   }
 
-  @Test(arguments: Sweep.table(0..<3))
+  @Test(arguments: 0..<3)
   func `each branch of a sweep is tried, although only a fault leads there`(_ wrong: Int) throws {
     let branches = (0..<3).map {
       "b\($0): [{write: job, from: [running], to: \($0 == wrong ? "void" : "done"), else: []}]"
@@ -330,12 +330,12 @@ import Tracing
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       ("a: [{effect: ship, key: id}], b: []", "c: [{effect: refund, key: id}], d: []"),
       ("a: [{effect: ship, key: id}], b: []", "c: [], d: [{effect: refund, key: id}]"),
       ("a: [], b: [{effect: ship, key: id}]", "c: [{effect: refund, key: id}], d: []"),
       ("a: [], b: [{effect: ship, key: id}]", "c: [], d: [{effect: refund, key: id}]"),
-    ]))
+    ])
   func `every combination of branches in a sweep is run`(first: String, second: String) throws {
     let visit = "{choose: {\(first)}}, {choose: {\(second)}}, \(Self.finish)"
     let text = Self.worker(

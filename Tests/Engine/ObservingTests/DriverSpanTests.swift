@@ -92,21 +92,20 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        ("a SAVEPOINT+s b ROLLBACK+TO+s", Verdict.fail), ("a SAVEPOINT+s b ROLLBACK+WORK+TO+SAVEPOINT+S b", .pass),
-        ("a SAVEPOINT+s b RELEASE+s", .pass), ("a b SAVEPOINT+s ROLLBACK+TO+s b", .fail),
-        ("a SAVEPOINT+s b ROLLBACK+TO+s b ROLLBACK+TO+s b", .pass),
-        ("SAVEPOINT+s a SAVEPOINT+t b ROLLBACK+TO+s a b", .pass),
-        ("a SAVEPOINT+s SAVEPOINT+t b RELEASE+SAVEPOINT+t ROLLBACK+TO+s", .fail),
-        ("SAVEPOINT+s a SAVEPOINT+s b ROLLBACK+TO+s b", .pass),
-        ("SAVEPOINT+s a SAVEPOINT+s RELEASE+s ROLLBACK+TO+s b", .fail),
-        ("a SAVE+TRANSACTION+[s] b ROLLBACK+TRAN+s b", .pass), ("BEGIN+TRAN+t a b ROLLBACK+TRAN+t a b", .pass),
-        ("a SAVEPOINT+s;INSERT+INTO+b;ROLLBACK+TO+s b", .pass), ("a SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
-        ("a b ROLLBACK+TO+s", .inconclusive), ("a SAVEPOINT+s? b SAVEPOINT+s? ROLLBACK+TO+s?", .inconclusive),
-        ("a SAVEPOINT+? b ROLLBACK+TO+? SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
-        ("SAVEPOINT+s COMMIT a b ROLLBACK+TO+s", .inconclusive),
-      ], small: 4))
+    arguments: [
+      ("a SAVEPOINT+s b ROLLBACK+TO+s", Verdict.fail), ("a SAVEPOINT+s b ROLLBACK+WORK+TO+SAVEPOINT+S b", .pass),
+      ("a SAVEPOINT+s b RELEASE+s", .pass), ("a b SAVEPOINT+s ROLLBACK+TO+s b", .fail),
+      ("a SAVEPOINT+s b ROLLBACK+TO+s b ROLLBACK+TO+s b", .pass),
+      ("SAVEPOINT+s a SAVEPOINT+t b ROLLBACK+TO+s a b", .pass),
+      ("a SAVEPOINT+s SAVEPOINT+t b RELEASE+SAVEPOINT+t ROLLBACK+TO+s", .fail),
+      ("SAVEPOINT+s a SAVEPOINT+s b ROLLBACK+TO+s b", .pass),
+      ("SAVEPOINT+s a SAVEPOINT+s RELEASE+s ROLLBACK+TO+s b", .fail),
+      ("a SAVE+TRANSACTION+[s] b ROLLBACK+TRAN+s b", .pass), ("BEGIN+TRAN+t a b ROLLBACK+TRAN+t a b", .pass),
+      ("a SAVEPOINT+s;INSERT+INTO+b;ROLLBACK+TO+s b", .pass), ("a SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
+      ("a b ROLLBACK+TO+s", .inconclusive), ("a SAVEPOINT+s? b SAVEPOINT+s? ROLLBACK+TO+s?", .inconclusive),
+      ("a SAVEPOINT+? b ROLLBACK+TO+? SAVEPOINT+? b ROLLBACK+TO+? b", .pass),
+      ("SAVEPOINT+s COMMIT a b ROLLBACK+TO+s", .inconclusive),
+    ])
   func `a rollback to a savepoint undoes what followed it`(_ script: String, _ verdict: Verdict) throws {
     let lines = (script + " COMMIT").split(separator: " ").map { "db sql=\($0.count == 1 ? "INSERT+INTO+" : "")\($0)" }
     #expect(try observed(lines, steps: "{tx: [{write: a}, {write: b}], dedup: false}").verdict == verdict)

@@ -1,5 +1,4 @@
 import Checking
-import LabTesting
 import Results
 import SpanChecking
 import Testing
@@ -115,12 +114,12 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       ("", "STUCK jobs"), ("\n  worker consumer process 2-9 to=jobs !", "STUCK jobs"), (" offset=8", "LOST jobs"),
       ("\n  worker consumer process 2-9 to=jobs", "LOST jobs"),
       ("\n  worker consumer receive 2-9 to=jobs messaging.operation=receive scope=pika", "LOST jobs"),
       ("\n  worker consumer process 2-9 to=jobs\n    worker internal mail 3-4", "PARTIAL worker"),
-    ]))
+    ])
   func `missing work needs the promise`(_ rest: String, _ finding: String) throws {
     let design = worker("{effect: mail}, {effect: bill}")
     let outline = "web producer send 0-1 to=jobs" + rest + Self.healthy

@@ -52,13 +52,13 @@ import Testing
     Law.check(Sweep.sample(library, small: 1) + ["naive-checkout.yaml"], minimumPercent: 20) { path in
       guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
       let counts = try checkEntries(of: loaded, report)
-      if path == "naive-checkout.yaml" { #expect(counts.advised >= 3) }
+      if path == "naive-checkout.yaml" { #expect(counts.advised >= 3 && counts.tested > 0) }
       return counts.tested > 0 ? .checked : .skipped("no advice covers every fault")
     }
   }
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
-    Law.check(Sweep.seeds(Sweep.isComplete ? 500 : 120, small: 2), minimumPercent: 10) { seed in
+    Law.check(Sweep.seeds(120, small: 2) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10) { seed in
       let text = OddNames.design(seed: seed)
       let loaded = load(text)
       try #require(loaded.graph != nil, "\(text)")
@@ -74,8 +74,11 @@ import Testing
     let named = [
       "late-webhook/last-event-wins.yaml", "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml",
     ]
-    Law.check(Sweep.sample(library, small: 1) + Sweep.table(named), minimumPercent: 20) { path in
-      guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
+    Law.check(Sweep.sample(library, small: 1) + Sweep.table(named), minimumPercent: 30) { path in
+      guard let (loaded, report) = try broken(path) else {
+        #expect(!named.contains(path))
+        return .skipped("the design passes, or is large")
+      }
       var outcome = Law.Outcome.skipped("no risk can be accepted")
       let draft = try #require(WhatIfDraft(loaded))
       for problem in report.problems where problem.isOpen && problem.severity == .error {
@@ -92,6 +95,7 @@ import Testing
         guard let fix else { continue }
         #expect(problem.isMissing(in: check(load(String(decoding: fix.edit.after, as: UTF8.self)))), name)
       }
+      #expect(outcome == .checked || !named.contains(path))
       return outcome
     }
   }

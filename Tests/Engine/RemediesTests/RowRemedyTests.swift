@@ -1,7 +1,6 @@
 import Checking
 import DesignRules
 import LabEngine
-import LabTesting
 import Results
 import Testing
 
@@ -100,7 +99,7 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table([
+    arguments: [
       job("", guarded + ", {write: paid, row: order_id«|, if: unchanged, else: [{stop: is paid}]»}"),
       // Only triggers that share the row, and not the field of the lock, meet.
       job("serial: «user|order_id», ", guarded + ", {write: paid, row: order_id}, {read: seen, row: user}"),
@@ -111,7 +110,7 @@ import Testing
       workflow: {start: task}
       scenarios: {release: {faults: [{deploy: task, at: 10s, changes: post}], outcome: [«PARTIAL, STUCK|»]}}
       """,
-    ]))
+    ])
   func `the search finds it and a check passes it`(_ text: String) {
     let (before, after) = versions(text)
     let found = plan(load(before))

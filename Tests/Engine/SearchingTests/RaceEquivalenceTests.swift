@@ -57,7 +57,7 @@ import Testing
     #expect(kinds == [true, false], "the sample needs both sound and broken designs")
   }
 
-  @Test(arguments: Sweep.table(0...1)) func `the search finds all that the interleavings show of declared rows`(
+  @Test(arguments: 0...1) func `the search finds all that the interleavings show of declared rows`(
     faults: Int
   ) {
     Law.check(Sweep.designs(50), minimumPercent: 20, label: "\(faults) faults") { seed in

@@ -115,11 +115,10 @@ import Testing
   }
 
   @Test(
-    arguments: Sweep.table(
-      [
-        design(jobs: "max_deliveries: 500"), design(jobs: "backoff: 30s"), design(audit: "max_waiting: 500"),
-        design(worker: "dedup_window: 5h"), design(worker: "rate: 100/h"), design(call: "breaker: 1h"),
-      ], small: 2))
+    arguments: [
+      design(jobs: "max_deliveries: 500"), design(jobs: "backoff: 30s"), design(audit: "max_waiting: 500"),
+      design(worker: "dedup_window: 5h"), design(worker: "rate: 100/h"), design(call: "breaker: 1h"),
+    ])
   func `a limit or a timer has its effect before anything is skipped`(text: String) throws {
     #expect(try skippedRounds(in: text, faults: "{poison: pay/charge}") < 2_800)
   }

@@ -1,5 +1,4 @@
 import KafkaLog
-import LabTesting
 import LogBench
 import Primitives
 import Testing
@@ -29,15 +28,14 @@ import Testing
 
   /// The seed is the first that shows it; another one does after a change of the machines.
   @Test(
-    arguments: Sweep.table(
-      [
-        ("hwm_requires_min_isr", "false", 3, "K-I2"), ("maximal_isr", "false", 13, "K-I2"),
-        ("check_broker_epoch", "false", 675, "K-I2"), ("check_partition_epoch", "false", 113, "K-I3"),
-        ("leso_check", "false", 8, "C6"), ("match_fetch_reply", "false", 503, "K-I2"),
-        ("clean_shutdown_marker", "false", 90, "K-I11"), ("truncation", "none", 9, "K-I4"),
-        ("truncation", "hwm", 5, "K-I2"), ("protocol_version", "v3_5", 156, "K-I10"),
-        ("unclean_election", "true", 28, "K-I1"), ("unclean_recovery_strategy", "proactive", 197, "K-I1"),
-      ], small: 3))
+    arguments: [
+      ("hwm_requires_min_isr", "false", 3, "K-I2"), ("maximal_isr", "false", 13, "K-I2"),
+      ("check_broker_epoch", "false", 675, "K-I2"), ("check_partition_epoch", "false", 113, "K-I3"),
+      ("leso_check", "false", 8, "C6"), ("match_fetch_reply", "false", 503, "K-I2"),
+      ("clean_shutdown_marker", "false", 90, "K-I11"), ("truncation", "none", 9, "K-I4"),
+      ("truncation", "hwm", 5, "K-I2"), ("protocol_version", "v3_5", 156, "K-I10"),
+      ("unclean_election", "true", 28, "K-I1"), ("unclean_recovery_strategy", "proactive", 197, "K-I1"),
+    ])
   func `a rule left out is noticed`(knob: String, value: String, seed: UInt64, law: String) throws {
     var order = Self.withFaults(Self.order(.seeds(1), [BenchOrder.Choice(knob, value)]))
     order.seed = seed

@@ -10,7 +10,7 @@ import Testing
 /// Method: random schedules of the bench are narrated in the lab. Each set or count in a sentence is worked out again
 /// from the bench's own record of messages and states, which shares no code with the narrators.
 @Suite struct NarrationTests {
-  @Test(arguments: Sweep.table(BenchKind.allCases))
+  @Test(arguments: BenchKind.allCases)
   func `every set and count of a sentence is what the machine used`(_ kind: BenchKind) throws {
     let setOrCount = try NSRegularExpression(
       pattern:

@@ -14,7 +14,8 @@ import Tracing
 
 /// Method: designs with nested blocks run, and what their steps did is compared with the model of their control flow.
 @Suite struct NestingTests {
-  private static let seeds = Sweep.seeds(3_000, small: 150)
+  private static let designs = 3_000
+  private static let seeds = Sweep.seeds(designs, small: 150)
 
   @Test func `an attempt keeps to what the model says of its steps`() {
     Law.check(Self.seeds, minimumPercent: 50) { seed in
@@ -57,8 +58,8 @@ import Tracing
 
   @Test func `the random designs nest every kind of block in every other`() throws {
     var pairs: Set<[Block.Kind]> = []
-    for seed in Self.seeds {
-      let graph = try Run.graph(RandomNesting(seed: seed, isRetried: false).text)
+    for seed in 0..<Self.designs where pairs.count < 5 * 5 {
+      let graph = try Run.graph(RandomNesting(seed: UInt64(seed), isRetried: false).text)
       pairs.formUnion(graph.stepIDs.map { graph.blocks(around: $0).prefix(2).map(\.kind) }.filter { $0.count == 2 })
     }
     #expect(pairs.count == 5 * 5)

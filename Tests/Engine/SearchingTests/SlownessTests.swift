@@ -33,7 +33,7 @@ import Testing
     #expect(Cause(fault.kind) == cause)
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [fault], seed: 1)
     run.finish()
-    #expect(run.unstruck.isEmpty && !run.judgement.hasViolation)
+    #expect(run.unstruck.isEmpty && run.judgement.violations.isEmpty)
   }
 
   @Test func `a short delay is also tried as a short fault`() throws {

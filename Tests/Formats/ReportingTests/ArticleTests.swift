@@ -80,7 +80,7 @@ import Tracing
     let run = try run(of: article)
     #expect(run.unstruck.isEmpty)
     #expect(run.outcome == expected.codes)
-    let events = run.trace.map(\.verb).withoutRepeats
+    let events = (run.trace + run.recoveryTrace).map(\.verb).withoutRepeats
     if let event = expected.event { #expect(events.contains(event)) }
   }
 

@@ -149,7 +149,8 @@ extension GraphReader {
   /// Resolves the names of a fault that is known to be well formed; nil if the graph lacks one.
   package static func fault(_ value: YamlValue, text: String, in graph: Graph) -> Fault? {
     var findings = Findings(checking: Array(text.utf8), file: "--fault")
-    var fault = FaultReader(graph: graph).read(value.item, &findings)
+    let item = Respelling.canonical(value.item, as: .variants(StepTables.faults))
+    var fault = FaultReader(graph: graph).read(item, &findings)
     fault?.text = text
     return findings.hasError ? nil : fault
   }

@@ -49,10 +49,17 @@ package struct RepeatEstimate: Sendable {
     let rows = RowFlow(index)
     let mismatched = stepsWithDifferentKeys()
     for step in graph.stepIDs where index.countsRepeat(of: step) {
-      let field = graph[step].effect.flatMap(graph.expectations.countingField) ?? rows.countingField(of: step)
-      let hasWrongKey = mismatched.contains(step) || field != nil && graph[step].verb.identity ?? field != field
-      let isForgotten = forgetsKeys(graph[step].verb.callee ?? graph[step].handler, redrive, delay)
-      let found = vertices(repeating: step, trustsKeys: !hasWrongKey && !isForgotten).filter {
+      let statedField = graph[step].effect.flatMap(graph.expectations.countingField)
+      let field = statedField ?? rows.countingField(of: step)
+      var protection = protections[step]
+      if mismatched.contains(step) || forgetsKeys(graph[step].verb.callee ?? graph[step].handler, redrive, delay) {
+        protection.formIntersection([.rowGuard, .version, .checkpoint])
+      }
+      // Another request for the same value of the field has its own value of any other key.
+      if let field, let key = graph[step].verb.identity, key != field { protection.formIntersection(.rowGuard) }
+      // The keys of callers and the fields of guards can be wrong in that way too, which only runs tell.
+      if delay == .unlimited, statedField != nil, graph[step].verb.identity != field { protection = [] }
+      let found = vertices(repeating: step, despite: protection).filter {
         byRetries.contains($0) || field != nil && byOtherRequests.contains($0)
       }
       guard !found.isEmpty else { continue }
@@ -76,10 +83,8 @@ package struct RepeatEstimate: Sendable {
 
   // MARK: Steps
 
-  private func vertices(repeating step: StepID, trustsKeys: Bool) -> [Int] {
+  private func vertices(repeating step: StepID, despite protection: Protection) -> [Int] {
     let handler = graph[step].handler
-    let protection =
-      trustsKeys ? protections[step] : protections[step].intersection([.rowGuard, .version, .checkpoint])
     var found: [Int] = []
     // The network can repeat the request, whatever guards the call.
     if let external = graph[step].verb.callee, !protection.contains(.providerKey) {

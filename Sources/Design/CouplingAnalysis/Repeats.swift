@@ -12,10 +12,12 @@ package struct Repeats: Sendable {
     package var steps: Set<StepID> = []
     /// The steps that repeat without a fault, in a race, or for a second request.
     package var withoutRetry: Set<StepID> = []
-    /// The steps that every single fault and race was tried on.
-    package var searched: Set<StepID> = []
+    /// The steps that run without a fault. Any other needs one fault to run at all, and usually another to repeat.
+    package var reached: Set<StepID> = []
     /// False if nothing was run, or a limit has left out some faults.
     package var isWhole = false
+    /// Whether the search of races came to its end; nil if it was not needed.
+    package var hasAllRaces: Bool?
 
     package init() {}
   }
@@ -35,21 +37,25 @@ package struct Repeats: Sendable {
     }
     let unsafe = Set(estimate.nodes(repeating: likely))
     let retried = Set(boundary.repeated(from: boundary.owners + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
-    let refuted = measured.searched.subtracting(measured.withoutRetry)
+    let refuted = measured.hasAllRaces == true ? measured.reached.subtracting(measured.withoutRetry) : []
     let unshown = estimate.steps.filter { !measured.steps.contains($0) && !refuted.contains($0) }
     let withoutRetry = graph.stepIDs.filter { measured.withoutRetry.contains($0) && !measured.steps.contains($0) }
     self.measured = measured
     verdicts = graph.nodeIDs.map {
       measured.verdicts[$0] ?? (!unsafe.contains($0) ? .safe : retried.contains($0) ? .repeats : .unsafe)
     }
-    // That one node repeats a step clears the others only if all their faults were tried.
-    let open = measured.isWhole ? unshown : estimate.steps
+    // That one node repeats a step clears the others only if all their faults were tried, on a path that has it.
+    let afterFailure = estimate.steps.filter { measured.steps.contains($0) && !measured.reached.contains($0) }
+    let open = measured.isWhole ? unshown + afterFailure : estimate.steps
     doubtfulNodes = Set(estimate.nodes(repeating: open) + wiring.index.nodes(of: withoutRetry))
     suspectedSteps = Set(unshown)
   }
 
+  /// True if no limit has left out a fault or a race.
+  package var isComplete: Bool { measured.isWhole && measured.hasAllRaces != false }
+
   /// To follow a statement that nothing repeats.
-  var caveat: String { measured.isWhole ? "" : " (estimate)" }
+  var caveat: String { isComplete ? "" : " (estimate)" }
 
   package func verdict(on node: NodeID) -> RetryVerdict { verdicts[node.index] }
 

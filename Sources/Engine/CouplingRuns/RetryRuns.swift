@@ -43,6 +43,11 @@ struct RetryRuns {
       RetryFault.all(in: $0.run.plan, menu, seed: experiments.seed, pace: experiments.pace)
     }
     guard faults.count == experiments.baselines.count else { return nil }
+    for baseline in experiments.baselines {
+      for entry in baseline.run.entries {
+        if case .began(_, let step) = entry.observation { measured.reached.insert(step) }
+      }
+    }
     let usual = experiments.baselines.flatMap(\.run.execution.judgement.anomalies)
     measured.withoutRetry = Set(usual.filter(counts).compactMap(\.site))
   }
@@ -136,11 +141,7 @@ struct RetryRuns {
     let survey = AnomalySurvey(
       of: experiments.deployment, seed: experiments.seed, mostSteps: Self.mostStepsOfSearch, pace: pace)
     measured.withoutRetry.formUnion(survey.repeats.map(\.value).filter(counts).compactMap(\.site))
-    guard survey.isComplete else { return }
-    // Any other step needs one fault to run at all, and another to repeat.
-    for entry in experiments.baselines.flatMap(\.run.entries) {
-      if case .began(_, let step) = entry.observation { measured.searched.insert(step) }
-    }
+    measured.hasAllRaces = survey.isComplete
   }
 
   /// Nil if the anomaly is no repeat that counts.

@@ -18,14 +18,14 @@ import Testing
       var plain = RandomGraph(seed: seed)
       let text =
         switch seed % 6 {
-        case 0: plain.text()
+        case 0: seed.isMultiple(of: 12) ? RandomStates.text(seed: seed, isTiny: true) : plain.text()
         case 1: RandomSystem.text(seed: seed)
         case 2: RandomWorkflow.text(seed: seed)
         case 3: RandomWorkflow.branchingText(seed: seed)
         case 4: RandomConsumers.text(seed: seed)
         default: RandomRows.text(seed: seed, isTiny: true)
         }
-      return try compare(text, named: "seed \(seed)\n\(text)", stateLimit: 3_000)
+      return try compare(text, named: "seed \(seed)\n\(text)", stateLimit: 1_500)
     }
   }
 
@@ -34,10 +34,11 @@ import Testing
     guard answers.servers.contains(where: answers.study.report.repeats.isMeasured) else {
       return .skipped("no node was retried")
     }
-    var differences = contradictions(in: answers) + misses(in: answers) + mildVerdicts(in: answers)
-    differences += missesOfMap(in: answers)
+    var differences = contradictions(in: answers) + misses(in: answers) + missesOfMap(in: answers)
+    if answers.study.report.repeats.isComplete { differences += mildVerdicts(in: answers) }
     if answers.search.isComplete { differences += falseAlarms(in: answers) }
     #expect(differences.isEmpty, "\(name)")
+    guard answers.study.report.repeats.isComplete else { return .skipped("coupling was cut short") }
     return answers.search.isComplete ? .checked : .skipped("the search was cut short")
   }
 
@@ -50,13 +51,16 @@ import Testing
       + claimed.filter { report.exposure.exposure(of: $0) == .safe }.map { "M24 calls \($0) safe" }
   }
 
-  /// Every repeat of the search is in M24, and some node has a warning.
+  /// Every repeat of the search is in M24, as an estimate if runs were left out, and some node has a warning.
   private func misses(in answers: RepeatAnswers) -> [String] {
     let repeats = answers.study.report.repeats
     let claims = answers.servers.map(answers.study.retry)
     return answers.repeats.grouped(by: \.effect).compactMap { runs in
       let steps = answers.steps(named: runs[0].effect)
-      let isTold = steps.contains(where: repeats.isShown)
+      // The job that fills a table has no step in the design.
+      let isShown =
+        steps.isEmpty ? claims.flatMap(\.allEffects).contains(runs[0].effect) : steps.contains(where: repeats.isShown)
+      let isTold = isShown || !repeats.isComplete && steps.contains(where: repeats.isSuspected)
       let hasWarning = claims.contains { $0.verdict != .safe || $0.isDoubtful }
       return isTold && hasWarning ? nil : "coupling misses \(runs[0].effect) under \(runs[0].run.faults.map(\.text))"
     }

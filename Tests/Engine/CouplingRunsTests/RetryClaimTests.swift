@@ -68,6 +68,11 @@ import Testing
     #expect(claim.words == "a retry repeats mail; a duplicate repeats count")
   }
 
+  @Test func `a version does not protect against a second request`() throws {
+    let design = WorkerDesign(steps: "{write: x, key: account, version: revision}")
+    #expect(try study(design.text + "\nexpect: {once: [{x: account}]}").report.exposure.exposure(of: "x") == .dup)
+  }
+
   @Test func `an inbox is safe`() throws {
     let study = try study(worker: "work: none", steps: "{tx: [{write: x}]}")
     #expect(study.retry(of: worker).words == "safe to retry")

@@ -76,7 +76,15 @@ func load(_ text: String) throws -> (loaded: LoadedGraph, graph: Graph) {
     ("{call: pay, on_error: ignore, timeout: 100ms}", "do: [{effect: charge}]", 2, "a retry repeats charge"),
     (
       "{call: pay.take, undo: {call: pay.give}}",
-      "handlers: {take: [{effect: charge, key: id}], give: [{effect: refund}]}", 2, "one retry is safe, but"
+      "handlers: {take: [{effect: charge, key: id}], give: [{effect: refund}]}", 2, "a retry repeats refund"
+    ),
+    (
+      "{call: pay.take, undo: {call: pay.give}}",
+      "handlers: {take: [{effect: charge, key: id}], give: [{effect: refund}]}", 1, "one retry is safe, but"
+    ),
+    (
+      "{call: pay}", "work: durable, do: [{effect: charge, key: id, undo: {effect: refund}}]", 2,
+      "one retry is safe, but"
     ),
   ])
   func `a retry is judged with the nodes around it`(step: String, pay: String, node: Int, words: String) throws {

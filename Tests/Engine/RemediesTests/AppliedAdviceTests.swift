@@ -73,6 +73,7 @@ import Testing
   @Test func `the fix of an entry removes that entry, and so does accepting its risk`() {
     let named = [
       "late-webhook/last-event-wins.yaml", "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml",
+      "data-platform/connector-per-team.yaml",
     ]
     Law.check(Sweep.sample(library, small: 1) + Sweep.table(named), minimumPercent: 30) { path in
       guard let (loaded, report) = try broken(path) else {

@@ -155,3 +155,19 @@ extension Graph {
     return graph
   }
 }
+
+extension Problem {
+  /// The merged violations with another code or subject. Each needs a tolerance of its own.
+  package var otherFailures: [Problem] {
+    merged.filter { other in
+      guard let found = other.violation, !found.isDeclared else { return false }
+      return found.failure != violation?.failure
+    }
+  }
+
+  /// The entries for `tolerate` that accept all of it; empty if one of its failures has none.
+  package var toleranceOffers: [ToleranceOffer] {
+    let offers = ([self] + otherFailures).map(\.violation?.offer)
+    return offers.contains(nil) ? [] : offers.compactMap(\.self).withoutRepeats
+  }
+}

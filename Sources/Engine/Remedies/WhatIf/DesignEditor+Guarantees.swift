@@ -96,10 +96,21 @@ extension WhatIfDraft {
       guard !reason.isEmpty else { return .refused("a risk needs a reason") }
       let work = Atomic(0)
       let pace: @Sendable () -> Pace = { work.add(1, ordering: .relaxed).newValue > Self.mostTrialWork ? .stop : .goOn }
-      let offers = problems.map { $0.violation.flatMap { narrowTolerance(of: $0, pace: pace) } }
-      let parts = zip(problems, offers).filter { $1 == nil }.flatMap { problem, _ in [problem] + problem.merged }
+      var offers: [ToleranceOffer] = []
+      var parts: [Problem] = []
+      for problem in problems {
+        guard let offer = problem.violation.flatMap({ narrowTolerance(of: $0, pace: pace) }) else {
+          parts += [problem] + problem.merged
+          continue
+        }
+        offers.append(offer)
+        for other in problem.otherFailures {
+          let offer = other.violation.flatMap { narrowTolerance(of: $0, pace: pace) }
+          if let offer { offers.append(offer) } else { parts.append(other) }
+        }
+      }
       let everyday = parts.flatMap(risks).map { ToleranceOffer(anomaly: $0.code, subject: $0.subject, under: []) }
-      let risks = (offers.compactMap(\.self) + everyday).withoutRepeats
+      let risks = (offers + everyday).withoutRepeats
       var operations = risks.map { Change.Operation.append(.path(["expect"]), "tolerate", $0.entry(because: reason)) }
       let open = draft.loading(operations).map { Lab.lint($0, RuleOptions()) }
       let findings = parts.filter { part in

@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import Documents
 import GraphFile
@@ -159,8 +160,9 @@ final class ProblemEntry {
 
   /// The entries for `tolerate` that were tried on the runs of these problems.
   private var offers: [Excerpt.Note] {
-    problems.compactMap(\.violation?.offer).withoutRepeats.map {
-      Excerpt.Note(label: "or", text: "tolerate: [\($0.entry(because: "WHY").text(isJSON: false))]", isCommand: true)
+    problems.map(\.toleranceOffers).filter { !$0.isEmpty }.withoutRepeats.map { offers in
+      let entries = offers.map { $0.entry(because: "WHY").text(isJSON: false) }.joined(separator: ", ")
+      return Excerpt.Note(label: "or", text: "tolerate: [\(entries)]", isCommand: true)
     }
   }
 

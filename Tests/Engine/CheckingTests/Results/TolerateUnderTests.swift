@@ -99,6 +99,22 @@ import Testing
     #expect(report.search?.violations.compactMap(\.offer) == [])
   }
 
+  @Test func `an offer also accepts what is reported with its failure`() throws {
+    let design = try ResultDesign(
+      """
+      horizon: 1h
+      channels: {orders: {kind: topic, key: id}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{tx: [{write: order}, {publish: orders}]}]}
+        reader: {trigger: orders, do: [{write: copy, key: id}]}
+      expect: {once: [order, copy], all_or_none: [[order, copy]]}
+      """)
+    var report = design.check()
+    report.offerTolerances(of: design.loaded, CheckOptions(run: ResultDesign.options)) { .goOn }
+    #expect(report.problems.first { $0.code == "STUCK" }?.toleranceOffers.map(\.anomaly) == [.stuck, .saga])
+  }
+
   @Test func `the offered tolerance names every rare fault, and makes the check pass`() throws {
     func design(_ rest: String) throws -> ResultDesign {
       try ResultDesign(ResultDesign.queued("do: [{call: pay}]", queue: "max_deliveries: 4", rest: rest))

@@ -32,6 +32,11 @@ public enum Sweep {
     level.seeds(all, small: small, fresh: UInt32(setting("HEADWAY_FRESH_SEED"))).map { first + $0 }
   }
 
+  /// For a law that would skip its first seeds, or is slow on them: names the seeds of the small sample.
+  public static func seeds(_ all: Int, small: [UInt64]) -> [UInt64] {
+    small + seeds(all, small: 0).filter { !small.contains($0) }
+  }
+
   /// The number of random designs that `HEADWAY_DESIGNS` asks for, in the laws that take it.
   public static let askedDesigns = UInt64(setting("HEADWAY_DESIGNS"))
 

@@ -9,7 +9,7 @@ import Tracing
 /// in a run with the faults as they are printed, read again as from the command line.
 @Suite struct ReproducedFindingTests {
   @Test func whatTheSearchFindsHappensAgainWithThePrintedFaults() {
-    Law.check(Sweep.seeds(32, small: 2), minimumPercent: 20) { seed in
+    Law.check(Sweep.seeds(32, small: [4, 5]), minimumPercent: 20) { seed in
       var design = RandomGraph(seed: seed)
       let found = try check(design.text(), seed: "seed \(seed)")
       return found > 0 ? .checked : .skipped("nothing is found")

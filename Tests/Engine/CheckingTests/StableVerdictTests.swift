@@ -50,21 +50,17 @@ import Testing
     #expect(try Self.violations(text, seed: seed)?.contains { $0.hasPrefix("dup") } == true)
   }
 
-  @Test func `no verdict depends on the seed`() {
-    Law.check(Sweep.seeds(400, small: 4), minimumPercent: 50) { number in
+  @Test func `no verdict depends on the seed, and a lower max_outage breaks nothing`() {
+    var passing: [String] = []
+    Law.check(Sweep.seeds(400, small: [0, 2, 41, 44]), minimumPercent: 50) { number in
       let text = Self.design(Int(number))
       guard let found = try Self.violations(text) else { return .skipped("the search is incomplete") }
+      if found.isEmpty { passing.append(text) }
       let others = try [2, 3].compactMap { try Self.violations(text, seed: $0) }
       for other in others { #expect(other.isEmpty == found.isEmpty, "\(found + other)\n\(text)") }
       return others.count == 2 ? .checked : .skipped("the search is incomplete with another seed")
     }
-  }
-
-  @Test func `a lower max_outage breaks nothing`() {
-    Law.check(Sweep.seeds(400, small: 4), minimumPercent: 10) { number in
-      let text = Self.design(Int(number))
-      guard let found = try Self.violations(text) else { return .skipped("the search is incomplete") }
-      guard found.isEmpty else { return .skipped("the design fails") }
+    Law.check(passing, minimumPercent: 100, label: "max_outage of those that pass") { text throws in
       for limit in ["1s", "3s", "20s", "5m"] {
         #expect(try Self.violations("max_outage: \(limit)\n" + text, mostRuns: .max) == [], "\(limit)\n\(text)")
       }

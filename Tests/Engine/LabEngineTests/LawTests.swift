@@ -21,6 +21,8 @@ import Tracing
     var hasBystander = false
     var isKeyed = false
     var acknowledgesBefore = false
+    /// A record is then dropped after one delivery, or after a second.
+    var isLossy = false
     var worker = "worker"
     var isReversed = false
     var fault: String
@@ -58,6 +60,7 @@ import Tracing
         }
       let steps = (1...effects).map { "{write: e\($0)\(key)}" }.joined(separator: ", ")
       let ack = acknowledgesBefore && entry != .call ? "ack: before, " : ""
+      let limits = isLossy ? ", max_deliveries: 1, retention: 1s" : ""
       var nodes = [
         "  web: {kind: client, do: [{\(verb)}]}",
         "  \(worker): {\(trigger)\(ack)work: \(control), do: [\(steps)]}",
@@ -67,7 +70,7 @@ import Tracing
       if isReversed { nodes.reverse() }
       return """
         name: law
-        channels: {jobs: {kind: queue}, facts: {kind: topic}}
+        channels: {jobs: {kind: queue\(limits)}, facts: {kind: topic\(limits)}}
         nodes:
         \(nodes.joined(separator: "\n"))
         workflow: {start: web}
@@ -141,9 +144,10 @@ import Tracing
   }
 
   @Test func `acknowledging before the work never removes lost work`() {
-    Law.check(Self.seeds, minimumPercent: 1) { seed in
+    Law.check(Self.seeds, minimumPercent: 25) { seed in
       var design = Self.design(seed)
       if design.entry == .call { design.entry = .queue }
+      design.isLossy = true
       var early = design
       early.acknowledgesBefore = true
       guard try design.codes().contains("LOST") else { return .skipped("no work is lost") }

@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test func `the advice of an entry removes that entry`() {
-    Law.check(Sweep.sample(library, small: 1) + ["naive-checkout.yaml"], minimumPercent: 20) { path in
+    Law.check(Sweep.sample(library, small: 1) + ["naive-checkout.yaml"], minimumPercent: 25) { path in
       guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
       let counts = try checkEntries(of: loaded, report)
       if path == "naive-checkout.yaml" { #expect(counts.advised >= 3 && counts.tested > 0) }
@@ -58,7 +58,8 @@ import Testing
   }
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
-    Law.check(Sweep.seeds(120, small: 2) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10) { seed in
+    Law.check(Sweep.seeds(120, small: [2, 8, 10]) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10) {
+      seed in
       let text = OddNames.design(seed: seed)
       let loaded = load(text)
       try #require(loaded.graph != nil, "\(text)")
@@ -75,7 +76,8 @@ import Testing
       "late-webhook/last-event-wins.yaml", "naive-checkout.yaml", "oversold-stock/check-then-decrement.yaml",
       "data-platform/connector-per-team.yaml",
     ]
-    Law.check(Sweep.sample(library, small: 1) + Sweep.table(named), minimumPercent: 30) { path in
+    let paths: [String] = Sweep.sample(library, small: 1) + Sweep.table(named)
+    Law.check(paths, minimumPercent: 30) { path in
       guard let (loaded, report) = try broken(path) else {
         #expect(!named.contains(path))
         return .skipped("the design passes, or is large")

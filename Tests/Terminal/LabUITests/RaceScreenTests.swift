@@ -119,10 +119,10 @@ import Testing
     _ = update(&state, .offers(.faults, session.offers(.faults)))
     let planned = ["1", "2", "3", "4"].compactMap { target -> String? in
       var state = state
-      let commands = "F1\(target)4".unicodeScalars.flatMap { update(&state, .input(.key(.character($0)))) }
+      let commands = "F1\(target)3".unicodeScalars.flatMap { update(&state, .input(.key(.character($0)))) }
       return if case .plan(let text)? = commands.last { text } else { nil }
     }
-    #expect(planned.count == 4 && planned.contains("{deploy: api, changes: mail, after: mail, grace: 30s}"))
+    #expect(planned.count == 4 && planned.contains("{deploy: api, after: mail, grace: 30s, changes: mail}"))
     for text in planned {
       let isPlanned = session.intervene(.fault(try session.fault(written: text)))
       #expect(isPlanned)

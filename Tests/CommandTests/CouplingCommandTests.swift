@@ -75,21 +75,23 @@ import Testing
   }
 
   /// Method: the client is in the blast radius of a node exactly if `run` shows it failing while that node is down.
-  @Test(arguments: Sweep.seeds(100))
-  func `the blast radius in JSON is that of real outages`(seed: UInt64) throws {
-    let folder = try Folder()
-    // With equal timeouts, a fallback can come too late for its caller.
-    let text = RandomCalls.text(seed: seed).replacing(/timeout: \w+/, with: "timeout: 1s")
-    try folder.write("a.yaml", text)
-    let values = try metrics(of: 0, Program.run(["coupling", "a.yaml", "--format", "json"], in: folder.url))
-    // An outage of the shared node can also begin later than in this run.
-    let shared = "n\(text.count(where: \.isNewline) - 2)"
-    for (node, radius) in try #require(values["M3"] as? [String: [String]]) where node != "n0" {
-      let trace = try Program.run(["run", "a.yaml", "--fault", "{down: \(node), for: 10m}"], in: folder.url).output
-      let failing = Set(trace.matches(of: /(n\d) +fails at/).map { String($0.1) })
-      #expect(
-        failing.isSubset(of: radius) && (failing.contains("n0") || !radius.contains("n0") || node == shared),
-        "\(node)\n\(text)")
+  @Test func `the blast radius in JSON is that of real outages`() {
+    Law.check(Sweep.seeds(100, small: 1), minimumPercent: 100) { seed in
+      let folder = try Folder()
+      // With equal timeouts, a fallback can come too late for its caller.
+      let text = RandomCalls.text(seed: seed).replacing(/timeout: \w+/, with: "timeout: 1s")
+      try folder.write("a.yaml", text)
+      let values = try metrics(of: 0, Program.run(["coupling", "a.yaml", "--format", "json"], in: folder.url))
+      // An outage of the shared node can also begin later than in this run.
+      let shared = "n\(text.count(where: \.isNewline) - 2)"
+      for (node, radius) in try #require(values["M3"] as? [String: [String]]) where node != "n0" {
+        let trace = try Program.run(["run", "a.yaml", "--fault", "{down: \(node), for: 10m}"], in: folder.url).output
+        let failing = Set(trace.matches(of: /(n\d) +fails at/).map { String($0.1) })
+        #expect(
+          failing.isSubset(of: radius) && (failing.contains("n0") || !radius.contains("n0") || node == shared),
+          "\(node)\n\(text)")
+      }
+      return .checked
     }
   }
 

@@ -14,7 +14,7 @@ import Tracing
   private let options = RunOptions(logs: .ideal)
 
   @Test func `no claim about a random design contradicts its run`() {
-    Law.check(Sweep.seeds(500), minimumPercent: 80) { seed in
+    Law.check(Sweep.seeds(500, small: 3), minimumPercent: 80) { seed in
       try checkClaims(seed.isMultiple(of: 2) ? RandomCalls.text(seed: seed) : RandomWorkflow.branchingText(seed: seed))
     }
   }

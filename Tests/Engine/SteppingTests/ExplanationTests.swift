@@ -124,11 +124,14 @@ import Testing
         mailer: {trigger: orders, \(harm.setting), do: [{compute: render, takes: 2s}, {effect: email}]}
       channels: {orders: {kind: topic, dlq: true, max_deliveries: 2, retention: forever}}
       """
-    let run = try JudgedRun(design, "{drop: audit -> archive}", harm.fault).report
-    try #require(run.trace.contains { $0.actor == "audit" && $0.verb == .retrying })
-    let chain = CausalChain(to: try #require(run.anomalies.first { $0.code == harm.code }), in: run.trace)
-    let story = chain.links.map { chain.trace[$0.position] }
-    #expect(story.contains { $0.kind == .fault && $0.actor == "mailer" })
+    let (_, graph) = try graph(design + "\nscenarios: {both: {faults: [{drop: audit -> archive}, \(harm.fault)]}}")
+    let plan = try #require(Lab.plan(graph, scenario: "both", faults: []))
+    let session = LabSession(graph, plan, RunOptions(logs: .ideal))
+    try #require(session.history.events.contains { $0.actor == "audit" && $0.verb == .retrying })
+    let anomalies = try JudgedRun(design, harm.fault).report.anomalies
+    let subject = try #require(anomalies.first { $0.code == harm.code }).subject
+    let story = session.explain(.anomaly(harm.code, subject: subject)).events
+    #expect(story.contains { $0.verb == .crashed || $0.detail == .failure(.poisoned) }, "\(story.map(\.sentence))")
     #expect(story.map(\.sentence).filter { $0.contains("audit") || $0.contains("archive") } == [])
   }
 

@@ -11,17 +11,20 @@ extension RunRecipe {
   package func necessaryFaults(for failure: FailureID, in deployment: Deployment, seed: UInt64, pace: () -> Pace)
     -> [AnomalyOrigin.Strike]?
   {
+    var countsExcused = false
     func shows(_ recipe: RunRecipe) -> Bool {
       let run = recipe.perform(in: deployment, seed: seed, pace: pace).run
       guard !run.isStopped else { return false }
       let judgement = run.judgement
-      let causes = judgement.anomalies.filter { !$0.isExcused }.map(ViolationCause.anomaly)
+      let causes = judgement.anomalies.filter { countsExcused || !$0.isExcused }.map(ViolationCause.anomaly)
       return (causes + judgement.violations.map { $0.cause }).contains {
         FailureID($0, in: deployment.graph) == failure
       }
     }
     let planned = plan.faults.indices.filter { !plan.faults[$0].kind.isHold }
     let faults = planned + partsThatAddFaults
+    // The lab also explains an anomaly that is excused. No run would show that one, and every fault would be blamed.
+    if faults.count > 1, !shows(self) { countsExcused = true }
     // Each stays out for the next test, since several can each be enough. The latest go first.
     var least = self
     var necessary: [Int] = []

@@ -45,6 +45,10 @@ public enum Sweep {
     askedDesigns.map { Array(0..<$0) } ?? seeds(all, small: small)
   }
 
+  public static func designs(_ all: Int, small: [UInt64]) -> [UInt64] {
+    askedDesigns.map { Array(0..<$0) } ?? seeds(all, small: small)
+  }
+
   /// The cases of a list that run.
   ///
   /// - Parameter small: the size of the small sample; by default a fiftieth.

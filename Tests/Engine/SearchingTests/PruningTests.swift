@@ -47,10 +47,9 @@ import Testing
         let kept = sites.withoutRepetitions()
         tried += kept.count
         for site in sites where !kept.contains(where: { $0.offer.fault == site.offer.fault }) {
-          let twin = try #require(
-            kept.first {
-              ($0.offer.fault.kind, $0.offer.fault.instance) == (site.offer.fault.kind, site.offer.fault.instance)
-            })
+          let fault = site.offer.fault
+          let twins = kept.filter { $0.offer.fault.kind == fault.kind && $0.offer.fault.instance == fault.instance }
+          let twin = try #require(twins.first, "\(fault.text)")
           #expect(
             Self.told(site, before, planner) == Self.told(twin, before, planner),
             "\(site.offer.fault.text) and \(twin.offer.fault.text)")

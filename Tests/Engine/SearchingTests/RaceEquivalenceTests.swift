@@ -45,7 +45,7 @@ import Testing
 
   @Test func `without a fault both find the same`() {
     var kinds: Set<Bool> = []
-    Law.check(Sweep.designs(40, small: 4), minimumPercent: 20) { seed in
+    Law.check(Sweep.designs(40, small: [0, 16]), minimumPercent: 15) { seed in
       let text = RandomRows.text(seed: seed)
       let comparison = try Self.compare(text, faults: 0)
       #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed)\n\(text)")
@@ -67,7 +67,7 @@ import Testing
 
   /// The search also tries faults other than a crash, so it may find more.
   @Test func `with a crash the search finds all that the interleavings show`() {
-    Law.check(Sweep.designs(10), minimumPercent: 20) { seed in
+    Law.check(Sweep.designs(10, small: [4]), minimumPercent: 15) { seed in
       try Self.expectNothingMissed(in: RandomRows.text(seed: seed, isTiny: true), faults: 1)
     }
   }

@@ -89,6 +89,9 @@ public struct Protections: Sendable {
       // A commit tests its inbox and the keys of its writes, and no derived id.
       protection.formUnion(byKey(step, at: node))
     }
+    // A journal keeps what its run has read, so the condition refuses that run's second write.
+    let isJournaled = node.work == .durable && index[step].transaction == nil && !graph.isOutsideJournal(step)
+    if isJournaled, graph[step].row?.isConditional == true { protection.insert(.requestID) }
     return protection
   }
 

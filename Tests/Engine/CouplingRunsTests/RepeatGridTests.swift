@@ -20,8 +20,10 @@ import Testing
     "{tx: [{effect: x}]}", "{tx: [{write: y}]}, {write: x}", "{call: bank}", "{call: bank, key: id}",
     "{call: bank, key: uuid}",
   ]
-  private static let guarded = "{read: x, row: id, found: [{stop: done}]}, {write: x, row: id, if: unchanged}"
-  private static let cells = nodes.flatMap { node in steps.map { (node, $0) } } + [("work: none", guarded)]
+  private static let guarded =
+    "{read: x, row: id, found: [{stop: done}]}, {write: x, row: id, if: unchanged, else: [{stop: taken}]}"
+  private static let cells =
+    nodes.flatMap { node in steps.map { (node, $0) } } + [("work: none", guarded), ("work: durable", guarded)]
 
   @Test(arguments: Sweep.table(cells))
   func `every answer is that of the simulator`(node: String, step: String) throws {

@@ -127,8 +127,10 @@ struct RetryRuns {
         // A repeat that needs no fault shows in nearly every run, and is no retry's doing.
         if usual.contains(where: { $0.value.site == run.value.site && $0.value.count >= run.value.count }) { continue }
         let plan = RunPlan(name: "repeat", load: baseline.load, faults: run.faults, choices: run.choices, outcome: nil)
+        // The estimate lacks the steps of the jobs that fill tables, which the deployment adds.
         guard let found = note(run.value, in: plan, baseline: baseline), let crashed = run.faults[0].crashedNode,
-          crashed == found.node || estimate.nodes(repeating: [found.step]).contains(crashed)
+          crashed == found.node
+            || estimate.nodes(repeating: estimate.steps.filter { $0 == found.step }).contains(crashed)
         else { continue }
         claimed[found.step] = .repeats
         add(found.claim, to: crashed)

@@ -14,7 +14,8 @@ final class RepeatAnswers {
   let study: CouplingStudy
   let search: SearchReport
   let map: [Diagram.Step]
-  /// Each effect that a run of the search has repeated, once for each run. Messages are left out.
+  /// Each effect that a run of the search has repeated, once for each run. Messages are left out, and so are the rows
+  /// of tables, which no step of the design writes.
   let repeats: [(effect: String, run: RunSpecification)]
 
   init(_ text: String, stateLimit: Int? = nil) throws {
@@ -26,8 +27,11 @@ final class RepeatAnswers {
     study = CouplingStudy(measuring: graph, options.run)
     search = try #require(Lab.check(loaded, options).search)
     map = Diagram(mapOf: graph).boxes.flatMap(\.steps)
+    let tables = graph.channels.filter { $0.kind == .table }.map(\.name)
     repeats = search.harms.flatMap { run in
-      run.harms.filter { $0.failure.code == .dup }.map { ($0.failure.subject, run.run) }
+      run.harms.filter { $0.failure.code == .dup && !tables.contains($0.failure.subject) }.map {
+        ($0.failure.subject, run.run)
+      }
     }
   }
 

@@ -57,9 +57,7 @@ import Testing
     let claims = answers.servers.map(answers.study.retry)
     return answers.repeats.grouped(by: \.effect).compactMap { runs in
       let steps = answers.steps(named: runs[0].effect)
-      // The job that fills a table has no step in the design.
-      let isShown =
-        steps.isEmpty ? claims.flatMap(\.allEffects).contains(runs[0].effect) : steps.contains(where: repeats.isShown)
+      let isShown = steps.contains(where: repeats.isShown)
       let isTold = isShown || !repeats.isComplete && steps.contains(where: repeats.isSuspected)
       let hasWarning = claims.contains { $0.verdict != .safe || $0.isDoubtful }
       return isTold && hasWarning ? nil : "coupling misses \(runs[0].effect) under \(runs[0].run.faults.map(\.text))"

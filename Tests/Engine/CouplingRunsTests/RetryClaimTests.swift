@@ -73,6 +73,12 @@ import Testing
     #expect(try study(design.text + "\nexpect: {once: [{x: account}]}").report.exposure.exposure(of: "x") == .dup)
   }
 
+  @Test func `a repeated row of a table counts for its publisher`() throws {
+    let design = WorkerDesign(
+      steps: "{publish: facts}", channel: "facts: topic\n  lake: {kind: table, from: facts, every: 5s}")
+    #expect(try study(design.text).retry(of: worker).words == "a retry repeats lake")
+  }
+
   @Test func `an inbox is safe`() throws {
     let study = try study(worker: "work: none", steps: "{tx: [{write: x}]}")
     #expect(study.retry(of: worker).words == "safe to retry")

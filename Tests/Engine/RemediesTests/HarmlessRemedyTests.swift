@@ -70,7 +70,7 @@ import Testing
 
   /// The mutants lack their first key, or acknowledge before their first consumer's work.
   @Test func `the first remedy of a library design adds no harm`() {
-    let paths = (["naive-checkout.yaml"] + Sweep.sample(library, small: 1)).withoutRepeats
+    let paths = (["drifted-shop/as-built.yaml"] + Sweep.sample(library, small: 1)).withoutRepeats
     let cases = paths.flatMap { path in ([0] + Sweep.ifComplete(1, 2)).map { (path, $0) } }
     Law.check(cases, minimumPercent: 15) { path, mutant in
       let text = OddNames.withoutScenarios(try libraryText(path))

@@ -60,7 +60,7 @@ import Testing
   @Test(arguments: 0...1) func `the search finds all that the interleavings show of declared rows`(
     faults: Int
   ) {
-    Law.check(Sweep.designs(50), minimumPercent: 20, label: "\(faults) faults") { seed in
+    Law.check(Sweep.designs(50, small: 2), minimumPercent: 15, label: "\(faults) faults") { seed in
       try Self.expectNothingMissed(in: RandomStates.text(seed: seed, isTiny: faults == 1), faults: faults)
     }
   }

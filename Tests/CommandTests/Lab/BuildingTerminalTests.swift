@@ -124,7 +124,7 @@ import Testing
     #expect(run.status == 0 && run.output.contains(/export-watchdog +sets export .* to queued/), "\(run.output)")
   }
 
-  @Test func `twelve nodes with fourteen problems pass after at most 60 keys`() throws {
+  @Test func `twelve nodes with fourteen problems pass after at most 60 keys, on an idle machine`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
     try folder.write("parcels.yaml", design)
     let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)

@@ -70,8 +70,8 @@ struct BraceScanner {
     var position = body.lowerBound
     while position <= body.upperBound {
       switch code[position] {
-      case UInt8(ascii: "{"): depth += 1
-      case UInt8(ascii: "}"): depth -= 1
+      case UInt8(ascii: "{"), UInt8(ascii: "("): depth += 1
+      case UInt8(ascii: "}"), UInt8(ascii: ")"): depth -= 1
       case UInt8(ascii: "c") where depth == 1 && isWord("case", at: position) && startsLine(position),
         UInt8(ascii: "d") where depth == 1 && isWord("default", at: position):
         let end = colon(after: position)

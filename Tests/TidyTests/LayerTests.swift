@@ -14,7 +14,7 @@ import Testing
   private static let system: [String: Set<String>] = [
     "headway": ["Foundation", "Glibc", "Synchronization"], "Curses": ["Glibc"], "Exploration": ["Synchronization"],
     "ClusterModel": ["Synchronization"], "Remedies": ["Synchronization"], "Searching": ["Synchronization"],
-    "GraphFile": ["Synchronization"], "Stepping": ["Synchronization"],
+    "GraphFile": ["Synchronization"], "Stepping": ["Synchronization"], "Checking": ["Synchronization"],
   ]
 
   @Test func `a module imports exactly what it lists, and only from lower layers`() throws {

@@ -10,6 +10,7 @@ extension TidyRule {
         "switch a {\ncase 1: break\ncase 2:\n  switch b {\n  case .x, .y: c()\n  default: d()\n  }\ndefault: e()\n}",
       ],
       good: [
+        "switch input {\ncase .start: a(default: 1)\n}",
         "switch input {\ncase .start: a()\ncase .stop: b()\n}", "switch text {\ncase \"on\": a()\ndefault: b()\n}",
         "switch count {\ncase 0..<3: a()\ndefault: b(.some)\n}",
         "switch a {\ncase 1:\n  switch b {\n  case .x: c()\n  }\ndefault: e()\n}",

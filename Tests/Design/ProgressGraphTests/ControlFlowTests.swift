@@ -8,7 +8,8 @@ import Testing
   private func handler(_ steps: String, node: String = "") throws -> (index: GraphIndex, a: StepID, b: StepID) {
     let steps = steps.replacing("A", with: "{effect: a}").replacing("B", with: "{effect: b}")
     let decoded = GraphReader.decode(
-      "channels: {news: {kind: topic}}\nnodes: {shop: {\(node)do: [\(steps)]}, pay: {kind: external}}", file: "design.yaml")
+      "channels: {news: {kind: topic}}\nnodes: {shop: {\(node)do: [\(steps)]}, pay: {kind: external}}",
+      file: "design.yaml")
     let graph = try #require(decoded.graph, "\(decoded.diagnostics)")
     func step(_ label: String) throws -> StepID { try #require(graph.stepIDs.first { graph[$0].label == label }) }
     return try (GraphIndex(graph), step("a"), step("b"))

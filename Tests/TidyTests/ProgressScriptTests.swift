@@ -53,12 +53,12 @@ import Testing
     #expect(bench.read("repeats") == "2\n", "\(expected)\n\(result.messages)")
   }
 
-  @Test(arguments: [([], "16 of 20"), (["--filter", #"A\.t\d$"#, "--skip", "t3"], "4 of 8")])
+  @Test(arguments: [([], "24 of 30"), (["--filter", #"A\.t\d$"#, "--skip", "t3"], "4 of 8")])
   func `the tests of all shards are counted, also while one takes long`(arguments: [String], count: String) throws {
     try bench.write("recorded", Self.runnerLog)
     try bench.write("while-testing", "cat recorded; \(silence(until: "ran \(count) tests"))")
     var settings = Self.quick
-    settings["FAKE_LIST"] = (1...20).map { "A.t\($0)" }.joined(separator: "\n")
+    settings["FAKE_LIST"] = (1...30).map { "A.t\($0)" }.joined(separator: "\n")
     let result = try bench.run("Scripts/test", arguments, with: settings)
     #expect(bench.read("repeats") == "2\n", "\(result.messages)")
   }

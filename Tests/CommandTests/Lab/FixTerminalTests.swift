@@ -118,7 +118,8 @@ import Testing
     var shown: [Substring] = []
     let lab = try open()
     try lab.show("Enter try the fix")
-    for _ in 0..<Sweep.input(80, small: 30) {
+    // A title that never changes shows nothing, so some seeds need more keys.
+    for turn in 0..<400 where turn < Sweep.input(80, small: 30) || Set(shown).count < 2 {
       if Int.random(in: 0..<5, using: &chance) == 0 {
         try folder.write("shop.yaml", #require(texts.randomElement(using: &chance)))
       } else {

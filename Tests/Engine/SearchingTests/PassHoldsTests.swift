@@ -68,7 +68,9 @@ import Testing
   @Test(arguments: Selector.allCases)
   func `a heuristic misses no kind of violation`(selector: Selector) throws {
     var omissions = Omissions()
-    Law.check(Sweep.designs(150, small: 5), minimumPercent: 20, label: "\(selector)") { seed in
+    // Few random designs have symmetric parts.
+    let minimum = selector == .section ? 20 : 10
+    Law.check(Sweep.designs(150, small: 5), minimumPercent: minimum, label: "\(selector)") { seed in
       let (deployment, text) = try Self.design(seed: seed, isBranching: selector == .section && seed.isMultiple(of: 2))
       var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
       reduced.run()

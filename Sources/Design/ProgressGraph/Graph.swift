@@ -21,6 +21,8 @@ public struct Graph: Equatable, Sendable {
   public var names: [String] = []
   /// Those under `rows`, in the order of the file.
   public var rows: [DeclaredRow] = []
+  /// The fields that a `by` declares, in the order of the file.
+  public var itemFields: [ItemField] = []
   /// Nil if the file names none. An `isolation` is then PostgreSQL's, and there is no default level.
   public var database: Database?
   public var workflow = Workflow()
@@ -117,6 +119,8 @@ public struct Workflow: Equatable, Sendable {
   /// False where the core follows from the calls and the expectations.
   public var namesCore = false
   public var mustComplete = false
+  /// The fields that two requests of one entry point never share.
+  public var unique: [NameID] = []
   /// True when the file has a `workflow` key.
   public var isDeclared = false
 }

@@ -24,6 +24,8 @@ public struct Step: Equatable, Sendable {
   public var row: RowAccess?
   /// Of a `tx` that states it.
   public var isolation: Isolation?
+  /// The `by` of an `each` or a loop: the field that has another value in each item or turn.
+  public var itemField: NameID?
 
   public init(
     handler: HandlerID, parent: StepID?, label: String, verb: Verb, when: NameID? = nil, undo: StepID? = nil

@@ -65,6 +65,9 @@ enum Tables {
           channels that lead to an effect in `expect`
           """, details: "Other edges are indirect."),
       .init(
+        "unique", .list(.anyName), "Fields that two requests of one entry point never share.",
+        details: "`check` then does not submit the same value twice, and lists that under `assumes`."),
+      .init(
         "must_complete", .flag, "Accepted work must finish.", default: "`false`",
         details: """
           A failure reply counts as `LOST`, unless a fault \

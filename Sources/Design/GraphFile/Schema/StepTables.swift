@@ -91,14 +91,14 @@ enum StepTables {
           "weights", .names(.other, .scalar([.number, .percentage]), minimum: 1), "How likely the branches are.",
           default: "1 each",
           in: .computed { (choose: Choose) in SettingMap(choose.branches.map { ($0.name, $0.weight.plain) }) }),
-        .init("loop", .count(1...10_000), "At most this many turns.", in: .derived(\Choose.loop)),
+        .init("loop", .count(1...10_000), "At most this many turns.", in: .derived(\Choose.loop)), by,
       ]),
     verb(.init("parallel", .list(.steps, minimum: 1, maximum: 10_000), "Branches that run concurrently."), [join]),
     verb(
       .init(
         "each", .count(1...10_000), "This many copies of the steps run concurrently.",
         in: .computed { (step: Step) -> Int? in if case .each(let count, _, _) = step.verb { count } else { nil } }),
-      [.init("do", .steps, required: true, "The steps."), join]),
+      [.init("do", .steps, required: true, "The steps."), by, join]),
   ]
 
   private static let endings: [Variant] = [
@@ -143,6 +143,11 @@ enum StepTables {
     "key", .anyName, "The field that identifies the request, message or effect.",
     default: "of a message, its channel's",
     details: "The receiver stores it, and [skips a repeat](graph-file.md#keys).", in: .derived(\Step.verb.key))
+
+  private static let by = Table.Key(
+    "by", .anyName, "A field that has its own value in each item or turn.",
+    details: "Effects inside are [counted for each value](graph-file.md#items-and-turns).",
+    in: .derived(\Step.itemField))
 
   private static let undo = Table.Key(
     "undo", .step, "The compensation, registered before the step runs.",

@@ -12,6 +12,7 @@ extension BrokerMachine {
       let extra = max(0, consumerStates[consumer].busy - rows[consumer].places)
       prefetched = settings.kind == .topic ? max(prefetched, extra) : prefetched + extra
     }
+    backlog.prefetched = prefetched
     if prefetched > 0 { (backlog.waiting, backlog.oldest) = (backlog.waiting + prefetched, backlog.unfinished) }
     return backlog
   }

@@ -122,6 +122,9 @@ extension BrokerMachine {
     }
     let record = lanes[lane].entries[entry]
     out.observe(.delivered(trigger(record.message, consumer: node), attempt: record.deliveries))
+    if deployment.isMeasured, !deployment.graph.expectations.drains.isEmpty {
+      out.observe(.handedOut(channel, node, message: record.message.id))
+    }
     var delivery = Delivery(
       message: record.message, lease: number, attempt: record.deliveries,
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),

@@ -21,6 +21,7 @@ struct Inbox: Equatable, Sendable {
 
   mutating func add(_ arrival: consuming Arrival, atFront: Bool, into out: inout LabOutbox) {
     arrival.ticket = issueTicket(into: &out)
+    reportRecords(of: arrival, sign: 1, into: &out)
     if let maxWait, arrival.isRequest { out.arm(.maxWait(ticket: arrival.ticket), after: .exactly(maxWait)) }
     if atFront { arrivals.prepend(arrival) } else { arrivals.append(consume arrival) }
   }
@@ -29,7 +30,16 @@ struct Inbox: Equatable, Sendable {
     let ticket = arrivals[position].ticket
     if maxWait != nil { out.disarm(.maxWait(ticket: ticket)) }
     closeTicket(ticket, into: &out)
-    return arrivals.remove(at: position)
+    let arrival = arrivals.remove(at: position)
+    reportRecords(of: arrival, sign: -1, into: &out)
+    return arrival
+  }
+
+  @inline(__always)
+  private func reportRecords(of arrival: Arrival, sign: Int, into out: inout LabOutbox) {
+    guard let measuredNode, let channel = arrival.lease?.channel else { return }
+    let count = 1 + (arrival.batch?.rest.count ?? 0)
+    out.observe(.recordsQueued(channel, measuredNode, change: sign * count))
   }
 
   /// Names work that starts to wait, here or for a worker; 0 if neither a timer nor the metrics need a name.

@@ -125,6 +125,8 @@ extension LoadMeter {
     // A channel without consumers never drains, so any backlog left at the end violates its `drains` limit.
     let staysFull = meter.limit != nil && line.level > 0 && deployment.consumers[channel.index].isEmpty
     guard isJudged, meter.overdueAt != nil || staysFull else { return report }
+    // A record that waited only within its batch is not in the line.
+    report.mostWaiting = max(1, line.most)
     report.overload = overload(
       wasSustained: level(of: line, before: phases.cuts.first ?? load.end) < Self.shortLine, recovers: shrinks(line))
     return report

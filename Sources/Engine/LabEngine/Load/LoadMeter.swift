@@ -36,6 +36,8 @@ package struct LoadMeter: Sendable {
   private var openTriggers = SerialTable<(since: SimInstant, machine: MachineID?)>()
   /// The calls in progress. All attempts of a call count towards the report period in which its first one started.
   private var openCalls = LookupTable<UInt64, (since: SimInstant, period: Int)>()
+  /// Of the channels with a `drains` limit, by `recordKey`.
+  private var handedRecords = LookupTable<UInt64, HandedRecord>()
   private var backingOff = LookupTable<UInt64, Int>()
   /// The call that last started or ended an attempt. A circuit breaker or retry event in that step belongs to it.
   private var lastCall: (key: UInt64, period: Int) = (0, 0)
@@ -57,7 +59,8 @@ package struct LoadMeter: Sendable {
     judgedFromSteps = expected.map { _ in nil }
     nodes = graph.nodes.map { NodeMeter(instances: $0.machineCount, under: load) }
     channels = graph.channelIDs.map { channel in
-      ChannelMeter(drains: graph.expectations.drains.first { $0.channel == channel }?.within, under: load)
+      let limit = graph.expectations.drains.first { $0.channel == channel }?.within
+      return ChannelMeter(drains: limit, isTopic: graph[channel].kind == .topic, under: load)
     }
     calls = Array(repeating: CallMeter(), count: graph.steps.count)
     arrivals = Arrivals(of: load, seed: seed)
@@ -134,8 +137,9 @@ package struct LoadMeter: Sendable {
     } else if case .started(let node, let root) = observation {
       if load.isClosed { startTrigger(root, of: node, at: now.time) }
       moveTrigger(root, to: machine)
-    } else if case .arrived(let unit, _) = observation, unit.trigger == unit.root {
-      moveTrigger(unit.root, to: machine)
+    } else if case .arrived(let unit, _) = observation {
+      if unit.trigger == unit.root { moveTrigger(unit.root, to: machine) }
+      if !handedRecords.isEmpty { beginWork(of: unit) }
     } else if case .due(let firing) = observation, countsTriggers(of: firing.node), openTriggers[firing.root] == nil {
       startTrigger(firing.root, of: firing.node, at: now.time)
     } else if case .acknowledged(let record) = observation {
@@ -208,6 +212,23 @@ package struct LoadMeter: Sendable {
     }
   }
 
+  // MARK: Delivered records
+
+  private func recordKey(_ message: UInt64, at consumer: NodeID) -> UInt64 { message ^ (UInt64(consumer.index) << 48) }
+
+  @inline(never)
+  private mutating func handOut(_ message: UInt64, of channel: ChannelID, to consumer: NodeID) {
+    guard channels[channel.index].limit != nil else { return }
+    handedRecords[recordKey(message, at: consumer)] = HandedRecord(
+      channel: channel, handedAt: now.time, backlogStart: channels[channel.index].backlogStart(at: now.time))
+  }
+
+  @inline(never)
+  private mutating func beginWork(of unit: WorkUnit) {
+    guard let record = handedRecords.removeValue(forKey: recordKey(unit.trigger, at: unit.node)) else { return }
+    channels[record.channel.index].beginWork(on: record, at: now, afterwards: phases.afterwards)
+  }
+
   // MARK: Lines and limits
 
   @inline(__always)
@@ -222,6 +243,11 @@ package struct LoadMeter: Sendable {
     case .servedInVain(let node): nodes[node.index].inVain += 1
     case .backlog(let channel, let backlog):
       channels[channel.index].set(backlog, at: now, afterwards: phases.afterwards)
+    case .recordsQueued(let channel, let node, let change):
+      channels[channel.index].updateQueued(at: now, afterwards: phases.afterwards) { [now] in
+        $0.add(change, at: machine, of: node, now: now.time)
+      }
+    case .handedOut(let channel, let node, let message): handOut(message, of: channel, to: node)
     case .shed(let unit):
       nodes[unit.node.index].refusals.add(at: now.time)
       endTrigger(of: unit, .refused)
@@ -236,6 +262,11 @@ package struct LoadMeter: Sendable {
 
   mutating func noteCrash(of machine: MachineID, _ node: NodeID) {
     nodes[node.index].crash(instance(machine, of: node), at: now.time)
+    for position in channels.indices where channels[position].isQueued(at: machine) {
+      channels[position].updateQueued(at: now, afterwards: phases.afterwards) { [now] in
+        $0.crash(machine, now: now.time)
+      }
+    }
     for root in openTriggers.keys where openTriggers[root]?.machine == machine {
       endTrigger(root, of: node, .failed)
     }

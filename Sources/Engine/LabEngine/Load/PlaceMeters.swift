@@ -47,9 +47,10 @@ package struct NodeMeter: Sendable {
   }
 }
 
-/// Measures the backlog of one channel.
+/// Measures the backlog of one channel: the records that wait at its broker, or for a slot of a consumer.
 package struct ChannelMeter: Sendable {
   private var backlog = Backlog(stored: 0)
+  private var queued: QueuedRecords
   /// The time at which each record was stored, from the first unfinished record to the last.
   private var storedAt = Deque<SimInstant>()
   package private(set) var line: Gauge
@@ -63,31 +64,69 @@ package struct ChannelMeter: Sendable {
   var ended = 0
   package var refusals = Refusals()
 
-  init(drains limit: SimDuration?, under load: Load) { (self.limit, line) = (limit, Gauge(for: load)) }
+  init(drains limit: SimDuration?, isTopic: Bool, under load: Load) {
+    (self.limit, line) = (limit, Gauge(for: load))
+    queued = QueuedRecords(isTopic: isTopic)
+  }
 
   var stored: Int { backlog.stored }
+  /// The broker and the consumer both know of a prefetched record.
+  private var waiting: Int { backlog.waiting + max(0, queued.count - backlog.prefetched) }
 
   @inline(never)
   mutating func set(_ new: Backlog, at now: RunStep, afterwards: SimInstant) {
     catchUp(to: now, afterwards: afterwards)
     for _ in 0..<max(0, new.stored - stored) { storedAt.append(now.time) }
     while storedAt.count > new.stored - new.unfinished { storedAt.remove(at: 0) }
-    line.set(new.waiting, at: now.time)
     backlog = new
+    line.set(waiting, at: now.time)
+  }
+
+  @inline(never)
+  mutating func updateQueued(at now: RunStep, afterwards: SimInstant, _ change: (inout QueuedRecords) -> Void) {
+    catchUp(to: now, afterwards: afterwards)
+    change(&queued)
+    line.set(waiting, at: now.time)
+  }
+
+  func isQueued(at machine: MachineID) -> Bool { queued.hasRecords(at: machine) }
+
+  /// When the present backlog began; `now` if there is none.
+  func backlogStart(at now: SimInstant) -> SimInstant { waiting > 0 ? emptyAt : now }
+
+  /// Extends the backlog that a record was part of to the start of its work.
+  ///
+  /// A record on its way, or behind others of its batch, is not in `line`: under steady traffic there always is one, so
+  /// no channel would ever drain.
+  mutating func beginWork(on record: HandedRecord, at now: RunStep, afterwards: SimInstant) {
+    oldest = max(oldest, now.time - record.handedAt)
+    noteBacklog(since: max(record.backlogStart, afterwards), at: now)
   }
 
   mutating func catchUp(to now: RunStep, afterwards: SimInstant) {
-    guard backlog.waiting > 0 else {
+    guard waiting > 0 else {
       emptyAt = now.time
       return
     }
     // The storage time may be unknown: a log that lost acknowledgements brings back records already forgotten here.
     if let since = storedAt.suffix(stored - backlog.oldest).first { oldest = max(oldest, now.time - since) }
-    undrained = max(undrained, now.time - max(emptyAt, afterwards))
+    if let since = queued.earliest { oldest = max(oldest, now.time - since) }
+    noteBacklog(since: max(emptyAt, afterwards), at: now)
+  }
+
+  private mutating func noteBacklog(since start: SimInstant, at now: RunStep) {
+    undrained = max(undrained, now.time - start)
     if undrained > limit ?? .forever { overdueAt = overdueAt ?? now.number }
   }
 
   mutating func judgeAnew() { (undrained, overdueAt) = (.zero, nil) }
+}
+
+/// A delivered record whose work has not begun.
+struct HandedRecord: Sendable {
+  let channel: ChannelID
+  let handedAt: SimInstant
+  let backlogStart: SimInstant
 }
 
 package struct Refusals: Sendable {

@@ -42,7 +42,7 @@ struct EventTranslator: Sendable {
     case .breakerClosed(let step): event(.breakerClosed, step)
     case .shortCircuited(let step): event(.shortCircuited, step)
     case .cacheHit(let step, let root): event(.cacheHit, step, root: root)
-    case .occupancy, .joinedLine, .leftLine, .servedInVain, .backlog: nil
+    case .occupancy, .joinedLine, .leftLine, .servedInVain, .backlog, .recordsQueued, .handedOut: nil
     }
   }
 

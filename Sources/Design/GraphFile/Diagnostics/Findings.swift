@@ -30,6 +30,8 @@ package struct Findings {
   private var errors = Tally()
   private var warnings = Tally()
   var names = NearestName()
+  /// True if only `hasError` is wanted. Help would try nested values again, which takes exponential time.
+  var isTrial = false
   /// The everyday words that a valid word can replace, by their places, each with its error.
   var corrections: [Place: (word: String, error: Diagnostic)] = [:]
 

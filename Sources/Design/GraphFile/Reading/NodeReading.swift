@@ -137,7 +137,8 @@ extension GraphAssembly {
       requireDurable(id, for: "\(key): \(word)", at: value)
     }
     for key in ["attempts", "resume", "pinned"] + (graph[id].kind == .stream ? [] : ["takeover"]) {
-      if let pair = keys.written.pair(key) { requireDurable(id, for: key, at: pair.key) }
+      guard let pair = keys.written.pair(key), Tables.node.otherHome(of: pair) == nil else { continue }
+      requireDurable(id, for: key, at: pair.key)
     }
     guard graph[id].kind == .stream else { return }
     if let ack = keys.written["ack"], let word = ack.text, word == "fetch" || word == "poll" {

@@ -152,7 +152,7 @@ struct EverydayWords: Sendable {
   ]
 
   /// The first entry that applies counts. A later one with advice serves a word that stands beside its key.
-  private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys
+  private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys + faultKeys
   /// For lookup only. Most unknown keys are none of these, and a file can have thousands.
   private static let keyWords = Set(keys.flatMap(\.words))
 
@@ -164,7 +164,8 @@ struct EverydayWords: Sendable {
       "edges connections links flows", "nodes",
       "leave it out: edges follow from `call`, `send`, `publish` and `trigger`"),
     .init("expectations invariants guarantees assertions requirements", "expect"),
-    .init("description title", "summary"), .init("tests", "scenarios"), .init("system app service", "name"),
+    .init("db", "database"), .init("description title", "summary"), .init("tests", "scenarios"),
+    .init("system app service", "name"),
     .init("version api_version metadata region namespace", "nodes", notModelled),
   ]
 
@@ -225,7 +226,10 @@ struct EverydayWords: Sendable {
     .init("calls depends_on dependencies", "handlers", "write a step for each: `do: [{call: NAME}]`"),
     .init("publishes produces emits", "handlers", "write a step for each: `do: [{publish: NAME}]`"),
     .init("sends", "handlers", "write a step for each: `do: [{send: NAME}]`"),
-    .init("database db datastore storage writes reads", "handlers", "leave it out: \(ownDatabase)"),
+    .init(
+      "database db datastore storage", "handlers",
+      "remove it here: \(ownDatabase); if that is MySQL, say so with `database` at the top of the file"),
+    .init("writes reads", "handlers", "leave it out: \(ownDatabase)"),
     .init("idempotent idempotency_key dedupe dedup_key", "work", "write `work: idempotent`"),
     .init("durable workflow saga", "work", "write `work: durable`"),
     .init("workflow_id", "work", "remove it here, and write `key: VALUE` on a `call` that starts the workflow"),
@@ -291,6 +295,11 @@ struct EverydayWords: Sendable {
     .init("completes must_complete", "eventually", "list the effects that must happen: `eventually: [NAME]`"),
     .init(
       "latency p99 slo availability", "answers", "leave it out; `headway explain answers` has the targets under load"),
+  ]
+
+  private static let faultKeys: [EverydayWords] = [
+    .init("kill terminate reboot oom", "crash"), .init("outage unavailable offline", "down"),
+    .init("freeze hang", "pause"), .init("lose", "drop"), .init("netsplit", "partition"),
   ]
 
   // MARK: Values

@@ -74,6 +74,9 @@ extension Findings {
     for pair in pairs {
       if let advice = EverydayWords.advice(onValueOf: pair, in: table) {
         error(.wrongType, at: pair.value, "`\(pair.name)` does not take this form", hint: advice)
+      } else if let home = table.otherHome(of: pair) {
+        let message = "`\(pair.name): \(pair.value.text ?? "")` does not go with \(table.noun)"
+        error(.misplacedKey, at: pair.key, message, hint: "move it: it belongs \(home)")
       } else if let known = table.key(pair.name) {
         check(pair.value, known.shape, key: pair.key)
       } else if list.count < Self.most, let word = correction(of: pair, among: table.keys)?.word, item.pair(word) != nil
@@ -120,28 +123,20 @@ extension Findings {
   ) {
     let message = "\(noun) has no key `\(shortened(pair.name))`"
     if let hint = hint(forText: pair.key) { return error(.unknownKey, at: pair.key, message, hint: hint) }
-    let candidates = list.count < Self.most ? keys() : []
-    if let correction = correction(of: pair, among: candidates) {
-      if let word = correction.word, !claim(word) { return }
-      return error(.unknownKey, at: pair.key, message, correction)
+    guard list.count < Self.most, !isTrial else { return error(.unknownKey, at: pair.key, message) }
+    let candidates = keys()
+    guard let correction = correction(of: pair, among: candidates) else {
+      let hint = help(forUnknown: pair, of: noun, among: candidates)
+      return error(.unknownKey, at: pair.key, message, hint: hint)
     }
-    let keys = candidates.map(\.name).withoutRepeats
-    var valid: String {
-      let verbs = noun == StepTables.steps.noun ? StepTables.steps.tables.map(\.name) : nil
-      guard verbs != nil || keys.count <= 12 else {
-        return "leave it out if it cannot lose or repeat work; `headway schema` lists the keys"
-      }
-      return "the \(verbs == nil ? "keys" : "verbs") are " + enumerated((verbs ?? keys).map { "`\($0)`" })
+    guard let word = correction.word else {
+      return error(.unknownKey, at: pair.key, message, hint: help(for: pair, besides: correction.hint))
     }
-    unknown(.unknownKey, at: pair.key, message, word: pair.name, candidates: keys, otherwise: valid)
+    if claim(word) { error(.unknownKey, at: pair.key, message, correction) }
   }
 
   private func correction(of pair: Pair, among keys: [Table.Key]) -> EverydayWords.Correction? {
-    EverydayWords.correction(of: pair, among: keys) { key in
-      var trial = Findings(source: source)
-      trial.check(Respelling.canonical(pair.value, as: key.shape), key.shape)
-      return !trial.hasError
-    }
+    EverydayWords.correction(of: pair, among: keys) { fits(pair.value, $0) }
   }
 
   private mutating func check(_ item: Item, _ variants: Variants, key: Item?) {

@@ -1,0 +1,52 @@
+import Testing
+
+@testable import GraphFile
+
+/// Method: one entry of a valid design is in the wrong map or the wrong form, and the help has to say what to write.
+@Suite struct MisplacedKeyTests {
+  private static let design = """
+    name: feed
+    channels: {prices: {kind: topic}}
+    nodes:
+      web: {kind: client, do: [{publish: prices}]}
+      board: {team: a, trigger: prices, do: [{write: shown, key: sku}]}
+    expect: {once: [shown]}
+    scenarios: {s: {faults: [{crash: board, after: work}], outcome: []}}
+    """
+
+  private func help(_ old: String, _ new: String) -> [String] {
+    let decoded = GraphReader.decode(Self.design.replacing(old, with: new), file: "a.yaml")
+    return decoded.diagnostics.filter { $0.severity == .error }.map { $0.hint ?? "" }
+  }
+
+  @Test(arguments: [
+    ("team: a", "database: mysql", "at the top of the file"), ("key: sku", "database: MySQL", "at the top of the file"),
+    ("team: a", "db: mysql", "at the top of the file"), ("once: [shown]", "max_outage: 1m", "at the top of the file"),
+    ("name: feed", "rides_out: 2m", "`expect: {rides_out: 2m}`"),
+    ("name: feed", "rides_out: 120", "`expect: {rides_out: …}`"),
+    ("team: a", "resume: start", "trigger: {CHANNEL: {resume: start}}"),
+    ("team: a", "work: durable, resume: start", "trigger: {CHANNEL: {resume: start}}"),
+    ("team: a", "isolation: serializable", "`{tx: …, isolation: serializable}`"),
+    ("once: [shown]", "must_complete: true", "`workflow: {must_complete: true}`"),
+    ("name: feed", "under: crash", "`expect: {tolerate: [{under: crash}]}`"),
+    ("crash: board", "kill: board", "write `crash: board`"), ("crash: board", "explode: board", "`crash`, `pause`"),
+  ])
+  func `the help says where a key belongs`(old: String, new: String, expected: String) {
+    let hints = help(old, new)
+    #expect(hints.map { $0.contains(expected) && !$0.contains("leave") } == [true], "\(hints)")
+  }
+
+  @Test func `every key of a section is traced to it`() {
+    for (section, table) in [("expect", Tables.expect), ("workflow", Tables.workflow), ("budgets", Tables.budgets)] {
+      for key in table.keys {
+        let hints = help("name: feed", "\(key.name):")
+        #expect(hints.contains { $0.contains("`\(section): {\(key.name): ") }, "\(key.name): \(hints)")
+      }
+    }
+  }
+
+  @Test func `nested misplaced keys get one error`() {
+    let nested = String(repeating: "[{effect: e, handlers: {h: ", count: 8) + "[]" + String(repeating: "}}]", count: 8)
+    #expect(help("team: a", "else: \(nested)").count == 1)
+  }
+}

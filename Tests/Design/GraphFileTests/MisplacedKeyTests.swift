@@ -1,3 +1,4 @@
+import ProgressGraph
 import Testing
 
 @testable import GraphFile
@@ -48,5 +49,29 @@ import Testing
   @Test func `nested misplaced keys get one error`() {
     let nested = String(repeating: "[{effect: e, handlers: {h: ", count: 8) + "[]" + String(repeating: "}}]", count: 8)
     #expect(help("team: a", "else: \(nested)").count == 1)
+  }
+
+  @Test(arguments: [
+    ("trigger: prices", "trigger: cron 0 3 * * *", "`trigger: every 1h`"),
+    ("trigger: prices", "trigger: '*/5 * * * *'", "`trigger: every 1h`"),
+    ("trigger: prices", "trigger: rate(5 minutes)", "`trigger: every 1h`"),
+    ("once: [shown]", "tolerate: [{anomaly: duplicate, because: cheap}]", "write `DUP`"),
+    ("once: [shown]", "never: [surprises]", "`DUP`, `LOST`"), ("outcome: []", "outcome: done", "`result: done`"),
+    ("outcome: []", "outcome: [undone]", "`result: undone`"), ("outcome: []", "outcome: dup", "`outcome: [DUP]`"),
+    ("outcome: []", "result: DUP", "`outcome: [DUP]`"),
+    ("{prices: {kind: topic}}", "[{name: prices, kind: topic}]", "`prices: …`"),
+  ])
+  func `the help says what to write`(old: String, new: String, expected: String) {
+    let hints = help(old, new)
+    #expect(hints.map { $0.contains(expected) } == [true], "\(hints)")
+  }
+
+  @Test func `a list of nodes is shown as a map`() {
+    #expect(help(Self.design, "nodes:\n  - name: web\n    kind: client").map { $0.contains("`web: {…}`") } == [true])
+  }
+
+  @Test(arguments: ["postgres", "Postgres", "PostgreSQL"])
+  func `both names of PostgreSQL work`(name: String) {
+    #expect(GraphReader.decode("database: \(name)\n" + Self.design, file: "a.yaml").graph?.database == .postgresql)
   }
 }

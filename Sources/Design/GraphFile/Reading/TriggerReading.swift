@@ -94,6 +94,9 @@ extension GraphAssembly {
   private mutating func reportTrigger(_ item: Item, _ name: String) {
     // The step that writes to it may be the one that could not be read.
     if unread.mayInclude(name) { return }
+    if let advice = EverydayWords.advice(onSchedule: name) {
+      return findings.error(.unknownChannel, at: item, "a timer takes a period, not a schedule", hint: advice)
+    }
     findings.unknown(
       .unknownChannel, at: item, "nothing publishes or sends to `\(shortened(name))`, and it is not declared",
       word: name, candidates: graph.channels.map(\.name) + ["rpc", "on boot"])

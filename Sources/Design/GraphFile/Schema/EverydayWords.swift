@@ -1,4 +1,6 @@
 import Documents
+import Primitives
+import ProgressGraph
 import Text
 
 /// What people write from memory of other systems. These words get a hint, and never become a second spelling.
@@ -95,6 +97,7 @@ struct EverydayWords: Sendable {
         "replace the map with `retry: \(attempts.map { String(max(1, $0) - 1) } ?? "N")`, which leaves out the first "
         + "attempt; beside it, `backoff: 1s` is the first wait, which doubles with jitter"
     }
+    if table.noun == Tables.scenario.noun { return advice(onEnding: pair) }
     guard table.noun == Tables.node.noun, let first = value.pairs?.first else { return nil }
     if pair.name == "instances" { return leastInstances }
     guard pair.name == "trigger", let name = written(first.value), first.value.text != nil, !first.value.isEmpty
@@ -102,6 +105,39 @@ struct EverydayWords: Sendable {
     if ["cron", "schedule", "every", "rate"].contains(first.name) { return timerAdvice }
     return "write `trigger: \(name)`. If it is a table's change stream, its writer has "
       + "`tx: [{write: NAME}, {publish: \(name)}]`"
+  }
+
+  /// Tells a scenario's `outcome`, which lists anomaly codes, from its `result`.
+  private static func advice(onEnding pair: Pair) -> String? {
+    guard let word = pair.value.oneOrMore.first?.text ?? pair.value.pairs?.first?.name else { return nil }
+    let code = Spelling.word(word, among: AnomalyCode.allCases.map(\.rawValue))
+    let result = Spelling.word(word, among: RequestResult.allCases.map(\.rawValue))
+    let isWrongOutcome = pair.name == "outcome" && (pair.value.elements == nil || code == nil)
+    let isWrongResult = pair.name == "result" && pair.value.pairs == nil && result == nil
+    guard isWrongOutcome || isWrongResult else { return nil }
+    let forms = [
+      code.map { "`outcome: [\($0)]` for the anomalies of the run" },
+      result.map { "`result: \(pair.value.pairs == nil ? $0 : "{\($0): N}")` for what becomes of the requests" },
+    ].compactMap(\.self)
+    return forms.isEmpty ? nil : "write " + forms.joined(separator: ", or ")
+  }
+
+  /// Advice for a list where a map from names to values of this shape is expected; nil for any other item.
+  static func advice(onListOfNames item: Item, of shape: Shape) -> String? {
+    guard let first = item.elements?.first else { return nil }
+    let onlyKey = first.pairs?.count == 1 ? first.pairs?.first?.key : nil
+    let name = written(first["name"] ?? first["id"] ?? onlyKey ?? first) ?? "NAME"
+    let value = if case .table = shape { "{…}" } else { "…" }
+    return "make each name a key, without `-` or brackets: `\(name): \(value)`"
+  }
+
+  /// Advice for a cron expression or a similar schedule; nil for any other text.
+  static func advice(onSchedule text: String) -> String? {
+    let words = text.lowercased().split { $0 == " " || $0 == "(" || $0 == "@" }
+    let hasKeyword = words.count > 2 && ["cron", "every", "rate"].contains(words[0])
+    let isCronExpression = words.count >= 5 && words.contains("*")
+    let isPeriod = words.count == 1 && ["hourly", "daily", "nightly", "weekly"].contains(words[0])
+    return hasKeyword || isCronExpression || isPeriod ? timerAdvice : nil
   }
 
   /// Stands for the duration of a `backoff` among the valid words.
@@ -317,8 +353,15 @@ struct EverydayWords: Sendable {
     channelAsNode,
   ]
 
+  private static let anomalies: [EverydayWords] = [
+    .init("duplicate duplicates duplicated duplication double twice", "DUP"),
+    .init("loss data_loss dropped missing", "LOST"), .init("out_of_order reorder reordered reordering", "OOO"),
+    .init("dead_letter dead_lettered dlq", "PARKED"), .init("hang blocked deadlock", "STUCK"),
+    .init("stale_read lost_update", "STALE"), .init("divergence diverged", "DIVERGE"), .init("orphaned", "ORPHAN"),
+  ]
+
   private static let values: [EverydayWords] =
-    noNodes + [
+    noNodes + anomalies + [
       .init(
         "worker activity consumer api gateway api_gateway load_balancer proxy server backend microservice", "service"),
       .init(

@@ -67,6 +67,9 @@ struct Respelling {
 }
 
 extension Shape.Scalar {
+  /// The official second name of a word. For lookup only.
+  static let shortNames = [Database.postgresql.rawValue: "postgres"]
+
   /// The canonical spelling of `text` as this scalar type; nil if it does not match, or the type has one spelling.
   func canonical(_ text: String) throws(ScalarProblem) -> String? {
     switch self {
@@ -80,7 +83,8 @@ extension Shape.Scalar {
     case .duration: try ScalarReading.typedDuration(text).get().canonical
     case .latency: try Self.latency(Spelling.trimmed(text))
     case .percentage: try Self.percentage(Spelling.trimmed(text))
-    case .word(let words): Spelling.word(text, among: words)
+    case .word(let words):
+      Spelling.word(text, among: words) ?? words.first { Self.shortNames[$0] == Spelling.trimmed(text).lowercased() }
     case .rate: try Self.rate(text[...])
     case .load: try Self.load(text)
     case .anomaly: Spelling.word(text, among: AnomalyCode.allCases.map(\.rawValue))

@@ -98,7 +98,8 @@ private struct SchemaWriter {
     case .latency: return reference("latency")
     case .percentage: return spelled(SpellingPatterns.percentage)
     case .word(let words):
-      return either(["enum": .list(words.map(YamlValue.word))], or: SpellingPatterns.anyCase(words))
+      let spellings = words + words.compactMap { Shape.Scalar.shortNames[$0] }
+      return either(["enum": .list(words.map(YamlValue.word))], or: SpellingPatterns.anyCase(spellings))
     // YAML 1.1 libraries make a date of it, which is no JSON type.
     case .date: return [:]
     case .rate: return spelled(SpellingPatterns.rate)

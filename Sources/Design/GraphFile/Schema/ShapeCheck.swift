@@ -55,6 +55,9 @@ extension Findings {
 
   private mutating func checkNames(_ item: Item, _ kind: Shape.Name, _ value: Shape, _ minimum: Int, key: Item?) {
     if item.isEmpty, minimum == 0 { return }
+    if let advice = EverydayWords.advice(onListOfNames: item, of: value) {
+      return error(.wrongType, at: item, "expected a map of names, found a list", hint: advice)
+    }
     guard let pairs = item.pairs else { return wrongType(item, "a map of names", key: key) }
     checkLength(pairs.count, minimum, .max, of: item, key: key)
     for pair in pairs {
@@ -284,7 +287,9 @@ extension Findings {
       error(
         .missingUnit, at: item, "the duration `\(shortened(text))` has no unit",
         hint: "write `\(shortened(text))s` for seconds, or another of ms, s, m, h, d")
-    case .malformed(let why): error(isName(form) ? .malformedName : .malformedValue, at: item, why)
+    case .malformed(let why):
+      let hint = EverydayWords.advice(onSchedule: text)
+      error(isName(form) ? .malformedName : .malformedValue, at: item, why, hint: hint)
     case .outOfRange(let why): error(.outOfRange, at: item, why)
     }
   }
@@ -314,9 +319,12 @@ extension Findings {
           hint: "it is an anomaly; accept it with `\(entry)`")
       case .anomaly, .rule:
         let codes: [String] = if case .anomaly = form { AnomalyCode.allCases.map(\.rawValue) } else { [] }
-        unknown(
-          .unknownCode, at: item, "`\(shortened(text))` is not \(expectation([form]))", word: text, candidates: codes)
-        return
+        let message = "`\(shortened(text))` is not \(expectation([form]))"
+        if let correction = EverydayWords.correction(of: text, insteadOf: codes) {
+          return error(.unknownCode, at: item, message, correction)
+        }
+        let all = codes.isEmpty ? nil : "the codes are " + enumerated(codes.map { "`\($0)`" })
+        return unknown(.unknownCode, at: item, message, word: text, candidates: codes, otherwise: all)
       case .name, .text, .reason, .count, .number, .duration, .latency, .percentage, .date, .rate, .load, .timer, .link:
         break
       }

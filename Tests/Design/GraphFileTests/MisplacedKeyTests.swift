@@ -74,4 +74,11 @@ import Testing
   func `both names of PostgreSQL work`(name: String) {
     #expect(GraphReader.decode("database: \(name)\n" + Self.design, file: "a.yaml").graph?.database == .postgresql)
   }
+
+  @Test(arguments: [("pubsub", true), ("sns_sqs", true), ("eventbridge", true), ("kafka", false), ("pulsar", false)])
+  func `only a product with offsets can lose one`(product: String, isReported: Bool) {
+    let decoded = OneReader(channel: "product: \(product)", reader: "resume: start").decoded
+    #expect(decoded.graph != nil)
+    #expect(messages(decoded).contains("has no offsets") == isReported)
+  }
 }

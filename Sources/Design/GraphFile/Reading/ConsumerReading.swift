@@ -149,7 +149,19 @@ extension GraphAssembly {
         findings.error(
           .misplacedKey, at: pair.key, "`\(pair.name)` is not for stream jobs, which commit with their checkpoints",
           hint: "set the node's `checkpoint`")
+      } else if pair.name == "resume", pair.value.word(Reader.Resume.self) == .start {
+        warnWithoutOffsets(channel, at: pair.value)
       }
     }
+  }
+
+  /// Only a warning, because earlier releases accepted such a file.
+  private mutating func warnWithoutOffsets(_ channel: ChannelID, at item: Item) {
+    guard let system = settings(of: channel).system else { return }
+    let isQueue = system.defaults.item["kind"]?.text == ChannelKind.queue.rawValue
+    guard isQueue || !system.traits.hasOffsets else { return }
+    findings.warning(
+      .misplacedKey, at: item, "`resume: start` makes this reader lose its offset, but `\(system.name)` has no offsets",
+      hint: "remove `resume`, unless the reader makes a new subscription each time that it connects")
   }
 }

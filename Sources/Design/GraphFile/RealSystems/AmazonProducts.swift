@@ -28,7 +28,8 @@ extension RealSystem {
     RealSystem(
       name: "sns_sqs", title: "Amazon SNS with an SQS queue for each subscriber",
       defaults: "kind: topic, \(standardQueue)",
-      functionReader: sqsMapping, traits: Traits(renewsLease: false, deliveriesBeforeParking: 10, keepsUnread: false),
+      functionReader: sqsMapping,
+      traits: Traits(renewsLease: false, deliveriesBeforeParking: 10, keepsUnread: false, hasOffsets: false),
       facts: ProductFacts(maxima: sqsMaxima),
       tracing: Tracing(library: .awsSDK, namesSubscriptions: true)),
     RealSystem(
@@ -37,7 +38,7 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 15s, max_deliveries: 4, backoff: [20s], counts: calls, \
         fifo: false, dedup: none, retention: 1h
         """,
-      traits: Traits(renewsLease: false, keepsUnread: false),
+      traits: Traits(renewsLease: false, keepsUnread: false, hasOffsets: false),
       facts: ProductFacts(fixed: ["fifo", "lease", "max_hold", "retention"], maxima: "max_deliveries: 101"),
       tracing: Tracing(namesSubscriptions: true)),
     RealSystem(
@@ -48,7 +49,7 @@ extension RealSystem {
         """,
       traits: Traits(
         renewsLease: false, parksExpired: true, functionQueue: "max_deliveries: 3, backoff: [1m, 2m], dlq: false",
-        keepsUnread: false),
+        keepsUnread: false, hasOffsets: false),
       facts: ProductFacts(
         fixed: ["backoff", "fifo", "lease", "max_hold"], maxima: "max_deliveries: 186, retention: 24h")),
     RealSystem(

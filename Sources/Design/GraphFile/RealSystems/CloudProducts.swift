@@ -9,7 +9,7 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 10s, max_hold: 1h, backoff: 0s, fifo: false, dedup: none, \
         retention: 7d
         """,
-      reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true)),
     RealSystem(
@@ -18,7 +18,8 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 10s, max_hold: 1h, backoff: 0s, fifo: key, dedup: none, \
         retention: 7d
         """,
-      reader: "partial: rest, prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      reader: "partial: rest, prefetch: 1000",
+      traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, namesSubscriptions: true)),
     RealSystem(

@@ -40,6 +40,8 @@ struct RealSystem: Sendable {
     var functionQueue: Defaults = ""
     /// If false, a topic discards its records while it has no subscriber.
     var keepsUnread = true
+    /// False for a topic whose broker tracks each message, so that a reader has no position to lose.
+    var hasOffsets = true
     /// True for the change stream of a table, which has a record for each commit that changes an item.
     var recordsChanges = false
     /// How long the engine deduplicates workflow starts that have a key (`dedup_window`).

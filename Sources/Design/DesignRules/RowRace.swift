@@ -9,6 +9,8 @@ struct RowRace {
   let field: NameID
   /// The effects without an idempotency key that two racing attempts both perform, since both find the row missing.
   let effects: [StepID]
+  /// True if a later, isolated read makes the same decision again, so that the race does no harm.
+  let isDecidedAgain: Bool
 }
 
 extension Design {
@@ -16,7 +18,7 @@ extension Design {
   func races(in handler: HandlerID) -> [RowRace] {
     var told: Set<NameID?> = []
     let rewrites = guards.rewrites(in: handler)
-    return rewrites.compactMap { read, write in
+    let races = rewrites.compactMap { read, write -> RowRace? in
       guard let access = graph[write].row, canBothRun(read, write) else { return nil }
       let isSafe = guards.isIsolated(read, write) || access.declared != nil && access.isAtomic
       let claims = rewrites.filter { graph[$0.read].row?.field == access.field }
@@ -32,10 +34,24 @@ extension Design {
         return guards.isGuarded(step, by: read) && canBothRun(step, write) && !isClaimed(step)
       }
       let isLost = !isSafe && !isTested(write) && !isClaimed(write)
-      guard isLost || access.isConditional && !effects.isEmpty, told.insert(graph[write].rowName).inserted else {
-        return nil
-      }
-      return RowRace(read: read, write: write, field: access.field, effects: effects)
+      guard isLost || access.isConditional && !effects.isEmpty else { return nil }
+      let isDecidedAgain = rewrites.contains { $0.write == write && repeats($0.read, decisionOf: read, before: write) }
+      return RowRace(read: read, write: write, field: access.field, effects: effects, isDecidedAgain: isDecidedAgain)
+    }
+    let harmfulFirst = races.filter { !$0.isDecidedAgain } + races.filter(\.isDecidedAgain)
+    return harmfulFirst.filter { told.insert(graph[$0.write].rowName).inserted }
+  }
+
+  /// True if the second read is isolated together with the write, and skips all the work that the first one skips.
+  private func repeats(_ second: StepID, decisionOf first: StepID, before write: StepID) -> Bool {
+    let isOnEveryPath = index.precedes(second, write) || graph.nesting(of: write).contains(second)
+    guard first < second, isOnEveryPath, guards.isIsolated(second, write) else { return false }
+    let states = graph[write].row?.declared.map { graph.rows[$0].values } ?? [.missing, .found]
+    let work = index.forwardSteps(of: graph[write].handler).filter { step in
+      step == write || graph[step].verb.hasSideEffect && canBothRun(step, write)
+    }
+    return work.allSatisfy { step in
+      states.allSatisfy { !guards.skips(step, if: first, finds: $0) || guards.skips(step, if: second, finds: $0) }
     }
   }
 

@@ -72,6 +72,29 @@ public struct RowGuards: Sendable {
     return graph.ends(access.found) && index.precedes(read, step)
   }
 
+  /// True if the step does not run when the read finds its row in this state.
+  public func skips(_ step: StepID, if read: StepID, finds state: RowState) -> Bool {
+    guard let access = graph[read].row, !access.branches.isEmpty else { return false }
+    let taken = access.branches[access.branch(for: state)]
+    let nesting = graph.nesting(of: step)
+    if nesting.dropFirst().contains(read) { return !nesting.contains(where: taken.contains) }
+    return graph.ends(taken) && index.precedes(read, step)
+  }
+
+  /// True if the mark sets a state in which the read skips the step, and no write leads back out of such states.
+  private func isGuarded(_ step: StepID, by read: StepID, after mark: StepID) -> Bool {
+    guard let access = graph[mark].row, let row = access.declared, case .set(let marked) = access.change else {
+      return false
+    }
+    let canBeRefusedByState = access.states != nil || access.older != nil
+    guard !canBeRefusedByState, skips(step, if: read, finds: marked) else { return false }
+    let skipping = graph.rows[row].values.filter { skips(step, if: read, finds: $0) }
+    return graph.steps.allSatisfy { other in
+      guard other.writesRow, let write = other.row, write.declared == row else { return true }
+      return skipping.allSatisfy { write.states?.contains($0) == false || skipping.contains(write.state(after: $0)) }
+    }
+  }
+
   /// True if the step runs only when this conditional write succeeded.
   public func isGated(_ step: StepID, by write: StepID) -> Bool {
     // A write with an idempotency key does not count: a duplicate of it succeeds without testing its condition.
@@ -131,9 +154,8 @@ public struct RowGuards: Sendable {
   }
 
   private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Marking? {
-    guard let field = graph[read].row?.field, isGuarded(step, by: read), !isSkippedByInbox(read, before: step) else {
-      return nil
-    }
+    let isBehindGuard = isGuarded(step, by: read) || isGuarded(step, by: read, after: mark)
+    guard let field = graph[read].row?.field, isBehindGuard, !isSkippedByInbox(read, before: step) else { return nil }
     let isAlone =
       isExclusive(field, in: graph[graph[step].handler].node) || isIsolated(read, mark) && commitTogether(step, mark)
     let isGated = isGated(step, by: mark) && !isSkippedByInbox(mark, before: step)

@@ -12,7 +12,8 @@ enum RacingWrite: Rule {
       row's field. A conditional write does not protect an `effect` without a key that comes before it, or that also \
       runs after the write was rejected. Steps behind a claim on any row with the same field are safe. A flag is \
       exempt: a row with one write, which runs only if the row is missing, where that write and all other work after \
-      the read, also in callees, have the row's field as their `key`.
+      the read, also in callees, have the row's field as their `key`. So is a read whose decision is made again \
+      under the row's lock.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -36,7 +37,7 @@ enum RacingWrite: Rule {
       design.races(in: handler).filter { canOverlap($0, design) }.map { race in
         let stale: [AnomalyCode] = design.graph[race.write].row?.isConditional == true ? [] : [.stale]
         return finding(for: race, design).predicting(stale + (race.effects.isEmpty ? [] : [.dup]))
-          .exempt(if: isKeyedFlag(race, design))
+          .exempt(if: race.isDecidedAgain || isKeyedFlag(race, design))
       }
     }
   }

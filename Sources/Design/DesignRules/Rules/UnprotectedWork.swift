@@ -68,9 +68,12 @@ enum UnprotectedWork: Rule {
       case .service, .function, .agent: break
       }
       if isCompensation(handler, design) { return nil }
-      let effects = design.index.steps(of: handler).filter {
-        !design.isRecognised($0) && !design.index.isUnreachable($0)
-      }
+      let steps = design.index.steps(of: handler)
+      let exposed = steps.filter { !design.isRecognised($0) && !design.index.isUnreachable($0) }
+      // Earlier releases reported the effects behind `is`, so a design may have a waiver for them.
+      let isExempt = exposed.isEmpty && steps.contains { design.graph[$0].row?.cases.isEmpty == false }
+      let effects =
+        isExempt ? steps.filter { design.graph[$0].verb.ownEffect != nil && design.guards[$0] != nil } : exposed
       guard let first = effects.first else { return nil }
       let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
       return Finding(
@@ -80,7 +83,8 @@ enum UnprotectedWork: Rule {
           + [design.explanation(of: repetition, of: handler)],
         // A bounded counter may be there to count the attempts.
         grade: effects.allSatisfy { design.graph[$0].isTransition && design.graph[$0].row?.isGuarded == true }
-          ? .warning : nil)
+          ? .warning : nil
+      ).exempt(if: isExempt)
     }
   }
 

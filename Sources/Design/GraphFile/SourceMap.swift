@@ -16,6 +16,8 @@ public struct SourceMap: Sendable {
   var handlers: [Pair] = []
   package var steps: [Item] = []
   var scenarios: [Pair] = []
+  /// The texts that releases up to 0.5.0 read as stable fields, such as `none` and `uuid()`. For lookup only.
+  var reinterpretedFields: Set<String> = []
   package internal(set) var spanMapping = SpanMapping()
 
   package init(source: SourceText) { self.source = source }

@@ -19,6 +19,8 @@ public struct Graph: Equatable, Sendable {
   public var steps: [Step] = []
   /// Indexed by `NameID`; no name twice.
   public var names: [String] = []
+  /// The names that stand for the call of a generator, such as `uuid()`. For lookup only; see `isFresh`.
+  public var generatedKeys: Set<NameID> = []
   /// Those under `rows`, in the order of the file.
   public var rows: [DeclaredRow] = []
   /// The fields that a `by` declares, in the order of the file.

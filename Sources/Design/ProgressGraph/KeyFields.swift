@@ -15,7 +15,7 @@ extension Graph {
   public func isFresh(_ key: NameID) -> Bool {
     switch self[key].lowercased() {
     case "uuid", "now", "random", "attempt": true
-    default: false
+    default: generatedKeys.contains(key)
     }
   }
 }

@@ -7,8 +7,8 @@ enum KeyPerAttempt: Rule {
   static let guide = RuleGuide(
     code: "HW203", title: "key made for each attempt", grade: .error,
     what: """
-      A step's `key` is `uuid`, `now`, `random`, `attempt`, or the result of an unjournaled `compute` in the same \
-      handler.
+      A step's `key` is `uuid`, `now`, `random`, `attempt`, the call of a generator such as `uuid.uuid4()`, or the \
+      result of an unjournaled `compute` in the same handler. A `version` that is made in this way rejects nothing.
       """,
     why: """
       An idempotency key tells the receiver that a request is a retry. A key that is generated with each request \

@@ -95,6 +95,8 @@ public enum DiagnosticCode: String, CaseIterable, Sendable {
   case unheardSignal = "HW053"
   /// A `read` of a row that no write can change, or that nothing depends on (warning).
   case idleRow = "HW054"
+  /// A text that is read as one stable field, but does not look like the name of one (warning).
+  case unclearField = "HW055"
 }
 
 extension Diagnostic {

@@ -23,23 +23,23 @@ extension GraphAssembly {
 
   /// Checks that a cancelling step has a stable idempotency key, under which the cancellation is stored.
   private mutating func canRemember(_ id: StepID, at place: Item) -> Bool {
+    let item = sources.steps[id.index]
     if graph[node(of: id)].kind == .stream {
       findings.error(
         .misplacedKey, at: place, "a stream job cannot refuse a record, so it has no `cancels`",
         hint: "make it a service that reads the topic")
-    } else if sources.steps[id.index]["version"] != nil {
+    } else if item["version"] != nil, !isNone(item["version"]) {
       findings.error(
         .conflictingKeys, at: place, "`cancels` and `version` exclude each other",
         hint: "a versioned write stores a version, not a key; remove one of them")
     } else if let key = graph[id].verb.key {
       guard graph.isFresh(key) else { return true }
-      findings.error(
-        .conflictingKeys, at: place,
-        "`cancels` needs a stable `key`, but `\(graph[key])` is new each time",
+      reportConflict(
+        with: item["key"], at: place, "`cancels` needs a stable `key`, but `\(graph[key])` is new each time",
         hint: "use the field that the request and its cancellation share")
     } else {
-      findings.error(
-        .conflictingKeys, at: place, "`cancels` needs a `key` by which the node remembers the cancellation",
+      reportConflict(
+        with: item["key"], at: place, "`cancels` needs a `key` by which the node remembers the cancellation",
         hint: "add the field that the request and its cancellation share, such as `key: order_id`")
     }
     return false
@@ -74,8 +74,8 @@ extension GraphAssembly {
     guard let key = graph[id].verb.key, graph[target].verb.key != key else { return true }
     let (item, wanted) = (sources.steps[target.index], shortened(graph[key]))
     let found = graph[target].verb.key.map { "has the key `\(shortened(graph[$0]))`" } ?? "has no key"
-    findings.error(
-      .conflictingKeys, at: item["key"] ?? item,
+    reportConflict(
+      with: item["key"], at: item["key"] ?? item,
       "this step \(found), but `\(shortened(graph[id].label))` cancels it by `\(wanted)`",
       hint: "give both `key: \(wanted)`")
     return false

@@ -152,7 +152,9 @@ extension GraphAssembly {
     var channel = graph[id]
     channel.product = item.system?.name
     Tables.anyChannel.read(item, into: &channel)
-    channel.key = intern(item["key"])
+    channel.key = optionalField(item["key"])
+    if isNone(item["redrive"]) { channel.redrive = nil }
+    if isNone(item["schema"]) { channel.schema = nil }
     channel.compatibility = item["compat"]?.text ?? (channel.schema == nil ? nil : "backward")
     graph.channels[id.index] = channel
   }

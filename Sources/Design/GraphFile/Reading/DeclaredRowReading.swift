@@ -13,7 +13,7 @@ extension GraphAssembly {
         findings.error(.tooMany, at: pair.key, "a graph has at most \(DeclaredRow.most) rows")
         return
       }
-      var row = DeclaredRow(name: intern(pair.name, at: pair.key), field: intern(pair.value["by"]) ?? NameID(0))
+      var row = DeclaredRow(name: intern(pair.name, at: pair.key), field: requiredField(pair.value["by"]) ?? NameID(0))
       if let field = pair.value["by"], field.text != nil, graph.isFresh(row.field) { reportFresh(row.field, at: field) }
       if !readValues(of: &row, pair.value) { faultyRows.insert(RowSet(row: graph.rows.count)) }
       rowPositions[pair.name] = graph.rows.count
@@ -63,12 +63,6 @@ extension GraphAssembly {
       guard !range.contains(0) else { return }
       findings.error(.missingKey, at: pair.key, "this counter needs `initial`, because 0 is outside its `range`")
     }
-  }
-
-  mutating func reportFresh(_ field: NameID, at item: Item) {
-    findings.error(
-      .conflictingKeys, at: item, "`\(graph[field])` is new each time, so it names no row",
-      hint: "use a field of the trigger, such as `order_id`")
   }
 
   // MARK: Names

@@ -55,18 +55,17 @@ extension GraphAssembly {
     let elements = list?.elements ?? []
     graph.expectations.once = names(elements.flatMap { $0.pairs?.map(\.key) ?? [$0] }, known)
     for pair in elements.flatMap({ $0.pairs ?? [] }) {
-      guard let effect = nameIDs[pair.name], let field = intern(pair.value) else { continue }
+      guard let effect = nameIDs[pair.name], let field = requiredField(pair.value) else { continue }
       if graph.isFresh(field) {
-        findings.error(
-          .conflictingKeys, at: pair.value, "`\(graph[field])` is new each time, so nothing can be counted by it",
-          hint: "use a field of the trigger, such as `order_id`")
+        reportFresh(field, at: pair.value, so: "nothing can be counted by it")
+        continue
       }
       graph.expectations.oncePerValue.append(.init(effect, by: field))
     }
   }
 
   private mutating func readOrdering(_ pair: Pair) {
-    guard let field = intern(pair.value) else { return }
+    guard let field = requiredField(pair.value) else { return }
     if let channel = channelIDs[pair.name] {
       graph.expectations.ordered.append(.init(place: .channel(channel), field: field))
     } else if let node = nodeIDs[pair.name] {

@@ -40,6 +40,8 @@ struct GraphAssembly {
   var strands = 1
   /// Of the steps that could not be understood.
   var unread = UnreadNames()
+  /// True to take any text for the name of a stable field, as releases up to 0.5.0 did.
+  var readsFieldsLiterally = false
   private var reportedTooMany: Set<String> = []
 
   init(findings: Findings, root: Item) {

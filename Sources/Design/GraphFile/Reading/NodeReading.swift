@@ -113,6 +113,7 @@ extension GraphAssembly {
     let item = settings(of: NodeID(index))
     var node = graph.nodes[index]
     Tables.node.read(item, into: &node)
+    if isNone(item["team"]) { node.team = graph.nodes[index].team }
     node.statesRuntime = item.written["max_runtime"] != nil
     // How long an engine remembers a start says nothing about the receivers of its effects.
     node.dedupWindow = item.written["dedup_window"]?.duration

@@ -8,14 +8,16 @@ extension GraphAssembly {
     let isWrite = graph[id].verb.ownEffect != nil
     guard let name = item[isWrite ? "write" : "read"] else { return }
     let declared = name.text.flatMap { rowPositions[$0] }
-    var access = (intern(item["row"]) ?? declared.map { graph.rows[$0].field }).map(RowAccess.init)
+    let keys = (item.pairs ?? []).filter { pair in
+      (isWrite ? RowTables.write : RowTables.read).contains { $0.name == pair.name } && pair.name != "row"
+    }
+    let needsField = declared == nil && !keys.isEmpty
+    let field = needsField ? requiredField(item["row"]) : optionalField(item["row"])
+    var access = (field ?? declared.map { graph.rows[$0].field }).map(RowAccess.init)
     access?.declared = declared
     access?.locks = item["lock"]?.flag ?? false
     // Store the row access before parsing the step's branches, because a conditional write in them looks it up.
     graph.steps[id.index].row = access
-    let keys = (item.pairs ?? []).filter { pair in
-      (isWrite ? RowTables.write : RowTables.read).contains { $0.name == pair.name } && pair.name != "row"
-    }
     reportMissingRow(named: name, for: keys, hasRow: item["row"] != nil, isDeclared: declared != nil)
     // Parse the branches in file order, and even if `row` is missing, so that faults can still name their steps.
     for pair in keys { read(pair, of: id, into: &access) }
@@ -198,8 +200,8 @@ extension GraphAssembly {
   }
 
   mutating func readLock(_ item: Item?, into node: inout Node) {
-    node.serial = intern(item?["by"] ?? item)
-    guard let lease = item?.pair("lease") else { return }
+    node.serial = lockField(item)
+    guard node.serial != nil, let lease = item?.pair("lease") else { return }
     node.lockLease = lease.value.limit
     if node.kind == .stream {
       findings.error(.misplacedKey, at: lease.key, "a stream job cannot use a stored lock", hint: "remove `lease`")

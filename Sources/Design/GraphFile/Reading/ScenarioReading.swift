@@ -46,7 +46,7 @@ extension GraphAssembly {
     for item in list?.elements ?? [] {
       guard let text = item.validName else { continue }
       guard let field = nameIDs[text], known.contains(field) else {
-        if unread.mayInclude(text) { continue }
+        if unread.mayInclude(text) || isReinterpreted(item) { continue }
         findings.unknown(
           .unknownName, at: item, "no `key`, `row`, `serial` or `version` uses the field `\(shortened(text))`",
           word: text,

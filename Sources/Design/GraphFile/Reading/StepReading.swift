@@ -57,7 +57,7 @@ extension GraphAssembly {
     graph.steps[id.index].verb = meaning
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
     if verb.name == "scan" { readScan(of: id, item) }
-    if meaning.isGroup { graph.steps[id.index].itemField = intern(item["by"]) }
+    if meaning.isGroup { graph.steps[id.index].itemField = optionalField(item["by"]) }
     if verb.name == "tx" { readIsolation(of: id, item) }
     if meaning.isUnconfirmed, isWrittenInTransaction(id), let key = item.pair("await")?.key {
       findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")
@@ -89,13 +89,12 @@ extension GraphAssembly {
     case "call": return call(value, item, id, handler).map { .call($0) }
     case "send": return send(value, item)
     case "publish": return publish(value, item)
-    case "write":
-      return intern(value).map { .write(effect: $0, key: intern(item["key"]), version: intern(item["version"])) }
+    case "write": return intern(value).map { write($0, item) }
     case "read":
       let table = value.text.flatMap { channelIDs[$0] }.flatMap { graph[$0].kind == .table ? $0 : nil }
       return intern(value).map { .read(name: $0, table: table, maxAge: item["max_age"]?.duration) }
     case "scan": return intern(value).map { .read(name: $0, table: nil, maxAge: nil) }
-    case "effect": return intern(value).map { .effect(effect: $0, key: intern(item["key"])) }
+    case "effect": return intern(value).map { .effect(effect: $0, key: optionalField(item["key"])) }
     case "tx":
       return .transaction(steps: readSteps(value, handler, parent: id), dedup: item["dedup"]?.flag ?? true)
     case "checkpoint": return value.text == nil ? nil : .checkpoint
@@ -105,7 +104,7 @@ extension GraphAssembly {
       let branches = (value.elements ?? []).map { readSteps($0, handler, parent: id) }
       return .parallel(branches: branches, join: join(item["join"], of: branches.count))
     case "each": return each(value, item, id, handler)
-    case "signal": return intern(value).map { .signal(name: $0, key: intern(item["key"])) }
+    case "signal": return intern(value).map { .signal(name: $0, key: optionalField(item["key"])) }
     case "reply": return intern(value).map { .reply(value: $0) }
     case "fail": return intern(value).map { .fail(reason: $0) }
     case "stop": return intern(value).map { .stop(reason: $0) }
@@ -150,7 +149,7 @@ extension GraphAssembly {
     StepTables.call.table.read(keys, into: &call)
     call.policy = keys.retryPolicy(in: graph[caller])
     checkRetries(in: item, of: caller)
-    call.key = intern(item["key"])
+    call.key = optionalField(item["key"])
     call.cache = item["cache"]?.cache
     // The callee is outside of an engine that would otherwise run both sides.
     if item["reliable"]?.flag == false, item["late"] == nil, call.policy.late == .joins { call.policy.late = .ignored }
@@ -183,7 +182,7 @@ extension GraphAssembly {
   private mutating func send(_ value: Item, _ item: Item) -> Verb? {
     channel(value, as: .queue).map { channel in
       var send = Send(
-        channel: channel, key: intern(item["key"]) ?? graph[channel].key, delay: item["delay"]?.duration ?? .zero,
+        channel: channel, key: messageKey(item, on: channel), delay: item["delay"]?.duration ?? .zero,
         replyTo: intern(item["reply_to"]))
       send.isAwaited = item["await"]?.flag ?? true
       return .send(send)
@@ -193,10 +192,14 @@ extension GraphAssembly {
   private mutating func publish(_ value: Item, _ item: Item) -> Verb? {
     channel(value, as: .topic).map { channel in
       var publish = Publish(
-        channel: channel, key: intern(item["key"]) ?? graph[channel].key, event: intern(item["event"]))
+        channel: channel, key: messageKey(item, on: channel), event: intern(item["event"]))
       publish.isAwaited = item["await"]?.flag ?? true
       return .publish(publish)
     }
+  }
+
+  private mutating func messageKey(_ item: Item, on channel: ChannelID) -> NameID? {
+    item["key"] == nil ? graph[channel].key : optionalField(item["key"])
   }
 
   private mutating func wait(_ value: Item, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {

@@ -15,6 +15,8 @@ public struct ImportedDesign {
   let importerFindings: [Finding]
   /// The cautions on alarms that cannot work, by the dead-letter queue that they are meant for.
   private let brokenAlarms: [String: Diagnostic]
+  /// The cautions on failure destinations that get nothing from an event source. Each names its function.
+  private let idleDestinations: [Diagnostic]
   private let formats: [ImportSummary.Format]
 
   public init(
@@ -30,6 +32,7 @@ public struct ImportedDesign {
       finding.unlessHandler = remark.severity == .warning ? Self.handlerDefences[remark.code] : nil
       return finding
     }
+    idleDestinations = remarks.filter { $0.topic == .caution && $0.subject.isEmpty && !$0.names.isEmpty }
     let cautions = remarks.filter { $0.topic == .caution && !$0.subject.isEmpty }
     brokenAlarms = Dictionary(cautions.map { ($0.subject, $0) }) { first, _ in first }
   }
@@ -54,7 +57,7 @@ public struct ImportedDesign {
     "HW201": "does only one of the two, or repairs the gap", "HW202": "is idempotent",
   ]
 
-  /// Adds to a finding what it assumes of code that no template shows, and the broken alarm behind an HW104.
+  /// Adds to a finding what it assumes of code that no template shows, and the safeguards that do not work.
   func qualified(_ found: Finding) -> Finding {
     var finding = found
     if case .step? = found.guess, found.unlessHandler == nil {
@@ -65,6 +68,12 @@ public struct ImportedDesign {
       finding.message += " that is known to work"
       finding.related.append(.init(.text(caution.span), "this alarm does not count"))
       finding.fix = caution.hint
+    }
+    if found.code == PoisonWithoutParking.guide.code,
+      let caution = idleDestinations.first(where: { $0.names.contains(where: found.names.contains) })
+    {
+      finding.message += "; the function's own failure destination serves only asynchronous calls"
+      finding.related.append(.init(.text(caution.span), "this gets nothing from `\(found.subject)`"))
     }
     return finding
   }

@@ -55,6 +55,18 @@ struct PlatformNoiseTests {
     #expect(try codes(resources).contains("HW103") && read(resources).notes("asynchronous calls") == [3])
   }
 
+  @Test(arguments: ["", ", T: {Type: SNS, Properties: {Topic: t}}"])
+  func `the finding on a queue says that the function's destination does not help`(_ otherEvent: String) throws {
+    let destination = "EventInvokeConfig: {DestinationConfig: {OnFailure: {Type: SQS, Destination: !GetAtt D.Arn}}}, "
+    let events = "Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn, BatchSize: 1}}\(otherEvent)}"
+    for setting in [destination, ""] {
+      let queues = "\n  Q: {Type: AWS::SQS::Queue}\n  D: {Type: AWS::SQS::Queue}"
+      let findings = try read(Self.function("F", setting + events) + queues).report.findings
+      let finding = try #require(findings.first { $0.code == "HW103" })
+      #expect(finding.message.contains("only asynchronous calls") == !setting.isEmpty)
+    }
+  }
+
   @Test func `a queue that code may poll is checked`() throws {
     let poller = Self.function("F", "Timeout: 60, Policies: [{SQSPollerPolicy: {QueueName: !GetAtt Q.QueueName}}]")
     let sender = Self.function("F", "Timeout: 60, Policies: [{SQSSendMessagePolicy: {QueueName: !GetAtt Q.QueueName}}]")

@@ -3,10 +3,10 @@ import GraphFile
 
 /// Finds out who looks after dead letters, and which subscribed queues can get no messages at all.
 extension PlatformDesign {
-  /// Notes a function's own failure destination if it is unused; it is easily mistaken for that of the event source.
+  /// Notes a function's own failure destination if it is unused, or if it may be mistaken for that of an event source.
   func noteIdleDestinations() {
-    for function in workers where channels[function.name.asyncQueue] == nil {
-      let sources = nodes[function.name]?.entries("trigger") ?? []
+    for function in workers {
+      let sources = nodes[function.name]?.entries("trigger").filter { $0.name != function.name.asyncQueue } ?? []
       guard !sources.isEmpty, let own = ownDestination(of: function) else { continue }
       var note = Diagnostic(
         note: "the \(own.noun) of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
@@ -17,6 +17,9 @@ extension PlatformDesign {
         let setting = word(isQueue(open.name) ? .redrivePolicy : .onFailure, at: own.key)
         note.hint = "set \(setting) at \(isQueue(open.name) ? "`\(open.name)`" : "the event source") instead"
         note.isMinor = false
+        note.names = [function.name]
+      } else if channels[function.name.asyncQueue] != nil {
+        continue
       }
       files.remark(note, at: own.key)
     }

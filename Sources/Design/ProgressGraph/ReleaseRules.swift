@@ -1,5 +1,5 @@
 /// The Headway release whose semantics a simulation follows. Only replays of saved runs use older releases.
-public enum ReleaseRules: Sendable {
+public enum ReleaseRules: Comparable, Sendable {
   /// The semantics of 0.1.0: those of `release2`, except that a log append holds one record, a reply to any attempt of
   /// a call is accepted, and durable nodes ignore `concurrency`.
   case release1
@@ -10,6 +10,8 @@ public enum ReleaseRules: Sendable {
   /// The semantics of 0.3.0 and 0.4.0: a step that gets a terminal error is not undone, and a `recorded` decision is
   /// forgotten when its work ends.
   case release4
+  /// The semantics of 0.5.0 and earlier: any text in the place of a field, such as `none`, names a stable one.
+  case release5
   case current
 }
 

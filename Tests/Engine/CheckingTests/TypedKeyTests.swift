@@ -36,7 +36,7 @@ import Tracing
     var file = try #require(recorded)
     file.graphText = text.replacing("KEY", with: key)
     #expect(Lab.replay(file).replay?.divergedAt != nil)
-    file.rules = .release4
+    file.rules = .release5
     #expect(try #require(Lab.replay(file).replay).divergedAt == nil)
   }
 }

@@ -58,7 +58,7 @@ extension NodeMachine {
   /// that was sent twice is about the same order.
   private func decisionsKey(of unit: UnitHandle) -> UInt64 {
     let work = units[unit].work
-    guard deployment.rules == .current, units[unit].identity == work.trigger else { return progressKey(of: unit) }
+    guard deployment.rules >= .release5, units[unit].identity == work.trigger else { return progressKey(of: unit) }
     return (work.root.fingerprint ^ work.path).fingerprint ^ work.handler.fingerprint
   }
 

@@ -104,7 +104,7 @@ extension NodeMachine {
   /// A step that certainly did not happen needs no compensation. An unknown outcome counts as happened, and so does a
   /// terminal error: the callee may have applied effects before it failed.
   func withdrawUndo(of step: StepID, _ unit: UnitHandle, after reason: FailureReason) {
-    let mayHaveHappened = units[unit].attempts.isOutcomeUnknown || reason == .terminal && deployment.rules == .current
+    let mayHaveHappened = units[unit].attempts.isOutcomeUnknown || reason == .terminal && deployment.rules >= .release5
     guard !mayHaveHappened, let undo = deployment[step].undo, let top = top(of: unit),
       !units[top].compensation.isRunning
     else { return }

@@ -11,7 +11,7 @@ extension NodeMachine {
     if tick.isDurable, dueTick(tick.root) == nil { commit(.tickDue(tick), into: &out) }
     out.observe(.due(tick))
     if deployment.hasRows { announce(root: tick.root, at: tick.handler, into: &out) }
-    guard !tick.isDurable, deployment.rules == .current else { return admit(tick, attempt: 1, into: &out) }
+    guard !tick.isDurable, deployment.rules >= .release5 else { return admit(tick, attempt: 1, into: &out) }
     fireInMemory(tick, into: &out)
     tellPeers(.timerFired(tick), into: &out)
   }

@@ -145,7 +145,7 @@ extension Lab {
   package static func replayActions(of file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> GraphReport {
     var report = report(on: loaded)
     report.checks = [.load, .replay]
-    let asReleased = file.rules == .current ? nil : loaded.decoded.graphWithLiteralFields
+    let asReleased = file.rules > .release5 ? nil : loaded.decoded.graphWithLiteralFields
     guard let graph = asReleased ?? loaded.graph else { return report }
     let deployment = Deployment(graph, logs: file.logs.deployed, rules: file.rules).sharing(
       file.load.load(in: graph).same)

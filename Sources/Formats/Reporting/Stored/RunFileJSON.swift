@@ -109,7 +109,9 @@ public enum RunFileJSON {
       instants: try instants(&fields, count: actions.count),
       expected: try fields.value("expected").object(expected),
       hashes: try fields.value("hashes").object(hashes))
-    let releases: [String: ReleaseRules] = ["0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4]
+    let releases: [String: ReleaseRules] = [
+      "0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4, "0.5.0": .release5,
+    ]
     run.rules = fields.optional("appends") == nil ? .release1 : releases[engine] ?? .current
     if run.rules != .release1 { _ = try fields.word("appends", of: Appends.self) }
     if actions.isEmpty, fields.optional("omittedActions") != nil {

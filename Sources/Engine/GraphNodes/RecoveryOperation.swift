@@ -11,6 +11,8 @@ public enum RecoveryOperation: Equatable, Sendable {
   case redrive(NodeID)
   /// At a broker: the same, and from now on each batch of this consumer has one record.
   case redriveSingly(NodeID)
+  /// At a broker: one of those two, for the records with these ids only.
+  indirect case redriveSome(NodeID, messages: [UInt64], singly: Bool)
   /// At a durable node or the engine: the runs and invocations that wait for a person go on.
   case resume
   /// At a node: work that a fallback has handed to an operator's queue starts again, as for a new message.
@@ -24,6 +26,10 @@ extension RecoveryOperation: Fingerprintable {
     case .fix: fingerprinter.feed(51 as UInt64)
     case .redrive(let consumer): fingerprinter.feed(52 | UInt64(consumer.raw) << 8)
     case .redriveSingly(let consumer): fingerprinter.feed(55 | UInt64(consumer.raw) << 8)
+    case .redriveSome(let consumer, let messages, let singly):
+      fingerprinter.feed(56 | UInt64(consumer.raw) << 8)
+      fingerprinter.feed(singly)
+      for message in messages { fingerprinter.feed(message) }
     case .resume: fingerprinter.feed(53 as UInt64)
     case .rerun(let work, let event):
       fingerprinter.feed(54 as UInt64)

@@ -56,14 +56,15 @@ import Tracing
     #expect(try violated(stopping, later: "redrive: ops", goal: "expect: {eventually: [mail, done]}") == [])
   }
 
-  @Test(arguments: [("mailer.metric", true), ("mailer.send", false)])
-  func `only the loss of its own work ends the excuse of a dead letter`(call: String, holds: Bool) throws {
+  @Test(arguments: ["mailer.metric", "mailer.send"], [(", {effect: note}", true), ("", false)])
+  func `a consumer whose call fails keeps a dead letter only by an alert`(call: String, then: (String, Bool)) throws {
+    let (alert, holds) = then
     let design = """
       channels: {jobs: {kind: queue, dlq: true, max_deliveries: 2}}
       nodes:
         web: {kind: client, do: [{send: jobs}]}
         worker: {trigger: jobs, do: [{write: order, key: id}, {call: mailer.send}]}
-        second: {trigger: jobs.dlq, do: [{call: \(call), on_error: ignore}, {effect: note}]}
+        second: {trigger: jobs.dlq, do: [{call: \(call), on_error: ignore}\(alert)]}
         mailer: {handlers: {send: [{effect: mail, key: id}], metric: [{effect: count}]}}
       expect: {once: [], all_or_none: [[order, mail]]}
       """

@@ -124,6 +124,66 @@ import Tracing
     #expect(run.violated == [] && run.recoveryTrace.contains { $0.verb == .redriven } == isRedriven)
   }
 
+  @Test(arguments: [
+    ("{call: chat, key: post}", false), ("{write: job, to: done}, {call: chat, key: post}", false),
+    ("{read: job, is: {queued: [{effect: report, key: id}]}}, {call: chat, key: post}", false),
+    ("{write: job, to: failed}, {call: chat, key: post}", true),
+    ("{effect: report, key: id}, {call: chat, key: post}", true),
+  ])
+  func `a takeover does what is missing, or closes the row`(steps: String, isTakeover: Bool) throws {
+    let run = try run(Self.claiming(desk: steps), under: "{poison: worker/report}", load: .single)
+    #expect(run.violated.contains("eventually report") == !isTakeover)
+    #expect((run.trace + run.recoveryTrace).contains { $0.verb == .redriven } == !isTakeover)
+  }
+
+  @Test func `a consumer that only releases the claim leaves the work to the redrive`() throws {
+    let design = Self.claiming(desk: "{write: job, to: queued}, {effect: page}")
+    let run = try run(design, under: "{poison: worker/report}", load: .single)
+    #expect(run.violated == [] && run.requests.map(\.result) == [.parked])
+  }
+
+  private static func claiming(desk steps: String) -> String {
+    """
+    rows: {job: {by: id, states: [queued, running, done, failed], initial: queued}}
+    channels: {jobs: {kind: queue, max_deliveries: 2, dlq: true, redrive: ops}}
+    nodes:
+      web: {kind: client, do: [{send: jobs}]}
+      worker:
+        trigger: jobs
+        do:
+          - {write: job, from: [queued], to: running}
+          - {effect: report, key: id}
+          - {write: job, to: done}
+          - {call: chat, key: post}
+      desk: {trigger: jobs.dlq, do: [\(steps)]}
+      chat: {kind: external, idempotency: true}
+    expect: {eventually: [report]}
+    """
+  }
+
+  @Test func `only the dead letters that were not taken over are redriven`() throws {
+    let design = Self.design(
+      "{call: gate}, {effect: mail}",
+      beside: "gate: {do: []}\n  post: {do: [{effect: mail}]}\n"
+        + "  desk: {trigger: dead, do: [{call: post, on_error: [{effect: page}]}]}",
+      expect: "once: [mail]")
+    let two = Load(count: 2, every: .seconds(1))
+    let run = try run(design, under: "{down: gate, at: 0s, for: 1h}", "{poison: post/mail}", load: two)
+    #expect(run.violated == [] && run.requests.map(\.result) == [.parked, .done])
+    #expect(run.recoveryTrace.count { $0.verb == .redriven } == 1)
+  }
+
+  @Test func `a consumer that still retries finishes the work without a redrive`() throws {
+    let design = Self.design(
+      "{call: post}",
+      beside: "post: {do: [{effect: mail}]}\n  desk: {work: durable, trigger: dead, do: [{call: post}]}",
+      expect: "once: [mail]")
+    let run = try run(design, under: "{poison: post/mail}")
+    #expect(run.violated == [] && run.requests.map(\.result) == [.waiting])
+    let verbs = run.recoveryTrace.map(\.verb)
+    #expect(verbs.contains(.did) && !verbs.contains(.redriven))
+  }
+
   @Test func `only the group that parked a record of a topic gets it again`() throws {
     let design = """
       channels: {news: {kind: topic, max_deliveries: 2, dlq: true}}

@@ -31,18 +31,19 @@ extension BrokerMachine {
       ?? false
   }
 
-  func redriveSingly(to consumer: NodeID, into out: inout LabOutbox) {
-    guard let position = consumers.firstIndex(of: consumer) else { return }
-    // Any consumer of a queue may get a letter.
-    for other in consumers.indices where other == position || settings.kind == .queue {
-      consumerStates[other].takesSingleRecords = true
-    }
-    requestDeadLetters(of: consumer, into: &out)
+  /// The ids of the records that this consumer has parked, oldest first.
+  public func parkedMessages(of consumer: NodeID) -> [UInt64] {
+    deadLetters.compactMap { $0.consumer == consumer ? $0.message.id : nil }
   }
 
-  func requestDeadLetters(of consumer: NodeID, into out: inout LabOutbox) {
+  func redrive(to consumer: NodeID, only messages: Set<UInt64>? = nil, singly: Bool, into out: inout LabOutbox) {
+    guard let position = consumers.firstIndex(of: consumer) else { return }
+    // Any consumer of a queue may get a letter.
+    for other in consumers.indices where singly && (other == position || settings.kind == .queue) {
+      consumerStates[other].takesSingleRecords = true
+    }
     guard let queue = row(of: consumer).reader.deadLetters else { return }
-    for letter in deadLetters where letter.consumer == consumer {
+    for letter in deadLetters where letter.consumer == consumer && messages?.contains(letter.message.id) != false {
       out.send(.instant(.redrive(.requested, letter: letter.id)), to: deployment.broker(of: queue))
     }
   }

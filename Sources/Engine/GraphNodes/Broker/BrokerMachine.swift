@@ -187,8 +187,10 @@ extension BrokerMachine: Fingerprintable {
       out.armDurably(.firstStart(subscriber), after: .exactly(delay))
     case .trigger(let root): storeFromOutside(root: root, into: &out)
     case .recover(.fix): untilRepeat = 0
-    case .recover(.redrive(let consumer)): requestDeadLetters(of: consumer, into: &out)
-    case .recover(.redriveSingly(let consumer)): redriveSingly(to: consumer, into: &out)
+    case .recover(.redrive(let consumer)): redrive(to: consumer, singly: false, into: &out)
+    case .recover(.redriveSingly(let consumer)): redrive(to: consumer, singly: true, into: &out)
+    case .recover(.redriveSome(let consumer, let messages, let singly)):
+      redrive(to: consumer, only: Set(messages), singly: singly, into: &out)
     case .recover(.resume): resumeInvocations(into: &out)
     case .tick, .poison, .signal, .change, .owner, .recover, .log:
       preconditionFailure("another machine's operation at a broker")

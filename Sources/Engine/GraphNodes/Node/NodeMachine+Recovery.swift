@@ -31,7 +31,7 @@ extension NodeMachine {
       work.trigger = freshID()
       out.observe(.recovery(.rerun(work)))
       admit(Arrival(work: work, identity: work.trigger, event: event), into: &out)
-    case .redrive, .redriveSingly: preconditionFailure("\(node.name) is no broker")
+    case .redrive, .redriveSingly, .redriveSome: preconditionFailure("\(node.name) is no broker")
     }
   }
 

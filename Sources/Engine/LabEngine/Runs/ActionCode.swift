@@ -54,6 +54,7 @@ package enum ActionCode {
     case .fix: "fix"
     case .redrive: "redrive"
     case .redriveSingly: "redrive-singly"
+    case .redriveSome(_, _, let singly): singly ? "redrive-singly" : "redrive"
     case .resume: "unsuspend"
     case .rerun: "rerun"
     }
@@ -63,6 +64,7 @@ package enum ActionCode {
     switch operation {
     case .begin, .fix, .resume: []
     case .redrive(let consumer), .redriveSingly(let consumer): [UInt64(consumer.raw)]
+    case .redriveSome(let consumer, let messages, _): [UInt64(consumer.raw)] + messages
     case .rerun(let work, let event):
       [UInt64(work.handler.raw), work.root, work.path, work.strand.raw] + (event.map { [UInt64($0.raw)] } ?? [])
     }
@@ -167,6 +169,10 @@ package enum ActionCode {
         case ("unsuspend", 1) where node != nil || isBroker: .resume
         case ("redrive", 2) where isBroker: UInt16(words[1]).map { .redrive(NodeID(raw: $0)) }
         case ("redrive-singly", 2) where isBroker: UInt16(words[1]).map { .redriveSingly(NodeID(raw: $0)) }
+        case ("redrive", 3...) where isBroker, ("redrive-singly", 3...) where isBroker:
+          UInt16(words[1]).map {
+            .redriveSome(NodeID(raw: $0), messages: Array(numbers.dropFirst(2)), singly: verb == "redrive-singly")
+          }
         case ("rerun", 5...6): node.flatMap { rerun(numbers, at: $0) }
         default: nil
         }

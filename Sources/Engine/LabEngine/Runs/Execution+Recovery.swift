@@ -14,6 +14,8 @@ struct RecoveryState: Sendable {
     case notBegun(isConfirmed: Bool)
     /// The faults have ended. The redrive follows at the next rest.
     case healing
+    /// The consumers of these dead letters were still at work. Those that they leave are redriven at the next rest.
+    case awaiting([Takeover])
     /// A reader of batches that has dead letters at the next rest gets them again, in batches of one.
     case redriven
     case last
@@ -30,7 +32,19 @@ struct RecoveryState: Sendable {
   var hasBegun: Bool { if case .notBegun = stage { false } else { true } }
 }
 
-/// Tests the excuses `parked` and `waiting`, by continuing the run as an operator would (docs/pass.md#the-recovery).
+private struct ParkedMessage: Hashable {
+  let channel: ChannelID
+  let consumer: NodeID
+  let id: UInt64
+}
+
+extension ParkedMessage {
+  fileprivate init(_ takeover: Takeover) {
+    self.init(channel: takeover.channel, consumer: takeover.consumer, id: takeover.message)
+  }
+}
+
+/// Tests whether parked and waiting work can be finished, by acting as an operator would (docs/pass.md#the-recovery).
 extension Execution {
   package enum RecoveryMode: Sendable {
     /// The recovery is tried on a copy. It becomes part of the run only if it breaks an expectation, so that a run
@@ -94,6 +108,7 @@ extension Execution {
     switch recovery?.wrappedValue.stage {
     case nil, .notBegun: recoverIfNeeded(pace: pace)
     case .healing: redriveAll()
+    case .awaiting(let takeovers): redrive(leftBy: takeovers)
     case .redriven: redriveSingly()
     case .last: break
     }
@@ -147,17 +162,23 @@ extension Execution {
     let hasBatches = deployment.graph.handlers.contains { $0.readers.contains { $0.batch > 1 } }
     // A single dead letter has its batch to itself.
     let mayShareBatch = hasBatches && brokers.reduce(0) { $0 + $1.deadLetterCount } != 1
+    let incomplete = judging.takeovers(facts: facts).filter { !$0.isComplete }
     perform(redrives, then: mayShareBatch ? .redriven : .last)
+    guard !incomplete.isEmpty else { return }
+    recovery?.wrappedValue.stage = .awaiting(incomplete)
+    if ending != nil { redrive(leftBy: incomplete) }
+  }
+
+  private mutating func redrive(leftBy awaited: [Takeover]) {
+    let taken = judging.takeovers(facts: facts).filter(\.isComplete)
+    let left = Set(awaited.map(ParkedMessage.init)).subtracting(taken.map(ParkedMessage.init))
+    let letters = redrives(singly: false, where: left.contains)
+    if letters.isEmpty { redriveSingly() } else { perform(letters, then: .redriven) }
   }
 
   /// A batch can fail although each of its records would succeed, as when they share a time limit.
   private mutating func redriveSingly() {
-    let readers = parkingReaders.filter { broker, consumer in
-      // A broker that a person has stopped in the lab would be asked without end.
-      simulator.cluster[broker].status == .up
-        && simulator.cluster[broker].machine.broker?.deliversBatches(to: consumer) == true
-    }
-    perform(readers.map { operation(.redriveSingly($1), at: $0) }, then: .redriven)
+    perform(redrivesWithoutTakeover(singly: true), then: .redriven)
   }
 
   private mutating func perform(_ redrives: [Operation], then stage: RecoveryState.Stage) {
@@ -195,19 +216,34 @@ extension Execution {
       .map { operation(.fix, at: $0) }
   }
 
-  /// The readers with dead letters that no consumer takes over.
-  private var parkingReaders: [(broker: MachineID, consumer: NodeID)] {
-    deployment.graph.channelIDs.flatMap { channel in
-      let broker = deployment.broker(of: channel)
-      return (simulator.cluster[broker].machine.broker?.consumersWithDeadLetters ?? []).compactMap { consumer in
-        let reader = deployment.graph.reader(consumer, of: channel)
-        return reader.deadLetters.map(judge.isTakenOver) == true ? nil : (broker, consumer)
+  private func redrivesWithoutTakeover(singly: Bool) -> [Operation] {
+    let taken = Set(judging.takeovers(facts: facts).map(ParkedMessage.init))
+    return redrives(singly: singly) { !taken.contains($0) }
+  }
+
+  /// One operation for each reader that has such dead letters; if `singly`, only for the readers of batches.
+  private func redrives(singly: Bool, where isMeant: (ParkedMessage) -> Bool) -> [Operation] {
+    var operations: [Operation] = []
+    for channel in deployment.graph.channelIDs {
+      let machine = deployment.broker(of: channel)
+      guard let broker = simulator.cluster[machine].machine.broker else { continue }
+      // A broker that a person has stopped in the lab would be asked without end.
+      if singly, simulator.cluster[machine].status != .up { continue }
+      for consumer in broker.consumersWithDeadLetters where !singly || broker.deliversBatches(to: consumer) {
+        let all = broker.parkedMessages(of: consumer)
+        let meant = all.filter { isMeant(ParkedMessage(channel: channel, consumer: consumer, id: $0)) }
+        if meant.count == all.count {
+          operations.append(operation(singly ? .redriveSingly(consumer) : .redrive(consumer), at: machine))
+        } else if !meant.isEmpty {
+          operations.append(operation(.redriveSome(consumer, messages: meant, singly: singly), at: machine))
+        }
       }
     }
+    return operations
   }
 
   private var redrives: [Operation] {
-    let letters = parkingReaders.map { operation(.redrive($0.consumer), at: $0.broker) }
+    let letters = redrivesWithoutTakeover(singly: false)
     let reruns = (recovery?.wrappedValue.reruns ?? []).map {
       operation(.rerun($0.work, event: $0.event), at: deployment.machine(of: $0.work.node))
     }

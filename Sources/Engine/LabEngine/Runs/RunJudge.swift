@@ -46,6 +46,8 @@ enum RunJudge: Sendable {
 
   func reruns(facts: RunFacts) -> [Rerun] { cohorts?.reruns(facts: facts) ?? whole.reruns(facts: facts) }
 
+  func takeovers(facts: RunFacts) -> [Takeover] { cohorts?.takeovers(facts: facts) ?? whole.takeovers(facts: facts) }
+
   /// The judge of the whole run. With cohorts, it has seen nothing.
   var whole: WorkJudge {
     switch self {

@@ -36,9 +36,6 @@ extension WorkJudge {
     guard catalogue.hasOperatorQueue else { return [] }
     return Gaps(Evidence(ledger: ledger, catalogue: catalogue, facts: facts)).reruns
   }
-
-  /// True if the consumer of this dead-letter queue finishes or undoes the work, so that nobody redrives it.
-  public func isTakenOver(_ queue: ChannelID) -> Bool { catalogue.takenOver.contains(queue) }
 }
 
 extension Judgement {

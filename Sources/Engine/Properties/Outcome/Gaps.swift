@@ -162,7 +162,10 @@ struct Gaps {
     guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? parked : .lost }
     // An infrastructure file does not say what the consumer does.
     guard graph.isOnPlatform || !isDiscarded(position, by: readers) else { return .lost }
-    return catalogue.takenOver.contains(queue) ? .forwarded : parked
+    let isTakenOver = evidence.hasTakeover(under: record.root) {
+      $0.channel == record.channel && $0.message == record.message && $0.consumer == graph[handler].node
+    }
+    return isTakenOver ? .forwarded : parked
   }
 
   /// True if the consumers of a dead letter have finished, and left no effect.

@@ -167,6 +167,8 @@ public struct CohortJudge: Sendable {
 
   public func reruns(facts: RunFacts) -> [Rerun] { judges.flatMap { $0.reruns(facts: facts) } }
 
+  public func takeovers(facts: RunFacts) -> [Takeover] { judges.flatMap { $0.takeovers(facts: facts) } }
+
   // MARK: Results
 
   private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge } }

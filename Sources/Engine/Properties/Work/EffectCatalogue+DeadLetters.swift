@@ -9,6 +9,25 @@ extension EffectCatalogue {
       && index.subscribers(of: id).isEmpty
   }
 
+  /// True if some dead-letter queue has a consumer.
+  var hasReadDeadLetters: Bool {
+    graph.channelIDs.contains { !index.channels(parkingIn: $0).isEmpty && !index.recipients(of: $0).isEmpty }
+  }
+
+  /// The steps on declared rows in this handler, and in those that its calls and messages start.
+  func declaredRowSteps(below handler: HandlerID) -> [StepID] {
+    guard !graph.rows.isEmpty else { return [] }
+    var handlers = [handler]
+    var next = 0
+    while next < handlers.count {
+      for receiver in index.steps(of: handlers[next]).flatMap(index.receivers(of:)) where !handlers.contains(receiver) {
+        handlers.append(receiver)
+      }
+      next += 1
+    }
+    return handlers.flatMap(index.steps(of:)).filter { graph[$0].row?.declared != nil }
+  }
+
   /// The dead-letter queues whose consumers finish or undo the work. All others only raise an alert.
   func queuesThatTakeOver() -> IdentifierSet<ChannelID> {
     let queues = graph.channelIDs.filter { !index.channels(parkingIn: $0).isEmpty && !index.recipients(of: $0).isEmpty }

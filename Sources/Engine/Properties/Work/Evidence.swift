@@ -31,6 +31,7 @@ final class Evidence {
   private(set) lazy var effectsByName = catalogue.shared.isEmpty ? [:] : byName(Array(ledger.effects.indices))
   /// `deadLetters`, which several predicates read.
   private(set) lazy var deadLetterAnomalies = deadLetters(self)
+  private(set) lazy var takeovers = findTakeovers()
 
   /// The most effects of one root that are searched without an index.
   static let longestScan = 32

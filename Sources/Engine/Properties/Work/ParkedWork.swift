@@ -57,8 +57,10 @@ extension Evidence {
   /// True for a dead letter that no redrive is meant to finish: its consumer took over, or the design rejects it.
   func isDealtWith(_ parked: Anomaly) -> Bool {
     guard case .channel(let channel) = parked.subject, let handler = parked.handler else { return false }
-    return graph.reader(handler, of: channel).deadLetters.map(catalogue.takenOver.contains) == true
-      || parked.unit.flatMap(ledger.position).map(isRejected) == true
+    let isTakenOver = hasTakeover(under: parked.root) {
+      $0.channel == channel && $0.consumer == graph[handler].node && $0.parkedAt == parked.step
+    }
+    return isTakenOver || parked.unit.flatMap(ledger.position).map(isRejected) == true
   }
 
   /// True if, in the recovery, this work or work that it called decided on a branch that ends in `fail`.

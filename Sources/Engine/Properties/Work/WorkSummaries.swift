@@ -1,0 +1,127 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What some work did, with all work that followed from it through calls and messages.
+struct WorkSummary {
+  var applied = IdentifierSet<NameID>()
+  /// Effects that their receiver had already, or had in a newer version.
+  var recognised = IdentifierSet<NameID>()
+  /// What the steps that began lead to.
+  var attempted = IdentifierSet<NameID>()
+  /// Effects on branches that were not taken.
+  var skipped = IdentifierSet<NameID>()
+  /// The transitions that were made, or tried on a row that has their state.
+  var transitions = IdentifierSet<StepID>()
+  /// The consumers that have not finished one of its records.
+  var pending = IdentifierSet<HandlerID>()
+
+  mutating func add(_ other: WorkSummary) {
+    applied.formUnion(other.applied)
+    recognised.formUnion(other.recognised)
+    attempted.formUnion(other.attempted)
+    skipped.formUnion(other.skipped)
+    transitions.formUnion(other.transitions)
+    pending.formUnion(other.pending)
+  }
+}
+
+/// The summary of each piece of work in a run, from one pass over the ledger.
+struct WorkSummaries {
+  private let evidence: Evidence
+  /// The records of one send, by root and path. For lookup only.
+  private let copies: [SIMD2<UInt64>: [StoredRecord]]
+  private var byWork: [WorkSummary] = []
+
+  private var ledger: WorkLedger { evidence.ledger }
+  private var catalogue: EffectCatalogue { evidence.catalogue }
+  private var graph: Graph { _read { yield evidence.graph } }
+
+  init(_ evidence: Evidence) {
+    self.evidence = evidence
+    copies = Dictionary(grouping: evidence.ledger.stored) { SIMD2($0.root, $0.path) }
+    var sent = Array(repeating: [StoredRecord](), count: ledger.works.count)
+    for record in ledger.stored {
+      if let origin = origin(of: record) { sent[origin.work].append(record) }
+    }
+    byWork = ledger.works.indices.map(ownSteps)
+    // Work is recorded after the work that starts it.
+    for position in ledger.works.indices.reversed() {
+      let callees = ledger.works[position].calls.flatMap { ledger.calls[$0].callees }
+      for part in callees.map({ byWork[$0] }) + sent[position].map(consumers) { byWork[position].add(part) }
+    }
+  }
+
+  subscript(work: Int) -> WorkSummary { byWork[work] }
+
+  func event(of record: StoredRecord) -> NameID? {
+    if let origin = origin(of: record) { return graph[origin.step].verb.event }
+    guard case .channel(_, let event) = graph.entryPoint(ofRoot: record.root)?.source else { return nil }
+    return event
+  }
+
+  /// What became of a record's dead letter in this queue, and in the channels that it went on to.
+  func deadLetter(of record: StoredRecord, in queue: ChannelID) -> WorkSummary {
+    var channels = IdentifierSet([queue])
+    var summary = WorkSummary()
+    for copy in copies[SIMD2(record.root, record.path), default: []] where channels.contains(copy.channel) {
+      let next = catalogue.index.subscribers(of: copy.channel) + catalogue.index.deadLetters(of: copy.channel)
+      channels.formUnion(IdentifierSet(next))
+      summary.add(consumers(of: copy))
+    }
+    return summary
+  }
+
+  private func origin(of record: StoredRecord) -> StoredRecord.Origin? {
+    copies[SIMD2(record.root, record.path)]?.first { $0.origin != nil }?.origin
+  }
+
+  private func consumers(of record: StoredRecord) -> WorkSummary {
+    var summary = WorkSummary()
+    for handler in catalogue.takers(of: record) {
+      let work = ledger.workPosition(of: record, at: graph[handler].node, handler: handler)
+      if let work { summary.add(byWork[work]) }
+      let hasEnded = work.map { ledger.works[$0].isFinished || ledger.works[$0].isAborted } ?? false
+      if !hasEnded { summary.pending.insert(handler) }
+    }
+    return summary
+  }
+
+  private func ownSteps(of position: Int) -> WorkSummary {
+    let work = ledger.works[position]
+    var summary = WorkSummary()
+    for effect in work.effects.map({ ledger.effects[$0] }) {
+      summary.applied.formUnion(IdentifierSet([effect.identity.name] + catalogue.names[effect.step.index]))
+    }
+    var onPath = IdentifierSet<NameID>()
+    var offPath = IdentifierSet<NameID>()
+    for step in catalogue.index.steps(of: work.unit.handler) {
+      let hasBegun = work.begun.contains(step)
+      let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
+      if !hasBegun, evidence.isOffPath(step, in: position) {
+        offPath.formUnion(effects)
+      } else {
+        onPath.formUnion(effects)
+      }
+      if hasBegun { summary.attempted.formUnion(effects) }
+      if hasBegun, hasReachedState(of: step, in: position) { summary.transitions.insert(step) }
+      if isRecognised(step, in: work) { summary.recognised.formUnion(effects) }
+    }
+    summary.skipped = IdentifierSet(offPath.elements.filter { !onPath.contains($0) })
+    return summary
+  }
+
+  private func isRecognised(_ step: StepID, in work: WorkRecord) -> Bool {
+    let isAnsweredWithoutWork = work.calls.contains {
+      ledger.calls[$0].step == step && ledger.calls[$0].outcome == .answered && ledger.calls[$0].callees.isEmpty
+    }
+    return isAnsweredWithoutWork || work.rare.recognised.contains(step) || work.rare.outdated.contains(step)
+  }
+
+  private func hasReachedState(of step: StepID, in position: Int) -> Bool {
+    guard graph[step].isTransition, let access = graph[step].row, let row = access.declared else { return false }
+    if ledger.rows.has(position, step, .wrote) { return true }
+    guard let last = evidence.history(of: row, under: ledger.works[position].unit.root)?.last else { return false }
+    return access.change == .set(last.state)
+  }
+}

@@ -101,15 +101,20 @@ extension Evidence {
     }
   }
 
-  /// Two runs of one trigger share a record. Where the other one finished, it accounts for one application of each
-  /// effect that was there by then, and of those below the calls that it made.
+  /// The runs of one trigger share a record. Each that finished accounts for one application of each effect that was
+  /// there by then, and of those below the calls that it made.
   fileprivate func effects(ofAbortedRun index: Int) -> [Int] {
     let work = ledger.works[index]
     guard work.isFinished else { return effects(below: index) }
     let laterCalls = work.calls.filter { ledger.calls[$0].calledAt > work.finishedAt }
     let later = work.effects + laterCalls.flatMap(effects(belowCall:))
+    // A run that crashes at its end finishes twice, and one of the arrivals has given up.
+    let finished = max(1, min(1 + work.rare.furtherFinishes, work.arrivals - 1))
+    let hasOverlap = work.arrivals > finished + 1 || work.arrivedAt < work.finishedAt
     return effects(below: index).filter { effect in
-      ledger.effects[effect].count > 1 || ledger.effects[effect].firstAt > work.finishedAt && later.contains(effect)
+      let record = ledger.effects[effect]
+      let isLate = record.lastAt > work.finishedAt
+      return isLate && later.contains(effect) || record.count > finished && (isLate || hasOverlap)
     }
   }
 }

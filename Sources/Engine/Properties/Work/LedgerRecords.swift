@@ -51,6 +51,8 @@ struct WorkRecord: Sendable {
     fileprivate static let none = Boxed(wrappedValue: RareParts())
 
     var waits = OpenWaits()
+    /// The runs of a durable node that finished after the first.
+    var furtherFinishes = 0
     /// Attempts beyond the first at steps of the latest attempt.
     var retries: [(step: StepID, count: Int)] = []
     /// Steps whose receiver recognised the key: the effect stands, though this work may not have applied it.
@@ -92,6 +94,12 @@ struct WorkRecord: Sendable {
 
   @inline(__always)
   mutating func noteStrandEnd(_ strand: StrandPath) { current.removeFirst { $0.strand == strand } }
+
+  @inline(__always)
+  mutating func noteFinish(at step: EventStep) {
+    if isFinished, acceptedAt >= 0 { rare.furtherFinishes += 1 }
+    finishedAt = step
+  }
 
   mutating func noteFailure(_ reason: FailureReason, at step: EventStep, isCall: Bool) {
     failedAt = step

@@ -10,6 +10,7 @@ public struct RequestReport: Hashable, Codable, Sendable {
   public let isAccepted: Bool
   public let isDeclined: Bool
   public let circumstance: RequestOutcome.Circumstance?
+  public let recovery: RequestOutcome.Recovery?
   /// Who was told: a client, or "the caller of api". Nil if the request has no caller.
   public let caller: String?
   public let holder: String?
@@ -30,6 +31,7 @@ public struct RequestReport: Hashable, Codable, Sendable {
     isAccepted = outcome.isAccepted
     isDeclined = outcome.isDeclined
     circumstance = outcome.circumstance
+    recovery = outcome.recovery
     caller = outcome.caller.map { graph[$0] }.map {
       [.client, .external].contains($0.kind) ? $0.name : "the caller of \($0.name)"
     }

@@ -32,4 +32,39 @@ import Tracing
     let run = try run(design, under: "{crash: cards, before: work, restart: 100m, nth: 2}", load: two)
     #expect(run.outcome == [.dup, .parked])
   }
+
+  private static func consumer(_ steps: String, expect: String = "") -> String {
+    """
+    channels: {jobs: {kind: queue, max_deliveries: 1, dlq: true, redrive: ops}}
+    nodes:
+      web: {kind: client, do: [{send: jobs}]}
+      worker: {trigger: jobs, do: [\(steps)]}
+      books: {do: [{write: entry, key: id}]}
+    expect: {\(expect)}
+    """
+  }
+
+  @Test(arguments: [("", false), (", key: id", true)])
+  func `a dead letter is redriven although no expectation misses its work`(key: String, works: Bool) throws {
+    let design = Self.consumer("{effect: transfer\(key)}, {call: books}", expect: "once: [transfer]")
+    let run = try run(design, under: "{crash: worker, after: transfer}")
+    #expect(run.violated == (works ? [] : ["once transfer"]))
+    #expect(run.requests.map(\.recovery?.hasWorked) == [works])
+  }
+
+  @Test(arguments: [(", timeout: 10m, else: [{fail: late}]", RequestResult.partial), ("", .done)])
+  func `a redrive does not finish a request whose run has given up`(limit: String, result: RequestResult) throws {
+    let design = """
+      channels: {drafts: {kind: queue, max_deliveries: 2, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: flow, key: id}]}
+        flow:
+          work: durable
+          do: [{reply: ok}, {send: drafts, reply_to: draft}, {wait: draft\(limit)}, {effect: article, key: id}]
+        writer: {trigger: drafts, do: [{effect: text, key: id}]}
+      expect: {once: [text, article], all_or_none: []}
+      """
+    let recovery = try #require(run(design, under: "{poison: writer/text}").requests.first?.recovery)
+    #expect(recovery.result == result && recovery.hasWorked == (result == .done))
+  }
 }

@@ -32,7 +32,8 @@ extension SearchSummary {
         // Whatever the caller was told, the same person has to act.
         let told = request.needsPerson ? nil : "\(request.told == .ok)"
         let extent = request.result == .partial ? "\(request.remaining)" : nil
-        let key = [request.result.rawValue, request.holder, request.channel, told, extent]
+        let failure = request.recovery?.failure?.rawValue
+        let key = [request.result.rawValue, request.holder, request.channel, told, extent, failure]
         return FoundRun(
           key: key.compactMap(\.self).joined(separator: " "), standing: standing,
           value: Incident(.request(request), because: because, run: reference(to: found)))

@@ -25,7 +25,7 @@ struct RecoveryState: Sendable {
   /// These describe the first rest.
   let step: Int
   let rest: Simulator<LabMachine>.Rest?
-  let judgement: Judgement
+  var judgement: Judgement
   var load: LoadReport?
   var reruns: [Rerun] = []
 
@@ -62,7 +62,7 @@ extension Execution {
   /// How the run came to rest before any recovery.
   package var firstRest: Simulator<LabMachine>.Rest? { recoveryStep == nil ? rest : recovery?.wrappedValue.rest }
 
-  /// True if the run ends at its first rest because a copy has confirmed its excuses.
+  /// True if the run ends at its first rest because the recovery of a copy broke nothing.
   package var isRecoveryConfirmed: Bool {
     if case .notBegun(let isConfirmed) = recovery?.wrappedValue.stage { isConfirmed } else { false }
   }
@@ -127,13 +127,13 @@ extension Execution {
     trial.finish(pace: pace)
     if trial.isStopped {
       (recovery, ending) = (nil, .stopped)
-    } else if !trial.isComplete || trial.hasSkippedTooMuch || trial.hasForgottenTooMuch
-      || trial.judgement.isBrokenByRecovery
-    {
-      beginRecovery()
-    } else {
-      recovery?.wrappedValue.stage = .notBegun(isConfirmed: true)
+      return
     }
+    guard trial.isComplete, !trial.hasSkippedTooMuch, !trial.hasForgottenTooMuch else { return beginRecovery() }
+    let recovered = trial.judgement
+    guard !recovered.isBrokenByRecovery else { return beginRecovery() }
+    recovery?.wrappedValue.stage = .notBegun(isConfirmed: true)
+    recovery?.wrappedValue.judgement.requests = recovered.requests
   }
 
   /// Ends every fault. Precondition: the run is at its first rest, and has been judged there.

@@ -9,6 +9,7 @@ import ProgressGraph
 struct ExpectationJudge {
   private let outcome: Outcome
   private let excuses: Excuses
+  /// After the recovery, one for each request, and only if one was parked.
   private let requests: [RequestGroup]
   private var anomalies: [Anomaly]
   /// By root, the anomalies that can explain a missing effect or a split group, and have no excuse.
@@ -21,7 +22,12 @@ struct ExpectationJudge {
     self.outcome = outcome
     self.anomalies = anomalies.inReportOrder
     excuses = Excuses(outcome)
-    requests = outcome.evidence.isRecovered ? [] : RequestResults(outcome, excuses, anomalies: anomalies).groups
+    let results = RequestResults(outcome, excuses, anomalies: anomalies)
+    if let firstRest = outcome.evidence.firstRest {
+      requests = firstRest.judgement.hasParkedRequest ? results.groups : []
+    } else {
+      requests = results.groups.merged
+    }
     for (position, anomaly) in self.anomalies.enumerated()
     where [.lost, .stuck, .partial, .saga, .parked].contains(anomaly.code) || anomaly.reason == .consequenceMissing {
       if let excuse = excuses.excuse(for: anomaly) {
@@ -57,7 +63,7 @@ struct ExpectationJudge {
     case .wholeHandler: forbid(outcome.halfDone, in: &result)
     case .exclusive: forbid(outcome.conflicts, in: &result)
     case .ridesOut(let position):
-      if evidence.facts.ridesOut.contains(position) { result.violatedBy = unfinishedRequests }
+      if evidence.facts.ridesOut.contains(position), !evidence.isRecovered { result.violatedBy = unfinishedRequests }
     case .ends(let row):
       forbid(anomalies, in: &result)
       for breach in anomalies where breach.expectation == .inRange(row) {

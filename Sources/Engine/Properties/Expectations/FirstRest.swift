@@ -39,8 +39,13 @@ extension WorkJudge {
 }
 
 extension Judgement {
-  /// True if an expectation rests on an excuse that only a recovery can confirm.
-  public var needsRecovery: Bool { expectations.contains { $0.excuses.contains(where: \.kind.isProvisional) } }
+  /// True if anything is parked, or an expectation rests on an excuse that only a recovery can confirm.
+  public var needsRecovery: Bool {
+    hasParkedRequest || anomalies.contains { $0.code == .parked }
+      || expectations.contains { $0.excuses.contains(where: \.kind.isProvisional) }
+  }
+
+  var hasParkedRequest: Bool { requests.contains { $0.outcome.result == .parked } }
 
   /// True if the recovery has shown a violation that the first rest did not.
   public var isBrokenByRecovery: Bool { expectations.contains { $0.violatedBy.contains(where: \.followsRecovery) } }
@@ -65,11 +70,38 @@ extension Judgement {
       whole.expectations[position].violatedBy += causes
       whole.expectations[position].removeProvisionalExcuses()
     }
+    whole.noteRecovery(ofRequests: last.requests)
     guard !added.isEmpty else { return whole }
     var replaced: Set<Anomaly.Identity> = []
     added = added.filter { replaced.insert($0.identity).inserted }
     whole.anomalies = (anomalies.filter { !replaced.contains($0.identity) } + added).inReportOrder
     return whole
+  }
+
+  /// - Parameter later: each request by itself, after the recovery.
+  private mutating func noteRecovery(ofRequests later: [RequestGroup]) {
+    guard !later.isEmpty else { return }
+    let outcomes = Dictionary(uniqueKeysWithValues: later.map { ($0.root, $0.outcome) })
+    let causes = expectations.flatMap(\.violatedBy).filter(\.followsRecovery)
+    let broken = Set(causes.compactMap { $0.anomaly?.root ?? $0.failure?.root })
+    requests =
+      requests.flatMap { group -> [RequestGroup] in
+        guard group.outcome.result == .parked else { return [group] }
+        return ([group.root] + group.otherRoots).map { root in
+          var outcome = group.outcome
+          outcome.recovery = outcomes[root].map { group.outcome.recovery(to: $0, isBroken: broken.contains(root)) }
+          return RequestGroup(outcome: outcome, root: root, step: group.step)
+        }
+      }.merged
+  }
+}
+
+extension RequestOutcome {
+  fileprivate func recovery(to later: RequestOutcome, isBroken: Bool) -> Recovery {
+    let isCompensated = later.result == .undone && later.undone.count > undone.count
+    let isRejected = later.isDeclined && later.result != .parked
+    let hasEnded = later.result == .done || isCompensated || isRejected
+    return Recovery(result: later.result, breaksExpectation: isBroken, hasWorked: hasEnded && !isBroken)
   }
 }
 

@@ -13,6 +13,17 @@ public struct RequestOutcome: Hashable, Sendable {
     case strayDeadLetter
   }
 
+  /// What the recovery made of a parked request (docs/judge.md#the-recovery).
+  public struct Recovery: Hashable, Codable, Sendable {
+    public let result: RequestResult
+    public let breaksExpectation: Bool
+    /// True if it brought the request to an end that the design intends, and broke nothing.
+    public let hasWorked: Bool
+
+    /// The result, unless the recovery worked.
+    public var failure: RequestResult? { hasWorked ? nil : result }
+  }
+
   public var result = RequestResult.done
   public var told: Told
   /// Nil for the firing of a timer, and for a record from outside.
@@ -22,6 +33,8 @@ public struct RequestOutcome: Hashable, Sendable {
   /// True if the design itself chose not to do it, as when a card is declined.
   public var isDeclined = false
   public var circumstance: Circumstance?
+  /// Nil unless it is parked, and its recovery was run to the end.
+  public var recovery: Recovery?
   /// The handler in which its work ended or still waits.
   public var holder: HandlerID?
   /// The channel that has its record, or had it last.
@@ -39,6 +52,8 @@ public struct RequestGroup: Equatable, Sendable {
   public let root: UInt64
   let step: EventStep
   public var count = 1
+  /// The others, if they are parked: the recovery may end differently for each.
+  var otherRoots: [UInt64] = []
 }
 
 extension [RequestGroup] {
@@ -49,10 +64,12 @@ extension [RequestGroup] {
     for group in sorted(by: { $0.root < $1.root }) {
       if let known = groups.firstIndex(where: { $0.outcome == group.outcome }) {
         groups[known].count += group.count
+        if group.outcome.result == .parked { groups[known].otherRoots += [group.root] + group.otherRoots }
       } else {
         groups.append(group)
       }
     }
+    for position in groups.indices { groups[position].otherRoots.sort() }
     return groups
   }
 }

@@ -22,6 +22,7 @@ final class RequestResults {
     self.anomalies = Dictionary(grouping: anomalies.filter { $0.code != .dup && $0.code != .orphan }, by: \.root)
   }
 
+  /// One for each request.
   var groups: [RequestGroup] {
     // Most runs of a search end like this, and need no look at their gaps.
     let isClean =
@@ -36,7 +37,7 @@ final class RequestResults {
       all.formUnion(row.owed)
       guard isClean, root.work != nil, all.count == row.remaining.count else { return examine(root, row) }
       return RequestGroup(outcome: answer(to: root), root: root.root, step: 0)
-    }.merged
+    }
   }
 
   private func isRequest(_ root: RootRecord) -> Bool {

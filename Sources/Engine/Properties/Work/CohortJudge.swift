@@ -138,7 +138,7 @@ public struct CohortJudge: Sendable {
         guard isQuiet || judge.seemsOver, !judge.mayWaitForever else { continue }
         let verdict = judge.verdict(settled: true, facts: facts)
         // A recovery would come back to it.
-        guard !verdict.needsRecovery, !verdict.outcome.contains(.parked) else { continue }
+        guard !verdict.needsRecovery else { continue }
         guard isQuiet || verdict.anomalies.isEmpty && verdict.failures.isEmpty && verdict.violations.isEmpty else {
           continue
         }

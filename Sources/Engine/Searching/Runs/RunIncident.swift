@@ -13,7 +13,7 @@ package enum RunIncident: Sendable {
   /// A search keeps one run for each.
   package enum Key: Hashable, Sendable {
     /// With the effects that partial work leaves.
-    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: [NameID])
+    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: [NameID], failedRecovery: RequestResult?)
     case anomaly(AnomalyCode, AnomalySubject)
   }
 
@@ -22,7 +22,8 @@ package enum RunIncident: Sendable {
     case .request(let request, _):
       .request(
         request.result, isToldOK: request.told == .ok, request.holder,
-        remaining: request.result == .partial ? request.remaining : [])
+        remaining: request.result == .partial ? request.remaining : [],
+        failedRecovery: request.recovery?.failure)
     case .anomaly(let anomaly): .anomaly(anomaly.code, anomaly.subject)
     }
   }

@@ -1,6 +1,7 @@
 import Documents
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 
 /// The fields on results and limits (docs/json.md).
@@ -58,5 +59,8 @@ extension JSONWriter {
     words("missing", request.missing)
     words("undone", request.undone)
     words("remaining", request.remaining)
+    guard let recovery = request.recovery else { return }
+    field("afterRecovery", recovery.result.rawValue)
+    field("recoveryWorks", recovery.hasWorked)
   }
 }

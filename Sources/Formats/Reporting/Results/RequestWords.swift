@@ -50,7 +50,14 @@ extension RequestReport {
     guard result == .parked else {
       return "\(person) must unblock \(worker)" + (queue.map { " (the record stays in \($0))" } ?? "")
     }
-    return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
+    guard let recovery else { return "the work of \(worker) waits for \(person)" }
+    if recovery.hasWorked {
+      return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
+    }
+    let attempt = queue.map { "a redrive of \($0)" } ?? "resuming \(worker)"
+    let isHarmful = recovery.breaksExpectation && recovery.result != .parked
+    let consequence = isHarmful ? "breaks an expectation" : "leaves it \(recovery.result.rawValue)"
+    return "\(person) must repair it by hand, as \(attempt) \(consequence)"
   }
 
   /// True if the run came to rest with work that someone expects, and that nothing will finish.

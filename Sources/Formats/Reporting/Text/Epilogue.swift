@@ -142,8 +142,7 @@ struct Epilogue {
     sentences += run.mismatches.map { "The scenario \($0.words)." }
     sentences += run.excuses.grouped(by: \.reason).map { "This does not break \($0.words())." }
     if run.isRecoveryConfirmed {
-      sentences.append(
-        "The recovery confirmed this: afterwards no expectation needs parked or waiting work as an excuse.")
+      sentences.append("The recovery was run too, and broke no \(run.violated.isEmpty ? "" : "further ")expectation.")
     } else if let step = run.recoveryStep {
       sentences.append("The run first came to rest at step \(step) with work pending, so a recovery followed.")
     }

@@ -39,7 +39,7 @@ extension RequestReport {
       remaining.isEmpty
         ? "a row is left unfinished"
         : "\(list(remaining)) happened, but \(never ?? "not the rest")"
-          + (circumstance == .fellBack ? "; the design goes on without it, so nobody has to act" : "")
+          + (circumstance == .fellBack ? "; the design goes on without it" : "")
     }
   }
 

@@ -67,4 +67,18 @@ import Tracing
     let recovery = try #require(run(design, under: "{poison: writer/text}").requests.first?.recovery)
     #expect(recovery.result == result && recovery.hasWorked == (result == .done))
   }
+
+  @Test(arguments: [false, true])
+  func `a row waits as long as its timer selects it`(marksFirst: Bool) throws {
+    let steps = ["{effect: mail, key: id}", "{write: letter, to: sent}"]
+    let visit = (marksFirst ? steps.reversed() : steps).joined(separator: ", ")
+    let design = """
+      rows: {letter: {by: id, states: [new, sent]}}
+      nodes:
+        clerk: {kind: client, do: [{write: letter, from: [missing], to: new, else: []}]}
+        post: {trigger: every 1m, do: [{scan: letter, in: [new], do: [\(visit)]}]}
+      expect: {eventually: [mail]}
+      """
+    #expect(try run(design, under: "{poison: post/mail}").requests.map(\.result) == [marksFirst ? .lost : .waiting])
+  }
 }

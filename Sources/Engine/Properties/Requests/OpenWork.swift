@@ -53,7 +53,19 @@ struct OpenWork {
 
   var isWaiting: Bool {
     gaps.contains { $0.state == .stuck } || anomalies.contains { $0.reason == .rowCycles }
-      || hasStuckRow && excuses.timer(repairing: row.root) != nil
+      || (hasStuckRow || hasPolledRow) && excuses.timer(repairing: row.root) != nil
+  }
+
+  /// True if a timer's scan still selects a row of the request, and leads to its open work.
+  private var hasPolledRow: Bool {
+    graph.rows.indices.contains { declared in
+      guard let last = evidence.history(of: declared, under: row.root)?.last else { return false }
+      return catalogue.rows.flow.visits(of: declared, in: last.state).contains { visit in
+        guard let scan = graph.scan(of: visit), graph[graph[scan].handler].isFiredByTimer else { return false }
+        return gaps.contains { $0.handler == visit }
+          || catalogue.flow.effects(of: visit, event: nil).intersects(missing)
+      }
+    }
   }
 
   /// True if the failure has left a record: of a durable run, by a fallback, or as the final state of a row.

@@ -56,7 +56,7 @@ scenarios:
   webhook-never:
     summary: The provider gives up on its webhook. After ten minutes the shop asks again, with no second charge.
     faults: [{poison: caller/shop.webhook}]
-    result: parked
+    result: done
     effects: {charged: 1, paid: 1}
     outcome: [DUP, PARKED]               # two webhooks for one charge, and both in the provider's dead letters
   provider-is-down-for-an-hour:

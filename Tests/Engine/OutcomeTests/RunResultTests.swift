@@ -81,4 +81,11 @@ import Tracing
       """
     #expect(try run(design, under: "{poison: post/mail}").requests.map(\.result) == [marksFirst ? .lost : .waiting])
   }
+
+  @Test(arguments: [("", RequestResult.done), (", {compute: index}", .parked), (", {effect: mail}", .parked)])
+  func `a request is done if its dead letter has nothing to add`(rest: String, result: RequestResult) throws {
+    let run = try run(Self.consumer("{call: books}" + rest), under: "{partition: books -> worker, at: 0s, for: 1h}")
+    #expect(run.requests.map(\.result) == [result] && run.outcome.contains(.parked))
+    #expect((run.requests[0].circumstance == .strayDeadLetter) == (result == .done))
+  }
 }

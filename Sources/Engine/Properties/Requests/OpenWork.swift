@@ -44,6 +44,8 @@ struct OpenWork {
     where row.owed.contains(name) && !explained.contains(name) && !row.applied.contains(name) {
       missing.insert(name)
     }
+    let hasAllEffects = missing.isEmpty && row.remaining.count == row.applied.count && !isHalfDone && !hasStuckRow
+    if hasAllEffects, gaps.allSatisfy(isSpareRecord) { gaps = [] }
   }
 
   var isEmpty: Bool { gaps.isEmpty && missing.isEmpty && !hasStuckRow && !anomalies.contains { $0.code == .partial } }
@@ -185,6 +187,33 @@ struct OpenWork {
     case .told, .forwarded: endsAtFail(gap)
     case .skipped, .handled, .ignored, .unanswered, .cancelled, .superseded: false
     }
+  }
+
+  /// True for a dead letter or an expired record whose work has nothing left to add.
+  private func isSpareRecord(_ gap: Gap) -> Bool {
+    guard gap.state == .parked || gap.state == .expired, excuses.gaps.channel(of: gap) != nil else { return false }
+    // A paused run, and work that a fallback has parked, need a person in any case.
+    if let holder = gap.work.map({ ledger.works[$0] }), holder.isFinished || evidence.isUnfinishedRun(holder) {
+      return false
+    }
+    guard case .work(let handler) = gap.omitted else { return gap.effects.elements.allSatisfy(row.applied.contains) }
+    let steps = catalogue.index.forwardSteps(of: handler)
+    let unfinished = works.filter { ledger.works[$0].unit.handler == handler && !ledger.works[$0].isFinished }
+    guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }
+    return !steps.isEmpty
+      && unfinished.allSatisfy { work in
+        steps.allSatisfy {
+          ledger.works[work].ended.contains($0) || evidence.isOffPath($0, in: work) || addsNothing($0)
+        }
+      }
+  }
+
+  /// The work that waits for a signal has gaps of its own. Any other step without an effect is undescribed work.
+  private func addsNothing(_ step: StepID) -> Bool {
+    let effects = catalogue.flow.effects(of: step, hasBegun: false).elements
+    guard effects.isEmpty else { return effects.allSatisfy(row.applied.contains) }
+    let steps = graph[step].verb.callee.map { graph[$0].steps } ?? [step]
+    return !steps.isEmpty && steps.allSatisfy { if case .signal = graph[$0].verb { true } else { false } }
   }
 
   private func endsAtFail(_ gap: Gap) -> Bool {

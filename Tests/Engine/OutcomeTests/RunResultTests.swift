@@ -88,4 +88,20 @@ import Tracing
     #expect(run.requests.map(\.result) == [result] && run.outcome.contains(.parked))
     #expect((run.requests[0].circumstance == .strayDeadLetter) == (result == .done))
   }
+
+  @Test(
+    arguments: [("placed", RequestResult.done), ("placed, shipped", .partial)],
+    ["{down: shop, at: 5s, for: 1h}", "{crash: shop, before: work, restart: 1h}"])
+  func `a failed call that came too late leaves nothing open`(from: (String, RequestResult), fault: String) throws {
+    let design = """
+      rows: {order: {by: id, states: [placed, cancelled, shipped], initial: placed}}
+      channels: {orders: queue}
+      nodes:
+        web: {kind: client, do: [{send: orders}, {wait: 10s}, {call: shop}]}
+        shop: {do: [{write: order, from: [\(from.0)], to: cancelled, else: [{stop: late}]}, {effect: refund, key: id}]}
+        depot: {trigger: orders, do: [{write: order, to: shipped}, {effect: parcel, key: id}]}
+      expect: {ends: {order: [cancelled, shipped]}}
+      """
+    #expect(try run(design, under: fault).requests.map(\.result) == [from.1])
+  }
 }

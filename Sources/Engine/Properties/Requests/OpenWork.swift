@@ -33,7 +33,7 @@ struct OpenWork {
       explained.formUnion(gap.effects)
       if gap.state == .superseded { superseded.formUnion(gap.effects) }
     }
-    for var gap in allGaps + missedVisits where isOnPath(gap) {
+    for var gap in allGaps + missedVisits where isOnPath(gap) && !isTooLate(omittedHandler(at: gap), at: gap) {
       let names = missingEffects(at: gap).filter { !superseded.contains($0) } + unmovedRows(at: gap)
       guard !names.isEmpty || isOpenWithoutEffects(gap) else { continue }
       gap.state = gap.state == .skipped ? .gaveUp : excuses.state(of: gap, row.root)
@@ -93,6 +93,29 @@ struct OpenWork {
     // A path that a failure has forced on the work is not one that the design chose.
     return catalogue.index[step].role == .forward && !evidence.isPassedBy(step, ledger.works[work])
       && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
+  }
+
+  private func omittedHandler(at gap: Gap) -> HandlerID {
+    switch gap.omitted {
+    case .work(let handler): handler
+    case .step(let step, _) where graph[step].handler == gap.handler: graph[step].verb.callee ?? gap.handler
+    case .step(let step, _): graph[step].handler
+    case nil: gap.handler
+    }
+  }
+
+  /// True for a failed call that other work has overtaken: the row has ended, and its first step would only stop.
+  private func isTooLate(_ handler: HandlerID, at gap: Gap) -> Bool {
+    guard gap.state == .told || gap.state == .unanswered, let first = graph[handler].steps.first,
+      let access = graph[first].row, let declared = access.declared,
+      access.otherwise?.first.map({ graph[$0].verb.isStop }) == true,
+      let last = evidence.history(of: declared, under: row.root)?.last, let write = last.writer?.step
+    else { return false }
+    let writer = graph[write].handler
+    let isOthersChoice = writer != handler && !isSweep(writer) && catalogue.index[write].role == .forward
+    let hasEnded = graph.expectations.ends.contains { $0.row == declared && $0.states.contains(last.state) }
+    let hasWritten = works.contains { ledger.rows.has($0, first, .wrote) }
+    return isOthersChoice && hasEnded && !hasWritten && access.states?.contains(last.state) == false
   }
 
   private func missingEffects(at gap: Gap) -> [NameID] {
@@ -166,8 +189,8 @@ struct OpenWork {
   /// The rows that the omitted work would certainly have moved, and nothing else has.
   private func unmovedRows(at gap: Gap) -> [NameID] {
     guard !graph.rows.isEmpty else { return [] }
-    return certainHandlers(behind: gap).filter { !hasFinished($0) }.flatMap(catalogue.index.steps(of:)).compactMap {
-      step in
+    let handlers = certainHandlers(behind: gap).filter { !hasFinished($0) && !isTooLate($0, at: gap) }
+    return handlers.flatMap(catalogue.index.steps(of:)).compactMap { step in
       guard graph[step].isTransition, catalogue.index[step].isCertain, catalogue.index[step].event == nil,
         let access = graph[step].row, let declared = access.declared
       else { return nil }

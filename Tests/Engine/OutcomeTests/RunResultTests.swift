@@ -104,4 +104,18 @@ import Tracing
       """
     #expect(try run(design, under: fault).requests.map(\.result) == [from.1])
   }
+
+  @Test(arguments: [(", key: doc, version: edit", []), ("", ["ordered indexer by doc"])])
+  func `a newer version may follow an older one that was stored later`(version: String, broken: [String]) throws {
+    let design = """
+      channels: {changes: topic}
+      nodes:
+        editor: {kind: client, do: [{call: app}]}
+        app: {do: [{publish: changes}]}
+        indexer: {concurrency: 2, trigger: changes, do: [{write: indexed\(version)}]}
+      expect: {ordered: [{indexer: doc}]}
+      """
+    let run = try run(design, under: "{reorder: editor -> app}", "{reorder: changes -> indexer}", load: nil)
+    #expect(run.violated == broken)
+  }
 }

@@ -136,8 +136,11 @@ private struct EffectOrder {
       add(identity.key, unit.handler, nil, root)
     }
     guard hasOrders else { return turns }
+    // Versions rise with the root triggers, in whatever order their records were stored.
+    let verb = catalogue.graph[ledger.effects[application.effect].step].verb
+    let hasVersion = if case .write(_, _, _?) = verb { true } else { false }
     for above in evidence.callers(of: application.work).map({ ledger.works[$0].unit }) {
-      guard let (records, position) = turn(of: above) else { continue }
+      guard let (records, position) = turn(of: above, byRoot: hasVersion) else { continue }
       for field in catalogue.orderFields[above.handler.index] {
         add(catalogue.value(of: field, root: above.root), above.handler, records, position)
       }
@@ -146,8 +149,8 @@ private struct EffectOrder {
   }
 
   /// The order a unit's trigger is in, and its place there.
-  private func turn(of unit: WorkUnit) -> (records: ChannelID?, position: Int)? {
-    if let index = ledger.storedRecord(of: unit.trigger) {
+  private func turn(of unit: WorkUnit, byRoot: Bool) -> (records: ChannelID?, position: Int)? {
+    if !byRoot, let index = ledger.storedRecord(of: unit.trigger) {
       let channel = ledger.stored[index].channel
       if catalogue.graph[unit.handler].triggers.contains(.channel(channel)) { return (channel, index) }
     }

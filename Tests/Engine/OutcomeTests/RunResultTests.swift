@@ -118,4 +118,15 @@ import Tracing
     let run = try run(design, under: "{reorder: editor -> app}", "{reorder: changes -> indexer}", load: nil)
     #expect(run.violated == broken)
   }
+
+  @Test func `a run waits for the backoff of an attempt that a later fault hits`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: issue, key: id, await: false, reliable: true}]}
+        issue: {work: durable, do: [{write: card, key: id}]}
+      expect: {eventually: [card]}
+      """
+    let run = try run(design, under: "{down: issue, at: 0s, for: 21h}", "{crash: issue, before: work}")
+    #expect(run.outcome == [] && run.requests.map(\.result) == [.done])
+  }
 }

@@ -220,6 +220,7 @@ package struct Execution: Sendable {
     }
     if hasIdleUsers { releaseUsers() }
     if sweeps != nil { continueSweeps(isAtRest: false) }
+    horizon.note(endOfFaults: simulator.endOfFaults)
     patience.note(step, endOfFaults: simulator.endOfFaults) { judging.whole.hasNewWork(since: $0) }
     if mayPassLimit || hasIdleUsers || patience.isOver(at: step.number), !isStopped { ending = passedLimit() }
     if loops?.wrappedValue.loop.isRoundOver == true { endRound() }

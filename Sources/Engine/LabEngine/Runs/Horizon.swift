@@ -27,6 +27,10 @@ struct Horizon: Sendable {
   /// The longest delay since `takeSteadyEnd` that ended too early to count, but would count if it began later.
   private var longestUncounted: SimDuration?
 
+  /// The latest end of a backoff after the deliveries that began while no fault was known to come.
+  private var endOfBackoffs = SimInstant.start
+  private var knownEndOfFaults = SimInstant.start
+
   private struct Place: Hashable {
     let unit: WorkUnit
     let step: StepID
@@ -74,6 +78,14 @@ struct Horizon: Sendable {
   }
 
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
+
+  /// A fault that strikes at a step is not known before, and may fail an attempt whose long backoff is already set.
+  @inline(__always)
+  mutating func note(endOfFaults: SimInstant) {
+    guard endOfFaults > knownEndOfFaults else { return }
+    knownEndOfFaults = endOfFaults
+    if endOfBackoffs > endOfFaults, (endOfBackoffs - endOfFaults) * 2 > length { postpone(until: endOfBackoffs) }
+  }
 
   /// Until when the delays since the last call can recur without moving the horizon.
   mutating func takeSteadyEnd() -> SimInstant {
@@ -132,7 +144,10 @@ struct Horizon: Sendable {
   ) {
     let backoff = deployment[retriesOf: step].backoff
     let wait = backoff.jitter.range(around: backoff.wait(afterRetries: attempt - 2)).typical
-    if isDisturbed { start = max(start, now + wait) }
+    // The attempt that a fault has hit may time out only after that fault is over.
+    let timeout = if case .call(let call) = graph[step].verb { call.timeout.finite ?? .zero } else { SimDuration.zero }
+    let followsFault = knownEndOfFaults > .start && now <= knownEndOfFaults + timeout
+    if isDisturbed || followsFault && wait * 2 > length { start = max(start, now + wait) }
     guard attempt - 1 <= deployment[retriesOf: step].limitedRetries ?? 1 else { return }
     delay(by: wait, Delay(.retry, root, step.index, attempt: attempt), at: now)
   }
@@ -140,16 +155,21 @@ struct Horizon: Sendable {
   @inline(never)
   private mutating func noteDelivery(_ attempt: Int, of record: StoredTrigger, at now: SimInstant, _ isDisturbed: Bool)
   {
-    if isDisturbed, record.channel == deployment.engine {
-      start = max(start, now + longestInvocation(of: record.consumer, attempt: attempt))
+    if isDisturbed || attempt > 1, record.channel == deployment.engine {
+      let end = now + longestInvocation(of: record.consumer, attempt: attempt)
+      if isDisturbed { postpone(until: end) } else { endOfBackoffs = max(endOfBackoffs, end) }
     }
     guard let consumer = record.consumer else { return }
     let row = deployment.consumer(consumer, of: record.channel)
     let isCounted = attempt <= row.deliveryLimit ?? 1
     let lease = graph[record.channel].lease.finite ?? .zero
     var wait = isCounted && (attempt > 1 || Self.isLong(lease) || graph[record.channel].product != nil) ? lease : .zero
-    if isCounted || isDisturbed, let backoff = row.reader.backoff {
-      wait = max(wait, backoff.wait(afterRetries: attempt - 1))
+    if let backoff = row.reader.backoff?.wait(afterRetries: attempt - 1) {
+      if isCounted || isDisturbed {
+        wait = max(wait, backoff)
+      } else {
+        endOfBackoffs = max(endOfBackoffs, now + backoff)
+      }
     }
     guard wait > .zero || isCounted && row.reader.window > .zero else { return }
     let delivery = Delay(.delivery, record.root, record.channel.index << 16 | consumer.index, attempt: attempt)

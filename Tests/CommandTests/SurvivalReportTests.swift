@@ -44,6 +44,28 @@ import Testing
     #expect(try run("run", Self.jobs(), "--fault", String(row.3)).output.hasSuffix("; parked, after web was told ok\n"))
   }
 
+  @Test func `a report asks for no redrive that does harm`() throws {
+    let design = Self.jobs("max_deliveries: 1, dlq: true, redrive: ops").replacing("charge, key: id", with: "charge")
+      .replacing("pay, key: id}", with: "pay}, {effect: mail}")
+    let report = try run("run", design, "--fault", "{crash: worker, before: mail}").output
+    #expect(report.contains("must repair it by hand") && !report.contains("must redrive"), "\(report)")
+  }
+
+  @Test func `the JSON of a run names a loss that no anomaly explains`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: flow}]}
+        flow: {work: durable, do: [{reply: ok}, {call: pay, retry: 0}]}
+        pay: {do: [{effect: charge}]}
+      expect: {eventually: [charge]}
+      """
+    let result = try run("run", design, "--fault", "{drop: flow -> pay}", "--format", "json")
+    let graph = try JSONReader.read(Array(result.output.utf8))["graphs"]?.elements?.first
+    let scenario = try #require(graph?["scenarios"]?.elements?.first)
+    #expect(scenario["outcome"]?.elements?.isEmpty == true)
+    #expect(scenario["unexplained"]?.elements?.map(\.text) == ["LOST"])
+  }
+
   @Test(arguments: [("2s", false), ("4s", true)])
   func `a batch that times out is stuck only if each record does so alone`(takes: String, isStuck: Bool) throws {
     let design = """

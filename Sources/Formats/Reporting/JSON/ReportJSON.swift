@@ -176,6 +176,7 @@ public enum ReportJSON {
     writer.field("name", scenario.name)
     writer.words("faults", scenario.faults.texts)
     writer.words("outcome", scenario.outcome.map(\.rawValue))
+    if scenario.hasUnexplainedLoss { writer.words("unexplained", [AnomalyCode.lost.rawValue]) }
     if let expected = scenario.expected {
       writer.words("expected", expected.map(\.rawValue))
     } else {

@@ -11,6 +11,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// forgotten when its work ends.
   case release4
   /// The semantics of 0.5.0 and earlier: any text in the place of a field, such as `none`, names a stable one.
+  /// A record that was processed but not committed outlives its retention.
   case release5
   case current
 }

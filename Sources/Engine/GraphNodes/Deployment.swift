@@ -223,7 +223,7 @@ public final class Deployment: Sendable {
   /// True for a durable node that decides by its own memory whether a keyed start is a repeat. The engine would
   /// remember the key forever. A platform's store of starts is that memory itself.
   func forgetsStarts(of node: NodeID) -> Bool {
-    graph[node].work == .durable && graph[node].startMemory != .forever && rules == .current && !graph.isOnPlatform
+    graph[node].work == .durable && graph[node].startMemory != .forever && rules >= .release5 && !graph.isOnPlatform
   }
 
   public func program(of handler: HandlerID) -> Program { programs[handler.index] }

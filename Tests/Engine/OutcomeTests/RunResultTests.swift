@@ -129,4 +129,15 @@ import Tracing
     let run = try run(design, under: "{down: issue, at: 0s, for: 21h}", "{crash: issue, before: work}")
     #expect(run.outcome == [] && run.requests.map(\.result) == [.done])
   }
+
+  @Test(arguments: [("47h", RequestResult.done), ("49h", .lost)])
+  func `a record ages while it waits for a checkpoint`(outage: String, result: RequestResult) throws {
+    let design = """
+      channels: {payments: {kind: topic, retention: 2d}}
+      nodes:
+        shop: {kind: client, do: [{publish: payments}]}
+        job: {kind: stream, trigger: payments, checkpoint: 10s, do: [{write: window, key: id}]}
+      """
+    #expect(try run(design, under: "{crash: job, at: 5s, restart: \(outage)}").requests.map(\.result) == [result])
+  }
 }

@@ -176,7 +176,7 @@ extension BrokerMachine {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
     lanes[lane].entries[entry].lease.end = end
-    if isStream(consumer) { endSession(of: consumer) }
+    if isStream(consumer) { endSession(of: consumer, into: &out) }
     if end == .lapsed, row(of: consumer).reader.resume == .start {
       reconnect(consumer, into: &out)
     } else if end == .lapsed, case .every = row(of: consumer).reader.commit {

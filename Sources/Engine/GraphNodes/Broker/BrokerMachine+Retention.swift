@@ -44,7 +44,7 @@ extension BrokerMachine {
     return entry
   }
 
-  /// Deletes a record whose retention is over. A leased record is deleted only if that delivery fails.
+  /// Deletes a record whose retention is over. A delivered one is deleted only if it would be delivered again.
   func expire(_ lane: Int, _ offset: UInt64, into out: inout LabOutbox) {
     guard let entry = lanes[lane].entry(at: offset) else { return }
     switch lanes[lane].entries[entry].state {
@@ -55,7 +55,9 @@ extension BrokerMachine {
       delete(lane, entry, for: loser, into: &out)
     case .leased:
       lanes[lane].entries[entry].isOverdue = true
-    case .processed, .acknowledging, .parking, .retiring, .exhausted:
+    case .processed:
+      if deployment.rules > .release5 { lanes[lane].entries[entry].isOverdue = true }
+    case .acknowledging, .parking, .retiring, .exhausted:
       break
     }
   }

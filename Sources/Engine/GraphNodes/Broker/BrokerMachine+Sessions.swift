@@ -25,10 +25,10 @@ extension BrokerMachine {
   }
 
   /// A lease of the job ran out: its partitions go to the next session, which begins at the last commit.
-  func endSession(of consumer: NodeID) {
+  func endSession(of consumer: NodeID, into out: inout LabOutbox) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     consumerStates[position].hasLapsed = true
-    rewind(consumer)
+    rewind(consumer, into: &out)
   }
 
   /// The job comes up, at its last checkpoint. What it had in hand was an attempt.
@@ -42,7 +42,7 @@ extension BrokerMachine {
     consumerStates[position].session = session
     consumerStates[position].busy = 0
     consumerStates[position].hasLapsed = false
-    rewind(consumer)
+    rewind(consumer, into: &out)
     for lane in lanes.indices where lanes[lane].group == consumer {
       for entry in lanes[lane].all(.held) {
         guard case .leased(let number, _, true) = lanes[lane].entries[entry].state else { continue }
@@ -54,11 +54,14 @@ extension BrokerMachine {
   }
 
   /// What was processed without being committed comes again; that was no failed attempt.
-  private func rewind(_ consumer: NodeID) {
+  private func rewind(_ consumer: NodeID, into out: inout LabOutbox) {
     for lane in lanes.indices where lanes[lane].group == consumer {
       for entry in lanes[lane].all(.processed) {
         lanes[lane].set(entry, to: .ready)
         lanes[lane].entries[entry].deliveries -= 1
+        if lanes[lane].entries[entry].isOverdue, deployment.rules > .release5 {
+          delete(lane, entry, for: consumer, into: &out)
+        }
       }
     }
   }

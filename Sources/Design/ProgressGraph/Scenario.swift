@@ -32,6 +32,8 @@ public struct Fault: Hashable, Sendable {
   public var nth: Int
   /// Of a crash, pause, outage or slowness of a node: the one instance that it takes, from 1. Nil for all.
   public var instance: Int?
+  /// `jitter: shortest`: once it has begun, every backoff of the run is as short as `Backoff.shortestWait`.
+  public var shortensBackoffs = false
   /// The fault as it stands in the file or on the command line, in flow style.
   public var text: String
   /// The same key by key, which can be compared between two designs; empty for a fault that nobody wrote.
@@ -48,7 +50,7 @@ public struct Fault: Hashable, Sendable {
   public static func == (left: Fault, right: Fault) -> Bool {
     (left.kind, left.point, left.nth, left.instance, left.text) == (
       right.kind, right.point, right.nth, right.instance, right.text
-    )
+    ) && left.shortensBackoffs == right.shortensBackoffs
   }
 
   public func hash(into hasher: inout Hasher) {

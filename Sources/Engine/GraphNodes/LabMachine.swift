@@ -199,6 +199,12 @@ extension LabMachine: Machine {
     return if case .broker(let timer) = timer { timer.role } else { .housekeeping }
   }
 
+  public func shortestBackoff(of timer: LabTimer) -> SimDuration? {
+    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.shortestBackoff(of: timer) }
+    guard case .broker(.lease(let lease)) = timer, case .broker(let broker) = self else { return nil }
+    return broker.shared.shortestBackoff(ofLease: lease)
+  }
+
   public func pacing(of timer: LabTimer) -> Pacing {
     if case .node(let timer) = timer, case .node(let node) = self { return node.shared.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {

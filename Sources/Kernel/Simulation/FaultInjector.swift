@@ -26,6 +26,8 @@ public struct FaultInjector<M: Machine>: Sendable {
   /// Whether an observation can still trigger a fault; `watchesMessages`: whether a fault can still affect a message.
   private(set) var watchesWork = false
   private(set) var watchesMessages = false
+  /// True once a fault with `shortensBackoffs` has begun.
+  private(set) var shortensBackoffs = false
   /// The start and end of each fault that has begun.
   private var spans: [(begun: SimInstant, end: SimInstant)] = []
 
@@ -69,6 +71,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   mutating func noteInjection(of fault: Int, at now: SimInstant) {
     guard entries[fault].injectedAt == nil else { return }
     entries[fault].injectedAt = now
+    if entries[fault].fault.shortensBackoffs { shortensBackoffs = true }
     spans.append((now, now + (entries[fault].fault.injections.last?.delay ?? .zero)))
     reviewWatches()
   }

@@ -41,6 +41,8 @@ public struct PlannedFault<M: Machine>: Sendable {
   public var trigger: Trigger
   /// In order. Empty for a message fault and a hold.
   public var injections: [Injection]
+  /// As `Fault.shortensBackoffs`.
+  public var shortensBackoffs = false
 
   public init(_ trigger: Trigger, _ injections: [Injection] = []) {
     self.trigger = trigger

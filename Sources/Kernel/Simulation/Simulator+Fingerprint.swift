@@ -45,6 +45,7 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(left.microseconds.asWord)
     }
     for machine in draining { fingerprinter.feed(machine) }
+    if injector.shortensBackoffs { fingerprinter.feed(true) }
   }
 
   private func feed(_ clock: BackgroundClock<Content>, into fingerprinter: inout Fingerprinter) {

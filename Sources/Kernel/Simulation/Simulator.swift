@@ -91,7 +91,9 @@ public struct Simulator<M: Machine>: Sendable {
   /// How many choices machines have left open so far.
   public private(set) var choiceCount = 0
   /// The step that last armed a timer of random length, other than a background timer.
-  private(set) var lastRandomTimer = 0
+  public private(set) var lastRandomTimer = 0
+  /// False while the run is the same as without `PlannedFault.shortensBackoffs`.
+  public private(set) var hasShortenedBackoff = false
 
   /// What a person wants next, in order: it comes before everything else.
   var decisions: [Decision] = []
@@ -453,10 +455,24 @@ extension Simulator {
   @inline(__always)
   private mutating func armed(_ timer: TimerRequest<M>, as id: TimerID) {
     count(timer.purpose, 1)
-    if timer.purpose != .background, timer.range.isRandom { lastRandomTimer = steps }
-    let wait = paced(timers.draw(timer.range), timer, of: id.machine)
+    var drawn = timers.draw(timer.range)
+    if timer.purpose != .background, timer.range.isRandom {
+      lastRandomTimer = steps
+      if injector.shortensBackoffs { shorten(&drawn, of: timer, at: id.machine) }
+    }
+    let wait = paced(drawn, timer, of: id.machine)
     if hasOpenHolds, isHeld(id, for: wait) { return }
     schedule(.fire(id), at: now + wait, timer.purpose)
+  }
+
+  @inline(never)
+  private mutating func shorten(_ wait: inout SimDuration, of timer: TimerRequest<M>, at machine: MachineID) {
+    guard case .uniform(let low, _) = timer.range,
+      let shortest = cluster[machine].machine.shortestBackoff(of: timer.timer)
+    else { return }
+    // Time has to pass, also with a jitter of 100%.
+    wait = max(.microseconds(1), low, shortest)
+    hasShortenedBackoff = true
   }
 
   /// A day of attempts every few milliseconds shows no more than its first and its last ones. So polling thins out away

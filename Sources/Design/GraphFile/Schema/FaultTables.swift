@@ -9,7 +9,8 @@ extension StepTables {
   ) -> Variant {
     let details = keyword.points == .required ? needsPoint + (details.map { " " + $0 } ?? "") : details
     let key = Table.Key(keyword.rawValue, shape(of: keyword.target), summary, details: details)
-    return variant(key, keys(of: keyword.points) + modifiers + (keyword.points == .instant ? [] : [nth]))
+    let common = (keyword.has(.unreachable) ? [jitter] : []) + (keyword.points == .instant ? [] : [nth])
+    return variant(key, keys(of: keyword.points) + modifiers + common)
   }
 
   private static func shape(of target: FaultKeyword.Target) -> Shape {
@@ -81,6 +82,8 @@ extension StepTables {
 
   private static let nth = Table.Key(
     "nth", .count(1...1_000_000), "Which occurrence of the message, point or trigger.", default: "`1`")
+  private static let jitter = Table.Key(
+    "jitter", .word("random", "shortest"), "How long every backoff is, once the fault has begun.", default: "`random`")
   private static let lasting = Table.Key("for", .duration, "How long it lasts.", default: "`10s`")
   private static let by = Table.Key("by", .duration, "By how much.", default: "`1s`")
   private static let needsPoint = "It needs a [point](graph-file.md#points)."

@@ -18,6 +18,12 @@ package struct FaultPlanner {
   /// Nil for a fault on a machine that does not exist: an ideal log has no replica to break, a table without a source
   /// no job.
   package func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
+    var planned = planOperations(of: fault)
+    planned?.shortensBackoffs = fault.shortensBackoffs
+    return planned
+  }
+
+  private func planOperations(of fault: Fault) -> PlannedFault<LabMachine>? {
     guard graph.logAlone == nil || fault.hitsOnlyReplicas else { return nil }
     switch fault.kind {
     case .crash(let target, let restart, let disk):

@@ -17,12 +17,16 @@ public struct FaultText: Sendable {
   private func entries(of fault: Fault) -> [NamedFault.Entry] {
     func entry(_ key: String, _ value: String?) -> NamedFault.Entry? { value.map { .init(key, [$0]) } }
     let point = point(of: fault)
+    let jitter = entry("jitter", fault.shortensBackoffs ? "shortest" : nil)
     let rest: [NamedFault.Entry?] =
       switch fault.kind {
       case .crash(_, let restart, let disk):
-        [point, entry("restart", restart?.exact ?? "never"), entry("disk", disk == .keep ? nil : disk.rawValue)]
+        [
+          point, jitter, entry("restart", restart?.exact ?? "never"),
+          entry("disk", disk == .keep ? nil : disk.rawValue),
+        ]
       case .pause(_, let length), .down(_, let length), .partition(_, _, _, let length):
-        [point, entry("for", length.exact)]
+        [point, jitter, entry("for", length.exact)]
       case .slow(_, let amount, let length), .skew(_, let amount, let length):
         [point, entry("by", amount.exact), entry("for", length.exact)]
       case .message(.delay(let delay), _): [entry("by", delay.exact)]

@@ -108,6 +108,18 @@ extension FaultMenu {
       .enumerated().map { offer(base, lasting: $1, variant: tried.count + $0 + 2) }
   }
 
+  /// The same fault with the shortest backoffs, if it is as long as a `rides_out` that covers it. The seed draws one
+  /// length for each backoff, but a real outage meets many requests, and so the unlucky ones too.
+  func withShortestBackoffs(_ offer: FaultSite.Offer) -> FaultSite.Offer? {
+    let kind = offer.fault.kind
+    guard hasJitteredLimit, !offer.fault.shortensBackoffs,
+      deployment.graph.expectations.ridesOut.contains(where: { $0.length == kind.duration && $0.concerns(kind) })
+    else { return nil }
+    var unlucky = offer
+    unlucky.fault.shortensBackoffs = true
+    return self.offer(unlucky, lasting: kind.duration, variant: Rank.unluckyVariants + offer.rank.variant)
+  }
+
   /// Slowness with a short delay is a long outage only by how long it lasts. So each such delay is also tried as a
   /// short fault, or `under: [long_outage]` would hide what it breaks.
   func briefSlowdowns(among tried: [FaultSite.Offer]) -> [FaultSite.Offer] {

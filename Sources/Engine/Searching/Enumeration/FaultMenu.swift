@@ -17,6 +17,8 @@ package final class FaultMenu: Sendable {
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
     package var variant = 0
+    /// The first variant with the shortest backoffs, which rank behind all lengths.
+    static let unluckyVariants = 1 << 20
 
     init(_ kind: Kind, _ subject: Int, _ place: Int = 0, nth: Int = 1) {
       word = kind.rawValue << 60 | UInt64(subject) << 44 | UInt64(place) << 28 | UInt64(min(nth, 1 << 28 - 1))
@@ -42,6 +44,7 @@ package final class FaultMenu: Sendable {
   let shortOutage: SimDuration
   package let longOutage: SimDuration
   let forgetsKeys: Bool
+  let hasJitteredLimit: Bool
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
   private let hasPlatform: Bool
@@ -62,6 +65,7 @@ package final class FaultMenu: Sendable {
     shortOutage = min(limit, sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2)))
     longOutage = min(limit, budgets.beyondAllDeadlines)
     forgetsKeys = budgets.forgetsKeys
+    hasJitteredLimit = graph.hasJitteredLimit
     isWorker = graph.nodeIDs.map { node in
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
         && !graph[node].isManaged

@@ -24,6 +24,8 @@ struct FaultRunner: Sendable {
     var shortLengths: [SimDuration] = []
     /// Those in which the fault led to other decisions than those of the path.
     var deciding = RaceCandidates()
+    /// The versions of the fault that are still to be run with the shortest backoffs.
+    fileprivate var unlucky: [FaultSite.Offer] = []
   }
 
   /// Whether identical rounds of an endless redelivery are skipped.
@@ -91,6 +93,9 @@ struct FaultRunner: Sendable {
       if result.tally.isComplete { _ = attempt(other, from: snapshot, visited, &result, pace: pace) }
     }
     for offer in further { retry(with: offer) }
+    if !result.tally.found.contains(where: \.breaksRidesOut) {
+      for offer in result.unlucky { retry(with: offer) }
+    }
     if setup.deployment.graph.expectations.toleratesByFault || blamesLongOutage(result.tally) {
       for offer in setup.menu.briefSlowdowns(among: [site.offer] + offers + further) { retry(with: offer) }
     }
@@ -138,6 +143,9 @@ struct FaultRunner: Sendable {
     }
     trail.finish(skipsLoops: skipsLoops, pace: pace)
     guard let judged = take(trail.run, [site.offer], &result.tally) else { return [] }
+    if trail.run.simulator.lastRandomTimer > site.action, let offer = setup.menu.withShortestBackoffs(site.offer) {
+      result.unlucky.append(offer)
+    }
     if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
     // The check fails once a counter has left its range, and each further value would bring other races.
     let hasRunAway =

@@ -158,7 +158,9 @@ package struct SearchTally: Sendable {
       holds = run.faults.count { $0.kind.isHold }
       faults = run.faults.count - holds
       cause = run.faults.reduce(.noFault) { max($0, Cause($1.kind)) }
-      implausibility = run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: code) }
+      implausibility = run.faults.reduce(0) {
+        $0 + $1.kind.implausibility(asCauseOf: code) + ($1.shortensBackoffs ? 2 : 0)
+      }
       steps = run.steps
       place = Place(way: run.way, ranks: run.ranks, position: position)
     }

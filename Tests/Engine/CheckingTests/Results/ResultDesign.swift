@@ -42,5 +42,8 @@ struct ResultDesign {
     return Lab.check(loaded, options) { $0.tried < 5_000 ? .goOn : .stop }
   }
 
+  /// Runs a violation again from the texts that its command has.
+  func repeated(_ violation: ViolationReport) throws -> ScenarioReport { try run(violation.faults.texts) }
+
   var verdict: Verdict { check().verdict(failOn: .error) }
 }

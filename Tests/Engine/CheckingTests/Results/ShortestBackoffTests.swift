@@ -1,0 +1,31 @@
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// Method: designs whose retries outlast `rides_out` on average, but not for every request.
+@Suite struct ShortestBackoffTests {
+  @Test(arguments: [("full", false), ("70%", false), ("20%", true), ("30s", true)], [true, false])
+  func `rides_out holds only if the shortest waits last`(row: (jitter: String, holds: Bool), inCall: Bool) throws {
+    // Five waits of 310 s in all.
+    let backoff = "backoff: 10s, jitter: \(row.jitter)"
+    let design = try ResultDesign(
+      ResultDesign.queued(
+        inCall ? "work: durable, do: [{call: pay, key: id, retry: 5, \(backoff)}]" : "do: [{call: pay, key: id}]",
+        queue: inCall ? "" : "max_deliveries: 6, dlq: true, \(backoff)", rest: "expect: {rides_out: {pay: 100s}}"))
+    let violations = try #require(design.check().search).violations.filter(\.breaksRidesOut)
+    #expect(violations.isEmpty == row.holds)
+    for violation in violations { #expect(try design.repeated(violation).violated.contains("rides_out pay 100s")) }
+  }
+
+  @Test(arguments: [1.0, 2, 10, 50], [1, 2, 3, 6, 12, 30])
+  func `under one request in 1,000 waits less with full jitter`(factor: Double, retries: Int) {
+    var backoff = Backoff([.seconds(1)], factor: factor, limit: .seconds(600))
+    backoff.jitter = .full
+    let shortest = (0..<retries).map(backoff.shortestWait).reduce(.zero, +)
+    let ranges = (0..<retries).map { backoff.jitter.range(around: backoff.wait(afterRetries: $0)) }
+    var generator = SeededGenerator(seed: 1)
+    let totals = (0..<20_000).map { _ in ranges.reduce(SimDuration.zero) { $0 + generator.draw($1) } }
+    #expect(totals.count { $0 < shortest } < 20)
+  }
+}

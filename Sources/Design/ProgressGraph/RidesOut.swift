@@ -41,3 +41,17 @@ extension FaultTarget {
     }
   }
 }
+
+extension Expectations {
+  /// The longest `rides_out` that covers the place; nil if none does.
+  public func outageToRideOut(at place: Edge.End) -> SimDuration? {
+    ridesOut.filter { $0.includes(place) }.map(\.length).max()
+  }
+}
+
+extension Graph {
+  /// The longest crash or pause of the node that a check tries. A managed node gets only those that `rides_out` covers.
+  public func longestStop(of node: NodeID) -> SimDuration {
+    self[node].isManaged ? expectations.outageToRideOut(at: .node(node)) ?? .zero : .forever
+  }
+}

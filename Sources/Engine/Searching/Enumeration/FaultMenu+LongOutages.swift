@@ -11,7 +11,8 @@ extension FaultMenu {
   func prolonged(_ short: FaultSite.Offer) -> FaultSite.Offer? {
     var length = longOutage
     switch short.fault.kind {
-    case .pause(.node(let node), _): length = onPlatform(length, of: node)
+    case .pause(.node(let node), _): length = min(onPlatform(length, of: node), deployment.graph.longestStop(of: node))
+    case .crash(.node(let node), _, _): length = min(length, deployment.graph.longestStop(of: node))
     case .message(.delay, .link(let from, let to)):
       length = [from, to].compactMap(\.node).reduce(length, onPlatform)
     case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .deploy, .hold, .redrive: break
@@ -44,7 +45,7 @@ extension FaultMenu {
   /// A clock jump in place of a crash: the node's idempotency keys expire at once, and running work may be killed.
   func skew(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
     guard case .crash(.node(let node), _, _) = crash.fault.kind, crash.fault.instance == nil,
-      deployment.graph[node].dedupWindow != nil, !deployment.graph.isOnPlatform
+      deployment.graph[node].dedupWindow != nil, !deployment.graph[node].isManaged, !deployment.graph.isOnPlatform
     else { return nil }
     let skew = FaultKind.skew(node, by: longOutage, for: .seconds(10))
     return offer(skew, crash.fault.point, crash.fault.nth, crash.rank.with(.skew, variant: 2))
@@ -101,11 +102,17 @@ extension FaultMenu {
     // A prolonged fault leaves these to its short version.
     guard base.fault.kind.isFiniteOutage, !base.isLong || base.shortLength ?? .zero == .zero else { return [] }
     var lengths = expected.ridesOut.filter { $0.concerns(base.fault.kind) }.map(\.length)
-    if expected.toleratesByFault { lengths.append(min(longOutage, FaultCondition.longestShortFault)) }
+    if toleratesByFault { lengths.append(min(longOutage, longestStop(like: base), FaultCondition.longestShortFault)) }
     if case .pause(.node(let node), _) = base.fault.kind { lengths = lengths.map { onPlatform($0, of: node) } }
     let known = ([base] + tried).map(\.fault.kind.duration)
     return lengths.withoutRepeats.filter { !known.contains($0) }
       .enumerated().map { offer(base, lasting: $1, variant: tried.count + $0 + 2) }
+  }
+
+  private func longestStop(like offer: FaultSite.Offer) -> SimDuration {
+    let kind = offer.fault.kind
+    guard [.crash, .pause].contains(kind.keyword), let node = kind.targets.first?.node else { return .forever }
+    return deployment.graph.longestStop(of: node)
   }
 
   /// The same fault with the shortest backoffs, if it is as long as a `rides_out` that covers it. The seed draws one
@@ -167,13 +174,13 @@ extension FaultMenu {
       (offer.rank.variant, offer.isLong, offer.shortLength) = (1, isLong, short)
       offers.append(offer)
     }
-    let hasBoundary =
-      deployment.graph.expectations.toleratesByFault || [link.from, link.to].contains { mustRideOut(end($0).place) }
+    let hasBoundary = toleratesByFault || [link.from, link.to].contains { mustRideOut(end($0).place) }
     // An outage from the start that ends at a boundary may be over before the first message.
     let isNew = !isFirst || hasBoundary
     if isNew, canCut(link) {
       // `short: .zero` skips the shortest duration, because a short partition is the same as a dropped message.
-      add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2, short: .zero)
+      let cut = FaultKind.partition(end(link.from), end(link.to), oneWay: true, for: longOutage)
+      add(cut, .partition, place: 2, short: toleratesByFault ? nil : .zero)
     }
     if kind == .record || kind == .ack, case .channel(let channel) = end(link.to),
       !isFirst && losesStateWithTime(channel) || mustRideOut(.channel(channel))

@@ -13,6 +13,7 @@ package final class FaultMenu: Sendable {
   package struct Rank: Hashable, Comparable, Codable, Sendable {
     enum Kind: UInt64, Sendable {
       case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew, longPause, hold
+      case counterpart
     }
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
@@ -45,6 +46,8 @@ package final class FaultMenu: Sendable {
   package let longOutage: SimDuration
   let forgetsKeys: Bool
   let hasJitteredLimit: Bool
+  /// True if a tolerance has `under`, so that no kind of fault may stand for another.
+  let toleratesByFault: Bool
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
   private let hasPlatform: Bool
@@ -65,6 +68,7 @@ package final class FaultMenu: Sendable {
     shortOutage = min(limit, sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2)))
     longOutage = min(limit, budgets.beyondAllDeadlines)
     forgetsKeys = budgets.forgetsKeys
+    toleratesByFault = graph.expectations.toleratesByFault
     hasJitteredLimit = graph.hasJitteredLimit
     isWorker = graph.nodeIDs.map { node in
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
@@ -106,7 +110,8 @@ package final class FaultMenu: Sendable {
       case .at: preconditionFailure("an instant is no point of a node's work")
       }
     let node = node(of: site)
-    guard isWorker[node.index] else { return [] }
+    guard canStop(node) else { return [] }
+    let longest = graph.longestStop(of: node)
     let rank =
       switch site {
       case .work: place == 0 ? 0 : 3 * graph.steps.count + 1
@@ -120,16 +125,20 @@ package final class FaultMenu: Sendable {
       restart = min(longOutage, sayable(timeout * 2))
     }
     let order = nth + (instance ?? 0) << 22
-    let crash = FaultKind.crash(.node(node), restart: restart, disk: .keep)
+    let crash = FaultKind.crash(.node(node), restart: min(restart, longest), disk: .keep)
     var offers = [offer(crash, point, nth, .init(.crash, node.index, rank, nth: order), instance: instance)]
-    if hasPause {
-      let pause = withinRuntime(pause, of: node)
+    if hasPause || toleratesByFault {
+      let pause = withinRuntime(min(pause, longest), of: node)
       offers.append(
         offer(
           .pause(.node(node), for: pause), point, nth, .init(.pause, node.index, rank, nth: order), instance: instance))
     }
     return offers
   }
+
+  private func canStop(_ node: NodeID) -> Bool { isWorker[node.index] || mustRideOut(.node(node)) }
+
+  private func briefCrash(of node: NodeID) -> SimDuration { min(.seconds(1), graph.longestStop(of: node)) }
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
   private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
@@ -156,13 +165,14 @@ package final class FaultMenu: Sendable {
 
   /// Nodes as the timers that trigger them go off first: a crash then makes them miss one.
   func crashesAtFirings() -> [FaultSite.Offer] {
-    TimerSchedule(graph, load: .single).firings.filter { isWorker[$0.firing.node.index] }.enumerated()
-      .map { number, due in
+    TimerSchedule(graph, load: .single).firings.filter { canStop($0.firing.node) }.enumerated()
+      .flatMap { number, due in
         let node = due.firing.node
         let instant = SimInstant.start + sayable(due.instant - .start)
-        return offer(
-          .crash(.node(node), restart: .seconds(1), disk: .keep), .at(instant), 1,
+        let crash = offer(
+          .crash(.node(node), restart: briefCrash(of: node), disk: .keep), .at(instant), 1,
           .init(.crash, node.index, 3 * graph.steps.count + 2, nth: number + 1))
+        return [crash] + outages(besideCrashAtFiring: crash, of: node)
       }
   }
 
@@ -176,12 +186,12 @@ package final class FaultMenu: Sendable {
   /// Crashes of a stream job or table around a checkpoint: with everything since the last one still to lose, and with
   /// the news of it still on its way. No step lies there.
   func faults(atCheckpointOf node: NodeID, _ instant: SimInstant, nth: Int) -> [FaultSite.Offer] {
-    guard !graph[node].isManaged else { return [] }
+    guard graph.longestStop(of: node) > .zero else { return [] }
     let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.channel(ChannelID($0)) }
     return [instant + .milliseconds(-1), instant].enumerated().map { position, moment in
       let sayable = SimInstant.start + sayable(moment - .start)
       return offer(
-        .crash(table ?? .node(node), restart: .seconds(1), disk: .keep), .at(max(.start, sayable)), 1,
+        .crash(table ?? .node(node), restart: briefCrash(of: node), disk: .keep), .at(max(.start, sayable)), 1,
         .init(.checkpointCrash, node.index, position, nth: nth))
     }
   }

@@ -186,7 +186,7 @@ struct FaultWalk: Sendable {
   private mutating func isWorthProlonging(_ site: FaultSite) -> Bool {
     let fault = site.offer.fault
     switch (fault.kind, fault.point) {
-    case (.message(.delay, _), _): return site.message?.carriesWork ?? false
+    case (.message(.delay, _), _): return menu.toleratesByFault || site.message?.carriesWork == true
     // Replicas elect a leader without the one that is away, however long that takes: its first append shows it.
     case (.crash(.logReplica, _, let disk), _), (.crash(.journalReplica, _, let disk), _):
       return disk == .keep && prolongedAt.updateValue(0, forKey: Prolonged(kind: fault.kind, instance: nil)) == nil
@@ -346,9 +346,11 @@ struct FaultWalk: Sendable {
     let isInTime =
       if case .exactly(let latency) = deployment.graph.networkLatency { latency >= .milliseconds(1) } else { false }
     let instant = isInTime ? menu.next(now) : menu.previous(now)
-    let offers = menu.outages(
-      at: instant, beforeMessage: messages[link] ?? 1, kind, of: link, number: number(of: link), isFirst: isFirst
-    ).filter { lastOutage.updateValue(instant, forKey: $0.fault.kind) != instant }
+    let (nth, number) = (messages[link] ?? 1, number(of: link))
+    let all =
+      menu.outages(at: instant, beforeMessage: nth, kind, of: link, number: number, isFirst: isFirst)
+      + menu.counterparts(at: instant, beforeMessage: nth, kind, of: link, number: number)
+    let offers = all.filter { lastOutage.updateValue(instant, forKey: $0.fault.kind) != instant }
     if isInTime { timed += offers.map { ($0, found.occasion, kind) } } else { found.addFromStart(offers) }
   }
 

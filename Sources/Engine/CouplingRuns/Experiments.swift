@@ -75,9 +75,13 @@ struct Experiments {
   /// A fault shifts the random draws, and a retry draws again. So the run is repeated, with more choices forced, until
   /// it takes the branches of the baseline.
   ///
-  /// - Parameter isObserved: false where only the judgement is read.
-  mutating func run(_ fault: Fault, on baseline: Baseline, named name: String, isObserved: Bool = true) -> ObservedRun?
-  {
+  /// - Parameters:
+  ///   - isObserved: false where only the judgement is read.
+  ///   - discard: gets each run that took other branches.
+  mutating func run(
+    _ fault: Fault, on baseline: Baseline, named name: String, isObserved: Bool = true,
+    discard: (ObservedRun) -> Void = { _ in }
+  ) -> ObservedRun? {
     var plan = baseline.run.plan
     plan.name = name
     plan.faults = [fault]
@@ -96,6 +100,7 @@ struct Experiments {
         plan.choices[ordinal] = option
       }
       if plan.choices == run.plan.choices { return run }
+      discard(run)
     }
     return nil
   }

@@ -1,16 +1,15 @@
 import GraphNodes
-package import LabEngine
+import LabEngine
 import Primitives
-package import ProgressGraph
+import ProgressGraph
 import Properties
-package import Results
+import Results
 import Searching
 
 /// Finds the longest outage of a place after which a request is still done (docs/pass.md#riding-out-an-outage).
 ///
-/// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing. Only the
-/// fault search decides `rides_out`.
-private struct LimitSearch {
+/// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing.
+struct LimitSearch {
   /// A moment just before a successful request uses the place.
   private struct Use {
     let place: Edge.End
@@ -43,6 +42,7 @@ private struct LimitSearch {
     var within: RequestOutcome?
   }
 
+  private let runs: JudgedRuns
   private var experiments: Experiments
   private let successes: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
   /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
@@ -51,7 +51,8 @@ private struct LimitSearch {
 
   private var graph: Graph { experiments.deployment.graph }
 
-  init(_ experiments: Experiments) {
+  init(_ experiments: Experiments, runs: JudgedRuns) {
+    self.runs = runs
     self.experiments = experiments
     successes = experiments.baselines.compactMap { baseline in
       let requests = baseline.run.execution.judgement.requests
@@ -101,8 +102,11 @@ private struct LimitSearch {
     var limit: OutageLimit?
     var isCut = false
     for use in (refuses ? uses.filter { $0.start != uses[0].start } : []) + crashes where length > .zero {
-      if let probe = trial(use, for: length), probe.isHarmless || probe.request.result == .refused { continue }
-      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound != .steps else {
+      var longest = length
+      if use.isCrash, case .node(let node) = place { longest = min(length, graph.longestStop(of: node)) }
+      guard longest > .zero else { continue }
+      if let probe = trial(use, for: longest), probe.isHarmless || probe.request.result == .refused { continue }
+      guard let found = climb(ladder.filter { $0 < longest } + [longest], at: use), found.bound != .steps else {
         isCut = true
         continue
       }
@@ -166,31 +170,16 @@ private struct LimitSearch {
   /// Nil if the run was cut.
   private mutating func trial(_ use: Use, for length: SimDuration) -> Trial? {
     let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)), isCrash: use.isCrash)
-    guard let run = experiments.run(fault, on: use.baseline, named: "faults", isObserved: false) else { return nil }
-    let requests = run.execution.judgement.requests.map(\.outcome)
+    let observed = experiments.run(runs.unlucky(fault), on: use.baseline, named: "faults", isObserved: false) {
+      [runs] in
+      _ = runs.judge($0)
+    }
+    guard let observed, let run = runs.judge(observed) else { return nil }
+    let requests = run.requests
     guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
     return Trial(
       length: length, plan: run.plan, request: request,
       isHarmless: use.isStrict ? request == use.usual : request.result == .done)
-  }
-}
-
-extension OutageLimits {
-  package init(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }) {
-    self.init()
-    // Nothing flows to a dead-letter queue without another fault.
-    let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
-    guard let experiments = Experiments(graph, options, pace: pace) else {
-      omitted = places.map(graph.name(of:))
-      return
-    }
-    self = Self(measuring: places, in: experiments)
-  }
-
-  init(measuring places: [Edge.End], in experiments: Experiments) {
-    self.init()
-    var search = LimitSearch(experiments)
-    for place in places { search.add(place, to: &self) }
   }
 }
 

@@ -130,6 +130,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var excused: [ExcusedRun] = []
   /// The mildest run of each.
   public var incidents: [Incident] = []
+  /// Nil if the check ended before it measured them.
+  package var limits: OutageLimits?
   /// Of each run; empty unless the check was asked for them.
   package var harms: [RunHarms] = []
   /// How many random schedules were asked for; their runs are among `runs`.

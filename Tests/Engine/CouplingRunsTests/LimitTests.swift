@@ -4,6 +4,7 @@ import LabTesting
 import Primitives
 import ProgressGraph
 import Results
+import Searching
 import Testing
 import Tracing
 
@@ -60,6 +61,27 @@ import Tracing
     let limits = try limits(try #require(TextFile.read(Repository.path("Graphs/loan-application/durable-wait.yaml"))))
     #expect(limits.measured.map(\.request.result) == [.refused, .done])
     #expect(limits.midRequest.map { "\($0.place) \($0.request.result)" } == ["loan undone", "officer undone"])
+  }
+
+  @Test func `a limit is that of the shortest backoffs`() throws {
+    let pay = try #require(try limits(Self.retrying("jitter: 50%")).measured.last)
+    // Half of 1 + 2 + 4 + 8 s.
+    #expect((.milliseconds(7_100)...SimDuration.milliseconds(7_600)).contains(pay.length))
+  }
+
+  @Test func `the runs for limits are judged`() throws {
+    let text = Self.retrying("jitter: none") + "\nexpect: {rides_out: {pay: 1m}}"
+    let graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    #expect(OutageStudy(of: graph, options) { .goOn }.tally.findings.contains { $0.breaksRidesOut })
+  }
+
+  private static func retrying(_ setting: String) -> String {
+    """
+    nodes:
+      web: {kind: client, do: [{call: shop, key: id}]}
+      shop: {work: durable, do: [{reply: accepted}, {call: pay, key: id, retry: 4, backoff: 1s, \(setting)}]}
+      pay: {do: [{effect: charge, key: id}]}
+    """
   }
 
   @Test func `a search that is stopped names what it left out`() throws {

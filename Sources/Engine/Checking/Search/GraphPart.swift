@@ -50,6 +50,14 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var incidents: [FoundRun<Incident>] = []
   var risks: [FoundRisk] = []
   var harms: [RunHarms] = []
+  /// Only in the slice of the program that has the rest, and only if its search was not cut short.
+  var outages: StudiedOutages?
+}
+
+/// An `OutageStudy`, by names.
+struct StudiedOutages: Equatable, Codable, Sendable {
+  let limits: OutageLimits
+  let found: [FoundViolation]
 }
 
 /// A violation with what decides whether it is the one that is told.

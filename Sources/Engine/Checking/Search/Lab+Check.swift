@@ -128,6 +128,7 @@ extension Lab {
       onFindings?.beforeSearch(report)
     }
     var searched: Set<Sometimes> = []
+    let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
     if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
       (part.search, searched) = search.run(
         share, findings: part.rest?.findings, crew: crew, onFindings: onFindings, progress)
@@ -136,7 +137,6 @@ extension Lab {
       bounded.share = share
       bounded.mostSteps = loaded.evidenceSteps(options)
       var search = WholeSearch(deployment, bounded, crew: crew)
-      let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
       if let onFindings { search.onFindings = { onFindings.receive($0.map(summary.violation)) } }
       // Other options ask for a long search, and the failures of a template are weighed only after it.
       if let earlyStop, options.isUsualSearch, !loaded.isImported {
@@ -145,6 +145,10 @@ extension Lab {
       let result = search.run(progress)
       part.search = summary.slice(of: result)
       searched = result.tally.reached
+    }
+    if share.hasRest, var slice = part.search {
+      summary.addOutages(to: &slice, progress: progress)
+      part.search = slice
     }
     if let coverage = part.search?.coverage {
       reached.formUnion(searched)
@@ -261,11 +265,11 @@ extension SearchCoverage {
 }
 
 extension GraphReport {
-  /// Measures how long an outage of each part the design rides out. No verdict depends on that.
+  /// Sets `limits`, for a report that prints them. Only a check that ended early has not measured them yet.
   public mutating func measureLimits(of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace) {
     // The steps of a template without expectations are guesses.
     guard let graph = loaded.graph, search?.faults ?? 0 > 0, !loaded.searchesForEvidence else { return }
-    limits = OutageLimits(measuring: graph, options, pace: pace)
+    limits = search?.limits ?? OutageLimits(measuring: graph, options, pace: pace)
   }
 
   /// Where an expectation stands in the list: at its end, if only a run that broke it told of it.

@@ -47,7 +47,7 @@ struct SearchSummary {
   }
 
   /// Where representatives were tried, which of many readers shows a failure is an accident: one finding tells all.
-  private func found(in tally: SearchTally, joinedBy symmetry: Symmetry?) -> [FoundViolation] {
+  func found(in tally: SearchTally, joinedBy symmetry: Symmetry?) -> [FoundViolation] {
     let findings = tally.findings
     guard let symmetry else {
       return findings.map {
@@ -103,7 +103,10 @@ struct SearchSummary {
     let races = slices.compactMap(\.races)
     summary.races = races.isEmpty ? nil : races.reduce(into: RaceReport()) { $0.merge($1) }
     let names = Expectation.names(in: graph)
-    let best = Self.best(of: slices.flatMap(\.found))
+    let outages = slices.compactMap(\.outages).first
+    summary.limits = outages?.limits
+    var best = Self.best(of: slices.flatMap(\.found))
+    best += outages?.violations(besides: best) ?? []
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
     summary.harms = slices.flatMap(\.harms)
     summary.incidents = FoundRun.mildest(of: slices.flatMap(\.incidents))

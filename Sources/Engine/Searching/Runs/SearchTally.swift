@@ -215,7 +215,7 @@ package struct SearchTally: Sendable {
   @Boxed private var graph: Graph
   private let toleratesByFault: Bool
 
-  init(_ graph: Graph) {
+  package init(_ graph: Graph) {
     coverage = SearchCoverage(graph)
     _graph = Boxed(wrappedValue: graph)
     toleratesByFault = graph.expectations.toleratesByFault

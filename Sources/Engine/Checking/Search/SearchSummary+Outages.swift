@@ -1,0 +1,39 @@
+import CouplingRuns
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Searching
+
+/// The `OutageStudy` is part of every check, whether or not its limits are printed, because its runs can fail.
+extension SearchSummary {
+  func addOutages(to slice: inout SearchSlice, progress: @escaping ProgressHandler) {
+    let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth
+    // The steps of a template without expectations are guesses.
+    guard let graph = loaded.graph, hasEnded, options.faults > 0, options.onlySites == nil, !loaded.searchesForEvidence
+    else { return }
+    let status = Progress(
+      part: .search, runs: slice.runs, total: slice.runs, states: slice.states.values.count, tried: slice.runs)
+    var isStopped = false
+    let study = OutageStudy(of: graph, options.run) {
+      isStopped = isStopped || progress(status) == .stop
+      return isStopped ? .stop : .goOn
+    }
+    slice.outages = StudiedOutages(limits: study.limits, found: found(in: study.tally, joinedBy: nil))
+    guard isStopped else { return }
+    slice.isComplete = false
+    slice.rounds.leave(.longFaults, because: .limit)
+    slice.omissions.add(.bound)
+  }
+}
+
+extension StudiedOutages {
+  /// Those that the search has missed. For the others, it has the mildest run and the ways that a baseline lists.
+  func violations(besides searched: [ViolationReport]) -> [ViolationReport] {
+    SearchSummary.best(of: found).filter { violation in
+      !searched.contains { known in
+        violation.isSameFailure(as: known) || known.code == violation.code && known.alike.contains(violation.subject)
+      }
+    }
+  }
+}

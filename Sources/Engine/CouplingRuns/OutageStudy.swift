@@ -1,0 +1,42 @@
+import GraphNodes
+package import LabEngine
+import Primitives
+package import ProgressGraph
+package import Results
+package import Searching
+
+/// The outages that a check runs after its search, and what they show.
+package struct OutageStudy {
+  package private(set) var limits = OutageLimits()
+  private let runs: JudgedRuns
+
+  /// Has only the runs that violate an expectation.
+  package var tally: SearchTally { runs.tally }
+
+  package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+    let experiments = Experiments(graph, options, pace: pace)
+    let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
+    runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
+    // Nothing flows to a dead-letter queue without another fault.
+    let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
+    guard let experiments else {
+      limits.omitted = places.map(graph.name(of:))
+      return
+    }
+    var search = LimitSearch(experiments, runs: runs)
+    for place in places { search.add(place, to: &limits) }
+  }
+}
+
+extension OutageLimits {
+  package init(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }) {
+    self = OutageStudy(of: graph, options, pace: pace).limits
+  }
+
+  init(measuring places: [Edge.End], in experiments: Experiments) {
+    self.init()
+    let runs = JudgedRuns(experiments.deployment, seed: experiments.seed, pace: experiments.pace)
+    var search = LimitSearch(experiments, runs: runs)
+    for place in places { search.add(place, to: &self) }
+  }
+}

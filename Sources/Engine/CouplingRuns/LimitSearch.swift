@@ -10,7 +10,7 @@ import Searching
 ///
 /// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing.
 struct LimitSearch {
-  /// A moment just before a successful request uses the place.
+  /// A moment just before a request uses the place.
   private struct Use {
     let place: Edge.End
     let baseline: Experiments.Baseline
@@ -44,7 +44,8 @@ struct LimitSearch {
 
   private let runs: JudgedRuns
   private var experiments: Experiments
-  private let successes: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
+  /// Those on which the request is done, and then those on which the design declines it.
+  private let paths: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
   /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
   private let ladder: [SimDuration]
   private let isCapped: Bool
@@ -54,10 +55,12 @@ struct LimitSearch {
   init(_ experiments: Experiments, runs: JudgedRuns) {
     self.runs = runs
     self.experiments = experiments
-    successes = experiments.baselines.compactMap { baseline in
-      let requests = baseline.run.execution.judgement.requests
-      return requests.allSatisfy { $0.outcome.result == .done } ? requests.first.map { (baseline, $0.outcome) } : nil
+    let intended = experiments.baselines.compactMap { baseline in
+      let requests = baseline.run.execution.judgement.requests.map(\.outcome)
+      let usual = requests.first { $0.result != .done } ?? requests.first
+      return requests.allSatisfy(\.isIntended) ? usual.map { (baseline: baseline, usual: $0) } : nil
     }
+    paths = intended.filter { $0.usual.result == .done } + intended.filter { $0.usual.result != .done }
     let enough = experiments.deployment.graph.outageBeyondAllDeadlines
     let longest = min(enough, experiments.graph.maxOutage ?? .forever)
     isCapped = longest < enough
@@ -65,7 +68,7 @@ struct LimitSearch {
   }
 
   mutating func add(_ place: Edge.End, to limits: inout OutageLimits) {
-    let uses = successes.flatMap { baseline, usual in
+    let uses = paths.flatMap { baseline, usual in
       baseline.starts(at: place, for: .zero).map { Use(place: place, baseline: baseline, start: $0, usual: usual) }
     }
     guard let first = uses.first else { return limits.unused.append(graph.name(of: place)) }
@@ -93,7 +96,7 @@ struct LimitSearch {
     of place: Edge.End, besides first: Limit, uses: [Use], to limits: inout OutageLimits
   ) {
     let refuses = first.shown.request.result == .refused
-    let crashes = successes.flatMap { baseline, usual in
+    let crashes = paths.flatMap { baseline, usual in
       baseline.middlesOfLongWork(at: place).map {
         Use(place: place, baseline: baseline, start: $0, usual: usual, isCrash: true)
       }
@@ -175,11 +178,22 @@ struct LimitSearch {
       _ = runs.judge($0)
     }
     guard let observed, let run = runs.judge(observed) else { return nil }
-    let requests = run.requests
-    guard let request = requests.first(where: { $0.result != .done }) ?? requests.first else { return nil }
+    let harmed = run.requests.first { !$0.isAsGood(as: use.usual) }
+    guard let request = harmed ?? run.requests.first(where: { $0.result != .done }) ?? run.requests.first else {
+      return nil
+    }
     return Trial(
       length: length, plan: run.plan, request: request,
-      isHarmless: use.isStrict ? request == use.usual : request.result == .done)
+      isHarmless: use.isStrict ? request == use.usual : harmed == nil)
+  }
+}
+
+extension RequestOutcome {
+  fileprivate var isIntended: Bool { result == .done || isDeclined && result != .parked && result != .waiting }
+
+  /// A request that is declined anyway must still have its effects undone.
+  fileprivate func isAsGood(as usual: RequestOutcome) -> Bool {
+    result == .done || isDeclined && result == usual.result && usual.undone.allSatisfy(undone.contains)
   }
 }
 

@@ -18,7 +18,7 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   public let isChannel: Bool
   /// Of a channel. It limits an outage only under a backlog, which the one request of these runs does not make.
   public let retention: SimDuration?
-  /// The longest outage that was run, and after which every request was done.
+  /// The longest outage that was run, and after which every request was done, or declined as usual.
   public let length: SimDuration
   public let bound: Bound
   /// The outage just beyond the limit, or else beyond `unnoticed`, or else the longest; and what it did.
@@ -45,14 +45,14 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   }
 }
 
-/// The limits of all nodes and channels that a successful request uses, in the order of the file.
+/// The limits of all nodes and channels that a request uses, in the order of the file.
 public struct OutageLimits: Equatable, Codable, Sendable {
   public var measured: [OutageLimit] = []
   /// A second limit of some of them, where a later outage hurts accepted work and the first limit does not show that.
   public var midRequest: [OutageLimit] = []
   /// The names of those that a budget left out.
   public var omitted: [String] = []
-  /// The names of those that no request uses on its way to `done`.
+  /// The names of those that no request uses on its way to being done or declined.
   public var unused: [String] = []
 
   public init() {}

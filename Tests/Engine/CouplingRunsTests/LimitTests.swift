@@ -69,6 +69,25 @@ import Tracing
     #expect((.milliseconds(7_100)...SimDuration.milliseconds(7_600)).contains(pay.length))
   }
 
+  @Test func `the refund of a declined request has a limit`() throws {
+    let limits = try limits(
+      """
+      channels: {refunds: {kind: queue, lease: 5s, max_deliveries: 2, dlq: true, redrive: billing}}
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id}]}
+        shop:
+          work: durable
+          do: [{reply: accepted}, {effect: charge, key: id, undo: {send: refunds, key: id}}, {call: stock, key: id}]
+        stock: {do: [{choose: {have: [{write: reserved, key: id}], none: [{fail: SoldOut}]}}]}
+        refunder: {trigger: refunds, do: [{call: bank, key: id}]}
+        bank: {do: [{effect: refund, key: id}]}
+      expect: {compensated_by: {charge: refund}}
+      """)
+    let bank = try #require(limits.measured.first { $0.place == "bank" })
+    #expect(bank.request.result == .parked && (.seconds(4)...SimDuration.seconds(6)).contains(bank.length))
+    #expect(limits.unused == [])
+  }
+
   @Test func `the runs for limits are judged`() throws {
     let text = Self.retrying("jitter: none") + "\nexpect: {rides_out: {pay: 1m}}"
     let graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
@@ -112,14 +131,17 @@ import Tracing
         return (report.requests.map(\.result), Set(events.compactMap { $0.subject.map { "\($0)" } }))
       }
       let fault = limit.run.faults[0].text
-      let calm = try run([]).effects
+      let (usual, calm) = try run([])
+      // On a path that the design declines, a harmless outage has that result.
+      let harmless = usual.first { $0 != .done } ?? .done
       let beyond = try run([fault])
       #expect(beyond.results.first { $0 != .done } ?? .done == limit.request.result, "\(fault)\n\(text)")
-      #expect((limit.request.result == .done) == (limit.bound != .result))
+      #expect(limit.bound == .result ? limit.request.result != .done : limit.request.result == harmless)
       #expect(limit.request.result != .done || beyond.effects.isSuperset(of: calm), "\(fault)\n\(text)")
       guard case let length = limit.length.microseconds / 1_000 * 9 / 10, length > 0 else { continue }
       let within = try run([fault.replacing(/\w+\}$/, with: "\(length)ms}")])
-      #expect(Set(within.results) == [.done] && within.effects.isSuperset(of: calm), "\(length)ms of \(fault)\n\(text)")
+      #expect(
+        Set(within.results) == Set(usual) && within.effects.isSuperset(of: calm), "\(length)ms of \(fault)\n\(text)")
     }
     return measured.count
   }

@@ -75,7 +75,7 @@ package struct LimitTable {
   /// The places without a row, and why.
   private var omissions: [String] {
     [
-      (limits.unused, "no successful request uses"), (limits.omitted, "the budget for limits left out"),
+      (limits.unused, "without a fault, no finished request uses"), (limits.omitted, "the budget for limits left out"),
     ].filter { !$0.0.isEmpty }.map { "not measured: \($1) \(abridged($0))" }
   }
 

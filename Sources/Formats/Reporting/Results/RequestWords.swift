@@ -132,7 +132,10 @@ extension OutageLimit {
   var isNegligible: Bool { length < Self.shortestUseful }
 
   var consequence: String {
-    guard request.result == .done else {
+    if bound != .result, request.isDeclined, unnoticed == nil {
+      return bound == .none ? "declined as usual, however late" : "unknown: no longer outage was run"
+    }
+    guard bound != .result else {
       return request.words + (deadLetter.map { "; after a shorter one, \($0.cleanUp)" } ?? "")
     }
     if let unnoticed, unnoticed >= Self.shortestUseful { return "beyond \(unnoticed.roundedDown): \(request.words)" }

@@ -114,11 +114,12 @@ struct Experiments {
     return run.execution.isComplete && run.execution.unstruck.isEmpty ? run : nil
   }
 
-  /// - Parameter plan: that of a baseline, with any faults.
+  /// - Parameter plan: that of a baseline or of `OutageTraffic`, with any faults.
   func reference(to plan: RunPlan) -> RunSpecification {
     var run = RunSpecification(faults: plan.faults.map(FaultText(graph: deployment.graph).named))
     run.choices = plan.choices
-    if graph.usualLoad.count > 1 { run.same = [] }
+    run.same = plan.load.sharedFieldsToName(in: graph)?.map { graph[$0] }
+    if plan.load.count > 1 { run.load = plan.load.written }
     if !plan.load.starts.isEmpty { run.starts = graph.names(ofStarts: plan.load.starts) }
     return run
   }

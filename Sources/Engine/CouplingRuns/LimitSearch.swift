@@ -21,6 +21,8 @@ struct LimitSearch {
     var isStrict = false
     /// True if the node crashes, and so loses the work that it has.
     var isCrash = false
+    /// A load of the file, in place of the one request of the baseline.
+    var load: Load?
   }
 
   /// One outage, and the request that it hurt, or else the first.
@@ -43,6 +45,7 @@ struct LimitSearch {
   }
 
   private let runs: JudgedRuns
+  private let traffic: OutageTraffic
   private var experiments: Experiments
   /// Those on which the request is done, and then those on which the design declines it.
   private let paths: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
@@ -52,7 +55,8 @@ struct LimitSearch {
 
   private var graph: Graph { experiments.deployment.graph }
 
-  init(_ experiments: Experiments, runs: JudgedRuns) {
+  init(_ experiments: Experiments, _ traffic: OutageTraffic, runs: JudgedRuns) {
+    self.traffic = traffic
     self.runs = runs
     self.experiments = experiments
     let intended = experiments.baselines.compactMap { baseline in
@@ -89,6 +93,33 @@ struct LimitSearch {
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
     addMidRequestLimit(of: place, besides: shortest, uses: uses, to: &limits)
+    if traffic.hasSharedLimits { addLimitUnderLoad(at: first, to: &limits) }
+  }
+
+  /// Replaces the limits of the place, which were added last, if accepted work suffers sooner under a load.
+  private mutating func addLimitUnderLoad(at first: Use, to limits: inout OutageLimits) {
+    guard let single = limits.measured.last else { return }
+    func isOwn(_ limit: OutageLimit) -> Bool { limit.place == single.place && limit.isChannel == single.isChannel }
+    let known = limits.all.filter { isOwn($0) && $0.bound == .result && $0.request.isAccepted }
+    var length = known.map(\.length.lessATenth).min() ?? ladder[ladder.count - 1]
+    var shortest: Limit?
+    for moment in traffic.moments(at: first.place) where length > .zero {
+      let use = Use(
+        place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment.load)
+      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound != .steps else { break }
+      guard found.bound == .result else { continue }
+      length = found.length.lessATenth
+      shortest = found
+    }
+    guard let shortest else { return }
+    var limit = report(shortest, of: first.place, showing: shortest.shown)
+    limit.isMidRequest = single.bound == .result && single.length <= limit.length
+    limits.midRequest.removeAll(where: isOwn)
+    if limit.isMidRequest {
+      limits.midRequest.append(limit)
+    } else {
+      limits.measured[limits.measured.count - 1] = limit
+    }
   }
 
   /// A refusal at the first use hides what a later one loses, and a node that is `down` finishes the work that it has.
@@ -173,6 +204,12 @@ struct LimitSearch {
   /// Nil if the run was cut.
   private mutating func trial(_ use: Use, for length: SimDuration) -> Trial? {
     let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)), isCrash: use.isCrash)
+    if let load = use.load {
+      // Some requests of a load are refused in any outage, so only accepted work counts.
+      guard let run = traffic.run(fault, under: load) else { return nil }
+      let owed = run.requests.first(where: \.isOwed)
+      return Trial(length: length, plan: run.plan, request: owed ?? use.usual, isHarmless: owed == nil)
+    }
     let observed = experiments.run(runs.unlucky(fault), on: use.baseline, named: "faults", isObserved: false) {
       [runs] in
       _ = runs.judge($0)

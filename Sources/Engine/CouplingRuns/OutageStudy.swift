@@ -9,21 +9,26 @@ package import Searching
 package struct OutageStudy {
   package private(set) var limits = OutageLimits()
   private let runs: JudgedRuns
+  private let traffic: OutageTraffic
 
   /// Has only the runs that violate an expectation.
   package var tally: SearchTally { runs.tally }
+  /// As `SearchReport.outageGaps`.
+  package var gaps: [String] { traffic.gaps }
 
   package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
     let experiments = Experiments(graph, options, pace: pace)
     let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
     runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
+    traffic = OutageTraffic(in: graph, runs: runs)
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
+    traffic.rideOut(at: places)
     guard let experiments else {
       limits.omitted = places.map(graph.name(of:))
       return
     }
-    var search = LimitSearch(experiments, runs: runs)
+    var search = LimitSearch(experiments, traffic, runs: runs)
     for place in places { search.add(place, to: &limits) }
   }
 }
@@ -36,7 +41,7 @@ extension OutageLimits {
   init(measuring places: [Edge.End], in experiments: Experiments) {
     self.init()
     let runs = JudgedRuns(experiments.deployment, seed: experiments.seed, pace: experiments.pace)
-    var search = LimitSearch(experiments, runs: runs)
+    var search = LimitSearch(experiments, OutageTraffic(in: experiments.graph, runs: runs), runs: runs)
     for place in places { search.add(place, to: &self) }
   }
 }

@@ -103,7 +103,7 @@ extension ViolationReport {
   /// True if one fault in one run has left the work of one request undone, and both describe that.
   fileprivate func isSameLoss(as other: ViolationReport) -> Bool {
     code != other.code && origin?.root == other.origin?.root && faults == other.faults && choices == other.choices
-      && same == other.same && starts == other.starts && seed == other.seed
+      && load == other.load && same == other.same && starts == other.starts && seed == other.seed
   }
 }
 

@@ -132,6 +132,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var incidents: [Incident] = []
   /// Nil if the check ended before it measured them.
   package var limits: OutageLimits?
+  /// What the limits and `rides_out` do not cover, each as a phrase; nil if the limits were not measured.
+  public var outageGaps: [String]?
   /// Of each run; empty unless the check was asked for them.
   package var harms: [RunHarms] = []
   /// How many random schedules were asked for; their runs are among `runs`.
@@ -226,6 +228,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var isEvidence: Bool?
   /// True when the baseline lists it.
   public var isKnown = false
+  /// A load of the file, as `--load` takes it; nil for the usual one.
+  public var load: String?
   /// The fields that the triggers share, where those are not the usual ones. Empty for a single trigger.
   public var same: [String]?
   /// The entry points that take the triggers in turn; nil for the default start.

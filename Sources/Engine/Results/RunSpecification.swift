@@ -7,6 +7,7 @@ public struct RunSpecification: Equatable, Codable, Sendable {
   public var scenario: String?
   public var faults: [NamedFault]
   public var choices = ForcedChoices.none
+  public var load: String?
   public var same: [String]?
   public var starts: [String]?
   public var seed: UInt64?
@@ -25,6 +26,7 @@ public struct RunSpecification: Equatable, Codable, Sendable {
   public init(_ violation: ViolationReport) {
     faults = violation.faults
     choices = violation.choices
+    load = violation.load
     same = violation.same
     starts = violation.starts
     seed = violation.seed

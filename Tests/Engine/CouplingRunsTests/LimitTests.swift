@@ -125,7 +125,7 @@ import Tracing
           read = plan
         }
         var plan = try #require(read, "\(faults)")
-        plan.load = graph.usualLoad(sharingNamed: limit.run.same, starts: limit.run.starts)
+        plan.load = limit.run.load(in: graph)
         let report = Lab.run(loaded, plan, options, isTold: hasOnePath).scenarios[0]
         let events = report.trace.filter { [.did, .wrote].contains($0.verb) && $0.step <= report.recoveryStep ?? .max }
         return (report.requests.map(\.result), Set(events.compactMap { $0.subject.map { "\($0)" } }))

@@ -57,6 +57,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
 /// An `OutageStudy`, by names.
 struct StudiedOutages: Equatable, Codable, Sendable {
   let limits: OutageLimits
+  let gaps: [String]
   let found: [FoundViolation]
 }
 

@@ -86,6 +86,7 @@ extension ViolationReport {
     guard faults != run.faults || choices != run.choices || same != run.same || starts != run.starts else { return }
     faults = run.faults
     choices = run.choices
+    load = run.load
     same = run.same
     starts = run.starts
     steps = witness.steps

@@ -19,7 +19,7 @@ extension SearchSummary {
       isStopped = isStopped || progress(status) == .stop
       return isStopped ? .stop : .goOn
     }
-    slice.outages = StudiedOutages(limits: study.limits, found: found(in: study.tally, joinedBy: nil))
+    slice.outages = StudiedOutages(limits: study.limits, gaps: study.gaps, found: found(in: study.tally, joinedBy: nil))
     guard isStopped else { return }
     slice.isComplete = false
     slice.rounds.leave(.longFaults, because: .limit)

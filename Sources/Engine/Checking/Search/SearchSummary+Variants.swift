@@ -22,8 +22,9 @@ extension SearchSummary {
     guard options.notesWays else { return [] }
     return tally.ways(of: things, in: graph).map { found in
       let finding = found.finding
-      let run = RunSpecification(
+      var run = RunSpecification(
         finding.faults, choices: finding.choices, same: finding.same, starts: finding.starts, in: graph)
+      run.load = finding.load
       let load = load(of: finding) + found.branches.sorted().map { FailureWay.branchPrefix + $0 }
       let variant = finding.mechanism(in: graph).variantName(areSymmetric ? nil : finding.ending(in: graph))
       var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)

@@ -105,6 +105,7 @@ struct SearchSummary {
     let names = Expectation.names(in: graph)
     let outages = slices.compactMap(\.outages).first
     summary.limits = outages?.limits
+    summary.outageGaps = outages?.gaps
     var best = Self.best(of: slices.flatMap(\.found))
     best += outages?.violations(besides: best) ?? []
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
@@ -157,6 +158,7 @@ struct SearchSummary {
     report.mechanism = finding.mechanism(in: graph)
     if options.listsEndings, !report.isDeclared { report.ending = finding.ending(in: graph) }
     report.span = span(of: finding)
+    report.load = finding.load
     report.same = finding.same?.map { graph[$0] }
     if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }
     report.path = finding.path

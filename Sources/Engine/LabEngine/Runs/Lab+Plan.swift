@@ -91,13 +91,14 @@ extension Lab {
     guard let faults = violation.faults.bound(in: deployed),
       var plan = plan(graph, scenario: nil, faults: faults, choices: violation.choices)
     else { return nil }
-    plan.load = graph.usualLoad(sharingNamed: violation.same, starts: violation.starts)
+    plan.load = RunSpecification(violation).load(in: graph)
     return plan
   }
 }
 
 extension RunSpecification {
   package func load(in graph: Graph) -> Load {
+    if let text = self.load, let stated = NamedLoad(written: text, same: same ?? []) { return stated.load(in: graph) }
     var load =
       graph.scenarios.first { $0.name == scenario }?.load ?? graph.usualLoad(sharingNamed: same, starts: starts)
     if isPair == true {

@@ -122,7 +122,7 @@ struct ExpectationJudge {
 
   /// No excuse and no tolerance applies to these: the file has asked for this work in spite of the outage.
   private var unfinishedRequests: [ViolationCause] {
-    requests.filter { $0.outcome.result != .done && $0.outcome.isAccepted && !$0.outcome.isDeclined }.map { group in
+    requests.filter(\.outcome.isOwed).map { group in
       let node = group.outcome.holder.map { evidence.graph[$0].node } ?? evidence.graph.startNode(ofRoot: group.root)
       return .failure(
         CleanFailure(

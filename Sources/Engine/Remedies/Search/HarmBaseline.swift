@@ -68,7 +68,7 @@ final class HarmBaseline {
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
     guard !run.faults.contains(where: \.isHold) else { return nil }
-    let key = [run.faults.texts, run.same, run.starts, [run.choices.text], run.seed.map { ["\($0)"] }]
+    let key = [run.faults.texts, run.same, run.starts, [run.choices.text, run.load ?? ""], run.seed.map { ["\($0)"] }]
     if let known = reruns[key] { return known }
     let inputs = FailingRun(run, in: deployment.graph, options)
     let failures = inputs.plan(on: deployment).flatMap { self.failures(in: $0, seed: inputs.options.seed) }

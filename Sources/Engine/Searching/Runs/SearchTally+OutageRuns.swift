@@ -1,7 +1,7 @@
 import GraphNodes
 package import LabEngine
-import Primitives
-import ProgressGraph
+package import Primitives
+package import ProgressGraph
 package import Properties
 import Simulation
 
@@ -14,9 +14,17 @@ extension SearchTally {
     let ranks = plan.faults.map { _ in FaultMenu.Rank(.outage, 0, nth: runs) }
     let run = Run(
       judgement: judgement, faults: plan.faults, ranks: ranks, steps: execution.simulator.steps, seed: seed,
-      choices: plan.choices, starts: plan.load.starts)
+      choices: plan.choices, starts: plan.load.starts, load: plan.load.count > 1 ? plan.load.written : nil)
     var own = SearchTally(graph)
     own.take(run)
-    merge(own, sharing: graph.usualLoad.count > 1 ? [] : nil)
+    merge(own, sharing: plan.load.sharedFieldsToName(in: graph))
+  }
+}
+
+extension Load {
+  /// The `SearchTally.Finding.same` of a single request, or of a load that the file states.
+  package func sharedFieldsToName(in graph: Graph) -> [NameID]? {
+    if count > 1 { return same.isEmpty ? nil : same }
+    return graph.usualLoad.count > 1 ? [] : nil
   }
 }

@@ -33,6 +33,8 @@ package struct SearchTally: Sendable {
     package var same: [NameID]?
     /// As `Load.starts`.
     package var starts: [Int] = []
+    /// As `ViolationReport.load`.
+    package var load: String?
     /// The actions of a run that no seed and faults lead to: one interleaving, as words of a run file.
     package var path: [String]?
     /// As it was found: a run that was made smaller since has won already.
@@ -114,6 +116,8 @@ package struct SearchTally: Sendable {
     var isUntimed = false
     /// As `Load.starts`.
     var starts: [Int] = []
+    /// As `ViolationReport.load`.
+    var load: String?
     /// How many choices were made before its fault; only set for a run whose later choices are to be varied.
     var choicesBeforeFault = 0
 
@@ -313,6 +317,8 @@ package struct SearchTally: Sendable {
       let anomaly = violation.cause.anomaly
       let thing = Thing(violation.cause)
       if anomaly?.code == .ooo, run.hasNoOrder { continue }
+      // `answers` and `drains` are limits for the scenarios as the file has them, and not for any outage.
+      if anomaly?.code == .overload, run.load != nil { continue }
       if let known = findings.firstIndex(where: { $0.thing == thing }) {
         if !findings[known].expectations.contains(violation.expectation) {
           findings[known].expectations.append(violation.expectation)
@@ -323,7 +329,7 @@ package struct SearchTally: Sendable {
       findings.append(
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
-          seed: run.seed, choices: run.choices, starts: run.starts, path: run.path, standing: standing,
+          seed: run.seed, choices: run.choices, starts: run.starts, load: run.load, path: run.path, standing: standing,
           first: standing.place, expectations: [violation.expectation], conditions: run.rarestCondition.map { [$0] }))
     }
     return findings

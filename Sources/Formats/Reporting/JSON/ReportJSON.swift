@@ -231,6 +231,7 @@ public enum ReportJSON {
       writer.field("skippedSections", 0)
     }
     if let length = search.maxOutage { writer.field("maxOutage", length) }
+    if let gaps = search.outageGaps, !gaps.isEmpty { writer.words("outageGaps", gaps) }
     if search.represented > 0 { writer.field("represented", search.represented) }
     writer.list("omitted", search.omissions.entries) { writer, omitted in
       writer.field("reason", omitted.reason.rawValue)
@@ -245,6 +246,7 @@ public enum ReportJSON {
       if let role = violation.account?.recovery { writer.field("recovery", role.rawValue) }
       if !violation.alike.isEmpty { writer.words("alike", violation.alike) }
       writer.words("faults", violation.faults.texts)
+      if let load = violation.load { writer.field("load", load) }
       if let same = violation.same { writer.words("same", same) }
       if let starts = violation.starts { writer.words("starts", starts) }
       if !violation.choices.isEmpty { writer.field("choices", violation.choices.text) }

@@ -27,6 +27,7 @@ extension JSONWriter {
       writer.field("ridesOutMs", limit.ridesOutMs)
       if !isReached { writer.field("triedMs", Int(limit.length.microseconds / 1_000)) }
       if let unnoticed = limit.unnoticed { writer.field("unnoticedMs", Int(unnoticed.microseconds / 1_000)) }
+      if let load = limit.run.load { writer.field("load", load) }
       writer.field("bound", limit.bound.rawValue)
       writer.fields(of: limit.request)
       writer.field("fault", isReached ? limit.run.faults[0].text : nil)

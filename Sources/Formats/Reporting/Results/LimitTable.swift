@@ -111,6 +111,6 @@ package struct LimitTable {
 }
 
 extension OutageLimit {
-  fileprivate var label: String { clipped(place, to: 30) + (isMidRequest ? " (mid-request)" : "") }
+  fileprivate var label: String { clipped(place, to: 30) + (occasion.map { " (\($0))" } ?? "") }
   fileprivate var sortKey: SimDuration { bound != .result ? .forever : isNegligible ? .zero : length }
 }

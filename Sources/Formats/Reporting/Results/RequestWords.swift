@@ -129,6 +129,9 @@ extension OutageLimit {
   /// An outage that is over while the request is still on the network was not ridden out in any useful sense.
   static var shortestUseful: SimDuration { .milliseconds(10) }
 
+  /// Nil for an outage that begins before a single request uses the place.
+  var occasion: String? { run.load != nil ? "under load" : isMidRequest ? "mid-request" : nil }
+
   var isNegligible: Bool { length < Self.shortestUseful }
 
   var consequence: String {
@@ -152,7 +155,7 @@ extension OutageLimits {
     guard let limit = harmful.min(by: { $0.length < $1.length }) else { return nil }
     let length = limit.isNegligible ? "" : " for over \(limit.length.roundedDown)"
     let work = limit.request.isAccepted ? "accepted work" : "work"
-    let moment = limit.isMidRequest ? " mid-request" : ""
+    let moment = limit.occasion.map { " \($0)" } ?? ""
     return "if \(clipped(limit.place)) is down\(moment)\(length), \(work) \(limit.request.result.predicate)"
   }
 }

@@ -37,6 +37,7 @@ extension GraphReport {
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }
+    gaps += search.outageGaps ?? []
     if let readers = search.readersFromLatest {
       gaps.append("an outage of \(abridged(readers)) before the first commit (`start: latest`)")
     }

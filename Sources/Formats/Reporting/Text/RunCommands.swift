@@ -17,6 +17,7 @@ extension RunSpecification {
   func options(seed usual: UInt64) -> [String] {
     var options = scenario.map { ["--scenario \(quoted($0))"] } ?? faults.texts.map { "--fault \(quoted($0))" }
     if isPair == true { options.append("--load '{count: 2, every: 1ms}'") }
+    if let load { options.append("--load \(quoted(load))") }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
     options += (starts ?? []).map { "--start \(quoted($0))" }
     if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }

@@ -43,7 +43,9 @@ struct ResultDesign {
   }
 
   /// Runs a violation again from the texts that its command has.
-  func repeated(_ violation: ViolationReport) throws -> ScenarioReport { try run(violation.faults.texts) }
+  func repeated(_ violation: ViolationReport) throws -> ScenarioReport {
+    try run(violation.faults.texts, load: violation.load)
+  }
 
   var verdict: Verdict { check().verdict(failOn: .error) }
 }

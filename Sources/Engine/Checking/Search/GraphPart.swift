@@ -50,6 +50,8 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var incidents: [FoundRun<Incident>] = []
   var risks: [FoundRisk] = []
   var harms: [RunHarms] = []
+  /// As `SearchTally.hasOwedWork`; nil for a search by sections.
+  var hasOwedWork: Bool?
   /// Only in the slice of the program that has the rest, and only if its search was not cut short.
   var outages: StudiedOutages?
 }

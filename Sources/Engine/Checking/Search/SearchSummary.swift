@@ -29,7 +29,7 @@ struct SearchSummary {
       found: found(in: result.tally, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
-      risks: risks(in: result.tally), harms: result.tally.harms(in: graph))
+      risks: risks(in: result.tally), harms: result.tally.harms(in: graph), hasOwedWork: result.tally.hasOwedWork)
   }
 
   /// Runs that are told only if a finding about their consumer needs them.
@@ -105,7 +105,7 @@ struct SearchSummary {
     let names = Expectation.names(in: graph)
     let outages = slices.compactMap(\.outages).first
     summary.limits = outages?.limits
-    summary.outageGaps = outages?.gaps
+    summary.outageGaps = outages.map { (summary.isComplete ? emptyPromise(in: slices) : []) + $0.gaps }
     var best = Self.best(of: slices.flatMap(\.found))
     best += outages?.violations(besides: best) ?? []
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))

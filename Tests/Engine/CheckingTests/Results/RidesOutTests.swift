@@ -101,4 +101,16 @@ import Testing
     let report = try ResultDesign(ResultDesign.queued(Self.retrying, rest: "expect: {rides_out: 1h}")).check(faults: 0)
     #expect(report.expectations.last?.name == "rides_out 1h" && report.expectations.last?.notJudged != nil)
   }
+
+  @Test(arguments: [("do: [", true), ("work: durable, do: [{reply: accepted}, ", false)])
+  func `the report says if it asks nothing`(shop: String, asksNothing: Bool) throws {
+    let design = try ResultDesign(
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id}]}
+        shop: {\(shop){effect: charge, key: id}]}
+      expect: {rides_out: 1h}
+      """)
+    #expect(design.check().search?.outageGaps?.contains { $0.contains("asks nothing") } == asksNothing)
+  }
 }

@@ -47,6 +47,24 @@ extension SearchSummary {
     }
   }
 
+  func quietLosses(in tally: SearchTally) -> [FoundRun<Diagnostic>] {
+    // The steps of a template are guesses.
+    guard !loaded.isImported else { return [] }
+    return tally.quietLosses.entries.compactMap { holder, found, standing in
+      guard let node = holder.map({ graph[$0].node }) ?? graph.workflow.start else { return nil }
+      let faults = found.run(in: graph).faults.withoutHolds.texts.joined()
+      let effect = found.value.missing.first.map { "`\(graph[$0])`" } ?? "the work"
+      // Baselines identify a warning by its message, so only the hint names the run.
+      let warning = Diagnostic(
+        code: "HW908", severity: .warning,
+        message: "one short fault loses accepted work at `\(graph[node].name)`, and no expectation forbids that",
+        hint: "after \(faults), \(effect) never happens: retry or park it; if it is optional, list it under "
+          + "`at_most_once` or tolerate `LOST`",
+        span: span(of: node))
+      return FoundRun(key: graph[node].name, standing: standing, value: warning)
+    }
+  }
+
   private func reference<Value>(to found: Sighting<Value>) -> RunSpecification {
     var run = found.run(in: graph)
     run.seed = found.seed == options.run.seed ? nil : found.seed

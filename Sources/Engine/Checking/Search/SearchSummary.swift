@@ -29,7 +29,8 @@ struct SearchSummary {
       found: found(in: result.tally, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
-      risks: risks(in: result.tally), harms: result.tally.harms(in: graph), hasOwedWork: result.tally.hasOwedWork)
+      risks: risks(in: result.tally), harms: result.tally.harms(in: graph), hasOwedWork: result.tally.hasOwedWork,
+      quietLosses: quietLosses(in: result.tally))
   }
 
   /// Runs that are told only if a finding about their consumer needs them.
@@ -130,6 +131,7 @@ struct SearchSummary {
       return count == 0 ? nil : ObservedAnomaly(code: code, count: count)
     }
     report.search = summary
+    report.diagnostics += FoundRun.mildest(of: slices.flatMap { $0.quietLosses ?? [] })
     var coverage = slices[0].coverage
     for slice in slices.dropFirst() { coverage.merge(slice.coverage) }
     report.coverage = coverage.report(graph)
@@ -205,7 +207,7 @@ struct SearchSummary {
   }
 
   /// The node's name. The job behind a table is no node of the file: it goes by the table's.
-  private func span(of node: NodeID) -> SourceSpan {
+  func span(of node: NodeID) -> SourceSpan {
     let sources = loaded.decoded.sources
     let table = deployment.tableJobs.firstIndex(of: node).map { ChannelID($0) }
     return SourceSpan(table.map { sources.span(of: $0) } ?? sources.span(of: node), in: loaded.decoded.source)

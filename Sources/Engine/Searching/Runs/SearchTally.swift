@@ -211,6 +211,8 @@ package struct SearchTally: Sendable {
   var certain: [Int: [TakenBranch?: Set<Thing>]] = [:]
   package private(set) var excused = BestRuns<ExcuseKey, Sighting<ExcusedViolation>>()
   package private(set) var incidents = BestRuns<RunIncident.Key, Sighting<RunIncident>>()
+  /// The results of `QuietLoss`, by their holder.
+  package private(set) var quietLosses = BestRuns<HandlerID?, Sighting<RequestOutcome>>()
   /// Empty unless a tolerance has `under`.
   package private(set) var risks = BestRuns<Risk, Anomaly>()
   /// Empty unless `SearchOptions.notesHarms`.
@@ -268,6 +270,11 @@ package struct SearchTally: Sendable {
     }
     for incident in RunIncident.all(in: run) {
       incidents.keep(Sighting(incident, in: run), for: incident.key, standing)
+    }
+    if standing.faults == 1, standing.cause == .shortFault, run.path == nil {
+      for request in QuietLoss.requests(in: run, of: graph) {
+        quietLosses.keep(Sighting(request, in: run), for: request.holder, standing)
+      }
     }
     guard toleratesByFault else { return }
     for anomaly in run.judgement.anomalies where !anomaly.isExcused || anomaly.tolerance != nil {
@@ -366,6 +373,7 @@ package struct SearchTally: Sendable {
     ways.merge(other.ways) { $0.same = same ?? $0.same }
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
+    quietLosses.merge(other.quietLosses) { $0.same = same ?? $0.same }
     repeats.merge(other.repeats) { $0.same = same ?? $0.same }
     risks.merge(other.risks) { _ in }
     for var sighting in other.harms {

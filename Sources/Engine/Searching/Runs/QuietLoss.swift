@@ -1,0 +1,31 @@
+import Primitives
+import ProgressGraph
+import Properties
+
+/// Finds accepted work that one short fault loses, although the run breaks no expectation.
+enum QuietLoss {
+  static func requests(in run: SearchTally.Run, of graph: Graph) -> [RequestOutcome] {
+    let lost = run.judgement.requests.filter { group in
+      let request = group.outcome
+      return request.isOwed && (request.result == .lost || request.result == .partial && request.circumstance == nil)
+    }
+    guard !lost.isEmpty, run.judgement.expectations.allSatisfy(\.holds), !graph.declares(.lost) else { return [] }
+    let conditions = FaultCondition.all(of: run.faults.map(\.kind))
+    let tolerances = graph.expectations.tolerate.filter { $0.applies(under: conditions) }
+    return lost.filter { group in
+      let codes: [AnomalyCode] = group.outcome.result == .lost ? [.lost] : [.lost, .partial, .saga]
+      let isAccepted = run.judgement.anomalies.contains {
+        $0.root == group.root && codes.contains($0.code) && ($0.tolerance != nil || graph.declares($0.code))
+      }
+      // An ignored error leaves no anomaly that a tolerance could mark.
+      let subjects = tolerances.filter { codes.contains(where: $0.covers) }.map(\.subject)
+      return !isAccepted && !covers(subjects, group.outcome, in: graph)
+    }.map(\.outcome)
+  }
+
+  private static func covers(_ subjects: [NameID?], _ request: RequestOutcome, in graph: Graph) -> Bool {
+    if !request.missing.isEmpty, request.missing.allSatisfy({ subjects.contains($0) }) { return true }
+    let places = request.holder.map { [graph[graph[$0].node].name] + graph[$0].channels.map { graph[$0].name } } ?? []
+    return subjects.contains { subject in subject.map { places.contains(graph[$0]) } ?? true }
+  }
+}

@@ -226,6 +226,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var isDeclared: Bool
   /// True where it only shows a finding, whose grade counts in its place.
   public var isEvidence: Bool?
+  /// True if only a run for the limits, or one under a load, shows it.
+  package var needsOutageStudy: Bool?
   /// True when the baseline lists it.
   public var isKnown = false
   /// A load of the file, as `--load` takes it; nil for the usual one.

@@ -34,6 +34,8 @@ public struct CheckOptions: Equatable, Sendable {
   package var listsEndings = true
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
+  /// Whether the search is followed by an `OutageStudy`.
+  package var studiesOutages = true
   /// The search begins with the faults at these sites.
   package var firstSites: Set<NamedFault.Site> = []
   /// Whether the report has `SearchReport.harms`.

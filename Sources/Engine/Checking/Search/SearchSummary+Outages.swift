@@ -10,7 +10,7 @@ extension SearchSummary {
   func addOutages(to slice: inout SearchSlice, progress: @escaping ProgressHandler) {
     let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth
     // The steps of a template without expectations are guesses.
-    guard let graph = loaded.graph, hasEnded, options.faults > 0, options.onlySites == nil, !loaded.searchesForEvidence
+    guard let graph = loaded.graph, hasEnded, options.faults > 0, options.studiesOutages, !loaded.searchesForEvidence
     else { return }
     let status = Progress(
       part: .search, runs: slice.runs, total: slice.runs, states: slice.states.values.count, tried: slice.runs)
@@ -41,6 +41,10 @@ extension StudiedOutages {
       !searched.contains { known in
         violation.isSameFailure(as: known) || known.code == violation.code && known.alike.contains(violation.subject)
       }
+    }.map { violation in
+      var marked = violation
+      marked.needsOutageStudy = true
+      return marked
     }
   }
 }

@@ -62,6 +62,8 @@ final class CheckGoal: Goal {
   private var lintReports: [YamlText.Key: GraphReport] = [:]
   /// The texts of the edited designs whose quick check took too long. For look-up only.
   private var abandoned: Set<YamlText.Key> = []
+  /// True once a full check has had a failure that no fault of its search shows.
+  private var needsOutageStudy = false
 
   /// The number of actions from which a scenario costs more than the rest of a quick check.
   private static let longScenario = 20_000
@@ -154,6 +156,7 @@ final class CheckGoal: Goal {
   private func quickCheck(for draft: Draft?) -> QuickCheck {
     var options = options(for: draft)
     options.onlySites = witnesses
+    options.studiesOutages = needsOutageStudy
     options.omittedScenarios.formUnion(deferred)
     return QuickCheck(options: options, request: request) { [runs, pace] in pace(runs) }
   }
@@ -194,7 +197,9 @@ final class CheckGoal: Goal {
   func learn(from report: GraphReport) -> Bool {
     let violations = (report.search?.violations ?? []).filter(criteria.concerns)
     let sites = (violations.flatMap(\.faults) + harms(in: report).flatMap(\.faults)).compactMap(\.site)
-    let hasNewFault = !witnesses.isSuperset(of: sites)
+    let hasNewStudy = !needsOutageStudy && violations.contains { $0.needsOutageStudy == true }
+    if hasNewStudy { needsOutageStudy = true }
+    let hasNewFault = hasNewStudy || !witnesses.isSuperset(of: sites)
     guard hasNewFault || !deferred.isEmpty else { return false }
     witnesses.formUnion(sites)
     // Without a new fault, only an omitted scenario can explain why the full check found more.

@@ -160,13 +160,14 @@ extension Graph {
   }
 
   /// True if jitter decides how soon some step or reader runs out of attempts.
-  public var hasJitteredLimit: Bool {
-    let inSteps = stepIDs.contains { step in
-      let policy = policy(of: step)
-      let isLimited = limitedRetries(of: step) ?? 0 > 0 || policy.budget != nil || policy.breaker != nil
-      return isLimited && policy.jitter != .share(0)
+  public var hasJitteredLimit: Bool { limitingJitters.contains { $0 != .share(0) } }
+
+  /// The jitter of each step and reader that can run out of attempts.
+  public var limitingJitters: [Jitter] {
+    let limited = stepIDs.filter { step in
+      limitedRetries(of: step) ?? 0 > 0 || policy(of: step).budget != nil || policy(of: step).breaker != nil
     }
-    return inSteps || handlers.flatMap(\.readers).compactMap(\.backoff).contains { $0.jitter != .share(0) }
+    return limited.map { policy(of: $0).jitter } + handlers.flatMap(\.readers).compactMap(\.backoff?.jitter)
   }
 
   private func isInDurableNode(_ step: StepID) -> Bool { self[self[self[step].handler].node].work == .durable }

@@ -14,7 +14,10 @@ package struct OutageStudy {
   /// Has only the runs that violate an expectation.
   package var tally: SearchTally { runs.tally }
   /// As `SearchReport.outageGaps`.
-  package var gaps: [String] { traffic.gaps }
+  package var gaps: [String] {
+    guard runs.deployment.graph.limitingJitters.contains(.full) else { return traffic.gaps }
+    return traffic.gaps + ["outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait"]
+  }
 
   package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
     let experiments = Experiments(graph, options, pace: pace)

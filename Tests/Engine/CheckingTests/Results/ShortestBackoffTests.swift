@@ -28,4 +28,11 @@ import Testing
     let totals = (0..<20_000).map { _ in ranges.reduce(SimDuration.zero) { $0 + generator.draw($1) } }
     #expect(totals.count { $0 < shortest } < 20)
   }
+
+  @Test func `many retries with full jitter ride out an outage, with a reservation`() throws {
+    let worker = "work: durable, do: [{call: pay, key: id, retry: 30, backoff: 10s, max_backoff: 1m, jitter: full}]"
+    let report = try ResultDesign(ResultDesign.queued(worker, rest: "expect: {rides_out: {pay: 2m}}")).check()
+    #expect(report.verdict(failOn: .error) == .pass)
+    #expect(report.search?.outageGaps?.contains { $0.contains("`jitter: full`") } == true)
+  }
 }

@@ -37,6 +37,10 @@ struct RandomRun {
     if text.contains("retention: 1d"), generator.next(below: 4) == 0 {
       faults = [try GraphReader.decodeFault("{crash: n1, at: 0s, restart: 25h}", in: graph).get()]
     }
+    if generator.next(below: 8) == 0, faults.first?.kind.keyword.has(.unreachable) == true {
+      faults[0].shortensBackoffs = true
+      faults[0].text = FaultText(graph: deployment.graph).text(of: faults[0])
+    }
     self.seed = seed
     self.text = text
     self.loaded = loaded

@@ -30,7 +30,7 @@ public enum RuleBook {
   private static let work: [any Rule.Type] = [
     DualWrite.self, UnprotectedWork.self, KeyPerAttempt.self, BlindRetry.self, RemoteEffectInTransaction.self,
     IdempotentAndForgotten.self, ShortMemory.self, CoarseKey.self, ReturningBatch.self, SecondRecord.self,
-    RacingWrite.self, ShortLock.self,
+    RacingWrite.self, ShortLock.self, SharedItemKey.self,
   ]
   private static let coupling: [any Rule.Type] = [
     DeepChain.self, WaitingInACircle.self, ImpatientCaller.self, RetryStorm.self, UnboundedRetry.self,

@@ -15,7 +15,7 @@ import Testing
     "HW401": "accounts", "HW402": "shop", "HW106": "30s", "HW303": "30s", "HW304": "2",
     "HW102": "before", "HW103": "orders", "HW104": "true", "HW105": "1", "HW107": "cron 1h", "HW109": "reply: thanks",
     "HW201": "write: order", "HW202": "effect: charge", "HW203": "uuid", "HW204": "call: bank",
-    "HW205": "effect: charge", "HW207": "idempotent", "HW208": "5m", "HW209": "customer_id",
+    "HW205": "effect: charge", "HW207": "idempotent", "HW208": "5m", "HW209": "customer_id", "HW214": "order_id",
     "HW305": "forever", "HW307": "call: crm",
     "HW308": "orders", "HW309": "orders", "HW403": "effect: hotel_booked", "HW404": "call: hotel.cancel",
     "HW405": "{call: hotel.cancel}", "HW406": "publish: notes", "HW407": "wait: approval", "HW501": "changes",

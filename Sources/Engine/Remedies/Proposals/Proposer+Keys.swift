@@ -49,9 +49,9 @@ extension Proposer {
     }
     // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
     let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
-    let value = YamlValue.string(countingField(at: id).map { graph[$0] } ?? field)
+    let value = YamlValue.string(neededKey(at: id).map { graph[$0] } ?? field)
     var change = Change(.key, subject(of: steps[0]), steps.map { .set(graph.part($0), "key", value) })
-    if let shared = countingField(at: id) {
+    if let shared = countingField(at: id), graph.itemField(shared) == nil {
       change.assumption =
         "requests with one `\(clipped(graph[shared]))` are the same work, and the second may be dropped"
     } else if case .effect = graph[id].verb {
@@ -64,11 +64,36 @@ extension Proposer {
     graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
   }
 
+  /// The field by which the step's work is counted, or else that of the innermost item around it.
+  func neededKey(at step: StepID) -> NameID? {
+    countingField(at: step) ?? graph.itemSteps(around: step).first.flatMap { graph[$0].itemField }
+  }
+
+  /// Proposals to give an `each` or a loop a `by`, and to make that the key of its keyed steps.
+  private var itemKeys: [Proposal] {
+    steps.filter { graph[$0].verb.iterations ?? 1 > 1 && graph[$0].itemField == nil }.compactMap { group in
+      let keyed = index.steps(of: graph[group].handler).filter { step in
+        let verb = graph[step].verb
+        let deduplicates = verb.key != nil && verb.version == nil && [.effect, .call].contains(verb.category)
+        return deduplicates && countingField(at: step) == nil && graph.nesting(of: step).contains(group)
+      }
+      let noun = graph[group].verb.forks ? "item" : "turn"
+      let names = (1...).lazy.map { $0 == 1 ? "\(noun)_id" : "\(noun)\($0)_id" }
+      guard let first = keyed.first, let field = names.first(where: { index.name(spelled: $0) == nil }) else {
+        return nil
+      }
+      let keys = keyed.map { Change.Operation.set(graph.part($0), "key", .string(field)) }
+      var change = Change(.key, subject(of: first), [.set(graph.part(group), "by", .string(field))] + keys)
+      change.assumption = "each \(noun) is work of its own, and has an id that a retry keeps"
+      return [change]
+    }
+  }
+
   private func keys(_ field: String, for steps: [StepID]) -> Proposal {
     // Keep an idempotency key on a checked row's field: triggers share it on purpose, as they request the same work.
     let guarded = graph.steps.filter { $0.readsRow && $0.row?.branches.isEmpty == false }.compactMap(\.row?.field)
     return steps.filter { id in
-      guard countingField(at: id) == nil, let key = graph[id].verb.key else { return true }
+      guard neededKey(at: id) == nil, let key = graph[id].verb.key else { return true }
       return !namesOneTrigger(key) && !guarded.contains(key)
     }.map { key(field, on: $0) }
   }
@@ -77,7 +102,7 @@ extension Proposer {
   var keys: [Proposal] {
     let effects = steps.filter { graph[$0].effect != nil }
     let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
-    return keyFields.flatMap { [keys($0, for: effects), keys($0, for: effects + calls.map(\.step) + sent)] }
+    return keyFields.flatMap { [keys($0, for: effects), keys($0, for: effects + calls.map(\.step) + sent)] } + itemKeys
   }
 
   var providerKeys: [Proposal] {
@@ -114,7 +139,7 @@ extension Proposer {
           .map { self.key(field, on: $0) }
         if graph[node].kind == .external { return requests + [acceptingKeys(node)] }
         // Do not key a step in a loop: with one idempotency key for all iterations, only the first would take effect.
-        if verb.output == nil, graph.mostExecutions(of: id) == 1 { return [key] }
+        if verb.output == nil, graph.mostExecutions(of: id) == 1 || neededKey(at: id) != nil { return [key] }
         let idempotent =
           graph[node].work == .none
           ? Proposer(draft, index, about: [], suspects: [node]).work(.idempotent, .idempotent) : []
@@ -126,7 +151,7 @@ extension Proposer {
   /// Counts an effect by its own key, where only a row that decides nothing has made `once` count it by another field.
   private func counting(at id: StepID) -> Change? {
     guard let effect = graph[id].verb.ownEffect, let field = countingField(at: id), let key = graph[id].verb.key,
-      key != field, !graph.isFresh(key),
+      key != field, !graph.isFresh(key), graph.itemField(field) == nil,
       !graph.steps.contains(where: { $0.row?.field == field && ($0.readsRow || $0.row?.states != nil) }),
       let position = draft.text[["expect", "once"]]?.elements?.firstIndex(where: { $0.text == graph[effect] })
     else { return nil }

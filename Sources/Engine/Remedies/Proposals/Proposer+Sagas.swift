@@ -104,7 +104,8 @@ extension Proposer {
   }
 
   private func field(of id: StepID) -> String {
-    graph[id].verb.key.flatMap { graph.isFresh($0) ? nil : graph[$0] } ?? identity
+    let stableKey = graph[id].verb.key.flatMap { graph.isFresh($0) ? nil : $0 }
+    return (stableKey ?? graph.itemField(neededKey(at: id))?.name).map { graph[$0] } ?? identity
   }
 
   private func effects(of handler: HandlerID) -> [StepID] {

@@ -59,7 +59,7 @@ public struct Protections: Sendable {
   }
 
   private func ofCall(_ step: StepID, _ call: Call, at node: Node) -> Protection {
-    let hasStableKey = call.key.map(graph.isFresh) == false
+    let hasStableKey = call.key.map { isStable($0, at: step) } ?? false
     if hasStableKey, graph[call.target].acceptsKeys { return [.key, .providerKey] }
     // A call to an external without steps is itself the effect, and only a provider's key prevents a second one.
     if graph[call.handler].steps.isEmpty { return [] }
@@ -80,7 +80,7 @@ public struct Protections: Sendable {
   private func ofWrite(_ step: StepID, at node: Node) -> Protection {
     let verb = graph[step].verb
     var protection: Protection = isInInbox(step) ? .inbox : []
-    if verb.version != nil, verb.key.map(graph.isFresh) != true { protection.insert(.version) }
+    if verb.version != nil, verb.key.map({ isStable($0, at: step) }) ?? true { protection.insert(.version) }
     if node.kind == .stream {
       // The key of a stream job's state only names the row.
       if node.state == .rewound { protection.insert(.checkpoint) }
@@ -97,9 +97,13 @@ public struct Protections: Sendable {
 
   /// The step's own key replaces the id of the request, even if it is new in each attempt.
   private func byKey(_ step: StepID, at node: Node) -> Protection {
-    if let key = graph[step].verb.key { return graph.isFresh(key) ? [] : .key }
+    if let key = graph[step].verb.key { return isStable(key, at: step) ? .key : [] }
     if node.work == .idempotent { return .requestID }
     return node.acceptsKeys ? .providerKey : []
+  }
+
+  private func isStable(_ key: NameID, at step: StepID) -> Bool {
+    !graph.isFresh(key) && !graph.isRenewed(key, around: step)
   }
 
   private func derivesID(of step: StepID, at node: Node) -> Bool {
@@ -124,5 +128,21 @@ extension Graph {
   /// True if every workflow replay runs the step again, because it or an enclosing step has `recorded: false`.
   public func isOutsideJournal(_ step: StepID) -> Bool {
     sequence(first: step) { self[$0].parent }.contains { !self[$0].isRecorded }
+  }
+
+  /// The loops that give this field new values when their handler runs again, because they record no decision.
+  public func loops(renewing field: NameID) -> [StepID] {
+    (itemField(field)?.steps ?? []).flatMap { [$0] + itemSteps(around: $0) }.filter { step in
+      guard case .choose(let choose) = self[step].verb else { return false }
+      if self[self[self[step].handler].node].work == .durable {
+        return choose.isRecorded == false || isOutsideJournal(step)
+      }
+      return choose.isRecorded != true || transaction(around: step) != nil
+    }
+  }
+
+  /// True if the field has another value at this step when the step's own handler runs again.
+  func isRenewed(_ field: NameID, around step: StepID) -> Bool {
+    loops(renewing: field).contains { nesting(of: step).contains($0) }
   }
 }

@@ -31,13 +31,13 @@ public struct RowGuards: Sendable {
         !index.steps(of: handler).contains { index[$0].transaction != nil }
       })
     for handler in graph.handlerIDs {
-      for (read, mark) in rewrites(in: handler) {
+      for (read, mark) in rewrites(in: handler) where hasLastingRow(mark) {
         for step in index.forwardSteps(of: handler) {
           guard let found = protection(of: step, by: read, mark) else { continue }
           protections[step] = max(found, protections[step] ?? found)
         }
       }
-      for claim in index.steps(of: handler).filter(isClaim).prefix(Self.most) {
+      for claim in index.steps(of: handler).filter(isClaim).prefix(Self.most) where hasLastingRow(claim) {
         for step in index.forwardSteps(of: handler) {
           guard let found = protection(of: step, byClaim: claim) else { continue }
           protections[step] = max(found, protections[step] ?? found)
@@ -141,6 +141,11 @@ public struct RowGuards: Sendable {
     guard !graph[one].verb.isOutside, !graph[other].verb.isOutside else { return false }
     guard let transaction = index[one].transaction else { return isOneTransaction(graph[one].handler) }
     return transaction == index[other].transaction
+  }
+
+  /// False if the next attempt uses another row, and so never sees what this step wrote.
+  private func hasLastingRow(_ step: StepID) -> Bool {
+    graph[step].row.map { !graph.isRenewed($0.field, around: step) } ?? false
   }
 
   private func protection(of step: StepID, byClaim claim: StepID) -> Marking? {

@@ -48,4 +48,24 @@ import Testing
     let design = try graph("{each: 2, do: [{effect: charge, key: id}]}", rest: "expect: {once: [{charge: id}]}")
     #expect(count("HW214", in: design) == 0)
   }
+
+  @Test(arguments: [
+    ("work: none", "", false), ("work: none", ", recorded: true", true), ("work: durable", "", true),
+    ("work: durable", ", recorded: false", false),
+  ])
+  func `the key of a turn is stable only if its decision is recorded`(work: String, keys: String, isStable: Bool) throws
+  {
+    let step = "{loop: 2, by: turn, choose: {pay: [{effect: charge, key: turn}], done: []}\(keys)}"
+    let design = try graph(step, node: work)
+    #expect(Protections(GraphIndex(design))[StepID(1)].contains(.key) == isStable)
+    #expect(count("HW203", in: design) == (isStable ? 0 : 1))
+  }
+
+  @Test func `a lock does not make a unique field or that of an item coarse`() throws {
+    let step = "{effect: charge, key: id}"
+    #expect(count("HW209", in: try graph(step, node: "serial: id")) == 1)
+    #expect(count("HW209", in: try graph(step, node: "serial: id", rest: "workflow: {unique: [id]}")) == 0)
+    let pay = "  pay: {serial: part, do: [{effect: charge, key: part}]}"
+    #expect(count("HW209", in: try graph("{each: 2, by: part, do: [{call: pay}]}", rest: pay)) == 0)
+  }
 }

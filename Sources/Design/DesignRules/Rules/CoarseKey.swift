@@ -8,7 +8,7 @@ enum CoarseKey: Rule {
     what: """
       An `effect`, or a `write` without `version`, has a `key` that several triggers share: a field used in `ordered`, \
       `serial` or a scenario's `same`. A field by which `once` counts this effect, or whose row has `found` or \
-      `missing`, is exempt.
+      `missing`, is exempt. So is the field of an item, and one in `unique` that no scenario shares.
       """,
     why: """
       The receiver skips every key that it has seen. If the key is the customer's id, that customer's second order \
@@ -46,6 +46,7 @@ enum CoarseKey: Rule {
     for node in graph.nodes {
       if let field = node.serial { sharedBy[field] = "`\(node.name)` serializes triggers that share it" }
     }
+    for field in graph.workflow.unique + graph.itemFields.map(\.name) { sharedBy[field] = nil }
     for scenario in graph.scenarios {
       for field in scenario.load.same { sharedBy[field] = "scenario `\(scenario.name)` gives it to all triggers" }
     }

@@ -8,7 +8,8 @@ enum KeyPerAttempt: Rule {
     code: "HW203", title: "key made for each attempt", grade: .error,
     what: """
       A step's `key` is `uuid`, `now`, `random`, `attempt`, the call of a generator such as `uuid.uuid4()`, or the \
-      result of an unjournaled `compute` in the same handler. A `version` that is made in this way rejects nothing.
+      result of an unjournaled `compute` in the same handler. A `version` that is made in this way rejects nothing. It \
+      is a warning if the key is the `by` of a loop that can run again, and does not record its decisions.
       """,
     why: """
       An idempotency key tells the receiver that a request is a retry. A key that is generated with each request \
@@ -31,7 +32,7 @@ enum KeyPerAttempt: Rule {
     fix: "take the key from the trigger or from business data, such as the order id",
     references: ["Stripe documentation, Idempotent requests: https://docs.stripe.com/api/idempotent_requests"],
     cause: .repetition,
-    anomalies: [.dup], remedies: [.key])
+    anomalies: [.dup], remedies: [.key, .recorded])
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
@@ -44,12 +45,30 @@ enum KeyPerAttempt: Rule {
         }
         guard let key = graph[step].verb.key else { return nil }
         let origin = computed[graph[key]]
-        guard graph.isFresh(key) || origin != nil else { return nil }
+        guard graph.isFresh(key) || origin != nil else { return renewedTurn(at: step, key: key, design) }
         return Finding(
           node.name, "`\(graph[key])` changes with every attempt, so the receiver cannot deduplicate a retry",
           at: .step(step, key: "key"), names: [design.effectName(of: step)].compactMap { $0 },
           related: origin.map { [.init(.step($0), "generated here, in every run")] } ?? [])
       }
     }
+  }
+
+  /// Such a key still protects against the retry of a single call, so it is only a warning.
+  private static func renewedTurn(at step: StepID, key: NameID, _ design: Design) -> Finding? {
+    let graph = design.graph
+    let loop = graph.loops(renewing: key).first {
+      design.node(of: $0).work == .durable || design.repetitions[graph[$0].handler.index] != nil
+    }
+    guard let loop, [.effect, .call].contains(graph[step].verb.category),
+      design.protection(of: step).isDisjoint(with: [.inbox, .rowGuard])
+    else { return nil }
+    let decider = design.node(of: loop).name
+    return Finding(
+      design.node(of: step).name,
+      "`\(graph[key])` changes when `\(decider)` decides again, so the receiver cannot deduplicate that attempt",
+      at: .step(step, key: "key"), names: design.names(of: step) + [decider],
+      related: [.init(.step(loop, key: "by"), "this decision is not recorded")], grade: .warning,
+      fix: "add `recorded: true` to the loop, outside of any `tx`")
   }
 }

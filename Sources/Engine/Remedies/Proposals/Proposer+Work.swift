@@ -69,7 +69,8 @@ extension Proposer {
   }
 
   func isUnrecorded(_ id: StepID) -> Bool {
-    if case .choose(let choose) = graph[id].verb { choose.isRecorded == false } else { !graph[id].isRecorded }
+    guard case .choose(let choose) = graph[id].verb else { return !graph[id].isRecorded }
+    return choose.isRecorded == false || graph[id].itemField.map(graph.loops(renewing:))?.contains(id) == true
   }
 
   /// Edits that move a reply after the work it acknowledges, and a non-transactional step after the commit.

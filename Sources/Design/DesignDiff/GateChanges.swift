@@ -11,6 +11,20 @@ extension DesignDiff {
 
   // MARK: The goal
 
+  private func uniqueFieldChanges() -> [DesignChange] {
+    let before = old.workflow.unique.map { old[$0] }
+    let after = new.workflow.unique.map { new[$0] }
+    return (before + after).withoutRepeats.compactMap { field in
+      let remark = Remark.flip(
+        from: before.contains(field), to: after.contains(field),
+        on: .risky("assumes that `\(field)` is unique", because: "the check is weaker: no value is submitted twice"),
+        off: .safe("no longer assumes that `\(field)` is unique", because: "the check is stricter"))
+      return remark.map {
+        DesignChange("the workflow", $0, at: .path(["workflow", "unique"]), inOld: !after.contains(field))
+      }
+    }
+  }
+
   private func workflowChanges() -> [DesignChange] {
     let (before, after) = (old.workflow, new.workflow)
     var changes: [DesignChange] = []
@@ -30,7 +44,7 @@ extension DesignDiff {
           .risky("starts at \(start)", because: "runs from \(starts.0 ?? "the old start") are no longer checked"),
           at: .path(["workflow", "start"])))
     }
-    changes += entryPointChanges()
+    changes += entryPointChanges() + uniqueFieldChanges()
     // Where no version names its core it follows from the calls, and their change is told.
     guard before.namesCore || after.namesCore else { return changes }
     let cores = (Set(before.core), Set(after.core))

@@ -69,6 +69,7 @@ extension GraphIndex {
     var graph = graph
     graph.budgets = other.graph.budgets
     graph.workflow.mustComplete = other.graph.workflow.mustComplete
+    graph.workflow.unique = other.graph.workflow.unique.compactMap { translation[$0] }
     graph.workflow.core = graph.nodeIDs.filter { node in
       other.node(named: graph[node].name).map(other.isCore) ?? isCore(node)
     }

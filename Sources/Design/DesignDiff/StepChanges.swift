@@ -49,6 +49,7 @@ extension DesignDiff {
     let label = new[other].label
     return [
       "when": nil, "event": nil, "key": keyRemark(on: one, other),
+      "by": itemRemark(old[one].itemField.map { old[$0] }, new[other].itemField.map { new[$0] }, label),
       "undo": undoRemark(old[one].undo, new[other].undo, label),
       "cancels": cancelsRemark(old[one].cancels.map { old[$0] }, new[other].cancels.map { new[$0] }, label),
       nil: hasConsequence(other) || new[other].readsRow ? surroundings(of: one, other, label) : nil,
@@ -57,6 +58,25 @@ extension DesignDiff {
         on: .safe("records `\(label)` in its journal", because: "a replay skips it", by: "HW510"),
         off: .risky("no longer journals `\(label)`", because: "every replay repeats it", by: "HW510")),
     ] + modifiers(of: one, other) + rowSettings(of: one, other)
+  }
+
+  private func itemRemark(_ before: String?, _ after: String?, _ label: String) -> Remark? {
+    switch (before, after) {
+    case (nil, nil): nil
+    case (nil, let field?):
+      .safe(
+        "counts the work of `\(label)` by `\(field)`", because: "the check is stricter: each value owes its effects")
+    case (let field?, nil):
+      .risky(
+        "no longer counts the work of `\(label)` by `\(field)`",
+        because: "the check is weaker: work that a shared key skips is not missed", by: "HW214")
+    case (let one?, let other?):
+      one == other
+        ? nil
+        : .risky(
+          "counts the work of `\(label)` by `\(other)` instead of `\(one)`",
+          because: "`\(one)` no longer tells its items or turns apart", by: "HW214")
+    }
   }
 
   private func undoRemark(_ before: StepID?, _ after: StepID?, _ label: String) -> Remark? {

@@ -158,6 +158,7 @@ private struct StepReader {
       Diagram.Step(kind: .other, verb: verb, object: object)
     }
     let transition = graph.transition(of: id).map { " \($0)" } ?? ""
+    let by = graph[id].itemField.map { " by \(graph[$0])" } ?? ""
     return switch graph[id].verb {
     case .call(let call): wording(of: call, retry: graph.retry(of: id))
     case .send(let send): message("send", to: send.channel)
@@ -169,9 +170,10 @@ private struct StepReader {
     case .transaction(_, let dedup): transaction(id, skipsRepeats: dedup)
     case .checkpoint: other("checkpoint")
     case .wait(let wait): other("wait", subject(of: wait))
-    case .choose(let choose): other("choose", choose.branches.contains(where: \.steps.isEmpty) ? "or skip" : "one")
+    case .choose(let choose):
+      other("choose", (choose.branches.contains(where: \.steps.isEmpty) ? "or skip" : "one") + by)
     case .parallel: other("parallel")
-    case .each(let count, _, _): other("each", "of \(count)")
+    case .each(let count, _, _): other("each", "of \(count)" + by)
     case .signal(let name, _): other("signal", graph[name])
     case .reply(let value): other("reply", graph[value])
     case .fail(let reason): other("fail", graph[reason])

@@ -35,7 +35,7 @@ import Testing
           - {wait: approval}
           - {wait: 1m}
           - {tx: [{write: order}]}
-          - {choose: {one: [], two: []}}
+          - {choose: {one: [], two: []}, loop: 3}
           - {parallel: [[], []]}
           - {each: 3, do: []}
           - {signal: approval}

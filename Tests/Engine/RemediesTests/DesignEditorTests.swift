@@ -57,6 +57,23 @@ import Testing
     #expect(effect == Self.shop.replacing(/order\b/, with: "sale"))
   }
 
+  @Test func `items and unique fields can be stated`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {serial: order_id, do: [{each: 2, do: [{effect: charge}]}]}
+
+      """
+    let items = try walk(text, .node("shop"), .options, "a key of a step", "each", "by:", "part_id").text
+    #expect(items.contains("by: part_id"))
+    let proposal: String? =
+      if case .question(let key) = try walk(items, .node("shop"), .key) { key.proposal } else { nil }
+    #expect(proposal == "part_id")
+    let unique = try walk(text, .node("shop"), .expect, "unique order_id").text
+    #expect(load(unique).graph?.workflow.unique.count == 1)
+    #expect(try walk(unique, .node("shop"), .expect, "no longer unique").text == text)
+  }
+
   @Test func `a deletion removes what depends on it, and turns no check off`() throws {
     let dialog = try walk(Self.shop, .node("pay"), .delete, "the node")
     #expect(!dialog.text.contains("pay") && !dialog.text.contains("all_or_none") && !dialog.text.contains("scenarios"))

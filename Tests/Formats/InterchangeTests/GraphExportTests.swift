@@ -33,6 +33,15 @@ import Testing
     #expect(try !text(Designs.everything, .json).contains(/"(rows|lock|stops|oncePerValue)"|"pinned": true/))
   }
 
+  @Test func `the JSON has items and unique fields`() throws {
+    let design = """
+      nodes: {shop: {serial: id, do: [{each: 2, by: part, do: [{effect: charge, key: part}]}]}}
+      workflow: {unique: [id]}
+      """
+    let json = try text(design, .json).filter { !$0.isWhitespace }
+    #expect(json.contains(#""each":"2","by":"part""#) && json.contains(#""unique":["id"]"#), "\(json)")
+  }
+
   @Test func theJSONHasTheSettingsOfEachPart() throws {
     let design = """
       channels: {jobs: {product: sqs}}

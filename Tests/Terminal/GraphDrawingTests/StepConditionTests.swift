@@ -15,4 +15,10 @@ import Testing
     let graph = try #require(GraphReader.decode(text, file: "a.yaml").graph)
     #expect(Diagram(mapOf: graph).boxes[0].steps.map(\.condition) == labels)
   }
+
+  @Test func `items and turns show their field`() throws {
+    let text = "nodes: {shop: {do: [{each: 2, by: part, do: []}, {loop: 2, by: turn, choose: {done: []}}]}}"
+    let graph = try #require(GraphReader.decode(text, file: "a.yaml").graph)
+    #expect(Diagram(mapOf: graph).boxes[0].steps.map(\.object) == ["of 2 by part", "or skip by turn"])
+  }
 }

@@ -1,7 +1,7 @@
 import Primitives
 
 /// What the text in the place of a field stands for. People copy it from their code (docs/graph-file.md#keys).
-enum FieldSpelling: Equatable {
+package enum FieldSpelling: Equatable {
   /// A name or a path, such as `order_uuid` or `order.id`.
   case field
   /// A word for "there is none".
@@ -22,7 +22,7 @@ enum FieldSpelling: Equatable {
     }
   }
 
-  static func meansNone(_ text: String) -> Bool { Spelling.word(text, among: wordsForNone) != nil }
+  package static func meansNone(_ text: String) -> Bool { Spelling.word(text, among: wordsForNone) != nil }
 
   private static let wordsForNone = Spelling.falseWords + ["none", "null", "nil", "nothing", "nobody", "no one", "n/a"]
 

@@ -22,7 +22,21 @@ extension DesignEditor {
         expectation("eventually", of: effect, "on every path, perhaps twice", implied: graph.expectations.eventually),
       ]
     }
-    return .menu("Expect", choices)
+    let fields = (graph.workflow.unique + graph.usualLoad.same).withoutRepeats
+    return .menu("Expect", choices + fields.map { uniqueness(of: graph[$0]) })
+  }
+
+  private func uniqueness(of field: String) -> Choice {
+    let path = ["workflow", "unique"]
+    if let position = draft.text[path]?.elements?.firstIndex(where: { $0.text == field }) {
+      return Choice("no longer unique \(field)") {
+        let entry = draft.text.entry(path + [String(position)])
+        return edit("no longer assume that \(field) is unique", [.remove(entry)], as: .setting)
+      }
+    }
+    return Choice("unique \(field)", detail: "assume that two requests of one entry point never share it") {
+      edit("assume that \(field) is unique", [.append(.path(["workflow"]), "unique", .string(field))], as: .setting)
+    }
   }
 
   private func expectation(_ key: String, of effect: String, _ meaning: String, implied: [NameID]) -> Choice {

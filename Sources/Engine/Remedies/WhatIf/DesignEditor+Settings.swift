@@ -33,7 +33,8 @@ extension DesignEditor {
     let choices = (action == .key ? keyedSteps : calls).map { id in
       let value = value(of: action, at: id)
       return Choice(name(of: id) + (value.map { "  (\(noun) \($0))" } ?? "")) {
-        let proposal = value ?? Proposer(draft, index, about: []).identity
+        let proposer = Proposer(draft, index, about: [])
+        let proposal = value ?? graph.itemField(proposer.neededKey(at: id)).map { graph[$0.name] } ?? proposer.identity
         let samples = action == .key ? [proposal, "other_id"] : action == .retry ? ["1", "2"] : ["1s", "2s"]
         let label = "\(noun) for \(name(of: id))"
         return .question(
@@ -72,7 +73,8 @@ extension DesignEditor {
     let changes = isNew ? [set(key, action == .key ? .string(value) : .word(value), on: id, kind)] : []
     let title = "\(key): \(value) on \(name(of: id))"
     // A provider ignores keys unless the file says that it accepts them.
-    if action == .key, case .call(let call) = graph[id].verb, graph[call.target].kind == .external,
+    if action == .key, !FieldSpelling.meansNone(typed), case .call(let call) = graph[id].verb,
+      graph[call.target].kind == .external,
       !graph[call.target].acceptsKeys
     {
       let accepting = set("idempotency", "true", on: call.target, .providerKeys)

@@ -25,6 +25,7 @@ public enum GraphJSON {
         writer.field("start", graph.workflow.start.map { graph[$0].name })
         writer.words("core", graph.workflow.core.map { graph[$0].name })
         writer.field("mustComplete", graph.workflow.mustComplete)
+        if !graph.workflow.unique.isEmpty { writer.words("unique", graph.workflow.unique.map { graph[$0] }) }
       }
       if !graph.expectations.oncePerValue.isEmpty {
         writer.list("oncePerValue", graph.expectations.oncePerValue) { writer, entry in

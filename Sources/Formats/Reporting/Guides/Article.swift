@@ -117,6 +117,7 @@ extension Article {
     "place on the plane": "M28", "idempotent and never asked again": "HW207", "time-outs that are not nested": "HW303",
     "parked work without an owner": "HW104", "no way out for a record that always fails": "HW103",
     "replication can lose what it confirmed": "HW105", "nobody tracks completion": "HW402",
+    "the field of a lock, or the size of a fault": "by",
   ]
 
   /// With what `headway fix` tries against it, and its edit of the example. That takes runs, so no list has it.

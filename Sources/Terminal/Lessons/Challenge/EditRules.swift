@@ -74,7 +74,7 @@ struct EditRules {
   private struct Work: Equatable {
     var node: String
     let name: String
-    /// Its duration, count, row and condition.
+    /// Its duration, count, row, condition and item field.
     let details: [String?]
     let isEffect: Bool
   }
@@ -96,7 +96,9 @@ struct EditRules {
       return name.map {
         Work(
           node: graph[graph[step.handler].node].name, name: $0,
-          details: [extent, step.row.map { graph[$0.field] }, step.when.map { graph[$0] }],
+          details: [
+            extent, step.row.map { graph[$0.field] }, step.when.map { graph[$0] }, step.itemField.map { graph[$0] },
+          ],
           isEffect: step.effect != nil && step.row == nil)
       }
     }

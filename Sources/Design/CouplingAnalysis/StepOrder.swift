@@ -7,7 +7,4 @@ extension Graph {
   public func withRowBranches(_ steps: [StepID]) -> [StepID] {
     steps.flatMap { [$0] + withRowBranches(self[$0].row?.branches.flatMap(\.self) ?? []) }
   }
-
-  /// True if one of these steps is a `stop` without a `when` condition.
-  public func stops(_ steps: [StepID]) -> Bool { steps.contains { self[$0].verb.isStop && self[$0].when == nil } }
 }

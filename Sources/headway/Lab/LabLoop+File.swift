@@ -15,7 +15,7 @@ extension LabLoop {
   }
 
   func lookAfterFile() {
-    if let isChanged = file?.news(at: Self.milliseconds()) {
+    if let isChanged = file?.news(at: ProgressLine.milliseconds()) {
       handle(.fileChanged(isChanged))
       hasUnreadSave = isChanged
     }

@@ -102,7 +102,7 @@ final class LabLoop {
   func run() -> Ending {
     // Ctrl-C just before the screen was open: whoever set the clock for it would end the program without closing it.
     if Interruption.signal != nil { return .interrupted }
-    var lastTick = Self.milliseconds()
+    var lastTick = ProgressLine.milliseconds()
     // A design that the learner has changed may be what the lesson wants.
     lookAfterLesson()
     if state.whatIf.pendingText == nil, let text = draftFile?.text { state.restoreEdits(text) }
@@ -127,7 +127,7 @@ final class LabLoop {
       lookAfterFixCheck()
       lookAfterCrashPreview()
       terminal.present(state.frame())
-      let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
+      let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(ProgressLine.milliseconds() - lastTick)) }
       let isIdle =
         work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
         && judging?.work == nil && telling == nil && fixCheck?.work == nil
@@ -145,11 +145,11 @@ final class LabLoop {
       lookAfterCheck()
       lookAfterSplit()
       guard let frame = state.frameMilliseconds else {
-        lastTick = Self.milliseconds()
+        lastTick = ProgressLine.milliseconds()
         continue
       }
-      if Self.milliseconds() - lastTick >= Int64(frame) {
-        lastTick = Self.milliseconds()
+      if ProgressLine.milliseconds() - lastTick >= Int64(frame) {
+        lastTick = ProgressLine.milliseconds()
         take(.tick)
       }
     }
@@ -160,7 +160,7 @@ final class LabLoop {
     guard state.opening == .over else { return }
     let isPlaying = state.playback.isPlaying && ending == nil
     keeper?.keep(
-      setAside?.session ?? counterexample ?? session, screen: state.memory, now: Self.milliseconds(),
+      setAside?.session ?? counterexample ?? session, screen: state.memory, now: ProgressLine.milliseconds(),
       isPlaying: isPlaying)
     room?.keepPlace()
     if editTrouble != nil { keepEdits() }
@@ -187,13 +187,13 @@ final class LabLoop {
 
   func handle(_ event: AppEvent) {
     var event = event
-    if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
+    if case .input(let input) = event { event = .input(clicks.marked(input, at: ProgressLine.milliseconds())) }
     let opening = state.opening
     let screen = opening == .over ? nil : state.memory
     let commands = update(&state, event)
     if let screen, state.opening == .over {
       // The session begins here: only what differs from this is worth saving.
-      keeper?.keep(session, screen: screen, now: Self.milliseconds(), isPlaying: false)
+      keeper?.keep(session, screen: screen, now: ProgressLine.milliseconds(), isPlaying: false)
       // The run of the worst problem must not arrive after the user's first key.
       if opening == .onProblem { work.take()?.letGo() }
     }
@@ -475,11 +475,5 @@ final class LabLoop {
   private func plan(at position: Int?) -> RunPlan {
     let name = position.map { session.graph.scenarios[$0].name }
     return Lab.plan(session.graph, scenario: name, faults: []) ?? .calm(of: session.graph)
-  }
-
-  static func milliseconds() -> Int64 {
-    var now = timespec()
-    clock_gettime(CLOCK_MONOTONIC, &now)
-    return Int64(now.tv_sec) * 1_000 + Int64(now.tv_nsec) / 1_000_000
   }
 }

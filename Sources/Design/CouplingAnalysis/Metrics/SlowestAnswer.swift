@@ -99,11 +99,11 @@ private struct HandlerClock {
     answer[id.index] = reply.map { sum(latency, time(of: Array(steps[..<$0]))) } ?? total
   }
 
-  /// A branch of a row that stops takes the place of the steps behind it; any other is added to them.
+  /// A branch of a row that ends the handler takes the place of the steps behind it; any other is added to them.
   private func time(of steps: [StepID]) -> SimDuration? {
     steps.reversed().reduce(.zero) { rest, step in
       guard let access = graph[step].row else { return sum(time(of: step), rest) }
-      let branches = access.branches.map { sum(time(of: $0), graph.stops($0) ? .zero : rest) }
+      let branches = access.branches.map { sum(time(of: $0), graph.ends($0) ? .zero : rest) }
       return Self.slowest(branches + [rest])
     }
   }

@@ -9,7 +9,7 @@ public enum Sweep {
   public enum Level: Equatable, Sendable {
     /// The default: the same few cases each time.
     case small
-    /// The small sample of each law, but whole tables: for whoever has just added a row.
+    /// The small sample of each law, and every row of each table.
     case tables
     /// `0` to `9`. Together, the ten have every case.
     case tenth(Int)

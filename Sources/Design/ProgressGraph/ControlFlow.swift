@@ -28,7 +28,7 @@ extension GraphIndex {
   }
 
   /// Numbers the effects that these steps apply, from 0. Steps that exclude each other share a number, unless they are
-  /// for different events.
+  /// for different events. Those share one only with a common alternative, which repeats either of them.
   ///
   /// - Parameter steps: of one handler, in file order.
   public func occurrences(of steps: [StepID]) -> [Int] {
@@ -36,7 +36,10 @@ extension GraphIndex {
     for step in steps {
       var isFree = Array(repeating: true, count: numbers.count)
       for (earlier, number) in zip(steps, numbers) where isFree[number] {
-        isFree[number] = !areForDifferentEvents(earlier, step) && excludes(earlier, step)
+        isFree[number] =
+          areForDifferentEvents(earlier, step)
+          ? steps.contains { self[$0].event == nil && excludes($0, earlier) && excludes($0, step) }
+          : excludes(earlier, step)
       }
       numbers.append(isFree.firstIndex(of: true) ?? numbers.count)
     }

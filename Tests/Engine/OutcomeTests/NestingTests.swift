@@ -96,6 +96,24 @@ import Tracing
     #expect(try Run(design, faults: ["{drop: shop -> pay}"]).duplicates == doubled)
   }
 
+  @Test(arguments: [("paid", []), ("shipped", ["mail"])])
+  func `an entry that splits its effect by event repeats it for each event`(event: String, doubled: [String]) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{publish: news, event: \(event)}]}
+        app: {kind: client, do: [{publish: news, event: paid}, {publish: news, event: shipped}]}
+        shop:
+          trigger: news
+          do:
+            - call: pay
+              on_error:
+                timeout: [{effect: mail, key: a}]
+                Declined: [{effect: mail, key: a, when: paid}, {effect: mail, key: b, when: shipped}]
+        pay: {do: [{fail: Declined}]}
+      """
+    #expect(try Run(design, faults: ["{drop: shop -> pay}", "{crash: shop, after: work}"]).duplicates == doubled)
+  }
+
   @Test(arguments: [
     "{parallel: [[{effect: mail, key: a}, {stop: done}], [{compute: x}]]}, {effect: mail, key: b}",
     "{each: 3, do: [{choose: {a: [{effect: mail}], b: [{effect: mail}]}}]}",

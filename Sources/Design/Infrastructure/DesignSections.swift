@@ -24,9 +24,9 @@ public struct DesignSections: Sendable {
   public private(set) var targets: [Set<String>] = []
 
   /// Fails for a design that was not read from infrastructure files, or whose parts interact in ways that sections do
-  /// not reproduce: through rows or tables, or through a client that an overlay has defined.
+  /// not reproduce: through rows, items or tables, or through a client that an overlay has defined.
   public init?(_ decoded: Decoded, extent: Extent) {
-    guard decoded.platform != nil, let graph = decoded.graph, !graph.hasRows,
+    guard decoded.platform != nil, let graph = decoded.graph, !graph.hasRows, graph.itemFields.isEmpty,
       !graph.channels.contains(where: { $0.kind == .table }),
       graph.workflow.start.map({ graph[$0].name }) == Dependencies.client,
       decoded.sources.span(inOverlay: "nodes", Dependencies.client) == nil
@@ -119,7 +119,9 @@ extension Graph {
     let all = whole.expectations
     var kept = expectations
     kept.once = all.once.filter(concerns).map(own)
-    kept.oncePerValue = all.oncePerValue.filter { concerns($0.effect) }.map { .init(own($0.effect), by: own($0.field)) }
+    kept.oncePerValue = all.oncePerValue.filter { concerns($0.effect) }.map {
+      .init(own($0.effect), by: own($0.field), isStated: $0.isStated)
+    }
     kept.atMostOnce = all.atMostOnce.filter(concerns).map(own)
     kept.eventually = all.eventually.filter(concerns).map(own)
     kept.allOrNone = all.allOrNone.filter { $0.contains(where: concerns) }.map { $0.map(own) }
@@ -145,6 +147,7 @@ extension Graph {
     kept.impliesExclusive = all.impliesExclusive
     kept.impliesGroups = all.impliesGroups
     expectations = kept
+    workflow.unique = whole.workflow.unique.map(own)
     workflow.mustComplete = whole.workflow.mustComplete
     guard !whole.workflow.core.isEmpty else {
       workflow.core = []

@@ -86,8 +86,12 @@ public struct Expectations: Equatable, Sendable {
   public struct PerValue: Equatable, Sendable {
     public var effect: NameID
     public var field: NameID
+    /// False if the field follows from an item or a row.
+    public var isStated: Bool
 
-    public init(_ effect: NameID, by field: NameID) { (self.effect, self.field) = (effect, field) }
+    public init(_ effect: NameID, by field: NameID, isStated: Bool = false) {
+      (self.effect, self.field, self.isStated) = (effect, field, isStated)
+    }
   }
 
   /// The field by whose values `once` counts the effect; nil where it counts by triggers.

@@ -86,6 +86,13 @@ public final class GraphIndex: Sendable {
     steps(of: handler).filter { self[$0].role == .forward }
   }
 
+  /// The names that an expectation may use for the step's effect; empty for a step without one.
+  public func effectNames(of step: Step) -> [NameID] {
+    let external = step.verb.callee.flatMap { graph[$0].steps.isEmpty ? graph[graph[$0].node].name : nil }
+    let target = external ?? step.verb.output.map { graph[$0].name }
+    return [step.effect, step.verb.event, target.flatMap(name(spelled:))].compactMap(\.self)
+  }
+
   // MARK: Neighbours
 
   /// The handlers that the channel triggers.

@@ -13,10 +13,33 @@ public struct ItemField: Equatable, Sendable {
   public var startKey: NameID?
 
   public init(name: NameID, steps: [StepID]) { (self.name, self.steps) = (name, steps) }
+
+  /// The path of one of its items. See `ItemPath.entering`.
+  public func item(_ position: Int, in outer: ItemPath, earlierDecisions: Int? = nil) -> ItemPath {
+    outer.entering(level: level, position: position, of: count, earlierDecisions: earlierDecisions)
+  }
 }
 
 extension Graph {
   public func itemField(_ name: NameID?) -> ItemField? { itemFields.first { $0.name == name } }
+
+  /// The part of the path that decides the field's value: nothing, for a field of the request.
+  public func items(_ path: ItemPath, deciding field: NameID?) -> ItemPath {
+    path == .none ? .none : itemField(field).map { path.prefix($0.level + 1) } ?? .none
+  }
+
+  /// The value of a field for some work; without a field, its request.
+  ///
+  /// - Parameter isShared: whether all requests of the load have the same values of the field.
+  @inlinable
+  public func value(of field: NameID?, for lineage: Lineage, isShared: Bool) -> KeyValue {
+    let root = isShared ? 1 : lineage.root
+    guard lineage.items != .none, let level = itemField(field)?.level else { return KeyValue(field: field, root: root) }
+    return KeyValue(field: field, root: root, item: lineage.items[level])
+  }
+
+  /// True for the field of a loop.
+  public func isTurn(_ field: ItemField) -> Bool { field.steps.contains { !self[$0].verb.forks } }
 
   /// The steps with `by` around this one in its handler, innermost first.
   public func itemSteps(around step: StepID) -> [StepID] {

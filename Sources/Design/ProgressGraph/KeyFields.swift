@@ -8,7 +8,7 @@ extension Graph {
     for step in steps { fields += [step.verb.key, step.verb.version, step.row?.field] }
     fields += rows.map { $0.field }
     fields += expectations.ordered.map { $0.field } + expectations.oncePerValue.map { $0.field }
-    return fields.compactMap { $0 }.filter { !isFresh($0) }.withoutRepeats
+    return fields.compactMap { $0 }.filter { !isFresh($0) && itemField($0) == nil }.withoutRepeats
   }
 
   /// A key that differs on every attempt, so that no receiver ever recognises it (HW203).

@@ -168,6 +168,7 @@ extension Graph {
   /// The request fields that identify an entity, such as an order: those that select rows or that `once` counts by,
   /// without duplicates. Requests with the same value in such a field contend for that entity.
   public var contendedFields: [NameID] {
-    eachOnce(rows.map(\.field) + steps.compactMap { $0.row?.field } + expectations.oncePerValue.map(\.field))
+    let ofRows = (rows.map(\.field) + steps.compactMap { $0.row?.field }).compactMap(requestField(of:))
+    return eachOnce(ofRows + expectations.oncePerValue.map(\.field).filter { itemField($0) == nil })
   }
 }

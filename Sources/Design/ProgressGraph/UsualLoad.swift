@@ -8,26 +8,39 @@ extension Graph {
   /// a batch can bring others back. One more than a consumer has places where a prefetched record must not wait for too
   /// long.
   public var usualLoad: Load {
-    let fields = (orderedFields + contendedFields).withoutRepeats
+    let meeting = meetingFields
+    let fields = meeting.filter { !workflow.unique.contains($0) }
     guard fields.isEmpty else { return Load(count: 2, every: .milliseconds(1), same: fields) }
     let sharesFate = handlers.contains { $0.readers.contains { $0.batch > 1 && $0.partial != .record } }
     if sharesFate { return Load(count: 2, every: .zero) }
-    return placesBeforePrefetching.map { Load(count: $0 + 1, every: .milliseconds(1)) } ?? .single
+    if let places = placesBeforePrefetching { return Load(count: places + 1, every: .milliseconds(1)) }
+    return Load(count: 1, every: .zero, same: meeting)
   }
+
+  /// The fields by which two requests can meet.
+  private var meetingFields: [NameID] { (orderedFields + contendedFields).withoutRepeats }
 
   /// Where the usual load shares several fields, a search also shares each of these alone. Two orders for one product
   /// meet at its row, although a lock by the order keeps two triggers of one order apart.
-  public var fieldsSharedAlone: [NameID] { usualLoad.same.count > 1 ? contendedFields : [] }
+  public var fieldsSharedAlone: [NameID] { meetingFields.count > 1 ? contendedFields : [] }
 
   /// The further loads of a search, as `usualLoad(sharing:)` takes them. The first is a single trigger, because a
-  /// second one for the same row can make up for work that the first loses.
-  public var furtherSharings: [[NameID]] { contendedFields.isEmpty ? [] : [[]] + fieldsSharedAlone.map { [$0] } }
+  /// second one for the same row can make up for work that the first loses. Several entry points have no such load.
+  public func furtherSharings(starts: [Int] = []) -> [[NameID]] {
+    let alone = fieldsSharedAlone.map { [$0] }
+    guard starts.count < 2, !contendedFields.isEmpty else { return alone }
+    let usual = usualLoad
+    return (usual.count > 1 ? [[]] : []) + alone.filter { $0 != usual.same && !workflow.unique.contains($0[0]) }
+  }
 
   /// - Parameter same: nil for the usual load; empty for a single trigger, which shares its rows with the timers.
   public func usualLoad(sharing same: [NameID]?, starts: [Int] = []) -> Load {
     var load = usualLoad
     if same?.isEmpty == true {
-      load = Load(count: 1, every: .zero, same: load.same)
+      load = Load(count: 1, every: .zero, same: meetingFields)
+    } else if starts.count > 1, meetingFields.contains(where: workflow.unique.contains) {
+      // Requests of different entry points share a unique field too.
+      load = Load(count: 2, every: .milliseconds(1), same: same ?? meetingFields)
     } else {
       load.same = same ?? load.same
     }
@@ -64,6 +77,6 @@ extension Graph {
       fields += steps.compactMap { $0.verb.output == channel ? $0.verb.key : nil }
     }
     let identities = Set(steps.compactMap(\.verb.identity))
-    return fields.filter { !isFresh($0) && !identities.contains($0) }.withoutRepeats
+    return fields.filter { !isFresh($0) && !identities.contains($0) && itemField($0) == nil }.withoutRepeats
   }
 }

@@ -148,7 +148,7 @@ public final class Deployment: Sendable {
     (instances, rows, hasRows) = (other.instances, other.rows, other.hasRows)
     (hasRepairs, sharedRows, database) = (other.hasRepairs, other.sharedRows, other.database)
     var isShared = other.isShared
-    for field in fields where field.index < isShared.count { isShared[field.index] = true }
+    for field in graph.fields(sharedWith: fields) where field.index < isShared.count { isShared[field.index] = true }
     self.isShared = isShared
   }
 
@@ -159,10 +159,9 @@ public final class Deployment: Sendable {
 
   public var sharedFields: [NameID] { isShared.indices.filter { isShared[$0] }.map { NameID($0) } }
 
-  /// The value that a trigger has of a field; without a field, the trigger itself.
-  public func value(of field: NameID?, root: UInt64) -> KeyValue {
-    guard let field, isShared[field.index] else { return KeyValue(field: field, root: root) }
-    return KeyValue(field: field, root: 1)
+  /// The value that some work has of a field; without a field, its trigger.
+  public func value(of field: NameID?, for lineage: Lineage) -> KeyValue {
+    graph.value(of: field, for: lineage, isShared: field.map { isShared[$0.index] } ?? false)
   }
 
   /// The first of its machines, to which others address it.

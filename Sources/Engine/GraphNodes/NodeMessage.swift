@@ -94,6 +94,7 @@ public struct Request: Equatable, Sendable {
   public var countedKey: UInt64
   /// Which strand it came from.
   public var strand: StrandPath
+  public var items: ItemPath
   /// The value of `key`, packed.
   public var key: UInt64?
   public var isAwaited: Bool
@@ -109,7 +110,8 @@ public struct Request: Equatable, Sendable {
 
   public init(
     id: UInt64, attempt: Int, handler: HandlerID, root: UInt64, path: UInt64, key: UInt64?, step: StepID,
-    isAwaited: Bool, isReliable: Bool, isCompensation: Bool, countedKey: UInt64, strand: StrandPath = .none
+    isAwaited: Bool, isReliable: Bool, isCompensation: Bool, countedKey: UInt64, strand: StrandPath = .none,
+    items: ItemPath = .none
   ) {
     self.id = id
     self.attempt = attempt
@@ -123,6 +125,7 @@ public struct Request: Equatable, Sendable {
     self.isCompensation = isCompensation
     self.countedKey = countedKey
     self.strand = strand
+    self.items = items
   }
 }
 
@@ -187,6 +190,7 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(request.step)
       fingerprinter.feed(request.countedKey)
       if request.strand != .none { fingerprinter.feed(request.strand) }
+      fingerprinter.feed(request.items)
       fingerprinter.feed(
         UInt64(request.isAwaited ? 1 : 0) | (request.isCompensation ? 2 : 0) | (request.isReliable ? 4 : 0)
           | UInt64(request.retry) << 8)

@@ -81,10 +81,13 @@ public struct ChannelMessage: Equatable, Sendable {
   public var isCompensation: Bool
   /// Which strand it came from.
   public var strand: StrandPath
+  public var items: ItemPath
   /// Who waits for the consumer's reply.
   public var replyTo: ReplyAddress?
   /// The life of the sender, where the channel recognises a repeated send only within one.
   public var session: UInt64 = 0
+
+  var lineage: Lineage { Lineage(root: root, items: items) }
 
   /// The id that its sender gave it.
   var sentID: UInt64 { effect?.record ?? id }
@@ -92,6 +95,7 @@ public struct ChannelMessage: Equatable, Sendable {
   public init(
     id: UInt64, channel: ChannelID, root: UInt64, path: UInt64, key: UInt64?, event: NameID?,
     effect: AppliedEffect?, invocation: Invocation? = nil, isCompensation: Bool, strand: StrandPath = .none,
+    items: ItemPath = .none,
     replyTo: ReplyAddress? = nil
   ) {
     self.id = id
@@ -104,6 +108,7 @@ public struct ChannelMessage: Equatable, Sendable {
     self.invocation = invocation
     self.isCompensation = isCompensation
     self.strand = strand
+    self.items = items
     self.replyTo = replyTo
   }
 }
@@ -243,6 +248,7 @@ extension ChannelMessage: Fingerprintable {
     // Inverted, so that a session is never taken for a branch, which is also fed only where there is one.
     if session != 0 { fingerprinter.feed(~session) }
     if strand != .none { fingerprinter.feed(strand) }
+    fingerprinter.feed(items)
     fingerprinter.feed(replyTo)
   }
 }

@@ -11,12 +11,15 @@ public struct Signal: Equatable, Sendable {
   public var key: UInt64?
   /// The sender's root trigger.
   public var root: UInt64
+  /// The item that it is for, if its `key` names one or it comes from work for one.
+  var items: ItemPath
 
-  public init(id: UInt64, name: NameID, key: UInt64?, root: UInt64) {
+  public init(id: UInt64, name: NameID, key: UInt64?, root: UInt64, items: ItemPath = .none) {
     self.id = id
     self.name = name
     self.key = key
     self.root = root
+    self.items = items
   }
 
   /// For a trigger that somebody outside of the graph knows.
@@ -26,10 +29,10 @@ public struct Signal: Equatable, Sendable {
     self.init(id: id, name: name, key: KeyValue(field: nil, root: root).packed, root: root)
   }
 
-  /// True for a wait of this name below this root.
-  func completes(_ name: NameID, root: UInt64, in deployment: Deployment) -> Bool {
-    guard self.name == name, let key else { return false }
-    return deployment.value(of: KeyValue(packed: key).field, root: root).packed == key
+  /// True for a wait of this name in this work. A wait outside the items takes the signal of any.
+  func completes(_ name: NameID, for lineage: Lineage, in deployment: Deployment) -> Bool {
+    guard self.name == name, let key, items.agrees(with: lineage.items) else { return false }
+    return deployment.value(of: KeyValue(packed: key).field, for: Lineage(root: lineage.root)).packed == key
   }
 }
 
@@ -96,8 +99,8 @@ struct SignalBox: Equatable, Sendable {
   mutating func discard(_ signal: Signal) { _ = known.insert(signal.id) }
 
   /// The oldest signal for a wait, which nothing takes again.
-  mutating func take(_ name: NameID, root: UInt64, in deployment: Deployment) -> Signal? {
-    let position = unread.firstIndex { $0.completes(name, root: root, in: deployment) }
+  mutating func take(_ name: NameID, for lineage: Lineage, in deployment: Deployment) -> Signal? {
+    let position = unread.firstIndex { $0.completes(name, for: lineage, in: deployment) }
     guard let position else { return nil }
     return unread.remove(at: position)
   }
@@ -109,6 +112,7 @@ extension Signal: Fingerprintable {
     fingerprinter.feed(name)
     fingerprinter.feed(key)
     fingerprinter.feed(root)
+    fingerprinter.feed(items)
   }
 }
 

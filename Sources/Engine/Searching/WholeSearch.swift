@@ -60,16 +60,11 @@ package struct WholeSearch {
     return result
   }
 
-  /// Several entry points cannot run with a single trigger.
-  private func furtherSharings(of starts: [Int]) -> [[NameID]] {
-    deployment.graph.furtherSharings.filter { starts.count < 2 || !$0.isEmpty }
-  }
-
   private func searchFaults(
     _ options: SearchOptions, into result: inout Result, _ progress: @escaping ProgressHandler
   ) -> FaultSearch {
     let setups = groups.all.flatMap { starts in
-      ([nil] + furtherSharings(of: starts)).map { same in
+      ([nil] + deployment.graph.furtherSharings(starts: starts)).map { same in
         let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same, starts: starts)
         return RunSetup(deployment, load: load, same: same, seed: options.seed, thinsRepeats: options.thinsRepeats)
       }
@@ -143,7 +138,7 @@ package struct WholeSearch {
     // Time decides whether work outlasts a lease, and must not decide a race: a design with rows needs both clocks.
     search.isUntimed = true
     run()
-    for same in furtherSharings(of: starts) {
+    for same in deployment.graph.furtherSharings(starts: starts) {
       search.same = same
       run()
     }

@@ -44,11 +44,13 @@ public struct WorkUnit: Hashable, Fingerprintable, Sendable {
   /// The strands that it descends from and, where a strand speaks of itself, that strand: what effects without a key
   /// are counted by beside the root. Attempts in different strands of one unit are one piece of work.
   public var strand: StrandPath
+  public var items: ItemPath
   public var node: NodeID
   public var handler: HandlerID
 
   public init(
-    node: NodeID, handler: HandlerID, root: UInt64, path: UInt64, trigger: UInt64, strand: StrandPath = .none
+    node: NodeID, handler: HandlerID, root: UInt64, path: UInt64, trigger: UInt64, strand: StrandPath = .none,
+    items: ItemPath = .none
   ) {
     self.node = node
     self.handler = handler
@@ -56,7 +58,10 @@ public struct WorkUnit: Hashable, Fingerprintable, Sendable {
     self.path = path
     self.trigger = trigger
     self.strand = strand
+    self.items = items
   }
+
+  public var lineage: Lineage { Lineage(root: root, items: items) }
 
   @inlinable
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -66,6 +71,7 @@ public struct WorkUnit: Hashable, Fingerprintable, Sendable {
     fingerprinter.feed(path)
     fingerprinter.feed(trigger)
     if strand != .none { fingerprinter.feed(strand) }
+    fingerprinter.feed(items)
   }
 }
 

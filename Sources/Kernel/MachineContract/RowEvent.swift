@@ -38,13 +38,16 @@ public struct RowUpdate: Equatable, Sendable {
   public var row: Int
   /// The row's first trigger.
   public var root: UInt64
+  public var items: ItemPath
   public var state: Int32
   /// Zero for a new row.
   public var age: SimDuration
 
-  public init(row: Int, root: UInt64, state: Int32, age: SimDuration) {
-    (self.row, self.root, self.state, self.age) = (row, root, state, age)
+  public init(row: Int, root: UInt64, items: ItemPath = .none, state: Int32, age: SimDuration) {
+    (self.row, self.root, self.items, self.state, self.age) = (row, root, items, state, age)
   }
+
+  public var lineage: Lineage { Lineage(root: root, items: items) }
 }
 
 public enum LockChange: UInt8, Sendable {

@@ -52,7 +52,7 @@ enum RunCommandLine {
     guard let graph = design.loaded.graph,
       case .plan(let plan) = Lab.plan(
         design.loaded, scenario: scenario, load: load, faults: faults, choices: .none, as: "--fault"),
-      let shared = try? plan.sharing(same, in: graph).starting(at: starts, in: graph)
+      let shared = try? plan.sharing(same, startingAt: starts, in: graph)
     else { return nil }
     return finalState(of: LabSession(graph, shared, design.options))
   }

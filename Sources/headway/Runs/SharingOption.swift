@@ -16,13 +16,25 @@ struct SharingOption: ParsableArguments {
 }
 
 extension RunPlan {
+  /// This run plan with the options `--same` and `--start`.
+  func sharing(_ fields: [String], startingAt entries: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
+    var plan = try sharing(fields, in: graph).starting(at: entries, in: graph)
+    // As in a check, requests of different entry points share a unique field.
+    if load == graph.usualLoad, entries.count > 1, !graph.workflow.unique.isEmpty {
+      plan.load = graph.usualLoad(sharingNamed: fields.isEmpty ? nil : fields, starts: entries)
+    }
+    return plan
+  }
+
   /// This run plan with requests that have equal values in only the named fields; unchanged if `names` is empty.
-  func sharing(_ names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
+  private func sharing(_ names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     guard !names.isEmpty else { return self }
     try require(names, among: graph.keyFields.map { graph[$0] }, "field")
     var plan = self
     // A single request cannot share a field with another, so raise the load to two requests.
-    if load == .single { plan.load = Load(count: 2, every: .milliseconds(1)) }
+    if load == .single || load.count == 1 && load == graph.usualLoad {
+      plan.load = Load(count: 2, every: .milliseconds(1))
+    }
     plan.load.same = graph.keyFields.filter { names.contains(graph[$0]) }
     let isAsDeclared = plan.load.count == load.count && Set(plan.load.same) == Set(load.same)
     if !isAsDeclared { plan.dropDeclarations() }
@@ -30,7 +42,7 @@ extension RunPlan {
   }
 
   /// This run plan with requests that go to the named entry points in turn; unchanged if `names` is empty.
-  func starting(at names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
+  private func starting(at names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     guard !names.isEmpty else { return self }
     try require(names, among: graph.workflow.entryPoints.map(\.name), "entry point")
     guard let load = load.starting(at: graph.starts(named: names)) else {

@@ -28,7 +28,7 @@ import Testing
     let deployment = Deployment(graph, logs: .ideal)
     var (raced, explored) = (SearchTally(graph), SearchTally(graph))
     var isWhole = true
-    for same in [nil] + graph.furtherSharings as [[NameID]?] {
+    for same in [nil] + graph.furtherSharings() as [[NameID]?] {
       var search = FaultSearch(deployment, load: graph.usualLoad(sharing: same), SearchOptions(seed: 1, faults: faults))
       search.run()
       #expect(search.isComplete, "\(text)")

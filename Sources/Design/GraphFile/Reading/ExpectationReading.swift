@@ -21,9 +21,9 @@ extension GraphAssembly {
   }
 
   private mutating func readDeclared(_ item: Item, _ known: Set<NameID>) {
-    readOnce(item["once"], known)
-    let once = graph.expectations.once
-    graph.expectations.atMostOnce = names(item["at_most_once"]?.elements, known).filter { !once.contains($0) }
+    let once = countedNames(item["once"], known)
+    graph.expectations.once = once
+    graph.expectations.atMostOnce = countedNames(item["at_most_once"], known).filter { !once.contains($0) }
     graph.expectations.optional = graph.expectations.atMostOnce
     graph.expectations.eventually = names(item["eventually"]?.elements, known)
     for group in item["all_or_none"]?.elements ?? [] {
@@ -51,17 +51,18 @@ extension GraphAssembly {
   }
 
   /// An element is a name, or names with the field that each is counted by.
-  private mutating func readOnce(_ list: Item?, _ known: Set<NameID>) {
+  private mutating func countedNames(_ list: Item?, _ known: Set<NameID>) -> [NameID] {
     let elements = list?.elements ?? []
-    graph.expectations.once = names(elements.flatMap { $0.pairs?.map(\.key) ?? [$0] }, known)
+    let effects = names(elements.flatMap { $0.pairs?.map(\.key) ?? [$0] }, known)
     for pair in elements.flatMap({ $0.pairs ?? [] }) {
       guard let effect = nameIDs[pair.name], let field = requiredField(pair.value) else { continue }
       if graph.isFresh(field) {
         reportFresh(field, at: pair.value, so: "nothing can be counted by it")
         continue
       }
-      graph.expectations.oncePerValue.append(.init(effect, by: field))
+      graph.expectations.oncePerValue.append(.init(effect, by: field, isStated: true))
     }
+    return effects
   }
 
   private mutating func readOrdering(_ pair: Pair) {
@@ -190,12 +191,13 @@ extension GraphAssembly {
     let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) } + design.entryHandlers
     let compensations = Set(graph.expectations.compensatedBy.map(\.undoneBy))
     if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), compensations) }
-    countGuardedEffects(design)
     let declared = Set(graph.expectations.once)
     for pair in graph.expectations.compensatedBy
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
+    countEffectsByItem(design)
+    countGuardedEffects(design)
     countEffectsByRow(design)
     judgeImplicationsByRow(design)
     if item?["eventually"] == nil, graph.workflow.mustComplete {

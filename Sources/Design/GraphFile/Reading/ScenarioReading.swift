@@ -33,18 +33,24 @@ extension GraphAssembly {
   }
 
   private mutating func load(_ item: Item) -> Load? {
-    let same = sharedFields(item["same"])
+    let same = requestFields(item["same"])
     var load = findings.load(item)
     load?.same = same
     return load
   }
 
   /// Fields are never declared, so that one which nothing in the file uses can only be a slip of the pen.
-  private mutating func sharedFields(_ list: Item?) -> [NameID] {
+  mutating func requestFields(_ list: Item?) -> [NameID] {
     var fields: [NameID] = []
     let known = graph.keyFields
     for item in list?.elements ?? [] {
       guard let text = item.validName else { continue }
+      if graph.itemField(nameIDs[text]) != nil {
+        findings.error(
+          .conflictingKeys, at: item, "`\(shortened(text))` is a field of an item, not of a request",
+          hint: "name the `key` of the call that starts its handler")
+        continue
+      }
       guard let field = nameIDs[text], known.contains(field) else {
         if unread.mayInclude(text) || isReinterpreted(item) { continue }
         findings.unknown(

@@ -75,18 +75,21 @@ enum Tables {
           """),
     ])
 
+  private static let countedEffects = Shape.list(
+    .mixed(scalar: [.name(.other)], list: nil, map: .names(.other, .anyName, minimum: 1)))
+
   static let expect = Table(
     "`expect`",
     [
       .init(
-        "once", .list(.mixed(scalar: [.name(.other)], list: nil, map: .names(.other, .anyName, minimum: 1))),
+        "once", countedEffects,
         "Effects that happen exactly once per trigger, or per value of a field.",
         default: "every `effect` on the main path",
         details: """
           `[{email: order_id}]` counts across triggers and branches. Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
           """),
       .init(
-        "at_most_once", .list(.anyName), "Optional effects, which must not repeat.",
+        "at_most_once", countedEffects, "Optional effects, which must not repeat per trigger, or per value of a field.",
         default: "compensations; without `once`, every `effect` off the main path",
         details: "The default of `once` leaves them out. Reported as `DUP`."),
       .init(

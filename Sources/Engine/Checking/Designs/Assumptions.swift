@@ -7,7 +7,12 @@ extension Graph {
   /// What every run takes for granted, although a common set-up of the real system does not give it
   /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
-    [isolationAssumption, freshReadAssumption].compactMap(\.self) + assumptionsAboutNodes
+    [uniqueAssumption, isolationAssumption, freshReadAssumption].compactMap(\.self) + assumptionsAboutNodes
+  }
+
+  private var uniqueAssumption: String? {
+    guard !workflow.unique.isEmpty else { return nil }
+    return "two requests of one entry point always differ in \(list(workflow.unique.map { self[$0] }))"
   }
 
   private var isolationAssumption: String? {

@@ -33,7 +33,8 @@ extension BrokerMachine {
         Request(
           id: message.id, attempt: attempt, handler: call.handler, root: message.root, path: message.path,
           key: message.key, step: invocation.step, isAwaited: true, isReliable: true,
-          isCompensation: message.isCompensation, countedKey: invocation.countedKey, strand: message.strand)),
+          isCompensation: message.isCompensation, countedKey: invocation.countedKey, strand: message.strand,
+          items: message.items)),
       to: deployment.machine(of: call.target))
     if let timeout = call.timeout.finite { out.arm(.lease(number), after: .exactly(timeout)) }
   }

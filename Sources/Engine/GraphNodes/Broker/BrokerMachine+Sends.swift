@@ -29,8 +29,9 @@ extension BrokerMachine {
       return
     }
     guard !refusesRecords else { return out.observe(.overflowed(channel, root: root)) }
-    out.announce(root: root, starting: deployment.sharedRows.createdByChannel[channel.index], in: deployment)
-    let key = settings.key.map { deployment.value(of: $0, root: root).packed }
+    let lineage = Lineage(root: root)
+    out.announce(lineage, starting: deployment.sharedRows.createdByChannel[channel.index], in: deployment)
+    let key = settings.key.map { deployment.value(of: $0, for: lineage).packed }
     let record = ChannelMessage(
       id: root.fingerprint, channel: channel, root: root, path: channel.fingerprint, key: key, event: event,
       effect: nil, isCompensation: false)
@@ -70,7 +71,8 @@ extension BrokerMachine {
     for queue in deployment.subscribers[channel.index] {
       var copy = message
       (copy.id, copy.channel, copy.effect) = ((message.id ^ queue.fingerprint).fingerprint, queue, nil)
-      copy.key = deployment.graph[queue].key.map { deployment.value(of: $0, root: message.root).packed } ?? message.key
+      copy.key =
+        deployment.graph[queue].key.map { deployment.value(of: $0, for: message.lineage).packed } ?? message.key
       let isNext = forwarding.firstIndex(.channel, UInt64(queue.raw)) == nil
       forwarding.append(copy)
       if isNext {

@@ -13,7 +13,7 @@ struct Arrival: Equatable, Sendable {
 
   // The fields are ordered to need little padding.
 
-  let work: WorkUnit
+  var work: WorkUnit
   /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.
   var ticket: UInt32 = 0
   /// What deduplication goes by: the business key of the request, else the id of the trigger.

@@ -178,7 +178,7 @@ extension NodeMachine {
   /// Performs a timed-out attempt's step. Returns true if that completes it, false if it failed or awaits a reply.
   private func act(asStraggler unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard let step = currentStep(of: unit), !isPoisoned(step, unit, into: &out),
-      !isCancelled(step, root: units[unit].work.root)
+      !isCancelled(step, for: units[unit].work.lineage)
     else { return false }
     let verb = graph[step].verb
     if let call = deployment[step].call {
@@ -192,7 +192,7 @@ extension NodeMachine {
     }
     guard let effect = verb.ownEffect else { return true }
     if deployment.hasRows, test(step, unit) != .passed {
-      observe(.refused, committedRow(at: step, root: units[unit].work.root).state, step, unit, into: &out)
+      observe(.refused, committedRow(at: step, for: units[unit].work.lineage).state, step, unit, into: &out)
       return false
     }
     let isOutside = if case .effect = verb { true } else { false }

@@ -38,7 +38,8 @@ extension NodeMachine {
       root: units[unit].work.root,
       path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
       isReliable: node.work == .durable && call.joinsEarlierAttempt && deployment[step].isRecorded,
-      isCompensation: units[unit].isUndoing, countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
+      isCompensation: units[unit].isUndoing, countedKey: countedKey(call.key, unit), strand: units[unit].work.strand,
+      items: units[unit].work.items)
     if !acceptsLateResult(of: unit) { request.retry = attemptNumber(of: unit) }
     return request
   }
@@ -64,7 +65,7 @@ extension NodeMachine {
           invocation: Invocation(
             step: step, caller: id, isAwaited: call.isAwaited, countedKey: countedKey(call.key, unit)),
           isCompensation: units[unit].isUndoing,
-          strand: units[unit].work.strand)),
+          strand: units[unit].work.strand, items: units[unit].work.items)),
       to: deployment.broker(of: engine))
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
@@ -77,7 +78,7 @@ extension NodeMachine {
   /// The value of `key` as it travels; nil where the step has none.
   private func sentKey(_ key: NameID?, _ unit: UnitHandle) -> UInt64? {
     guard let key else { return nil }
-    return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
+    return isFresh(key) ? freshID() : deployment.value(of: key, for: units[unit].work.lineage).packed
   }
 
   /// True where the result of any attempt at the step in hand counts. Every other caller has closed that connection.
@@ -177,11 +178,11 @@ extension NodeMachine {
     let replyTo: NameID? = if case .send(let send) = verb { send.replyTo } else { nil }
     return ChannelMessage(
       id: units[unit].attempts.awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
-      key: verb.key.map { deployment.value(of: $0, root: units[unit].work.root).packed }, event: verb.event,
+      key: verb.key.map { deployment.value(of: $0, for: units[unit].work.lineage).packed }, event: verb.event,
       effect: AppliedEffect(
         unit: units[unit].work, step: step, name: channelName(channel), key: countedKey(verb.key, unit),
         isCompensation: isCompensation, record: units[unit].attempts.awaited),
-      isCompensation: isCompensation, strand: units[unit].work.strand,
+      isCompensation: isCompensation, strand: units[unit].work.strand, items: units[unit].work.items,
       replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
   }
 

@@ -56,13 +56,13 @@ extension NodeMachine {
 
   /// The key of the request, if it has one. Otherwise it names the work whatever the id of its trigger, since a message
   /// that was sent twice is about the same order.
-  private func decisionsKey(of unit: UnitHandle) -> UInt64 {
+  func decisionsKey(of unit: UnitHandle) -> UInt64 {
     let work = units[unit].work
     guard deployment.rules >= .release5, units[unit].identity == work.trigger else { return progressKey(of: unit) }
     return (work.root.fingerprint ^ work.path).fingerprint ^ work.handler.fingerprint
   }
 
-  private func decisionKey(of step: StepID, _ unit: UnitHandle) -> UInt64 {
+  func decisionKey(of step: StepID, _ unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(step)
     fingerprinter.feed(units[unit].turn(of: step))

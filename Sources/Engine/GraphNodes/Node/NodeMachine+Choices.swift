@@ -49,6 +49,7 @@ extension NodeMachine {
   private func decide(_ option: Int, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard let step = currentStep(of: unit) else { preconditionFailure("a decision belongs to a `choose`") }
     units[unit].next = self[programOf: unit].decision(of: step).targets[option]
+    renewTurn(of: step, option: option, unit, into: &out)
     out.observe(.chose(units[unit].work, step, option: option, turn: units[unit].turn(of: step)))
     if keepsDecision(of: step, unit) { keep(option, of: step, unit, into: &out) }
     completeStep(unit, into: &out)
@@ -72,7 +73,7 @@ extension Unit {
 
   mutating func enter(_ loop: StepID) {
     leave(loop)
-    turns.append(Turn(loop: loop, number: 0))
+    turns.append(Turn(loop: loop, number: 0, items: work.items))
   }
 
   mutating func beginTurn(of loop: StepID) {

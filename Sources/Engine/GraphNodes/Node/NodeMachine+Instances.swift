@@ -64,7 +64,7 @@ extension NodeMachine {
     guard routesBySerial || node.handlers.contains(where: { deployment.programs[$0.index].waitsForSignals }) else {
       return nil
     }
-    let first = Int((deployment.value(of: node.serial, root: root).root &- 1) % UInt64(machineCount))
+    let first = Int((deployment.value(of: node.serial, for: Lineage(root: root)).root &- 1) % UInt64(machineCount))
     return .preferred(rank: (instance - first + machineCount) % machineCount)
   }
 

@@ -29,19 +29,21 @@ extension NodeMachine {
   }
 
   /// What a keyed write or effect is recognised by, once it has happened.
-  func rememberedKey(of step: StepID, root: UInt64) -> DedupKey? {
+  func rememberedKey(of step: StepID, for lineage: Lineage) -> DedupKey? {
     guard let name = graph[step].verb.ownEffect, let key = graph[step].verb.key, !isFresh(key) else { return nil }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(name)
-    fingerprinter.feed(deployment.value(of: key, root: root).packed)
+    fingerprinter.feed(deployment.value(of: key, for: lineage).packed)
     if case .effect = graph[step].verb { return DedupKey(fingerprinter.value, isOutside: true) }
     return DedupKey(fingerprinter.value)
   }
 
   /// True once a step that `cancels` this one has happened for the same key. Its remembered key is the tombstone, so
   /// that is committed with it, shared by all instances, and forgotten like any other.
-  func isCancelled(_ step: StepID, root: UInt64) -> Bool {
-    graph.steps[step.index].cancelledBy.contains { rememberedKey(of: $0, root: root).map(database.remembers) ?? false }
+  func isCancelled(_ step: StepID, for lineage: Lineage) -> Bool {
+    graph.steps[step.index].cancelledBy.contains {
+      rememberedKey(of: $0, for: lineage).map(database.remembers) ?? false
+    }
   }
 
   func forget(_ key: DedupKey, into out: inout LabOutbox) {

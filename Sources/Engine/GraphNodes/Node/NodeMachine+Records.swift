@@ -70,7 +70,8 @@ extension NodeMachine {
   private func arrival(of delivery: Delivery, at handler: HandlerID) -> Arrival {
     let message = delivery.message
     let work = WorkUnit(
-      node: id, handler: handler, root: message.root, path: message.path, trigger: message.id, strand: message.strand)
+      node: id, handler: handler, root: message.root, path: message.path, trigger: message.id, strand: message.strand,
+      items: message.items)
     // A stream job that upserts uses the sender's message id, so a message stored twice still writes only one row.
     let identity = isStream && journal != nil ? message.sentID : message.id
     return Arrival(

@@ -18,10 +18,12 @@ extension NodeMachine {
     }
     let root = units[unit].work.root
     let isUnshared = key.map(isFresh) ?? false
-    let value = isUnshared ? nil : deployment.value(of: key, root: root).packed
+    let value = isUnshared ? nil : deployment.value(of: key, for: Lineage(root: root)).packed
+    let items = graph.items(units[unit].work.items, deciding: key)
     units[unit].phase = .storing
     send(
-      Signal(id: units[unit].attempts.awaited, name: name, key: value, root: root), to: target, unit, into: &out)
+      Signal(id: units[unit].attempts.awaited, name: name, key: value, root: root, items: items), to: target, unit,
+      into: &out)
   }
 
   /// The reply to the message that started the unit. It has an id of its own for each message, so that a redelivery
@@ -40,7 +42,9 @@ extension NodeMachine {
     if units[unit].phase != .replying { units[unit].attempts.repeats = 0 }
     units[unit].phase = .replying
     send(
-      Signal(id: fingerprinter.value, name: address.name, key: KeyValue(field: nil, root: root).packed, root: root),
+      Signal(
+        id: fingerprinter.value, name: address.name, key: KeyValue(field: nil, root: root).packed, root: root,
+        items: units[unit].work.items),
       to: address.node, unit, into: &out)
   }
 
@@ -83,7 +87,9 @@ extension NodeMachine {
     units[unit].phase = .storing
     units.setAwaited(fingerprinter.value, at: unit)
     send(
-      Signal(id: fingerprinter.value, name: name, key: KeyValue(field: nil, root: root).packed, root: root),
+      Signal(
+        id: fingerprinter.value, name: name, key: KeyValue(field: nil, root: root).packed, root: root,
+        items: units[unit].trigger.work.items),
       to: id, unit, into: &out)
   }
 
@@ -120,7 +126,7 @@ extension NodeMachine {
       guard [.ready, .journaling(.wait), .waiting].contains(units[unit].phase),
         case .signal(let name)? = currentWait(of: unit)?.1.subject
       else { return false }
-      return signal.completes(name, root: units[unit].work.root, in: deployment)
+      return signal.completes(name, for: units[unit].work.lineage, in: deployment)
     }
   }
 
@@ -134,7 +140,7 @@ extension NodeMachine {
     if signals.insert(signal) { announce(signal, into: &out) }
     for sender in senders { confirm(signal, to: sender, into: &out) }
     if let unit = units.first(where: { isWaiting($0, for: signal) }),
-      signals.take(signal.name, root: units[unit].work.root, in: deployment) != nil
+      signals.take(signal.name, for: units[unit].work.lineage, in: deployment) != nil
     {
       endWait(unit, with: signal, into: &out)
     }

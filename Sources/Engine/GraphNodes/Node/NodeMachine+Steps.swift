@@ -22,6 +22,7 @@ extension NodeMachine {
         return getReady(unit, into: &out)
       case .choose(let step):
         units[unit].beginTurn(of: step)
+        restoreTurn(of: step, unit)
         if !skipRecorded(step, unit, into: &out) { return beginStep(step, unit, into: &out) }
       case .enterLoop(let step):
         units[unit].enter(step)
@@ -97,7 +98,9 @@ extension NodeMachine {
   /// Registered before the step runs, with the unit at the top; once, however often the step is tried.
   func register(undo: StepID?, of step: StepID, _ unit: UnitHandle) {
     guard let undo, let top = top(of: unit), !units[top].compensation.isRunning else { return }
-    let registered = Undo(step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand)
+    let registered = Undo(
+      step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand, items: units[unit].work.items
+    )
     if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
   }
 
@@ -212,7 +215,7 @@ extension NodeMachine {
   private func perform(
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, outside: Bool, into out: inout LabOutbox
   ) {
-    if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
+    if isCancelled(step, for: units[unit].work.lineage) { return failStep(step, unit, .cancelled, into: &out) }
     if deployment.hasRows, !passesGuards(of: step, unit, into: &out) { return }
     apply(effect, key: key, step, unit, outside: outside, into: &out)
     completeStep(unit, into: &out)
@@ -225,7 +228,7 @@ extension NodeMachine {
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
       isCompensation: units[unit].isUndoing)
-    let row = row(of: step, root: units[unit].work.root)
+    let row = row(of: step, for: units[unit].work.lineage)
     let seen = row == nil ? dedupKey(of: effect, key: key, step, unit) : nil
     let dedupKey = seen.map { DedupKey($0, isOutside: outside) }
     if !outside, isStream {
@@ -308,7 +311,7 @@ extension NodeMachine {
   /// What the checkers count by: the key's value, or the root. A key made afresh for every attempt counts as none.
   func countedKey(_ key: NameID?, _ unit: UnitHandle) -> UInt64 {
     let field = key.flatMap { isFresh($0) ? nil : $0 }
-    return deployment.value(of: field, root: units[unit].work.root).packed
+    return deployment.value(of: field, for: units[unit].work.lineage).packed
   }
 
   /// What the receiver deduplicates by: the step's own key, else an idempotent node's trigger; nil where nothing does.
@@ -317,7 +320,7 @@ extension NodeMachine {
     if let key {
       if isFresh(key) { return freshID() }
       fingerprinter.feed(effect)
-      fingerprinter.feed(deployment.value(of: key, root: units[unit].work.root).packed)
+      fingerprinter.feed(deployment.value(of: key, for: units[unit].work.lineage).packed)
     } else if isIdempotent {
       feed(step, unit, into: &fingerprinter)
     } else {
@@ -361,14 +364,15 @@ extension NodeMachine {
   // MARK: Poison
 
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
-  /// it.
+  /// it, and to the item that it is in.
   func isPoisoned(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard let position = database.poisons.firstIndex(where: { $0.step == step && !$0.isOver }) else { return false }
-    let root = units[unit].work.root
-    if let bound = database.poisons[position].root { return bound == root }
+    let (root, items) = (units[unit].work.root, units[unit].work.items.positions)
+    if let bound = database.poisons[position].root { return bound == root && database.poisons[position].items == items }
     guard database.poisons[position].passed.insert(root) else { return false }
     if database.poisons[position].triggersBefore == 0 {
       database.poisons[position].root = root
+      database.poisons[position].items = items
     } else {
       database.poisons[position].triggersBefore -= 1
     }

@@ -21,7 +21,8 @@ extension NodeMachine {
       let strand = Unit.Strand(
         parent: parent.serial, top: parent.strand?.top ?? parent.serial, path: parent.path + [keys[position]],
         isDetached: isJoined)
-      units.insert(Unit(strand, of: parent, serial: takeSerial(), at: target, number: position))
+      let child = units.insert(Unit(strand, of: parent, serial: takeSerial(), at: target, number: position))
+      enterItem(position, of: step, child, into: &out)
     }
     for offset in fan.targets.indices {
       guard let strand = units.handle(of: first &+ UInt32(offset)) else { continue }

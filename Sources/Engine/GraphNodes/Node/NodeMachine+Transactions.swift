@@ -58,7 +58,7 @@ extension NodeMachine {
     }
     guard let buffer = units[unit].buffer else { preconditionFailure("a commit follows its begin") }
     // The cancellation may have come between the write and its commit.
-    if let refused = buffer.effects.first(where: { isCancelled($0.step, root: $0.unit.root) }) {
+    if let refused = buffer.effects.first(where: { isCancelled($0.step, for: $0.unit.lineage) }) {
       return failStep(refused.step, unit, .cancelled, into: &out)
     }
     let inboxRow = inboxRow(step, unit).map { DedupKey($0) }
@@ -72,7 +72,7 @@ extension NodeMachine {
     // What each effect is, seen before the commit: afterwards its own row would be there.
     var stored: [DedupKey] = []
     let told = buffer.effects.map { observation(of: $0, unit, isForgotten: isForgotten, besides: &stored) }
-    let rows = buffer.effects.compactMap { row(of: $0.step, root: $0.unit.root) }
+    let rows = buffer.effects.compactMap { row(of: $0.step, for: $0.unit.lineage) }
       .filter { precedence(of: $0) == .newer }
     commit(.transaction(keys: keys, rows: rows, messages: buffer.messages), into: &out)
     for observation in told {
@@ -105,8 +105,8 @@ extension NodeMachine {
   private func observation(
     of effect: AppliedEffect, _ unit: UnitHandle, isForgotten: Bool, besides stored: inout [DedupKey]
   ) -> WorkObservation {
-    guard let row = row(of: effect.step, root: effect.unit.root) else {
-      let key = rememberedKey(of: effect.step, root: effect.unit.root)
+    guard let row = row(of: effect.step, for: effect.unit.lineage) else {
+      let key = rememberedKey(of: effect.step, for: effect.unit.lineage)
       if let key {
         if database.remembers(key) || stored.contains(key) { return .deduplicated(units[unit].work, effect.step) }
         stored.append(key)

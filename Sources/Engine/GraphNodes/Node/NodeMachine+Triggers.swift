@@ -15,7 +15,7 @@ extension NodeMachine {
 
   @inline(never)
   func announce(root: UInt64, at handler: HandlerID, into out: inout LabOutbox) {
-    out.announce(root: root, starting: deployment.sharedRows.createdByHandler[handler.index], in: deployment)
+    out.announce(Lineage(root: root), starting: deployment.sharedRows.createdByHandler[handler.index], in: deployment)
   }
 
   /// A root trigger as work.
@@ -38,7 +38,7 @@ extension NodeMachine {
   func take(_ request: Request, from sender: MachineID, into out: inout LabOutbox) {
     let work = WorkUnit(
       node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
-      strand: request.strand)
+      strand: request.strand, items: request.items)
     let waiter = request.isAwaited ? Unit.Waiter(request: request.id, retry: request.retry, machine: sender) : nil
     let blackBox = deployment.impliedEffect(of: request.handler).map {
       Unit.BlackBox(effect: $0, step: request.step, key: request.key, countedKey: request.countedKey)
@@ -132,10 +132,10 @@ extension NodeMachine {
   private func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
     guard takesLock(arrival.work.handler) else { return false }
     if storesLock { return isLockedOut(arrival) }
-    let value = deployment.value(of: field, root: arrival.work.root)
+    let value = deployment.value(of: field, for: arrival.work.lineage)
     return units.contains { unit in
       // A trigger of a durable run in hand starts nothing: it is attached.
-      unit.serial != ending && deployment.value(of: field, root: unit.work.root) == value
+      unit.serial != ending && deployment.value(of: field, for: unit.work.lineage) == value
         && takesLock(unit.work.handler) && unit.strand == nil
         && (node.work != .durable || unit.identity != arrival.identity)
     }

@@ -14,13 +14,13 @@ extension NodeMachine {
 
   /// The row that a versioned write sets: of its key, or the only one of its name where it has none. Nil for a write
   /// without a version, and for one whose row is new every time.
-  func row(of step: StepID, root: UInt64) -> RowVersion? {
+  func row(of step: StepID, for lineage: Lineage) -> RowVersion? {
     guard case .write(let name, let key, let version?) = graph[step].verb else { return nil }
     if let key, isFresh(key) { return nil }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(name)
-    if let key { fingerprinter.feed(deployment.value(of: key, root: root).packed) }
-    return RowVersion(row: fingerprinter.value, version: deployment.value(of: version, root: root).packed)
+    if let key { fingerprinter.feed(deployment.value(of: key, for: lineage).packed) }
+    return RowVersion(row: fingerprinter.value, version: deployment.value(of: version, for: lineage).packed)
   }
 
   func precedence(of row: RowVersion) -> Precedence {

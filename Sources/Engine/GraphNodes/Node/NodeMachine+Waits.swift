@@ -26,7 +26,7 @@ extension NodeMachine {
     units[unit].replay.isWaitRecorded = node.work == .durable
     out.observe(.waiting(units[unit].work, step))
     if case .signal(let name) = wait.subject,
-      let signal = signals.take(name, root: units[unit].work.root, in: deployment)
+      let signal = signals.take(name, for: units[unit].work.lineage, in: deployment)
     {
       return endWait(unit, with: signal, into: &out)
     }
@@ -56,12 +56,16 @@ extension NodeMachine {
     guard unit.phase == .waiting, let position = units.handle(of: unit.serial),
       case .signal(let name)? = currentWait(of: position)?.1.subject
     else { return false }
-    return signal.completes(name, root: unit.work.root, in: deployment)
+    return signal.completes(name, for: unit.work.lineage, in: deployment)
   }
 
   func endWait(_ unit: UnitHandle, with signal: Signal, into out: inout LabOutbox) {
     guard let (step, _) = currentWait(of: unit) else { return }
     if node.work != .durable { out.disarm(.unit(units[unit].serial)) }
+    if node.work == .durable, units[unit].work.items != .none {
+      let row = waitRow(units[unit].identity, units[unit].path, number: units[unit].replay.recordedSteps + 1)
+      commit(.versioned(RowVersion(row: row, version: units[unit].work.items.raw)), into: &out)
+    }
     out.observe(.signalTaken(units[unit].work, step, signal: signal.id))
     completeStep(unit, into: &out)
   }
@@ -100,7 +104,17 @@ extension NodeMachine {
     out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step))
     let program = deployment.program(of: units[unit].work.handler)
     if case .signal(let name) = wait.subject, program.timeoutTarget(of: recorded.step) != recorded.next {
-      _ = signals.take(name, root: units[unit].work.root, in: deployment)
+      let items = database.versions[waitRow(units[unit].identity, recorded.strand, number: recorded.number)] ?? 0
+      _ = signals.take(name, for: Lineage(root: units[unit].work.root, items: ItemPath(raw: items)), in: deployment)
     }
+  }
+
+  /// Where the item of a finished wait is stored, so that a replay takes that item's signal and not a sibling's.
+  private func waitRow(_ run: UInt64, _ strand: [UInt64], number: Int) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(run)
+    fingerprinter.feed(strand)
+    fingerprinter.feed(number)
+    return fingerprinter.value
   }
 }

@@ -41,6 +41,7 @@ public struct Poison: Equatable, Sendable {
   public var passed = KeySet()
   /// The root of the poisoned trigger, once it has come.
   public var root: UInt64?
+  var items = ItemPath.none
   /// True once an operator has fixed the code.
   public var isOver = false
 
@@ -149,6 +150,7 @@ extension Poison: Fingerprintable {
     fingerprinter.feed(triggersBefore)
     fingerprinter.feed(passed)
     fingerprinter.feed(root)
+    fingerprinter.feed(items)
     if isOver { fingerprinter.feed(isOver) }
   }
 }

@@ -7,11 +7,13 @@ public struct Undo: Equatable, Sendable {
   public var occurrence: UInt64
   /// What its effects are counted by.
   public var strand: StrandPath
+  public var items: ItemPath
 
-  public init(step: StepID, occurrence: UInt64 = 0, strand: StrandPath = .none) {
+  public init(step: StepID, occurrence: UInt64 = 0, strand: StrandPath = .none, items: ItemPath = .none) {
     self.step = step
     self.occurrence = occurrence
     self.strand = strand
+    self.items = items
   }
 }
 
@@ -20,6 +22,8 @@ public struct Turn: Equatable, Sendable {
   public let loop: StepID
   /// From 1; 0 before the first.
   public var number: Int
+  /// Of the work in this turn.
+  var items = ItemPath.none
 }
 
 extension Undo: Fingerprintable {
@@ -27,6 +31,7 @@ extension Undo: Fingerprintable {
     fingerprinter.feed(step)
     fingerprinter.feed(occurrence)
     fingerprinter.feed(strand)
+    fingerprinter.feed(items)
   }
 }
 
@@ -34,5 +39,6 @@ extension Turn: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(loop)
     fingerprinter.feed(number)
+    fingerprinter.feed(items)
   }
 }

@@ -286,7 +286,12 @@ struct Unit: Equatable, Sendable {
   @inline(__always)
   var work: WorkUnit {
     var work = trigger.work
-    if compensation.isRunning, let strand = compensation.undos.first?.strand, strand != .none { work.strand = strand }
+    if compensation.isRunning, let undo = compensation.undos.first {
+      if undo.strand != .none { work.strand = undo.strand }
+      work.items = undo.items
+    } else if let turn = turns.last {
+      work.items = turn.items
+    }
     return work
   }
 

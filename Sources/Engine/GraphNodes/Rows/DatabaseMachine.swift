@@ -1,11 +1,11 @@
 import MachineContract
-import Primitives
+public import Primitives
 public import ProgressGraph
 
 /// What nodes and their shared database tell each other.
 public enum DatabaseNotice: Equatable, Sendable {
-  /// A trigger has started, which is about these rows.
-  case started(root: UInt64, RowSet)
+  /// A trigger or an item has started, which is about these rows.
+  case started(Lineage, RowSet)
   case written(key: UInt64)
   /// Locks were released. The database passes that on to every node.
   case unlocked
@@ -23,8 +23,8 @@ public struct DatabaseMachine: Equatable, Sendable {
 
   mutating func receive(_ notice: DatabaseNotice, from sender: MachineID, into out: inout LabOutbox) {
     switch notice {
-    case .started(let root, let started):
-      for position in started.positions { create(position, root: root, into: &out) }
+    case .started(let lineage, let started):
+      for position in started.positions { create(position, for: lineage, into: &out) }
     case .written(let key):
       if let row = rows[key] { timeAge(of: row, into: &out) }
     case .disconnected:
@@ -43,19 +43,20 @@ public struct DatabaseMachine: Equatable, Sendable {
     update(row, into: &out)
   }
 
-  private mutating func create(_ position: Int, root: UInt64, into out: inout LabOutbox) {
+  private mutating func create(_ position: Int, for lineage: Lineage, into out: inout LabOutbox) {
     let declared = deployment.graph.rows[position]
-    let key = deployment.rowKey(declared.name, by: declared.field, root: root)
+    let key = deployment.rowKey(declared.name, by: declared.field, for: lineage)
     var row = rows[key] ?? StoredRow(key: key, declared: position, state: declared.initial)
     guard row.root == 0, row.state != .missing else { return }
-    row.root = root
+    (row.root, row.items) = (lineage.root, lineage.items)
     update(row, into: &out)
   }
 
   private mutating func update(_ row: StoredRow, into out: inout LabOutbox) {
     guard let position = row.declared else { preconditionFailure("the database has only declared rows") }
     commit(deployment.sharedRows.write(row), into: &out)
-    out.observe(.rowUpdated(RowUpdate(row: position, root: row.root, state: row.state.raw, age: row.age)))
+    out.observe(
+      .rowUpdated(RowUpdate(row: position, root: row.root, items: row.items, state: row.state.raw, age: row.age)))
     timeAge(of: row, into: &out)
   }
 
@@ -74,8 +75,8 @@ public struct DatabaseMachine: Equatable, Sendable {
 
 extension LabOutbox {
   /// Tells the database of a new trigger, if that may have to create rows.
-  mutating func announce(root: UInt64, starting rows: RowSet, in deployment: Deployment) {
+  mutating func announce(_ lineage: Lineage, starting rows: RowSet, in deployment: Deployment) {
     guard !rows.isEmpty, let database = deployment.database else { return }
-    send(.instant(.database(.started(root: root, rows))), to: database)
+    send(.instant(.database(.started(lineage, rows))), to: database)
   }
 }

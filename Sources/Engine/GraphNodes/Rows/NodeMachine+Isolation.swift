@@ -89,7 +89,7 @@ extension NodeMachine {
     guard usesSnapshot(step, unit), let transaction = transaction(of: unit), let isolation = isolation(of: transaction),
       isolation != .readCommitted, units[transaction].buffer?.snapshot.isEmpty == true
     else { return }
-    let rows = self[programOf: unit].rowSteps.map { committedRow(at: $0, root: units[unit].work.root) }
+    let rows = self[programOf: unit].rowSteps.map { committedRow(at: $0, for: units[unit].work.lineage) }
     units[transaction].buffer?.snapshot = rows
   }
 
@@ -118,7 +118,7 @@ extension NodeMachine {
   func serializes(_ buffer: Unit.Buffer, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
     guard isolation(of: unit) == .serializable, let transaction = buffer.step else { return true }
     let writes = buffer.effects.filter { graph[$0.step].row != nil }
-    let written = writes.map { committedRow(at: $0.step, root: $0.unit.root).key }
+    let written = writes.map { committedRow(at: $0.step, for: $0.unit.lineage).key }
     let rows = buffer.snapshot.map { (then: $0, now: database.rows[$0.key] ?? $0) }
     let isOverwritten = rows.contains {
       buffer.readRows.contains($0.key) && $0.serializableWrites != $1.serializableWrites

@@ -37,21 +37,21 @@ extension NodeMachine {
     completeStep(unit, into: &out)
   }
 
-  func committedRow(at step: StepID, root: UInt64) -> StoredRow {
+  func committedRow(at step: StepID, for lineage: Lineage) -> StoredRow {
     guard let row = deployment[step].row else { preconditionFailure("\(graph[step].label) has no row") }
-    let key = deployment.rowKey(row.name, by: row.field, root: root)
+    let key = deployment.rowKey(row.name, by: row.field, for: lineage)
     return database.rows[key] ?? StoredRow(key: key, declared: row.declared, state: row.initial)
   }
 
   /// The row as this statement sees it: in the transaction's snapshot if it has one, and with its own writes.
   private func visibleRow(at step: StepID, _ unit: UnitHandle) -> StoredRow {
-    let root = units[unit].work.root
-    var row = committedRow(at: step, root: root)
+    var row = committedRow(at: step, for: units[unit].work.lineage)
     guard let buffer = transaction(of: unit).flatMap({ units[$0].buffer }) else { return row }
-    let ownWrites = buffer.effects.map(\.step).filter { write in
-      graph[write].rowName == graph[step].rowName && committedRow(at: write, root: root).key == row.key
-        && (row.declared == nil || !isSkipped(write, unit))
-    }
+    let ownWrites = buffer.effects.filter { write in
+      graph[write.step].rowName == graph[step].rowName
+        && committedRow(at: write.step, for: write.unit.lineage).key == row.key
+        && (row.declared == nil || !isSkipped(write.step, unit))
+    }.map(\.step)
     // An insert finds the key free, even if the snapshot still has a deleted row.
     let inserts = graph[step].writesRow && row.state == .missing && graph[step].row?.inserts == true
     // MySQL applied the transaction's own writes to the last commit, and shows it the result.
@@ -132,7 +132,7 @@ extension NodeMachine {
 
   /// True for a write that its `key` or `version` drops.
   private func isSkipped(_ step: StepID, _ unit: UnitHandle) -> Bool {
-    if let version = row(of: step, root: units[unit].work.root) { return precedence(of: version) != .newer }
+    if let version = row(of: step, for: units[unit].work.lineage) { return precedence(of: version) != .newer }
     guard let name = graph[step].rowName, graph[step].verb.key.map(isFresh) != true else { return false }
     return dedupKey(of: name, key: graph[step].verb.key, step, unit).map { database.remembers(DedupKey($0)) } ?? false
   }
@@ -158,22 +158,22 @@ extension NodeMachine {
   /// Reports an applied effect, and commits the new version of its row, if it has one.
   func announce(_ effect: AppliedEffect, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard deployment.hasRows else { return out.observe(.effect(effect)) }
-    let (step, root) = (effect.step, effect.unit.root)
-    if deployment.sharedRows.stepsWithSharedKey.contains(step), let key = rememberedKey(of: step, root: root) {
+    let (step, lineage) = (effect.step, effect.unit.lineage)
+    if deployment.sharedRows.stepsWithSharedKey.contains(step), let key = rememberedKey(of: step, for: lineage) {
       commit(.rows(.key(key.value)), into: &out)
     }
     guard let access = graph[step].row else { return out.observe(.effect(effect)) }
-    var row = committedRow(at: step, root: root)
+    var row = committedRow(at: step, for: lineage)
     // An atomic write is never stale: its guard was tested, and its row lock holds back later writes.
     let isStale = !access.isAtomic && units[unit].reads.contains { $0.row == row.key && !$0.isToken && isOutdated($0) }
     (row.state, row.writes, row.age) = (access.state(after: row.state), row.writes + 1, .zero)
-    if row.root == 0 { row.root = root }
+    if row.root == 0 { (row.root, row.items) = (lineage.root, graph.items(lineage.items, deciding: access.field)) }
     commit(.rows(deployment.sharedRows.write(row)), into: &out)
     if let declared = row.declared, deployment.sharedRows.isAgeTested(declared) {
       tellDatabase(.written(key: row.key), into: &out)
     }
     note(RowVersion(row: row.key, version: row.writes), isWrite: true, isDeclared: row.declared != nil, unit)
-    observe(.wrote, row.state, step, unit, into: &out)
+    observe(.wrote, row.state, step, unit, items: lineage.items, into: &out)
     if access.change == nil { out.observe(.effect(effect)) }
     if isStale { observe(.stale, row.state, step, unit, into: &out) }
   }
@@ -192,7 +192,7 @@ extension NodeMachine {
 
   func restoreReads(at step: StepID, _ unit: UnitHandle) {
     for access in self[programOf: unit].rowSteps {
-      let row = committedRow(at: access, root: units[unit].work.root).key
+      let row = committedRow(at: access, for: units[unit].work.lineage).key
       guard let version = database.versions[storedRead(of: row, at: step, unit)] else { continue }
       note(RowVersion(row: row, version: version), unit)
     }
@@ -205,14 +205,17 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
+  /// - Parameter items: those of a write, if the transaction that commits it is around their `each` or loop.
   func observe(
-    _ outcome: RowEvent.Outcome, _ state: RowState, _ step: StepID, _ unit: UnitHandle,
+    _ outcome: RowEvent.Outcome, _ state: RowState, _ step: StepID, _ unit: UnitHandle, items: ItemPath? = nil,
     into out: inout LabOutbox
   ) {
     // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
     let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
     let number = UInt32(truncatingIfNeeded: attempt &+ UInt64(id.raw))
-    out.observe(.row(RowEvent(outcome, unit: units[unit].work, step: step, attempt: number, state: state.raw)))
+    var work = units[unit].work
+    work.items = items ?? work.items
+    out.observe(.row(RowEvent(outcome, unit: work, step: step, attempt: number, state: state.raw)))
   }
 }
 

@@ -5,6 +5,8 @@ import ProgressGraph
 /// A row that a scan has selected, as it was then.
 struct SelectedRow: Equatable, Fingerprintable, Sendable {
   let root: UInt64
+  /// Not fed, since the row's key follows from it.
+  var items = ItemPath.none
   let version: RowVersion
 
   func feed(into fingerprinter: inout Fingerprinter) {
@@ -22,12 +24,13 @@ extension NodeMachine {
     var rows = database.rows.scanned.filter { $0.declared == access.declared && access.accepts($0.state, age: $0.age) }
     if units[unit].replay.isResumed {
       // The journal has brought back the visit that was under way, and an engine would not start it a second time.
-      let resumed = units.all.filter { $0.work.handler == access.visit && $0.replay.isResumed }.map(\.work.root)
-      rows.removeAll { resumed.contains($0.root) }
+      let resumed = units.all.filter { $0.work.handler == access.visit && $0.replay.isResumed }.map(
+        \.trigger.work.lineage)
+      rows.removeAll { resumed.contains(Lineage(root: $0.root, items: $0.items)) }
     }
     observe(.scanned, RowState(raw: Int32(clamping: rows.count)), step, unit, into: &out)
     units[unit].selected = rows.reversed().map {
-      SelectedRow(root: $0.root, version: RowVersion(row: $0.key, version: $0.writes))
+      SelectedRow(root: $0.root, items: $0.items, version: RowVersion(row: $0.key, version: $0.writes))
     }
     units[unit].phase = .scanning
     visitNext(unit, into: &out)
@@ -37,7 +40,9 @@ extension NodeMachine {
     guard let row = units[unit].selected.last, let handler = currentStep(of: unit).flatMap({ graph[$0].row?.visit })
     else { return completeStep(unit, into: &out) }
     let request = freshID()
-    let work = WorkUnit(node: id, handler: handler, root: row.root, path: handler.fingerprint, trigger: request)
+    let work = WorkUnit(
+      node: id, handler: handler, root: row.root, path: handler.fingerprint ^ row.items.raw, trigger: request,
+      items: row.items)
     let arrival = Arrival(work: work, identity: request)
     guard !isBlocked(arrival) else { return }
     units[unit].selected.removeLast()

@@ -9,6 +9,8 @@ public struct StoredRow: Equatable, Sendable {
   public internal(set) var state: RowState
   /// Its first trigger; 0 until it is created or written.
   public internal(set) var root: UInt64 = 0
+  /// The item that it belongs to, if its field is that of an item.
+  public internal(set) var items = ItemPath.none
   var writes: UInt64 = 0
   /// The greatest age that it has reached, of those that the design tests.
   var age = SimDuration.zero
@@ -120,7 +122,7 @@ extension RowTable: Fingerprintable {
 }
 
 extension StoredRow: Fingerprintable {
-  /// Left out: `declared`, which follows from the key, and the root of a row that no scan can visit.
+  /// Left out: `declared` and `items`, which follow from the key, and the root of a row that no scan can visit.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(key)
     fingerprinter.feed(state)

@@ -27,7 +27,9 @@ public final class SharedRows: Sendable {
     let accesses = graph.rows.indices.map { row in graph.steps.compactMap(\.row).filter { $0.declared == row } }
     ageTests = accesses.map { $0.filter { $0.older != nil } }
     scans = accesses.map { $0.filter { $0.visit != nil } }
-    let initial = RowSet(graph.rows.indices.filter { graph.rows[$0].initial != .missing }.map(RowSet.init(row:)))
+    let initial = RowSet(
+      graph.rows.indices.filter { graph.rows[$0].initial != .missing && graph.itemField(graph.rows[$0].field) == nil }
+        .map(RowSet.init(row:)))
     let created = graph.handlerIDs.map { initial.isEmpty ? [] : flow.rows(startedAt: $0).intersection(initial) }
     createdByHandler = created
     createdByChannel = graph.channelIDs.map { RowSet(index.recipients(of: $0).map { created[$0.index] }) }
@@ -75,11 +77,11 @@ public final class SharedRows: Sendable {
 
 extension Deployment {
   /// Identifies a row: its name, and the value that this trigger has of its field.
-  public func rowKey(_ name: NameID, by field: NameID, root: UInt64) -> UInt64 {
+  public func rowKey(_ name: NameID, by field: NameID, for lineage: Lineage) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(name: "row")
     fingerprinter.feed(name)
-    fingerprinter.feed(value(of: field, root: root).packed)
+    fingerprinter.feed(value(of: field, for: lineage).packed)
     return fingerprinter.value
   }
 }

@@ -270,7 +270,7 @@ package struct AccessOrder: Sendable {
     counting?.wrappedValue.follow(observed, kind: access.kind, of: timer, in: deployment)
     // A scan reads the rows of all values.
     let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
-    let value = isScanned ? 0 : deployment.value(of: row.field, root: unit.root).packed
+    let value = isScanned ? 0 : deployment.value(of: row.field, for: unit.lineage).packed
     let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind, timer: timer)
     let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
     events.append(

@@ -66,8 +66,14 @@ package enum ActionCode {
     case .redrive(let consumer), .redriveSingly(let consumer): [UInt64(consumer.raw)]
     case .redriveSome(let consumer, let messages, _): [UInt64(consumer.raw)] + messages
     case .rerun(let work, let event):
-      [UInt64(work.handler.raw), work.root, work.path, work.strand.raw] + (event.map { [UInt64($0.raw)] } ?? [])
+      [UInt64(work.handler.raw), work.root, work.path, work.strand.raw] + arguments(event, work.items)
     }
+  }
+
+  /// Saved runs end at the event. Where items follow, a number that is no name stands for a missing event.
+  private static func arguments(_ event: NameID?, _ items: ItemPath) -> [UInt64] {
+    let name = event.map { UInt64($0.raw) }
+    return items == .none ? [name].compactMap(\.self) : [name ?? 1 << 16, items.raw]
   }
 
   package static func text(of id: EnvelopeID) -> String { "\(id.slot) \(id.serial)" }
@@ -173,7 +179,7 @@ package enum ActionCode {
           UInt16(words[1]).map {
             .redriveSome(NodeID(raw: $0), messages: Array(numbers.dropFirst(2)), singly: verb == "redrive-singly")
           }
-        case ("rerun", 5...6): node.flatMap { rerun(numbers, at: $0) }
+        case ("rerun", 5...7): node.flatMap { rerun(numbers, at: $0) }
         default: nil
         }
       return operation.map { .invoke(machine, .recover($0)) }
@@ -183,8 +189,10 @@ package enum ActionCode {
       guard let handler = UInt16(words[1]).map(HandlerID.init(raw:)), let id = node.owner(of: handler),
         numbers[2] >> 40 == 0
       else { return nil }
+      let items = ItemPath(raw: numbers.dropFirst(6).first ?? 0)
       let work = WorkUnit(
-        node: id, handler: handler, root: numbers[2], path: numbers[3], trigger: 0, strand: StrandPath(raw: numbers[4]))
+        node: id, handler: handler, root: numbers[2], path: numbers[3], trigger: 0, strand: StrandPath(raw: numbers[4]),
+        items: items)
       return .rerun(work, event: words.dropFirst(5).first.flatMap { UInt16($0) }.map(NameID.init(raw:)))
     }
 

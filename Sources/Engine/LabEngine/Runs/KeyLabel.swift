@@ -5,9 +5,16 @@ extension Graph {
   package func label(ofRoot root: UInt64) -> String { label(ofKey: KeyValue(field: nil, root: root).packed) }
 
   /// How people read a key: the field without its `_id`, and the number of the root trigger (`order-1`); a root without
-  /// a field by the node that started it (`web-1`), and a timer's by the node that it triggers.
+  /// a field by the node that started it (`web-1`), and a timer's by the node that it triggers. An item adds
+  /// its own number (`part-1.2`).
   package func label(ofKey packed: UInt64) -> String {
     let key = KeyValue(packed: packed)
+    guard key.item != .none else { return label(ofRequest: key) }
+    let decision = key.item.earlierDecisions == 0 ? "" : "#\(key.item.earlierDecisions + 1)"
+    return "\(label(ofRequest: key)).\(key.item.number)\(decision)"
+  }
+
+  private func label(ofRequest key: KeyValue) -> String {
     let field = key.field.map { self[$0] }
     let word = field.map { $0.hasSuffix("_id") && $0.count > 3 ? String($0.dropLast(3)) : $0 }
     switch RootNumber(key.root) {

@@ -86,11 +86,12 @@ package struct Sweeps: Sendable {
     } else if case .missed(let firing) = observation {
       return spend(firing, hasRun: false)
     } else if case .row(let event) = observation, let row = deployment[event.step].row?.declared {
-      isNews = update(row, root: event.unit.root, to: Row(state: RowState(raw: event.state)))
+      isNews = update(row, for: event.unit.lineage, to: Row(state: RowState(raw: event.state)))
     } else if case .rowUpdated(let change) = observation {
-      isNews = update(change.row, root: change.root, to: Row(state: RowState(raw: change.state), age: change.age))
+      isNews = update(change.row, for: change.lineage, to: Row(state: RowState(raw: change.state), age: change.age))
     } else if case .effect(let effect) = observation {
-      isNews = seen.insert(Self.owner(effect.unit.root).fingerprint ^ effect.step.fingerprint)
+      isNews = seen.insert(
+        Self.owner(effect.unit.root).fingerprint ^ effect.step.fingerprint ^ effect.unit.items.positions.raw)
     }
     for timer in timers.indices { timers[timer].hasChanges = true }
     if isNews { renew() }
@@ -128,9 +129,9 @@ package struct Sweeps: Sendable {
   }
 
   /// Returns true if the rows of this value have never been like this.
-  private mutating func update(_ position: Int, root: UInt64, to row: Row) -> Bool {
+  private mutating func update(_ position: Int, for lineage: Lineage, to row: Row) -> Bool {
     let declared = deployment.graph.rows[position]
-    let former = rows.updateValue(row, forKey: deployment.rowKey(declared.name, by: declared.field, root: root))
+    let former = rows.updateValue(row, forKey: deployment.rowKey(declared.name, by: declared.field, for: lineage))
     for timer in timers.indices {
       for scan in timers[timer].poller.scans ?? [] where scan.declared == position {
         func count(_ row: Row?) -> Int {
@@ -147,7 +148,7 @@ package struct Sweeps: Sendable {
       fingerprinter.feed(numbers: position, Int(value), Int(row.age.microseconds))
       return fingerprinter.value
     }
-    let value = deployment.value(of: declared.field, root: root).root
+    let value = deployment.value(of: declared.field, for: lineage).root
     let combination = combinations.update(value, default: 0) {
       $0 = $0 &+ hash(row) &- hash(former)
       return $0

@@ -33,9 +33,31 @@ final class Excuses {
 
   /// The gaps that each need an excuse. A path that the design chose counts only where nothing failed.
   func gaps(before name: NameID, under root: UInt64) -> [Gap] {
-    let all = gaps[root].filter { $0.effects.contains(name) }
+    deciding(gaps[root].filter { $0.effects.contains(name) }, before: name, isOfItem: false)
+  }
+
+  /// The same for each item of the request that owes the effect and lacks it.
+  func gapsOfItems(before name: NameID, under root: UInt64) -> [(item: ItemPath, gaps: [Gap])] {
+    guard catalogue.values.hasItems else { return [] }
+    func item(_ path: ItemPath) -> ItemPath {
+      catalogue.countedValue(of: name, for: Lineage(root: root, items: path)).items
+    }
+    let own = gaps[root].filter { $0.effects.contains(name) }
+    let byItem = Dictionary(grouping: own) { item($0.items) }
+    // A row that no scan has visited has left no gap.
+    let scanned = catalogue.flow.ofScans.indices.filter { catalogue.flow.ofScans[$0].contains(name) }
+    let rows = scanned.flatMap { evidence.histories(of: $0, under: root) }.filter { $0.root == root }
+    return (own.map(\.items) + rows.map(\.items)).map(item).withoutRepeats.compactMap { item in
+      guard item != .none, !evidence.isApplied(name, for: Lineage(root: root, items: item)) else { return nil }
+      let gaps = deciding(byItem[item] ?? [], before: name, isOfItem: true)
+      let isOtherTurn = catalogue.isInTurn(item) && gaps.first?.state == .skipped
+      return isOtherTurn ? nil : (item, gaps)
+    }
+  }
+
+  private func deciding(_ all: [Gap], before name: NameID, isOfItem: Bool) -> [Gap] {
     let isLeftToOthers =
-      all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
+      !isOfItem && all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
       && (!evidence.effects(named: name).isEmpty || expiredEffects.contains(name)) && !isOwedPerRow(name)
     if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
@@ -85,8 +107,8 @@ final class Excuses {
   }
 
   /// The excuse for an effect whose own gaps have none, from the state of the rows that it depends on.
-  func excuse(forMissing name: NameID, under root: UInt64, at gap: Gap?) -> Excuse? {
-    if isOutlasted(root), let failed = evidence.failedState(before: name, under: root) {
+  func excuse(forMissing name: NameID, under root: UInt64, item: ItemPath, at gap: Gap?) -> Excuse? {
+    if isOutlasted(root), let failed = evidence.failedState(before: name, under: root, item: item) {
       return Excuse(kind: .gaveUp, handler: failed.writer.map { graph[$0.step].handler }, step: failed.at)
     }
     // A shared row lets another trigger do the step for this one.

@@ -67,7 +67,7 @@ struct ExpectationJudge {
     case .ends(let row):
       forbid(anomalies, in: &result)
       for breach in anomalies where breach.expectation == .inRange(row) {
-        guard let history = evidence.history(of: row, under: breach.root) else { continue }
+        guard let history = evidence.history(of: row, under: breach.root, item: breach.lineage.items) else { continue }
         if isOutOfRange(history, evidence.graph) { result.violatedBy.append(.anomaly(breach)) }
       }
     case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles, .implies,
@@ -93,30 +93,44 @@ struct ExpectationJudge {
 
   private func require(_ name: NameID, in result: inout ExpectationResult) {
     let isOnce = result.expectation == .once(name)
-    for row in outcome.rows where !row.remaining.contains(name) || isOnce && catalogue.copied.contains(name) {
+    for row in outcome.rows {
+      let violations = result.violatedBy.count
       let hasCopy = row.remaining.contains(name)
       if !hasCopy, row.applied.contains(name), let undone = evidence.effects(named: name, for: row.root).last {
         let effect = evidence.ledger.effects[undone]
         result.add(Excuse(kind: .compensated, handler: evidence.graph[effect.step].handler, step: effect.lastAt))
-        continue
-      }
-      let gaps = excuses.gaps(before: name, under: row.root)
-      guard row.owed.contains(name) && !hasCopy || !gaps.isEmpty else { continue }
-      let found = gaps.map { excuses.excuse(for: $0, before: name, in: row, isOnce: isOnce) }
-      let unexcused = found.firstIndex(of: nil).map { gaps[$0] }
-      if !gaps.isEmpty, unexcused == nil {
-        for case let excuse? in found { result.add(excuse) }
-      } else if let excuse = excuses.excuse(forMissing: name, under: row.root, at: unexcused) {
-        result.add(excuse)
-      } else {
-        var causes = causes(of: result.expectation, row.root)
-        // After the recovery, work that the design rejects is parked, with a gap that is skipped.
-        let isParked = unexcused?.state == .parked || unexcused?.state == .skipped && evidence.isRecovered
-        if isParked, causes.isEmpty || !evidence.isRecovered {
-          causes += explanations[row.root, default: []].filter { $0.code == .parked }.map { .anomaly($0) }
+      } else if !hasCopy || isOnce && catalogue.copied.contains(name) {
+        let gaps = excuses.gaps(before: name, under: row.root)
+        if row.owed.contains(name) && !hasCopy || !gaps.isEmpty {
+          judge(gaps, before: name, in: row, item: .none, &result)
         }
-        result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes
       }
+      for (item, gaps) in excuses.gapsOfItems(before: name, under: row.root) where result.violatedBy.count == violations
+      {
+        judge(gaps, before: name, in: row, item: item, &result)
+      }
+    }
+  }
+
+  /// Adds the excuses for a missing effect, or the causes of its violation.
+  private func judge(
+    _ gaps: [Gap], before name: NameID, in row: Outcome.Row, item: ItemPath, _ result: inout ExpectationResult
+  ) {
+    let isOnce = result.expectation == .once(name)
+    let found = gaps.map { excuses.excuse(for: $0, before: name, in: row, isOnce: isOnce) }
+    let unexcused = found.firstIndex(of: nil).map { gaps[$0] }
+    if !gaps.isEmpty, unexcused == nil {
+      for case let excuse? in found { result.add(excuse) }
+    } else if let excuse = excuses.excuse(forMissing: name, under: row.root, item: item, at: unexcused) {
+      result.add(excuse)
+    } else {
+      var causes = causes(of: result.expectation, row.root)
+      // After the recovery, work that the design rejects is parked, with a gap that is skipped.
+      let isParked = unexcused?.state == .parked || unexcused?.state == .skipped && evidence.isRecovered
+      if isParked, causes.isEmpty || !evidence.isRecovered {
+        causes += explanations[row.root, default: []].filter { $0.code == .parked }.map { .anomaly($0) }
+      }
+      result.violatedBy += causes.isEmpty ? [.failure(failure(at: unexcused, under: row.root))] : causes
     }
   }
 

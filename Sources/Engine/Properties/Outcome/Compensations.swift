@@ -25,10 +25,14 @@ final class Compensations {
   }
 
   private func isUndone(_ effect: EffectRecord, by rule: Expectations.Compensation, under root: UInt64) -> Bool {
-    let later = evidence.effects(named: rule.undoneBy, under: root).filter { ledger.effects[$0].lastAt > effect.lastAt }
+    let item = evidence.item(of: effect)
+    func own(_ name: NameID) -> [Int] {
+      evidence.effects(named: name, under: root).filter { evidence.counts($0, for: item) }
+    }
+    let later = own(rule.undoneBy).filter { ledger.effects[$0].lastAt > effect.lastAt }
     // The compensation may count by another key; then as many must exist as there are effects to undo.
     return later.contains { ledger.effects[$0].identity.key == effect.identity.key }
-      || !later.isEmpty && later.count >= evidence.effects(named: rule.effect, under: root).count
+      || !later.isEmpty && later.count >= own(rule.effect).count
   }
 
   /// True if the undo of the effect's step, or of a call above its work, has completed. The undo of one strand does
@@ -39,7 +43,7 @@ final class Compensations {
     for position in evidence.callers(of: start) {
       let work = ledger.works[position]
       if work.unit.handler == evidence.graph[step].handler, let undo = catalogue.undos[step.index],
-        lastEvent(of: undo, in: work, strand: strand) > effect.lastAt,
+        lastEvent(of: undo, in: work, strand: strand, item: evidence.item(of: effect).path) > effect.lastAt,
         isComplete(undo, of: effect, under: work.unit.root)
       {
         return true
@@ -52,25 +56,31 @@ final class Compensations {
   }
 
   /// When the undo step ended or, for a call, when the last effect below it was applied.
-  private func lastEvent(of undo: StepID, in work: WorkRecord, strand: StrandPath?) -> EventStep {
+  private func lastEvent(of undo: StepID, in work: WorkRecord, strand: StrandPath?, item: ItemPath) -> EventStep {
     let calls = work.calls.filter {
       ledger.calls[$0].step == undo && (strand == nil || ledger.calls[$0].strand == strand)
+        && ledger.calls[$0].items.agrees(with: item)
     }
     return calls.flatMap(evidence.effects(belowCall:)).map { ledger.effects[$0].lastAt }.max()
-      ?? work.rare.undone.last { $0.step == undo && (strand == nil || $0.strand == strand) }?.at ?? never
+      ?? work.rare.undone.last {
+        $0.step == undo && (strand == nil || $0.strand == strand) && $0.items.agrees(with: item)
+      }?.at ?? never
   }
 
   /// To be sent or answered is not enough. Any effect of the undo may be the one that matters, so none may be lost.
   private func isComplete(_ undo: StepID, of effect: EffectRecord, under root: UInt64) -> Bool {
     let names = catalogue.flow.ofUndo[undo] ?? []
+    let item = evidence.item(of: effect)
     let open = names.filter { name in
-      !evidence.effects(named: name, for: root).contains { ledger.effects[$0].lastAt > effect.lastAt }
+      !evidence.effects(named: name, for: root).contains {
+        ledger.effects[$0].lastAt > effect.lastAt && evidence.counts($0, for: item)
+      }
     }
     guard !open.isEmpty else { return true }
     let owed = catalogue.flow.effects(of: undo, hasBegun: true)
     return open.count < names.count
       && open.allSatisfy { name in
-        let own = gaps[root].filter { $0.effects.contains(name) }
+        let own = gaps[root].filter { $0.effects.contains(name) && $0.items.agrees(with: item.path) }
         if own.isEmpty { return !owed.contains(name) || !evidence.effects(named: name, for: root).isEmpty }
         return own.allSatisfy { $0.state == .skipped || $0.state == .superseded }
       }

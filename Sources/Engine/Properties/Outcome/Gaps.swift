@@ -40,6 +40,10 @@ struct Gap {
   var record: Int?
   var step: EventStep
   var effects = IdentifierSet<NameID>()
+  /// The item or turn that owes them.
+  var items = ItemPath.none
+  /// Why the work was taken for that of another value, if it was.
+  var confusion: AnomalyReason?
   /// True at a step that a shared row guards, which any trigger may do for all.
   var isGuarded = false
   /// True in a branch that its `join` did not need.
@@ -58,8 +62,7 @@ struct Gaps {
   private var holders: [Gap?]
   /// The finished work that a fallback has parked, oldest first.
   private(set) var reruns: [Rerun] = []
-  /// Root and handler of all work.
-  private lazy var begunHandlers = Set(ledger.works.map { SIMD2($0.unit.root, UInt64($0.unit.handler.raw)) })
+  private lazy var begun = evidence.begunWork()
 
   private var ledger: WorkLedger { _read { yield evidence.ledger } }
   private var graph: Graph { _read { yield evidence.graph } }
@@ -72,7 +75,7 @@ struct Gaps {
     records = Array(repeating: [], count: evidence.ledger.works.count)
     holders = Array(repeating: nil, count: records.count)
     for record in stored.indices { addGaps(ofRecord: record) }
-    for work in records.indices { addGaps(ofWork: work) }
+    for work in records.indices where !evidence.hasJoinedRun(work) { addGaps(ofWork: work) }
     let isBlocked = ledger.roots.contains { $0.work == nil } && !evidence.waiters.isEmpty
     for root in ledger.roots where root.work == nil {
       guard let handler = evidence.entryPoint(of: root) else { continue }
@@ -135,7 +138,8 @@ struct Gaps {
         Gap(state: .stuck, handler: $0, record: position, step: record.seenAt)
       }
     }
-    for gap in unstarted {
+    for var gap in unstarted {
+      if catalogue.values.hasItems { gap.items = origin(of: position)?.items ?? .none }
       add(gap, .work(gap.handler), catalogue.flow.effects(of: gap.handler, event: event(of: position)), to: record.root)
     }
   }
@@ -199,7 +203,8 @@ struct Gaps {
   private mutating func addGaps(ofWork position: Int) {
     let work = ledger.works[position]
     if !work.isFinished {
-      let holder = holder(of: position)
+      var holder = holder(of: position)
+      holder.items = work.unit.items.positions
       holders[position] = holder
       // Work with no forward step left may still have to undo something.
       add(holder, .work(work.unit.handler), IdentifierSet(), to: work.unit.root)
@@ -211,36 +216,95 @@ struct Gaps {
     }
     for effect in work.effects { done.insert(catalogue.step(in: work, applying: ledger.effects[effect])) }
     for call in work.calls {
-      let step = ledger.calls[call].step
-      done.insert(step)
-      guard ledger.calls[call].callees.isEmpty else { continue }
-      // A second request joins the run of the first, which has gaps of its own.
-      if ledger.calls[call].sharesRun, let callee = graph[step].verb.callee,
-        begunHandlers.contains(SIMD2(work.unit.root, UInt64(callee.raw)))
-      {
-        continue
-      }
-      let effects = catalogue.flow.effects(of: step, hasBegun: true)
-      add(gap(atCall: call, callee: nil), .step(step, work: position), effects, to: work.unit.root)
+      done.insert(ledger.calls[call].step)
+      if ledger.calls[call].callees.allSatisfy(evidence.hasJoinedRun) { addGap(atCall: call) }
     }
-    for step in catalogue.index.steps(of: work.unit.handler) where !done.contains(step) {
-      if graph[step].isTransition, ledger.rows.has(position, step, .wrote) { continue }
-      let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position)
-      let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
-      guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { continue }
-      if work.rare.recognised.contains(step), !work.rare.outdated.contains(step), evidence.isKnown(step, in: work) {
-        continue
+    for step in catalogue.index.steps(of: work.unit.handler) {
+      if catalogue.values.itemSteps[step.index].isEmpty {
+        let hasActed = done.contains(step) || graph[step].isTransition && ledger.rows.has(position, step, .wrote)
+        if !hasActed { addGap(at: step, in: position, item: nil, event: event) }
+      } else if !catalogue.flow.effects(of: step, hasBegun: true).isEmpty {
+        for item in evidence.items(owing: step, in: position)
+        where !evidence.entry(at: step, in: position, item: item).facts.contains(.acted) {
+          addGap(at: step, in: position, item: item, event: event)
+        }
       }
-      add(gap(at: step, in: position), .step(step, work: position), effects, to: work.unit.root)
     }
+    // An external without steps recognises a key under the calling step.
+    guard work.unit.items != .none, catalogue.isSingleEffect(work.unit.handler), let call = work.parentCall,
+      let step = work.rare.recognised.first
+    else { return }
+    var gap = gap(.lost, in: position)
+    gap.items = work.unit.items.positions
+    gap.effects = IdentifierSet(catalogue.names[step.index])
+    splitOffConfused(.keyShared, from: &gap, at: step, in: ledger.calls[call].work)
+  }
+
+  /// For a call that started no work.
+  private mutating func addGap(atCall position: Int) {
+    let call = ledger.calls[position]
+    let root = ledger.works[call.work].unit.root
+    var gap = gap(atCall: position, callee: nil)
+    gap.items = call.items
+    gap.effects = catalogue.flow.effects(of: call.step, hasBegun: true)
+    // The run that it joins has gaps of its own.
+    if call.sharesRun, let callee = graph[call.step].verb.callee {
+      if begun.contains(BegunWork(handler: callee, lineage: Lineage(root: root, items: call.items))) { return }
+      splitOffConfused(.runShared, from: &gap, at: call.step, in: call.work)
+      if begun.contains(BegunWork(handler: callee, lineage: Lineage(root: root))) { return }
+    }
+    add(gap, .step(call.step, work: call.work), gap.effects, to: root)
+  }
+
+  /// - Parameter item: nil for a step that is in no `each` or loop with `by`.
+  private mutating func addGap(at step: StepID, in position: Int, item: ItemPath?, event: NameID?) {
+    guard !catalogue.flow.effects(of: step, hasBegun: true).isEmpty else { return }
+    let work = evidence.record(of: position, item: item)
+    let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position, item: item)
+    let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
+    guard !effects.isEmpty, work.begun.contains(step) || catalogue.index.runs(step, for: event) else { return }
+    var gap = gap(at: step, in: position, item: item)
+    gap.items = work.unit.items.positions
+    gap.effects = effects
+    if work.rare.recognised.contains(step), !work.rare.outdated.contains(step) {
+      // A message that was sent before has gaps of its own.
+      let isRepeat =
+        graph[step].verb.output != nil
+        && catalogue.names[step.index].contains { evidence.isApplied($0, for: work.unit.lineage) }
+      if !isRepeat { splitOffConfused(.keyShared, from: &gap, at: step, in: position) }
+      if evidence.isKnown(step, in: work) { return }
+    } else if gap.state == .skipped, work.isFinished {
+      splitOffConfused(.skipped, from: &gap, at: step, in: position)
+    }
+    if !gap.effects.isEmpty { add(gap, .step(step, work: position), gap.effects, to: work.unit.root) }
+  }
+
+  /// Moves the effects that another value's key or row has skipped to a gap of their own, which is lost.
+  private mutating func splitOffConfused(_ reason: AnomalyReason, from gap: inout Gap, at step: StepID, in work: Int) {
+    guard catalogue.values.canConfuseValues, reason == .skipped || gap.state == .lost || gap.state == .superseded else {
+      return
+    }
+    let lineage = Lineage(root: ledger.works[work].unit.root, items: gap.items)
+    let confused = gap.effects.elements.filter { name in
+      guard !evidence.isApplied(name, for: lineage) else { return false }
+      if reason == .skipped { return evidence.isRowTooCoarse(before: step, for: name, in: work, item: gap.items) }
+      return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
+    }
+    guard !confused.isEmpty else { return }
+    var lost = gap
+    (lost.state, lost.confusion, lost.isGuarded) = (.lost, reason, false)
+    add(lost, .step(step, work: work), IdentifierSet(confused), to: lineage.root)
+    gap.effects = IdentifierSet(gap.effects.elements.filter { !confused.contains($0) })
   }
 
   private func gap(_ state: Gap.State, in work: Int) -> Gap {
     Gap(state: state, handler: ledger.works[work].unit.handler, work: work, step: ledger.works[work].lastSeenAt)
   }
 
-  private func gap(at step: StepID, in work: Int) -> Gap {
-    guard let state = evidence.state(of: step, in: work) else { return holders[work] ?? gap(.lost, in: work) }
+  private func gap(at step: StepID, in work: Int, item: ItemPath?) -> Gap {
+    guard let state = evidence.state(of: step, in: work, item: item) else {
+      return holders[work] ?? gap(.lost, in: work)
+    }
     // The fallback of a consumer of dead letters is as visible as any other alert of its.
     let isAlert =
       state == .handled
@@ -263,7 +327,7 @@ struct Gaps {
       return atCallee(evidence.facts.missing.contains(record.request) ? .lost : .stuck)
     }
     let isReleased = call.isAwaited ? record.outcome == .answered : ledger.works[record.work].isFinished
-    return isReleased ? atCallee(.lost) : gap(at: record.step, in: record.work)
+    return isReleased ? atCallee(.lost) : gap(at: record.step, in: record.work, item: record.items)
   }
 
   private func holder(of position: Int) -> Gap {

@@ -54,7 +54,7 @@ extension Evidence {
       }
     }
     for (declared, owed) in catalogue.flow.ofScans.enumerated()
-    where history(of: declared, under: root.root)?.root == root.root {
+    where histories(of: declared, under: root.root).contains(where: { $0.root == root.root }) {
       row.owed.formUnion(owed)
     }
     func count(_ name: NameID, _ effect: Int) {

@@ -5,8 +5,8 @@ import ProgressGraph
 /// Decides why a piece of work did not do a step, from the path that it took.
 extension Evidence {
   /// Nil if the work is unfinished, so that the step has the state of its holder.
-  func state(of step: StepID, in position: Int) -> Gap.State? {
-    let work = ledger.works[position]
+  func state(of step: StepID, in position: Int, item: ItemPath?) -> Gap.State? {
+    let work = record(of: position, item: item)
     if work.rare.outdated.contains(step), graph[step].row?.otherwise == nil { return .superseded }
     // A transaction that is recognised as a whole names its fallback steps too.
     let isReached = catalogue.index[step].role == .forward || work.begun.contains(step)
@@ -15,9 +15,9 @@ extension Evidence {
     }
     if work.rare.outdated.contains(step) { return .skipped }
     guard work.isFinished else { return nil }
-    if hasHandledFailure(at: step, in: position) {
+    if hasHandledFailure(at: step, in: work) {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
-      if meetsOwnClaim(at: step, in: position, of: position) { return .lost }
+      if meetsOwnClaim(at: step, in: position, of: position, item: item) { return .lost }
       return state(afterFallbackOf: step, in: work)
     }
     if graph[step].verb.output != nil, work.ended.contains(step) {
@@ -25,7 +25,7 @@ extension Evidence {
       return hasOutbox ? .stuck : .lost
     }
     if case .call(let call) = graph[step].verb, call.cache != nil, work.begun.contains(step),
-      failedCalls(at: step, in: position).isEmpty
+      failedCalls(at: step, in: work).isEmpty
     {
       return .skipped
     }
@@ -35,7 +35,7 @@ extension Evidence {
       guard graph[stop].verb.isStop, work.begun.contains(stop), let call = graph[stop].parent else { continue }
       if !hasSucceededInRecovery(call, work), state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
-    return isOffPath(step, in: position) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
+    return isOffPath(step, in: position, item: item) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
   }
 
   /// True for finished work that has sent to an operator's queue because a call failed.
@@ -43,7 +43,7 @@ extension Evidence {
     let work = ledger.works[position]
     return work.isFinished
       && catalogue.index.steps(of: work.unit.handler).contains {
-        hasHandledFailure(at: $0, in: position) && state(afterFallbackOf: $0, in: work) == .parked
+        hasHandledFailure(at: $0, in: work) && state(afterFallbackOf: $0, in: work) == .parked
       }
   }
 
@@ -53,14 +53,14 @@ extension Evidence {
   }
 
   /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
-  private func hasHandledFailure(at step: StepID, in position: Int) -> Bool {
+  private func hasHandledFailure(at step: StepID, in work: WorkRecord) -> Bool {
     guard case .call(let call) = graph[step].verb, call.onError != .fail else { return false }
-    let begun = ledger.works[position].begun
+    let begun = work.begun
     // An `on_error` map may not have caught this error.
     guard call.catches.isEmpty || call.catches.contains(where: \.steps.isEmpty) || hasFallenBack(from: step, begun)
     else { return false }
     // A poisoned call fails before it is made.
-    return !failedCalls(at: step, in: position).isEmpty || facts.neverHeals && begun.contains(step)
+    return !failedCalls(at: step, in: work).isEmpty || facts.neverHeals && begun.contains(step)
   }
 
   /// A fallback that only logs or stops leaves no trace of the failure. One that sends to an owner's queue parks it.
@@ -85,15 +85,17 @@ extension Evidence {
   func isOutside(_ handler: HandlerID) -> Bool { [.client, .external].contains(graph[graph[handler].node].kind) }
 
   /// True if the work took another branch, or stopped before the step, and not because of a misleading row.
-  func isOffPath(_ step: StepID, in position: Int) -> Bool {
-    let work = ledger.works[position]
-    func misleads(_ test: StepID) -> Bool {
-      meetsOwnClaim(at: test, in: position, of: position) || isCountedApart(step, from: test)
-    }
+  ///
+  /// - Parameter isMisleading: for a test of a row, whether it misleads in another way than by the work's own claim.
+  func isOffPath(
+    _ step: StepID, in position: Int, item: ItemPath? = nil, unless isMisleading: (StepID) -> Bool = { _ in false }
+  ) -> Bool {
+    let work = record(of: position, item: item)
+    func isOwnClaim(_ test: StepID) -> Bool { meetsOwnClaim(at: test, in: position, of: position, item: item) }
     let isDeclined = catalogue.nestings[step.index].contains { inner in
       guard let parent = graph[inner].parent else { return false }
       guard let branch = catalogue.index[inner].branch else {
-        return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position)
+        return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position, item: item)
       }
       if graph[parent].writesRow { return !work.rare.outdated.contains(parent) }
       guard graph[parent].readsRow else {
@@ -101,32 +103,36 @@ extension Evidence {
       }
       let branches = graph[parent].row?.branches.indices ?? 0..<0
       return branches.contains { other in
-        other != branch && ledger.rows.has(position, parent, .branch(other)) && (other == 1 || !misleads(parent))
+        other != branch && ledger.rows.has(position, parent, .branch(other))
+          && (other == 1 || !isOwnClaim(parent) && !isMisleading(parent))
       }
     }
     return isDeclined
       || catalogue.index.steps(of: work.unit.handler).contains { stop in
         guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
         return !catalogue.nestings[stop.index].contains { inner in
-          guard let test = graph[inner].parent else { return false }
-          return graph[test].row?.missing.contains(inner) != true && misleads(test)
+          guard let test = graph[inner].parent, graph[test].row?.missing.contains(inner) != true else { return false }
+          // A test around both the `stop` and the step has not decided between them.
+          return isOwnClaim(test)
+            || isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
         }
       }
   }
 
   /// True if an attempt began the `on_error` around this step, and its own claim then let the call succeed.
-  func hasLeftFallback(at step: StepID, in position: Int) -> Bool {
+  func hasLeftFallback(at step: StepID, in position: Int, item: ItemPath?) -> Bool {
     catalogue.hasRows && catalogue.index[step].role != .forward
       && catalogue.nestings[step.index].contains { inner in
         guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
-        return hasFallenBack(from: call, ledger.works[position].begun) && failedCalls(at: call, in: position).isEmpty
-          && meetsOwnClaim(at: call, in: position, of: position)
+        let work = record(of: position, item: item)
+        return hasFallenBack(from: call, work.begun) && failedCalls(at: call, in: work).isEmpty
+          && meetsOwnClaim(at: call, in: position, of: position, item: item)
       }
   }
 
   /// True if this read, conditional write or call met a row that an earlier attempt of `owner` had written.
-  func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
-    let work = ledger.works[position]
+  func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int, item: ItemPath? = nil) -> Bool {
+    let work = record(of: position, item: item)
     guard let row = graph[step].rowName else {
       return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }.contains {
         callee in
@@ -136,7 +142,9 @@ extension Evidence {
           }
       }
     }
-    if let declared = graph[step].row?.declared { return isMisledByOwnClaim(at: step, in: position, on: declared) }
+    if let declared = graph[step].row?.declared {
+      return isMisledByOwnClaim(at: step, in: position, on: declared, item: work.unit.items)
+    }
     let isRead = graph[step].readsRow
     guard isRead ? ledger.rows.has(position, step, .found) : work.rare.outdated.contains(step) else {
       return false
@@ -155,13 +163,7 @@ extension Evidence {
       || effects(below: owner).contains(where: claims.contains)
   }
 
-  /// True if the read skips the step as done, although `once` counts its effect by another field than the row's.
-  private func isCountedApart(_ step: StepID, from read: StepID) -> Bool {
-    guard let field = graph[step].verb.ownEffect.flatMap(graph.expectations.countingField) else { return false }
-    return field != graph[read].row?.field && catalogue.index.steps(deduplicatedBy: read).contains(step)
-  }
-
-  private func failedCalls(at step: StepID, in work: Int) -> [Int] {
-    ledger.works[work].calls.filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
+  private func failedCalls(at step: StepID, in work: WorkRecord) -> [Int] {
+    work.calls.filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
   }
 }

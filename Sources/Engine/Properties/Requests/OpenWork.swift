@@ -28,13 +28,13 @@ struct OpenWork {
     self.evidence = evidence
     allGaps = excuses.gaps[row.root]
     var explained = IdentifierSet<NameID>()
-    var superseded = IdentifierSet<NameID>()
+    var superseded: [ItemPath: IdentifierSet<NameID>] = [:]
     for gap in allGaps {
       explained.formUnion(gap.effects)
-      if gap.state == .superseded { superseded.formUnion(gap.effects) }
+      if gap.state == .superseded { superseded[gap.items, default: IdentifierSet()].formUnion(gap.effects) }
     }
     for var gap in allGaps + missedVisits where isOnPath(gap) && !isTooLate(omittedHandler(at: gap), at: gap) {
-      let names = missingEffects(at: gap).filter { !superseded.contains($0) } + unmovedRows(at: gap)
+      let names = missingEffects(at: gap).filter { superseded[gap.items]?.contains($0) != true } + unmovedRows(at: gap)
       guard !names.isEmpty || isOpenWithoutEffects(gap) else { continue }
       gap.state = gap.state == .skipped ? .gaveUp : excuses.state(of: gap, row.root)
       gaps.append(gap)
@@ -60,9 +60,8 @@ struct OpenWork {
 
   /// True if a timer's scan still selects a row of the request, and leads to its open work.
   private var hasPolledRow: Bool {
-    graph.rows.indices.contains { declared in
-      guard let last = evidence.history(of: declared, under: row.root)?.last else { return false }
-      return catalogue.rows.flow.visits(of: declared, in: last.state).contains { visit in
+    graph.rows.indices.flatMap { evidence.histories(of: $0, under: row.root) }.contains { history in
+      catalogue.rows.flow.visits(of: history.row, in: history.last.state).contains { visit in
         guard let scan = graph.scan(of: visit), graph[graph[scan].handler].isFiredByTimer else { return false }
         return gaps.contains { $0.handler == visit }
           || catalogue.flow.effects(of: visit, event: nil).intersects(missing)
@@ -76,7 +75,7 @@ struct OpenWork {
     if missing.elements.contains(where: { evidence.failedState(before: $0, under: row.root) != nil }) { return true }
     let hasEndedRow = graph.expectations.ends.contains { ending in
       missing.contains(graph.rows[ending.row].name)
-        && evidence.history(of: ending.row, under: row.root)?.last.writer != nil
+        && evidence.histories(of: ending.row, under: row.root).contains { $0.last.writer != nil }
     }
     return hasEndedRow
       || !gaps.isEmpty && gaps.allSatisfy { [.gaveUp, .forwarded, .handled, .cancelled].contains($0.state) }
@@ -87,7 +86,8 @@ struct OpenWork {
   private func isOnPath(_ gap: Gap) -> Bool {
     guard gap.state != .superseded, !gap.isSpare else { return false }
     guard case .step(let step, let work) = gap.omitted else { return gap.state != .skipped }
-    guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work) else {
+    guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work, item: gap.items)
+    else {
       return true
     }
     // A path that a failure has forced on the work is not one that the design chose.
@@ -127,6 +127,10 @@ struct OpenWork {
         return false
       }
       if gap.state != .skipped, catalogue.copied.contains(name) || lacksOwnEffect(named: name, at: gap) { return true }
+      let lineage = Lineage(root: row.root, items: gap.items)
+      if catalogue.countedValue(of: name, for: lineage).items != .none {
+        return !evidence.isApplied(name, for: lineage)
+      }
       guard !row.applied.contains(name), evidence.effects(named: name, for: row.root).isEmpty else { return false }
       // A sweep has started the same work again, and that took another branch.
       let wasRepeated = gap.state == .lost && catalogue.hasRows && hasFinished(gap.handler, besides: gap.work)
@@ -194,7 +198,7 @@ struct OpenWork {
       guard graph[step].isTransition, catalogue.index[step].isCertain, catalogue.index[step].event == nil,
         let access = graph[step].row, let declared = access.declared
       else { return nil }
-      let entries = evidence.history(of: declared, under: row.root)?.entries ?? []
+      let entries = evidence.history(of: declared, under: row.root, item: gap.items)?.entries ?? []
       let isDone =
         entries.contains { access.change == .set($0.state) } || works.contains { ledger.rows.has($0, step, .wrote) }
       return isDone ? nil : graph.rows[declared].name
@@ -261,9 +265,8 @@ struct OpenWork {
   }
 
   private var lastWrites: [(work: Int, step: StepID, at: EventStep)] {
-    graph.rows.indices.compactMap { declared in
-      let last = evidence.history(of: declared, under: row.root)?.last
-      return last.flatMap { last in last.writer.map { ($0.work, $0.step, last.at) } }
+    graph.rows.indices.flatMap { evidence.histories(of: $0, under: row.root) }.compactMap { history in
+      history.last.writer.map { ($0.work, $0.step, history.last.at) }
     }
   }
 

@@ -85,7 +85,11 @@ extension GraphIndex {
     ]
     let effects =
       handlers.flatMap(steps(of:)).compactMap { graph[$0].effect } + own.compactMap { $0.flatMap(name(spelled:)) }
-    let others = effects.filter { expected.countingField(of: $0) != field }
+    let others = effects.filter { name in
+      // Requests that share the key of a handler share its items.
+      let counting = expected.countingField(of: name)
+      return counting != field && counting.flatMap(graph.requestField(of:)) != field
+    }
     return others.count < effects.count && !others.contains(where: (expected.once + expected.eventually).contains)
   }
 }

@@ -27,12 +27,13 @@ struct RowHistory: Sendable {
   let row: Int
   /// Its first trigger.
   let root: UInt64
+  let items: ItemPath
   private(set) var entries: [Entry] = []
   private var hasGap = false
   /// The first commit that left a counter outside its range.
   private(set) var breach: Entry?
 
-  init(row: Int, root: UInt64) { (self.row, self.root) = (row, root) }
+  init(row: Int, for lineage: Lineage) { (self.row, root, items) = (row, lineage.root, lineage.items) }
 
   var last: Entry { entries[entries.count - 1] }
 
@@ -74,25 +75,45 @@ struct RowHistories: Sendable {
   /// In the order in which the rows were created.
   private(set) var all: [RowHistory] = []
   private var positions = LookupTable<UInt64, Int>()
+  /// The rows of items, by the key that they have without an item.
+  private var ofRequest = LookupTable<UInt64, [Int]>()
+  /// The latest row of each item: a turn that is decided again has a new one.
+  private var ofItem = LookupTable<UInt64, Int>()
 
-  private static func key(_ row: Int, _ root: UInt64, _ catalogue: EffectCatalogue) -> UInt64 {
-    UInt64(row) << 58 ^ catalogue.value(of: catalogue.graph.rows[row].field, root: root)
+  private static func key(_ row: Int, _ root: UInt64, _ items: ItemPath, _ catalogue: EffectCatalogue) -> UInt64 {
+    let value = catalogue.value(of: catalogue.graph.rows[row].field, for: Lineage(root: root, items: items))
+    return UInt64(row) ^ value.fingerprint
   }
 
-  /// Nil until the row that this trigger is about has been created or written.
-  func history(of row: Int, under root: UInt64, _ catalogue: EffectCatalogue) -> RowHistory? {
-    positions[Self.key(row, root, catalogue)].map { all[$0] }
+  /// Nil until the row that this work is about has been created or written.
+  func history(of row: Int, for lineage: Lineage, _ catalogue: EffectCatalogue) -> RowHistory? {
+    let key = Self.key(row, lineage.root, lineage.items.positions, catalogue)
+    return (ofItem[key] ?? positions[key]).map { all[$0] }
   }
 
-  mutating func append(_ entry: RowHistory.Entry, to row: Int, under root: UInt64, _ catalogue: EffectCatalogue) {
-    let position = positions.value(for: Self.key(row, root, catalogue), default: all.count)
-    if position == all.count { all.append(RowHistory(row: row, root: root)) }
+  /// The row of a request, or those of its items.
+  func histories(of row: Int, under root: UInt64, _ catalogue: EffectCatalogue) -> [RowHistory] {
+    let key = Self.key(row, root, .none, catalogue)
+    return (positions[key].map { [$0] } ?? ofRequest[key] ?? []).map { all[$0] }
+  }
+
+  mutating func append(_ entry: RowHistory.Entry, to row: Int, for lineage: Lineage, _ catalogue: EffectCatalogue) {
+    let (root, items) = (lineage.root, catalogue.graph.items(lineage.items, deciding: catalogue.graph.rows[row].field))
+    let position = positions.value(for: Self.key(row, root, items, catalogue), default: all.count)
+    if position == all.count {
+      all.append(RowHistory(row: row, for: Lineage(root: root, items: items)))
+      if items != .none {
+        ofItem[Self.key(row, root, items.positions, catalogue)] = position
+        ofRequest.update(Self.key(row, root, .none, catalogue), default: []) { $0.append(position) }
+      }
+    }
     all[position].append(entry, range: catalogue.graph.rows[row].range)
   }
 
   func feed(into fingerprinter: inout Fingerprinter) {
     for history in all {
       fingerprinter.feed(history.root ^ UInt64(history.row) << 58)
+      fingerprinter.feed(history.items)
       for entry in history.entries {
         fingerprinter.feed(numbers: Int(entry.state.raw), entry.writer?.work ?? -1, entry.writer?.step.index ?? -1)
       }

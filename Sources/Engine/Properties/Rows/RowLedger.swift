@@ -61,7 +61,7 @@ struct RowLedger: Sendable {
   mutating func note(_ update: RowUpdate, at step: EventStep, _ catalogue: EffectCatalogue) {
     guard update.age == .zero else { return }
     let entry = RowHistory.Entry(state: RowState(raw: update.state), writer: nil, at: step)
-    histories.append(entry, to: update.row, under: update.root, catalogue)
+    histories.append(entry, to: update.row, for: update.lineage, catalogue)
   }
 
   /// - Parameter rootOfWork: the trigger of a piece of work.
@@ -71,11 +71,11 @@ struct RowLedger: Sendable {
   ) {
     if event.outcome == .wrote {
       let entry = RowHistory.Entry(state: RowState(raw: event.state), writer: (work, event.step), at: step)
-      histories.append(entry, to: row, under: event.unit.root, catalogue)
+      histories.append(entry, to: row, for: event.unit.lineage, catalogue)
       return note(.wrote, at: event.step, by: work)
     }
     guard event.outcome == .refused || event.outcome == .found || event.outcome == .missing,
-      let writer = histories.history(of: row, under: event.unit.root, catalogue)?.last.writer,
+      let writer = histories.history(of: row, for: event.unit.lineage, catalogue)?.last.writer,
       catalogue.graph[writer.step].handler == event.unit.handler, writer.step >= event.step,
       rootOfWork(writer.work) == event.unit.root
     else { return }

@@ -43,40 +43,63 @@ private typealias Witness = (work: Int?, at: EventStep)
 /// STATE: the condition of an implication holds for some value, and its consequence does not.
 func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
   evidence.graph.expectations.implies.enumerated().flatMap { position, implication in
-    evidence.rootGroups(by: evidence.graph.field(of: implication)).compactMap { roots in
-      // Two cycling rows may move together, so only the cycle of a single one is judged as a whole.
-      let cycling = implication.terms.compactMap(\.row).compactMap { evidence.history(of: $0, under: roots[0]) }
-        .filter { !$0.lastCycle.isEmpty && evidence.isCycling($0) }
-      let cycle = cycling.count == 1 ? cycling[0].lastCycle : []
-      func witness(_ term: Expectations.Term, isCondition: Bool) -> Witness? {
-        let atEnd = evidence.witness(of: term, among: roots, isCondition: isCondition)
-        guard case .row(let row, let states) = term, row == cycling.first?.row else { return atEnd }
-        guard isCondition || implication.isNegated else {
-          return cycle.allSatisfy { states.contains($0.state) } ? atEnd : nil
-        }
-        return atEnd ?? cycle.first { states.contains($0.state) }.map { ($0.writer?.work, $0.at) }
-      }
-      guard let condition = witness(implication.condition, isCondition: true) else { return nil }
-      let consequence = witness(implication.consequence, isCondition: false)
-      guard (consequence != nil) == implication.isNegated else { return nil }
-      let last = consequence.flatMap { $0.at > condition.at ? $0 : nil } ?? condition
-      let unit = last.work.map { evidence.ledger.works[$0].unit }
-      let root = unit?.root ?? roots[0]
-      var anomaly = Anomaly(
-        code: .state, subject: .implication(position), key: root, count: 1, step: last.at, unit: unit,
-        handler: unit?.handler ?? evidence.ledger.root(root).flatMap(evidence.entryPoint), root: root)
-      if let row = implication.terms.compactMap(\.row).first, let history = evidence.history(of: row, under: root) {
-        anomaly.history = history.moments(of: evidence.graph.rows[row], in: evidence.ledger)
-      }
-      anomaly.expectation = .implies(position)
-      return anomaly.because(implication.isNegated ? .contradiction : .consequenceMissing)
+    let fields = implication.terms.map { term in
+      term.row.map { evidence.graph.rows[$0].field } ?? evidence.catalogue.values.fields[evidence.graph.name(in: term)]
+    }
+    return evidence.rootGroups(by: evidence.graph.field(of: implication)).compactMap { roots in
+      evidence.judgedItems(of: fields, under: roots).lazy.compactMap {
+        breach(of: position, among: roots, item: $0, evidence)
+      }.first
     }
   }
 }
 
+private func breach(of position: Int, among roots: [UInt64], item: JudgedItem, _ evidence: Evidence) -> Anomaly? {
+  let implication = evidence.graph.expectations.implies[position]
+  // Two cycling rows may move together, so only the cycle of a single one is judged as a whole.
+  let cycling = implication.terms.compactMap(\.row).compactMap {
+    evidence.history(of: $0, under: roots[0], item: item.path)
+  }
+  .filter { !$0.lastCycle.isEmpty && evidence.isCycling($0) }
+  let cycle = cycling.count == 1 ? cycling[0].lastCycle : []
+  func witness(_ term: Expectations.Term, isCondition: Bool) -> Witness? {
+    let atEnd = evidence.witness(of: term, among: roots, item: item, isCondition: isCondition)
+    guard case .row(let row, let states) = term, row == cycling.first?.row else { return atEnd }
+    guard isCondition || implication.isNegated else {
+      return cycle.allSatisfy { states.contains($0.state) } ? atEnd : nil
+    }
+    return atEnd ?? cycle.first { states.contains($0.state) }.map { ($0.writer?.work, $0.at) }
+  }
+  guard let condition = witness(implication.condition, isCondition: true) else { return nil }
+  let consequence = witness(implication.consequence, isCondition: false)
+  guard (consequence != nil) == implication.isNegated else { return nil }
+  let last = consequence.flatMap { $0.at > condition.at ? $0 : nil } ?? condition
+  let unit = last.work.map { evidence.ledger.works[$0].unit }
+  let root = unit?.root ?? roots[0]
+  var anomaly = Anomaly(
+    code: .state, subject: .implication(position), key: root, count: 1, step: last.at, unit: unit,
+    handler: unit?.handler ?? evidence.ledger.root(root).flatMap(evidence.entryPoint), root: root)
+  if let row = implication.terms.compactMap(\.row).first,
+    let history = evidence.history(of: row, under: root, item: item.path)
+  {
+    anomaly.history = history.moments(of: evidence.graph.rows[row], in: evidence.ledger)
+  }
+  anomaly.expectation = .implies(position)
+  return anomaly.because(implication.isNegated ? .contradiction : .consequenceMissing)
+}
+
 extension Evidence {
-  func history(of row: Int, under root: UInt64) -> RowHistory? {
-    ledger.rows.histories.history(of: row, under: root, catalogue)
+  /// Nil for the row of an item, unless `item` says which.
+  func history(of row: Int, under root: UInt64, item: ItemPath = .none) -> RowHistory? {
+    ledger.rows.histories.history(of: row, for: Lineage(root: root, items: item), catalogue)
+  }
+
+  /// The row of a request, or those of its items that agree with this one.
+  func histories(of row: Int, under root: UInt64, item: ItemPath = .none) -> [RowHistory] {
+    if let own = history(of: row, under: root, item: item) { return [own] }
+    return ledger.rows.histories.histories(of: row, under: root, catalogue).filter {
+      $0.items.positions.agrees(with: item.positions)
+    }
   }
 
   /// The triggers that have this one's value of the field.
@@ -86,21 +109,22 @@ extension Evidence {
 
   /// The last write of a row of this trigger whose final state says that the effect has failed: `ends` lists it, and
   /// work that has the effect would have left another of those states.
-  func failedState(before name: NameID, under root: UInt64) -> RowHistory.Entry? {
+  func failedState(before name: NameID, under root: UInt64, item: ItemPath = .none) -> RowHistory.Entry? {
     graph.expectations.ends.lazy.compactMap { [self] ending in
-      guard let last = history(of: ending.row, under: root)?.last, last.writer != nil,
-        ending.states.contains(last.state), !catalogue.goesWith(name, .row(ending.row, [last.state])),
-        catalogue.goesWith(name, .row(ending.row, ending.states + [.missing]))
-      else { return nil }
-      return last
+      histories(of: ending.row, under: root, item: item).map(\.last).first { last in
+        last.writer != nil && ending.states.contains(last.state)
+          && !catalogue.goesWith(name, .row(ending.row, [last.state]))
+          && catalogue.goesWith(name, .row(ending.row, ending.states + [.missing]))
+      }
     }.first
   }
 
   /// True if the work stopped on the claim of its own earlier attempt, and nobody has closed the row in another way.
   /// A watchdog that gives the work up has closed it; one that only marks it as done has not.
-  func isMisledByOwnClaim(at step: StepID, in work: Int, on row: Int) -> Bool {
+  func isMisledByOwnClaim(at step: StepID, in work: Int, on row: Int, item: ItemPath) -> Bool {
     let unit = ledger.works[work].unit
-    guard ledger.rows.has(work, step, .metOwnClaim), let last = history(of: row, under: unit.root)?.last else {
+    guard ledger.rows.has(work, step, .metOwnClaim), let last = history(of: row, under: unit.root, item: item)?.last
+    else {
       return false
     }
     let isAccepted = graph.expectations.ends.contains { $0.row == row && $0.states.contains(last.state) }
@@ -113,8 +137,8 @@ extension Evidence {
   /// True for lost work that a scan has made up for: all its effects exist, and its rows have ended as they should.
   func isRepairedByScan(_ anomaly: Anomaly) -> Bool {
     guard anomaly.code == .lost, let handler = anomaly.handler else { return false }
-    let histories = graph.rows.indices.compactMap { history(of: $0, under: anomaly.root) }
-    guard histories.contains(where: { visits(to: $0).contains(where: \.isFinished) }) else { return false }
+    let histories = graph.rows.indices.map { self.histories(of: $0, under: anomaly.root, item: anomaly.lineage.items) }
+    guard histories.joined().contains(where: { visits(to: $0).contains(where: \.isFinished) }) else { return false }
     let steps = catalogue.rows.flow.handlers(from: [handler]).flatMap(catalogue.index.forwardSteps)
     return steps.allSatisfy { step in
       guard !graph[graph[step].handler].isVisit || graph[step].handler == handler else { return true }
@@ -122,15 +146,17 @@ extension Evidence {
         guard graph[step].verb.output == nil else { return true }
         return catalogue.names[step.index].allSatisfy { !effects(named: $0, for: anomaly.root).isEmpty }
       }
-      let state = history(of: row, under: anomaly.root)?.last.state
-      return graph.expectations.ends.contains { $0.row == row && state.map($0.states.contains) == true }
+      let states = histories[row].map(\.last.state)
+      return !states.isEmpty
+        && graph.expectations.ends.contains { $0.row == row && states.allSatisfy($0.states.contains) }
     }
   }
 
   private func visits(to history: RowHistory) -> [WorkRecord] {
     catalogue.rows.flow.scans.compactMap { graph[$0].row }.filter { $0.declared == history.row }.compactMap { scan in
       scan.visit.flatMap {
-        let unit = WorkUnit(node: graph[$0].node, handler: $0, root: history.root, path: $0.fingerprint, trigger: 0)
+        let unit = WorkUnit(
+          node: graph[$0].node, handler: $0, root: history.root, path: $0.fingerprint ^ history.items.raw, trigger: 0)
         return ledger.position(of: unit).map { ledger.works[$0] }
       }
     }
@@ -148,7 +174,8 @@ extension Evidence {
   fileprivate func anomaly(
     _ code: AnomalyCode, about subject: AnomalySubject, _ history: RowHistory, at entry: RowHistory.Entry
   ) -> Anomaly {
-    let unit = entry.writer.map { ledger.works[$0.work].unit }
+    var unit = entry.writer.map { ledger.works[$0.work].unit }
+    if history.items != .none { unit?.items = history.items }
     let root = unit?.root ?? history.root
     var anomaly = Anomaly(
       code: code, subject: subject, key: root, count: 1, step: entry.at, unit: unit,
@@ -166,22 +193,23 @@ extension Evidence {
   /// What made the term true; nil if it is false.
   ///
   /// - Parameter isCondition: a row that nobody has used satisfies a condition only if one of the triggers is about it.
-  fileprivate func witness(of term: Expectations.Term, among roots: [UInt64], isCondition: Bool) -> Witness? {
+  fileprivate func witness(of term: Expectations.Term, among roots: [UInt64], item: JudgedItem, isCondition: Bool)
+    -> Witness?
+  {
     switch term {
     case .effect(let name):
-      let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] }
+      let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] && counts($0, for: item) }
       return standing.max().map { (ledger.effects[$0].works.last, ledger.effects[$0].lastAt) }
     case .row(let row, let states):
-      if let last = history(of: row, under: roots[0])?.last {
-        return states.contains(last.state) ? (last.writer?.work, last.at) : nil
-      }
+      let lasts = histories(of: row, under: roots[0], item: item.path).map(\.last)
+      guard lasts.isEmpty else { return lasts.last { states.contains($0.state) }.map { ($0.writer?.work, $0.at) } }
       let entries = roots.compactMap(ledger.root).flatMap(entryHandlers)
       let isMeant = !isCondition || entries.contains { catalogue.rows.flow.rows(startedAt: $0).has(row) }
       return isMeant && states.contains(graph.rows[row].initial) ? (nil, 0) : nil
     }
   }
 
-  private func entryHandlers(of root: RootRecord) -> [HandlerID] {
+  func entryHandlers(of root: RootRecord) -> [HandlerID] {
     graph.entryPoint(ofRoot: root.root).map(catalogue.index.handlers) ?? entryPoint(of: root).map { [$0] } ?? []
   }
 }

@@ -61,8 +61,8 @@ public enum AnomalySubject: Hashable, Sendable {
 public struct Anomaly: Equatable, Sendable {
   public var code: AnomalyCode
   public var subject: AnomalySubject
-  /// DUP: the effect's key (the root's id where it has none). OOO: the value by which there is an order. Every other
-  /// code: the root trigger.
+  /// DUP: the effect's key (the root's id where it has none). OOO: the value by which there is an order. LOST of an
+  /// item: its value. Every other code: the root trigger.
   public var key: UInt64
   /// DUP: applications of the effect. PARTIAL and SAGA: the effects that stand. ORPHAN: the effects below the call.
   /// OOO: how often it came over a later one. DIVERGE: the branches. LOST, STUCK, PARKED: 1.
@@ -75,6 +75,7 @@ public struct Anomaly: Equatable, Sendable {
   public var handler: HandlerID?
   /// The root trigger above it; for DUP, the root of the second application.
   public var root: UInt64
+  var lineage: Lineage { Lineage(root: root, items: unit?.items ?? .none) }
   /// DUP: the receiver would have recognised the second application, had it not forgotten the key.
   public var isForgotten = false
   /// LOST: a reader without a stored offset began to read after the record.

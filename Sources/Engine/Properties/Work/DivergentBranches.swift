@@ -58,7 +58,10 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
     return scopes.compactMap { effects -> Anomaly? in
       let members = evidence.members(of: group, among: effects, decisions: decisions)
       let clashing = members.filter { one in
-        members.contains { $0.name != one.name && (isCommon || !areDecidedApart(one.effect, $0.effect)) }
+        members.contains {
+          $0.name != one.name && evidence.counts($0.effect, for: evidence.item(of: evidence.ledger.effects[one.effect]))
+            && (isCommon || !areDecidedApart(one.effect, $0.effect))
+        }
       }
       guard let second = clashing.first(where: { $0.name != clashing[0].name }) else { return nil }
       let effect = evidence.ledger.effects[second.effect]
@@ -86,8 +89,8 @@ extension Evidence {
     }
   }
 
-  /// The effects that remain and have a name of the group, or lie in a branch that has. Of those with the same step
-  /// and branches, only the first.
+  /// The effects that remain and have a name of the group, or lie in a branch that has. Of those with the same step,
+  /// item and branches, only the first.
   fileprivate func members(
     of group: [NameID], among effects: [Int], decisions: [[Decision]]
   ) -> [(name: NameID, effect: Int)] {
@@ -99,6 +102,7 @@ extension Evidence {
     }
     func haveSamePlace(_ left: Int, _ right: Int) -> Bool {
       ledger.effects[left].step == ledger.effects[right].step
+        && ledger.effects[left].identity.items == ledger.effects[right].identity.items
         && decisions[left].elementsEqual(decisions[right]) { $0.choose == $1.choose && $0.option == $1.option }
     }
     var members: [(name: NameID, effect: Int)] = []

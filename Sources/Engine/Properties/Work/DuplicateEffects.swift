@@ -17,6 +17,9 @@ func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
     var anomaly = Anomaly(
       code: .dup, subject: .effect(effect.identity.name), key: effect.identity.key, count: effect.count,
       step: effect.repeatedAt, unit: effect.repeatedBy, handler: effect.repeatedBy?.handler, root: effect.identity.root)
+    if let field = evidence.graph.itemField(evidence.item(of: effect).field) {
+      anomaly.key = evidence.catalogue.value(of: field.name, for: effect.identity.lineage)
+    }
     anomaly.site = effect.step
     anomaly.isForgotten = effect.isForgotten
     anomaly.nameRepeat(of: evidence.graph[effect.step].verb)
@@ -33,10 +36,10 @@ private func repeatsOfSharedEffects(_ evidence: Evidence) -> (anomalies: [Anomal
   var positions: [SharedEffect: Int] = [:]
   for application in ledger.applications {
     let effect = ledger.effects[application.effect]
-    guard let shared = catalogue.sharedEffect(effect.step, root: effect.identity.root, strand: effect.firstStrand)
+    guard let shared = catalogue.sharedEffect(effect.step, for: effect.identity.lineage, strand: effect.firstStrand)
     else { continue }
     // After a refund, another trigger may charge for the same order.
-    if catalogue.sharing[effect.step.index]?.field != nil, evidence.isUndone[application.effect] { continue }
+    if catalogue.sharing[effect.step.index]?.countedName != nil, evidence.isUndone[application.effect] { continue }
     let position = positions[shared] ?? groups.count
     if position == groups.count { groups.append([]) }
     positions[shared] = position
@@ -47,7 +50,7 @@ private func repeatsOfSharedEffects(_ evidence: Evidence) -> (anomalies: [Anomal
     let (first, unit) = (ledger.effects[group[0].effect], ledger.works[group[1].work].unit)
     var anomaly = Anomaly(.dup, about: .effect(first.identity.name), in: unit, count: group.count, step: group[1].at)
     anomaly.site = first.step
-    guard let field = catalogue.sharing[first.step.index]?.field else {
+    guard let name = catalogue.sharing[first.step.index]?.countedName, let field = catalogue.values.fields[name] else {
       if group.contains(where: { ledger.effects[$0.effect].identity.key != first.identity.key }) {
         return anomaly.because(.differentKeys)
       }
@@ -56,11 +59,8 @@ private func repeatsOfSharedEffects(_ evidence: Evidence) -> (anomalies: [Anomal
       anomaly.nameRepeat(of: evidence.graph[first.step].verb)
       return anomaly
     }
-    let counted = evidence.graph.expectations.oncePerValue.first {
-      catalogue.names[first.step.index].contains($0.effect)
-    }
-    anomaly.subject = .effect(counted?.effect ?? first.identity.name)
-    anomaly.key = catalogue.value(of: field, root: unit.root)
+    anomaly.subject = .effect(name)
+    anomaly.key = catalogue.value(of: field, for: first.identity.lineage)
     return anomaly.because(.repeatedForValue)
   }
   return (anomalies, Set(mixed.joined().map(\.effect)))

@@ -27,28 +27,4 @@ extension EffectCatalogue {
     }
     return handlers.flatMap(index.steps(of:)).filter { graph[$0].row?.declared != nil }
   }
-
-  /// The dead-letter queues whose consumers finish or undo the work. All others only raise an alert.
-  func queuesThatTakeOver() -> IdentifierSet<ChannelID> {
-    let queues = graph.channelIDs.filter { !index.channels(parkingIn: $0).isEmpty && !index.recipients(of: $0).isEmpty }
-    guard !queues.isEmpty else { return IdentifierSet() }
-    let (expected, flow) = (graph.expectations, index.flow())
-    let related =
-      expected.compensatedBy.map(\.undoneBy) + expected.exclusive.joined() + expected.allOrNone.joined()
-      + expected.implies.flatMap(\.terms).map(graph.name(in:))
-    func steps(below vertices: [Int]) -> [StepID] {
-      index.handlers(below: vertices, in: flow).flatMap(index.steps(of:))
-    }
-    return IdentifierSet(
-      queues.filter { queue in
-        var work = IdentifierSet(related)
-        let parking = index.channels(parkingIn: queue).flatMap(index.consumers(of:))
-        for handler in parking { work.formUnion(reach[handler.index]) }
-        let rows = steps(below: parking.map(\.index)).compactMap { graph[$0].row?.declared }
-        return steps(below: [index.vertex(of: queue)]).contains { step in
-          graph[step].writesRow && graph[step].row?.declared.map(rows.contains) == true
-            || names[step.index].contains(where: work.contains)
-        }
-      })
-  }
 }

@@ -67,6 +67,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
+  let values: ValueCatalogue
   let requests: RequestCatalogue
   /// `Expectation.all`, which every verdict needs.
   package private(set) var expectations: [Expectation] = []
@@ -77,12 +78,11 @@ package final class EffectCatalogue: @unchecked Sendable {
   let hasRows: Bool
   /// As `effectsWithCopies` gives them.
   private(set) var copied = IdentifierSet<NameID>()
-  /// As `queuesThatTakeOver` gives them.
-  private(set) var takenOver = IdentifierSet<ChannelID>()
   /// True if a fallback sends to a queue with `isOperatorQueue`.
   private(set) var hasOperatorQueue = false
 
-  package init(graph: Graph, same shared: [NameID]) {
+  package init(graph: Graph, same: [NameID]) {
+    let shared = graph.fields(sharedWith: same)
     let index = GraphIndex(graph)
     rows = RowCatalogue(index, shared: shared)
     self.graph = graph
@@ -109,6 +109,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     groupBlocks = graph.stepIDs.map { graph[$0].verb.isGroup ? graph.inlineBlocks(of: $0) : [] }
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
+    values = ValueCatalogue(index, names: names)
     requests = RequestCatalogue(index, names: names, flow: flow)
     requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
       rows.commonEffects.contains)
@@ -126,7 +127,6 @@ package final class EffectCatalogue: @unchecked Sendable {
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
     copied = effectsWithCopies()
     sharing = stepsSharingAnEffect()
-    takenOver = queuesThatTakeOver()
     hasOperatorQueue = graph.stepIDs.contains {
       index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
     }
@@ -197,7 +197,9 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// - Parameter events: indexed by channel, those of the earlier steps.
   private func ordinalRange(of step: Step, events: inout [[NameID?]]) -> Range<Int> {
     var rank = 0
-    if case .publish(let publish) = step.verb, !index.named(publish.channel).contains(where: isExpectedOnce) {
+    if case .publish(let publish) = step.verb,
+      index.name(spelled: graph[publish.channel].name).map(isExpectedOnce) != true
+    {
       rank = events[publish.channel.index].firstIndex(of: publish.event) ?? events[publish.channel.index].count
       if rank == events[publish.channel.index].count { events[publish.channel.index].append(publish.event) }
     }
@@ -271,15 +273,4 @@ package final class EffectCatalogue: @unchecked Sendable {
     let own = forward.map { $0.flatMap { names[$0.index] } }
     reach = index.flow { index[$0].role == .forward && !graph[$0].isScan }.reachable(own)
   }
-}
-
-extension GraphIndex {
-  fileprivate func effectNames(of step: Step) -> [NameID] {
-    if case .call(let call) = step.verb, graph[call.handler].steps.isEmpty { return named(graph[call.target].name) }
-    return [step.effect, step.verb.event].compactMap(\.self) + (step.verb.output.map(named) ?? [])
-  }
-
-  fileprivate func named(_ channel: ChannelID) -> [NameID] { named(graph[channel].name) }
-
-  private func named(_ text: String) -> [NameID] { name(spelled: text).map { [$0] } ?? [] }
 }

@@ -15,7 +15,7 @@ public struct EffectCounter: Sendable {
   /// Counts one application of the effect, and returns how often it has been applied, including this time.
   public mutating func count(_ effect: AppliedEffect) -> Int {
     let key = catalogue.identity(of: effect)
-    let shared = catalogue.sharedEffect(effect.step, root: effect.unit.root, strand: effect.unit.strand)
+    let shared = catalogue.sharedEffect(effect.step, for: key.lineage, strand: effect.unit.strand)
     let position = byKey[key] ?? shared.flatMap { byName[$0] } ?? counts.count
     if position == counts.count { counts.append(0) }
     if byKey[key] == nil, let shared { byName[shared] = position }
@@ -27,8 +27,9 @@ public struct EffectCounter: Sendable {
 
 extension EffectCatalogue {
   func identity(of effect: AppliedEffect) -> EffectKey {
-    EffectKey(
-      name: effect.name, key: effect.key, root: effect.unit.root, strand: effect.strand,
+    let key = values.hasItems ? KeyValue(packed: effect.key).firstDecision.packed : effect.key
+    return EffectKey(
+      name: effect.name, key: key, root: effect.unit.root, strand: effect.strand, items: effect.unit.items.positions,
       ordinal: ordinals[effect.step.index])
   }
 

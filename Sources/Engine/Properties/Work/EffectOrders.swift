@@ -18,11 +18,6 @@ extension EffectCatalogue {
     return fields.filter { !graph.isFresh($0) }.withoutRepeats
   }
 
-  /// The value of a field for a root trigger, packed.
-  func value(of field: NameID, root: UInt64) -> UInt64 {
-    KeyValue(field: field, root: shared.contains(field) ? 1 : root).packed
-  }
-
   /// True when an ordering covers what this handler does for its triggers.
   func covers(_ ordering: Expectations.Ordering, _ handler: HandlerID) -> Bool {
     switch ordering.place {

@@ -6,7 +6,7 @@ import ProgressGraph
 struct SharedEffect: Hashable, Sendable {
   /// The first of the steps that apply the effect.
   var step: StepID
-  var root: UInt64
+  var value: Lineage
   var strand: StrandPath
 }
 
@@ -17,8 +17,8 @@ struct EffectSharing: Sendable {
   let isPerStrand: Bool
   /// The step's first strand in each fan-out that is not around its alternatives too, innermost first.
   var firstStrands: [Int] = []
-  /// The field for each of whose values the effect is expected `once`; nil if it is expected once per trigger.
-  var field: NameID?
+  /// The name under which it is expected once for each value of a field; nil if it is expected once per trigger.
+  var countedName: NameID?
 
   /// The first copy in a fan-out repeats the effect of an alternative outside it, so both get the same strand.
   fileprivate func counted(_ strand: StrandPath) -> StrandPath {
@@ -44,12 +44,12 @@ private struct EffectClass: Hashable {
 
 extension EffectCatalogue {
   /// The key-independent identity of the step's effect; nil if the effect's own key already identifies it.
-  func sharedEffect(_ step: StepID, root: UInt64, strand: StrandPath) -> SharedEffect? {
+  func sharedEffect(_ step: StepID, for lineage: Lineage, strand: StrandPath) -> SharedEffect? {
     guard hasSharedEffects, let shared = sharing[step.index] else { return nil }
-    if let field = shared.field {
-      return SharedEffect(step: shared.first, root: value(of: field, root: root), strand: .none)
+    if let name = shared.countedName {
+      return SharedEffect(step: shared.first, value: countedValue(of: name, for: lineage), strand: .none)
     }
-    return SharedEffect(step: shared.first, root: root, strand: shared.counted(strand))
+    return SharedEffect(step: shared.first, value: lineage, strand: shared.counted(strand))
   }
 
   /// For each step, which other steps apply its effect under another identity; empty if no step has any.
@@ -78,7 +78,9 @@ extension EffectCatalogue {
     for entry in graph.expectations.oncePerValue {
       let steps = graph.stepIDs.filter { names[$0.index].contains(entry.effect) }
       if sharing.isEmpty { sharing = Array(repeating: nil, count: graph.steps.count) }
-      for step in steps { sharing[step.index] = EffectSharing(first: steps[0], isPerStrand: false, field: entry.field) }
+      for step in steps {
+        sharing[step.index] = EffectSharing(first: steps[0], isPerStrand: false, countedName: entry.effect)
+      }
     }
     return sharing
   }

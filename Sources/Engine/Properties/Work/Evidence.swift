@@ -29,6 +29,10 @@ final class Evidence {
   private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
   /// The same over all roots; empty unless they share a field.
   private(set) lazy var effectsByName = catalogue.shared.isEmpty ? [:] : byName(Array(ledger.effects.indices))
+  private lazy var startedRuns = IdentifierSet(ledger.works { $0.acceptedAt >= 0 }.map(\.unit.handler))
+  /// These two are for lookup only.
+  private(set) lazy var countedEffects = findCountedEffects()
+  private(set) lazy var enteredItems = findEnteredItems()
   /// `deadLetters`, which several predicates read.
   private(set) lazy var deadLetterAnomalies = deadLetters(self)
   private(set) lazy var takeovers = findTakeovers()
@@ -102,6 +106,12 @@ final class Evidence {
   }
 
   // MARK: Trees of calls
+
+  /// True for work that began no run of its own, and whose request then joined the run that another had started.
+  func hasJoinedRun(_ position: Int) -> Bool {
+    guard ledger.works[position].acceptedAt < 0, let call = ledger.works[position].parentCall else { return false }
+    return ledger.calls[call].sharesRun && startedRuns.contains(ledger.works[position].unit.handler)
+  }
 
   /// The work, and those whose calls led to it. The bound ends a cycle of requests that share an id.
   func callers(of work: Int) -> some Sequence<Int> {

@@ -25,9 +25,13 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
         return isCommon || isDeduplicated(name)
           ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root)
       }
-      let standing = group.map { applied($0).filter { !evidence.isUndone[$0] } }
+      let remaining = group.map { applied($0).filter { !evidence.isUndone[$0] } }
+      let items = evidence.judgedItems(of: group.map { evidence.catalogue.values.fields[$0] }, under: [root.root])
+      let byItem = items.lazy.map { item in remaining.map { $0.filter { evidence.counts($0, for: item) } } }
+      guard let standing = byItem.first(where: { $0.contains(where: \.isEmpty) && !$0.allSatisfy(\.isEmpty) }) else {
+        continue
+      }
       let present = standing.filter { !$0.isEmpty }
-      guard !present.isEmpty, present.count < group.count else { continue }
       let last = present.joined().max { evidence.ledger.effects[$0].lastAt < evidence.ledger.effects[$1].lastAt }
       guard let last, let work = evidence.ledger.effects[last].works.last else { continue }
       let unit = evidence.ledger.works[work].unit

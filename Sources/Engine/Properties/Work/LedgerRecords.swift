@@ -64,7 +64,7 @@ struct WorkRecord: Sendable {
     /// Decisions on old reads, the first for each table.
     var stale: [StaleDecision] = []
     /// Undo steps that are done, with the event that did them.
-    var undone: [(step: StepID, strand: StrandPath, at: EventStep)] = []
+    var undone: [(step: StepID, strand: StrandPath, items: ItemPath, at: EventStep)] = []
     /// What it decided, the latest turn for each branch.
     var decisions: [Decision] = []
     /// Effects that its branches led to, in order.
@@ -150,7 +150,10 @@ struct EffectKey: Equatable, Sendable {
   var root: UInt64
   /// Only of an effect without a key.
   var strand = StrandPath.none
+  var items = ItemPath.none
   var ordinal: Int
+
+  var lineage: Lineage { Lineage(root: root, items: items) }
 }
 
 extension EffectKey: Fingerprintable {
@@ -159,6 +162,7 @@ extension EffectKey: Fingerprintable {
     fingerprinter.feed(key)
     fingerprinter.feed(root)
     fingerprinter.feed(strand)
+    fingerprinter.feed(items)
     fingerprinter.feed(ordinal)
   }
 }
@@ -202,7 +206,7 @@ struct Application: Sendable {
   @Narrow var at: EventStep
 }
 
-/// The attempts of one work at one call step, in one strand.
+/// The attempts of one work at one call step, in one strand and item.
 struct CallRecord: Sendable {
   enum Outcome: Equatable, Sendable {
     case pending, answered
@@ -215,6 +219,7 @@ struct CallRecord: Sendable {
   /// A request of it started nothing of its own: its target, or the engine, had a run or invocation under the same id.
   var sharesRun = false
   var strand = StrandPath.none
+  var items = ItemPath.none
   var request: UInt64 = 0
   @Narrow var calledAt: EventStep = never
   /// Attempts since the caller last arrived.
@@ -261,6 +266,7 @@ struct StoredRecord: Sendable {
     /// A position in `WorkLedger.works`.
     @Narrow var work: Int
     var step: StepID
+    var items = ItemPath.none
   }
   struct Consumer: Sendable {
     var node: NodeID

@@ -66,7 +66,8 @@ private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
 private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
   guard !evidence.unfinished.isEmpty else { return [] }
   let early = evidence.ledger.calls { call in
-    call.outcome == .answered && !call.callees.contains { evidence.ledger.works[$0].isFinished }
+    call.outcome == .answered
+      && !call.callees.contains { evidence.ledger.works[$0].isFinished || evidence.hasJoinedRun($0) }
   }
   return early.compactMap { record in
     guard !evidence.isHeldByEngine(record) else { return nil }

@@ -92,7 +92,7 @@ private struct EffectOrder {
         guard let name = catalogue.names[step.index].first, !hasApplied(step, anomaly) else { continue }
         for field in catalogue.orderFields[handler.index] {
           let row = Row(
-            place: place(of: step, at: node), name: name, key: catalogue.value(of: field, root: anomaly.root),
+            place: place(of: step, at: node), name: name, key: catalogue.value(of: field, for: anomaly.lineage),
             records: channel)
           guard let known = latest[row], known.position > position else { continue }
           report(
@@ -142,7 +142,7 @@ private struct EffectOrder {
     for above in evidence.callers(of: application.work).map({ ledger.works[$0].unit }) {
       guard let (records, position) = turn(of: above, byRoot: hasVersion) else { continue }
       for field in catalogue.orderFields[above.handler.index] {
-        add(catalogue.value(of: field, root: above.root), above.handler, records, position)
+        add(catalogue.value(of: field, for: above.lineage), above.handler, records, position)
       }
     }
     return turns

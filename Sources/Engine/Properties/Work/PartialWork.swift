@@ -23,10 +23,12 @@ func partialWork(_ evidence: Evidence) -> [Anomaly] {
       evidence.graph[work.unit.node].kind != .external
     else { continue }
     if work.effects.isEmpty, work.rare.recognised.isEmpty { continue }
-    if skipping.contains(work.unit.handler), !evidence.owesSteps(work) { continue }
+    let hasUnfinishedItem = evidence.hasUnfinishedItem(index)
+    if skipping.contains(work.unit.handler), !hasUnfinishedItem, !evidence.owesSteps(work) { continue }
     let standing = evidence.standingEffects(ofWork: index)
     guard standing > 0,
-      work.isFinished || standing < evidence.catalogue.expectedEffects(of: work) || evidence.abandonsCalls(work)
+      work.isFinished || hasUnfinishedItem || standing < evidence.catalogue.expectedEffects(of: work)
+        || evidence.abandonsCalls(work)
     else { continue }
     let last = work.effects.map { evidence.ledger.effects[$0].lastAt }.max() ?? work.lastSeenAt
     let step = max(last, work.failedAt, work.interruptedAt)

@@ -106,24 +106,3 @@ extension EffectCatalogue {
     return canEnd ? 1 : copies
   }
 }
-
-/// LOST: a handler found its row and skipped an effect as already done, but the effect is expected `once` per value of
-/// a different field, and no work applied it for this trigger's value.
-func skippedValues(_ evidence: Evidence) -> [Anomaly] {
-  guard !evidence.graph.expectations.oncePerValue.isEmpty else { return [] }
-  let (graph, ledger) = (evidence.graph, evidence.ledger)
-  return graph.stepIDs.flatMap { read -> [Anomaly] in
-    let names = evidence.catalogue.index.steps(deduplicatedBy: read)
-      .filter { evidence.catalogue.index[$0].isCertain || graph[$0].parent == read }
-      .compactMap { graph[$0].verb.ownEffect }
-      .filter { name in graph.expectations.countingField(of: name).map { $0 != graph[read].row?.field } ?? false }
-    guard !names.isEmpty else { return [] }
-    return ledger.works.indices.compactMap { position in
-      let work = ledger.works[position]
-      guard work.isFinished, ledger.rows.has(position, read, .found),
-        names.contains(where: { evidence.effects(named: $0, for: work.unit.root).isEmpty })
-      else { return nil }
-      return Anomaly(.lost, in: work.unit, step: work.finishedAt).because(.skipped)
-    }
-  }
-}

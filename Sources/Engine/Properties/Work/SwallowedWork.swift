@@ -19,13 +19,13 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
 
 /// Calls that another trigger's run or invocation was taken for: under their own root the target did no work.
 func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
-  lazy var worked = Set(evidence.ledger.works.map { [$0.unit.root, UInt64($0.unit.handler.raw)] })
+  lazy var begun = evidence.begunWork()
   return evidence.ledger.calls { $0.sharesRun }.compactMap { record in
     guard case .call(let call) = evidence.graph[record.step].verb,
       evidence.catalogue.bearsWork[call.handler.index], !evidence.isKeyedByWork(record.step)
     else { return nil }
     let caller = evidence.ledger.works[record.work]
-    if worked.contains([caller.unit.root, UInt64(call.handler.raw)]) { return nil }
+    if begun.contains(BegunWork(handler: call.handler, lineage: Lineage(root: caller.unit.root))) { return nil }
     return Anomaly(
       code: .lost, subject: .node(call.target), key: caller.unit.root, count: 1,
       step: max(record.calledAt, record.answeredAt), unit: nil, handler: call.handler, root: caller.unit.root
@@ -33,7 +33,24 @@ func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
+/// A handler that has worked for a request, or for one of its items.
+struct BegunWork: Hashable {
+  let handler: HandlerID
+  let lineage: Lineage
+}
+
 extension Evidence {
+  /// For lookup only.
+  func begunWork() -> Set<BegunWork> {
+    let units = ledger.works.indices.filter { !hasJoinedRun($0) }.map { ledger.works[$0].unit }
+    return Set(
+      units.flatMap { unit in
+        [.none, unit.items.positions].map {
+          BegunWork(handler: unit.handler, lineage: Lineage(root: unit.root, items: $0))
+        }
+      })
+  }
+
   /// A node with a `work` control recognises each of its steps by the key of the request, and passes that on.
   func isRequestKeyedByWork(_ work: WorkRecord) -> Bool {
     guard !catalogue.rows.keyedByWork.isEmpty, let position = ledger.position(of: work.unit) else { return false }

@@ -106,6 +106,6 @@ struct WaitGraph {
   }
 
   private func turn(at node: NodeID, root: UInt64) -> [UInt64]? {
-    catalogue.graph[node].serial.map { [UInt64(node.raw), catalogue.value(of: $0, root: root)] }
+    catalogue.graph[node].serial.map { [UInt64(node.raw), catalogue.value(of: $0, for: Lineage(root: root))] }
   }
 }

@@ -104,7 +104,7 @@ public struct WorkJudge: Sendable {
     anomalies += staleReads(evidence) + staleWrites(evidence) + rangeBreaches(evidence) + facts.overloads
     if settled {
       anomalies += lostWork(evidence, failures: outcome.failures)
-      anomalies += orphanedCallers(evidence) + skippedValues(evidence)
+      anomalies += orphanedCallers(evidence) + confusedValues(evidence)
       anomalies += outcome.halfDone + outcome.sagas + outcome.conflicts
       anomalies += stuckWork(evidence) + abandonedLocks(evidence)
       let waits = waits ?? WaitGraph(evidence.waiters, catalogue: catalogue)

@@ -38,6 +38,7 @@ extension WorkLedger: Fingerprintable {
     }
     fingerprinter.feed(lookUps)
     rows.feed(into: &fingerprinter)
+    if values.digest != 0 { fingerprinter.feed(values.digest) }
   }
 }
 
@@ -90,6 +91,7 @@ extension WorkRecord {
     if suspendedAt >= 0 { fingerprinter.feed(true) }
     if wasRefused { fingerprinter.feed(2 as UInt64) }
     if hasTimedOut { fingerprinter.feed(3 as UInt64) }
+    if rare.furtherFinishes > 0 { fingerprinter.feed(3 + rare.furtherFinishes) }
     begun.feed(into: &fingerprinter)
     rare.waits.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)
@@ -99,7 +101,8 @@ extension WorkRecord {
     for decision in rare.stale { fingerprinter.feed(decision.table) }
     fingerprinter.feed(positions: calls)
     fingerprinter.feed(rare.undone.count)
-    for (step, strand, at) in rare.undone {
+    for (step, strand, items, at) in rare.undone {
+      fingerprinter.feed(items)
       fingerprinter.feed(step)
       fingerprinter.feed(strand)
       fingerprinter.feed(ranks[at])

@@ -17,6 +17,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private(set) var roots = Deque<RootRecord>()
   private(set) var signals: [SignalRecord] = []
   @Boxed private(set) var rows: RowLedger
+  @Boxed(sharing: ValueLedger.empty) private(set) var values: ValueLedger
 
   /// Every application of every effect, as a sum of fingerprints: the order in which independent effects came decides
   /// nothing, and each application counts.
@@ -66,6 +67,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     roots = other.roots
     signals = other.signals
     _rows = other._rows
+    _values = other._values
     applied = other.applied
     deepest = other.deepest
     (lastSeenAt, unreplied, hasTakenUnknownSignal) = (other.lastSeenAt, other.unreplied, other.hasTakenUnknownSignal)
@@ -97,7 +99,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   @inline(never)
   func observe(_ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: EventStep, at instant: SimInstant) {
-    guard freshness.isEmpty, catalogue.endlessSteps.isEmpty else {
+    guard freshness.isEmpty, catalogue.endlessSteps.isEmpty, !catalogue.values.hasItems else {
       for position in range { observe(rows[position].observation, on: rows[position].machine, step: step, at: instant) }
       return
     }
@@ -112,6 +114,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if !freshness.isEmpty { noteFreshness(observation, step: step, at: instant) }
     fold(observation, step: step)
     if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
+    if catalogue.values.hasItems { noteItem(observation) }
   }
 
   @inline(__always)
@@ -137,7 +140,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       note(unit, step) { $0.noteEnd(of: at, in: unit.strand) }
     case .finished(let unit):
       let isStream = catalogue.isStream[unit.node.index]
-      note(unit, step) { if !isStream { $0.finishedAt = step } }
+      note(unit, step) { if !isStream { $0.noteFinish(at: step) } }
     case .checkpointed(let unit, _): note(unit, step) { $0.finishedAt = step }
     case .failed(let unit, let at, let reason):
       let isCall = at.map { catalogue.callModes[$0.index] != nil } ?? false
@@ -283,20 +286,22 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(__always)
   private func workRecord(of unit: WorkUnit) -> Int {
     let key = WorkKey(unit)
-    return latest.key == key ? latest.work : findRecord(key, trigger: unit.trigger, strand: unit.strand)
+    return latest.key == key
+      ? latest.work : findRecord(key, trigger: unit.trigger, strand: unit.strand, items: unit.items)
   }
 
   @inline(never)
-  private func findRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath) -> Int {
+  private func findRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath, items: ItemPath) -> Int {
     latest = (key, workIndex.value(for: key, default: works.count))
-    if latest.work == works.count { addRecord(key, trigger: trigger, strand: strand) }
+    if latest.work == works.count { addRecord(key, trigger: trigger, strand: strand, items: items) }
     return latest.work
   }
 
   @inline(never)
-  private func addRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath) {
+  private func addRecord(_ key: WorkKey, trigger: UInt64, strand: StrandPath, items: ItemPath) {
     let unit = WorkUnit(
-      node: key.node, handler: key.handler, root: key.root, path: key.path, trigger: trigger, strand: strand)
+      node: key.node, handler: key.handler, root: key.root, path: key.path, trigger: trigger, strand: strand,
+      items: items)
     works.append(WorkRecord(unit: unit))
   }
 
@@ -362,13 +367,14 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private func notePerformed(_ unit: WorkUnit, _ at: StepID, step: EventStep) {
     // Not at `ended`: a compensation that failed on its one try ends as well.
     let isUndo = catalogue.isCompensating[at.index]
-    noteStep(unit, at, step: step) { if isUndo { $0.noteUndone(at, unit.strand, step: step) } }
+    noteStep(unit, at, step: step) { if isUndo { $0.noteUndone(at, in: unit, step: step) } }
   }
 
   @inline(never)
   private func noteRow(_ event: RowEvent, step: EventStep) {
     let (work, access) = (workRecord(of: event.unit), catalogue.stepFacts[event.step.index])
     rows.note(event, by: work, at: step)
+    if catalogue.values.canConfuseValues { values.note(event, at: place(event.unit, event.step), catalogue) }
     if access.branchesOnRow, event.outcome == .found || event.outcome == .missing,
       let branch = catalogue.graph[event.step].row?.branch(for: RowState(raw: event.state))
     {
@@ -380,6 +386,36 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     // Without `else` the attempt fails, and the write is still owed.
     guard event.outcome == .refused, access.handlesRefusal else { return }
     note(event.unit, step) { if !$0.rare.outdated.contains(event.step) { $0.rare.outdated.append(event.step) } }
+  }
+
+  // MARK: Items
+
+  private func place(_ unit: WorkUnit, _ step: StepID) -> ValueLedger.Place {
+    ValueLedger.Place(work: workRecord(of: unit), step: step, items: unit.items.positions)
+  }
+
+  @inline(never)
+  private func noteItem(_ observation: WorkObservation) {
+    switch observation {
+    case .began(let unit, let at): values.note(.began, at: place(unit, at))
+    case .ended(let unit, let at): values.note(.ended, at: place(unit, at))
+    case .effect(let effect): values.note(.acted, at: place(effect.unit, effect.step))
+    case .called(let unit, let at, _, _): values.note(.acted, at: place(unit, at))
+    case .deduplicated(let unit, let at): values.note(.recognised, at: place(unit, at))
+    case .outdated(let unit, let at): values.note(.outdated, at: place(unit, at))
+    case .chose(let unit, let at, let option, let turn):
+      values.noteDecision(option, turn: turn, at: place(unit, at), in: catalogue.graph)
+    case .row(let event) where event.outcome == .wrote: values.note(.acted, at: place(event.unit, event.step))
+    case .row(let event) where event.outcome == .refused && catalogue.stepFacts[event.step.index].handlesRefusal:
+      values.note(.outdated, at: place(event.unit, event.step))
+    case .arrived, .attached, .accepted, .performed, .replayed, .finished, .checkpointed, .failed, .strandFailed,
+      .aborted,
+      .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
+      .outputAborted, .stored, .storedAgain, .passedOver, .compensating, .rewound, .read, .answered, .callFailed,
+      .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .row,
+      .rowUpdated, .lock, .recovery:
+      break
+    }
   }
 
   // MARK: Tables
@@ -427,11 +463,13 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       lookUps &+= record.fingerprint
     }
     let work = workRecord(of: effect.unit)
-    if let record = effect.record { origins[record] = StoredRecord.Origin(work: work, step: effect.step) }
+    if let record = effect.record {
+      origins[record] = StoredRecord.Origin(work: work, step: effect.step, items: effect.unit.items.positions)
+    }
     works[work].lastSeenAt = step
     works[work].begun.insert(effect.step)
     if catalogue.isCompensating[effect.step.index] {
-      works[work].noteUndone(effect.step, effect.unit.strand, step: step)
+      works[work].noteUndone(effect.step, in: effect.unit, step: step)
     }
     let key = catalogue.identity(of: effect)
     let index = effectIndex.value(for: key, default: effects.count)
@@ -476,10 +514,12 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(__always)
   private func callRecord(_ unit: WorkUnit, _ at: StepID, step: EventStep) -> Int {
     let work = note(unit, step) { $0.begun.insert(at) }
-    if let call = works[work].calls.last(where: { calls[$0].step == at && calls[$0].strand == unit.strand }) {
-      return call
+    let items = unit.items.positions
+    let known = works[work].calls.last {
+      calls[$0].step == at && calls[$0].strand == unit.strand && calls[$0].items == items
     }
-    calls.append(CallRecord(work: work, step: at, strand: unit.strand))
+    if let known { return known }
+    calls.append(CallRecord(work: work, step: at, strand: unit.strand, items: items))
     works[work].calls.append(calls.count - 1)
     return calls.count - 1
   }
@@ -509,7 +549,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     let index = callRecord(unit, at, step: step)
     unreplied -= 1
     calls[index].noteAnswer(at: step, toAttemptAt: requests[request]?.calledAt)
-    if catalogue.isCompensating[at.index] { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
+    if catalogue.isCompensating[at.index] { works[calls[index].work].noteUndone(at, in: unit, step: step) }
   }
 
   @inline(never)
@@ -528,6 +568,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(never)
   private func noteSuccessfulReply(of unit: WorkUnit, step: EventStep) {
     requests.updateExisting(unit.trigger) { $0.hasSucceeded = true }
+    // A request that joins the run of another gets its reply without any work of its own.
+    guard latest.key == WorkKey(unit) || position(of: unit) != nil else { return }
     note(unit, step) { $0.hasAnswered = true }
   }
 
@@ -621,11 +663,12 @@ extension WorkRecord {
 
   /// Remembers the latest event that did an undo step.
   @inline(never)
-  mutating func noteUndone(_ step: StepID, _ strand: StrandPath, step at: EventStep) {
-    if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand }) {
+  mutating func noteUndone(_ step: StepID, in unit: WorkUnit, step at: EventStep) {
+    let (strand, items) = (unit.strand, unit.items.positions)
+    if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand && $0.items == items }) {
       rare.undone[known].at = at
     } else {
-      rare.undone.append((step, strand, at))
+      rare.undone.append((step, strand, items, at))
     }
   }
 }

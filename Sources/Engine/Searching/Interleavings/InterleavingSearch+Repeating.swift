@@ -15,7 +15,9 @@ extension InterleavingSearch {
       bounds: ExplorationBounds(states: defaultBound))
     search.starts = load.starts
     if load != graph.usualLoad(sharing: nil, starts: load.starts) {
-      search.same = graph.furtherSharings.first { graph.usualLoad(sharing: $0, starts: load.starts) == load }
+      search.same = graph.furtherSharings(starts: load.starts).first {
+        graph.usualLoad(sharing: $0, starts: load.starts) == load
+      }
     }
     var tally = SearchTally(graph)
     var isComplete = true

@@ -84,6 +84,7 @@ struct DesignStructure: Sendable {
         graph[id].triggers.map { if case .channel(let from) = $0 { .channel(blank(from)) } else { $0 } }, readers)
     case .step(let id):
       _ = blank(graph[id].when)
+      _ = blank(graph[id].itemField)
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
       refer(to: graph[id].cancelledBy.map(Part.step))
       return .step(
@@ -116,7 +117,9 @@ struct DesignStructure: Sendable {
     _ = blank(expected.countingField(of: name))
     return .name(
       isFresh: graph.isFresh(name),
-      isExpected: [expected.once, expected.atMostOnce, expected.eventually].map { $0.contains(name) },
+      isExpected: [expected.once, expected.atMostOnce, expected.eventually, graph.workflow.unique].map {
+        $0.contains(name)
+      },
       tolerated: expected.tolerate.filter { $0.subject == name }.map {
         .init(anomaly: $0.anomaly, subject: nil, under: $0.under, because: "")
       },

@@ -100,7 +100,7 @@ extension MomentReader {
       return store.locks.isEmpty ? [] : [Fact(.locks, store.locks.count, " held")]
     }
     func value(_ root: UInt64) -> String {
-      graph.label(ofKey: execution.deployment.value(of: graph[node].serial, root: root).packed)
+      graph.label(ofKey: execution.deployment.value(of: graph[node].serial, for: Lineage(root: root)).packed)
     }
     let past = branch.trace.prefix { $0.step <= survey.track.step }
     let known = RowFacts(of: node, in: past)

@@ -95,7 +95,7 @@ extension AttemptRecorder {
 
   private mutating func record(sentBy effect: AppliedEffect, _ trigger: StoredTrigger) -> MessageLedger.Record? {
     let (site, channel) = (Site(work: effect.unit, step: effect.step), graph[trigger.channel])
-    let key = graph[effect.step].verb.key.map { deployment.value(of: $0, root: trigger.root) }
+    let key = graph[effect.step].verb.key.map { deployment.value(of: $0, for: effect.unit.lineage) }
     let position = messages.position(in: trigger.channel, channel, key: key)
     let first = messages.records[.init(place: .channel(trigger.channel), id: effect.record ?? trigger.message)]
     let isAwaited = unapplied[site]?.contains { entries[$0].outcome != .crashed } ?? false

@@ -239,7 +239,8 @@ struct EventTranslator: Sendable {
       case .locked: nil
       }
     guard let verb, let name = graph[access.step].rowName else { return nil }
-    var event = TraceEvent(lane, verb, .name(graph[name]), for: label(graph[access.step].row?.field, access.unit.root))
+    var event = TraceEvent(
+      lane, verb, .name(graph[name]), for: label(graph[access.step].row?.field, access.unit.lineage))
     (event.attempt, event.isRowShared) = (access.attempt, graph[access.step].row?.declared != nil)
     if verb == .scanned {
       (event.key, event.attempt, event.detail) = (nil, nil, number(Int(access.state)))
@@ -255,7 +256,7 @@ struct EventTranslator: Sendable {
     let row = graph.rows[update.row]
     let isNew = update.age == .zero
     return TraceEvent(
-      lane, isNew ? .rowCreated : .rowAged, .name(graph[row.name]), for: label(row.field, update.root),
+      lane, isNew ? .rowCreated : .rowAged, .name(graph[row.name]), for: label(row.field, update.lineage),
       detail: isNew ? .state(row.name(of: RowState(raw: update.state))) : .duration(update.age))
   }
 
@@ -271,7 +272,7 @@ struct EventTranslator: Sendable {
       case .released: .unlocked
       case .expired: .lockExpired
       }
-    return TraceEvent(lane, verb, .name(label(graph[unit.node].serial, unit.root)), for: label(unit.root))
+    return TraceEvent(lane, verb, .name(label(graph[unit.node].serial, unit.lineage)), for: label(unit.root))
   }
 
   private func overflowLimit(of channel: ChannelID) -> TraceEvent.Detail? {
@@ -302,7 +303,7 @@ struct EventTranslator: Sendable {
     if count > 1 { event.detail = .repeated(count, isKeyForgotten: effect.isForgotten) }
     if case .write = graph[effect.step].verb { event.verb = .wrote }
     if let field = graph[effect.step].row?.field {
-      (event.key, event.attempt) = (label(field, effect.unit.root), attempts[effect.unit])
+      (event.key, event.attempt) = (label(field, effect.unit.lineage), attempts[effect.unit])
       event.isRowShared = graph[effect.step].row?.declared != nil
     }
     // Show a sent record under the sending node, although it is the channel's broker that reports the effect.
@@ -319,8 +320,8 @@ struct EventTranslator: Sendable {
   }
 
   private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }
-  private func label(_ field: NameID?, _ root: UInt64) -> String {
-    graph.label(ofKey: deployment.value(of: field, root: root).packed)
+  private func label(_ field: NameID?, _ lineage: Lineage) -> String {
+    graph.label(ofKey: deployment.value(of: field, for: lineage).packed)
   }
 
   private func name(_ step: StepID) -> TraceEvent.Subject { .name(graph[step].label) }

@@ -58,7 +58,7 @@ struct RunTracer {
   func fieldValues(of position: Int) -> [ExportedSpan.Attribute] {
     let entry = run.entries[position]
     let lasting = fields.map { field in
-      let value = run.deployment.value(of: field, root: entry.root)
+      let value = run.deployment.value(of: field, for: Lineage(root: entry.root))
       return ExportedSpan.Attribute("app.\(graph[field])", graph.label(ofKey: value.packed))
     }
     guard let key = entry.step.flatMap({ graph[$0].verb.key }), graph.isFresh(key) else { return lasting }

@@ -1,0 +1,142 @@
+import Documents
+import Primitives
+import ProgressGraph
+
+/// Items and turns: the fields that `by` declares, and where they may be used.
+extension GraphAssembly {
+  /// Each field costs a walk of the design.
+  private static var mostItemFields: Int { 64 }
+
+  mutating func readItemFields() {
+    for steps in graph.stepIDs.filter({ graph[$0].itemField != nil }).grouped(by: { graph[$0].itemField }) {
+      guard let name = graph[steps[0]].itemField else { continue }
+      guard graph.itemFields.count < Self.mostItemFields else {
+        return findings.error(.outOfRange, at: by(steps[0]), "more than \(Self.mostItemFields) fields have a `by`")
+      }
+      graph.itemFields.append(ItemField(name: name, steps: steps))
+      for step in steps { checkDeclaration(of: name, at: step) }
+    }
+    guard !graph.itemFields.isEmpty else { return }
+    let design = GraphIndex(graph)
+    for (position, field) in graph.itemFields.enumerated() {
+      graph.itemFields[position].count = field.steps.compactMap { graph[$0].verb.iterations }.max() ?? 1
+      graph.itemFields[position].startKey = startKey(of: field, in: design)
+    }
+    nestItemFields(ItemScopes(design))
+  }
+
+  private func by(_ step: StepID) -> Item { sources.steps[step.index]["by"] ?? sources.steps[step.index] }
+
+  private mutating func checkDeclaration(of field: NameID, at step: StepID) {
+    let name = shortened(graph[field])
+    if graph[step].verb.iterations == nil {
+      findings.error(
+        .misplacedKey, at: by(step), "`by` names the turns of a loop, and this `choose` has no `loop`",
+        hint: "add `loop: 1` for a single turn")
+    } else if !graph[step].verb.forks, graph.isCompensation(step) {
+      findings.error(
+        .misplacedKey, at: by(step), "a loop in an `undo` cannot have `by`", hint: "call a handler that has the loop")
+    } else if graph.isFresh(field) {
+      findings.error(
+        .conflictingKeys, at: by(step), "`\(name)` is new each time, so it cannot name an item",
+        hint: "use a field, such as `item_id`")
+    } else if graph.itemSteps(around: step).contains(where: { graph[$0].itemField == field }) {
+      findings.error(
+        .duplicateName, at: by(step), "an enclosing step already has `by: \(name)`", hint: "use another field here")
+    }
+  }
+
+  private func startKey(of field: ItemField, in design: GraphIndex) -> NameID? {
+    let handlers = field.steps.map { graph[$0].handler }
+    // The key of a message chooses its partition, and does not say that two messages are the same work.
+    guard handlers.allSatisfy({ graph[$0].triggers == [.rpc] }) else { return nil }
+    let keys = handlers.flatMap(design.callers).map { graph[$0].verb.key }.withoutRepeats
+    return keys.count == 1 ? keys[0].flatMap { graph.isFresh($0) ? nil : $0 } : nil
+  }
+
+  /// Puts each field one level below all that can be around it.
+  private mutating func nestItemFields(_ scopes: ItemScopes) {
+    let fields = graph.itemFields
+    let enclosing = fields.map { field in
+      fields.indices.filter { other in
+        fields[other].name != field.name && field.steps.contains { scopes.mayHave(fields[other].name, at: $0) }
+      }
+    }
+    var nesting = fields.map { (level: 0, values: $0.count) }
+    for _ in 0..<ItemPath.levels {
+      nesting = zip(fields, enclosing).map { field, others in
+        let outer = others.map { nesting[$0] }
+        return (outer.map { $0.level + 1 }.max() ?? 0, field.count * (outer.map(\.values).max() ?? 1))
+      }
+    }
+    for (position, field) in fields.enumerated() {
+      let (name, place) = (shortened(graph[field.name]), by(field.steps[0]))
+      graph.itemFields[position].level = nesting[position].level
+      if nesting[position].level >= ItemPath.levels {
+        findings.error(
+          .outOfRange, at: place, "`by: \(name)` can be nested in \(ItemPath.levels) other steps with `by`",
+          hint: "the limit is \(ItemPath.levels) levels, counted through calls and messages")
+      } else if nesting[position].values > ItemPath.mostItems {
+        findings.error(
+          .outOfRange, at: place, "with the enclosing items, `\(name)` has \(nesting[position].values) values",
+          hint: "the limit is \(ItemPath.mostItems) in one request")
+      }
+    }
+  }
+
+  // MARK: Uses
+
+  /// Counts each effect inside items for the innermost, unless one item has several of it.
+  mutating func countEffectsByItem(_ design: GraphIndex) {
+    guard !graph.itemFields.isEmpty else { return }
+    let scopes = ItemScopes(design)
+    let plainFanOuts = graph.stepIDs.filter { graph[$0].verb.forks && graph[$0].itemField == nil }
+    for name in graph.expectations.once + graph.expectations.atMostOnce
+    where graph.expectations.countingField(of: name) == nil {
+      let steps = steps(applying: name, in: design)
+      guard let field = scopes.innermostField(at: steps)?.name else { continue }
+      let isListedTwice = steps.grouped { graph[$0].handler }.contains { design.occurrences(of: $0).contains(1) }
+      let isDeeper = steps.contains { scopes.innermostField(at: [$0])?.name != field }
+      guard !isListedTwice, !isDeeper, !plainFanOuts.contains(where: { scopes.mayHave(field, at: $0) }) else {
+        continue
+      }
+      graph.expectations.oncePerValue.append(.init(name, by: field))
+    }
+  }
+
+  private func steps(applying name: NameID, in design: GraphIndex) -> [StepID] {
+    graph.stepIDs.filter { design.effectNames(of: graph[$0]).contains(name) }
+  }
+
+  mutating func checkItemUses() {
+    guard !graph.itemFields.isEmpty else { return }
+    let design = GraphIndex(graph)
+    let scopes = ItemScopes(design)
+    for (id, step) in zip(graph.stepIDs, graph.steps) where !step.isScan {
+      let counted = design.effectNames(of: step).map(graph.expectations.countingField)
+      let queues = step.verb.output.map(design.subscribers) ?? []
+      let used = [step.verb.key, step.verb.version, step.row?.field] + counted + queues.map { graph[$0].key }
+      for case let field? in used.withoutRepeats where !scopes.has(field, at: id) {
+        let use = counted.contains(field) ? "is counted by" : "uses"
+        reportMissingValue(of: field, at: sources.steps[id.index], "this step \(use)")
+      }
+    }
+    for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
+      let places = [Edge.End.node(handler.node)] + handler.channels.map(Edge.End.channel)
+      let ordered = graph.expectations.ordered.filter { places.contains($0.place) }.map(\.field)
+      // The visits of a scan take the lock, and not the handler that scans.
+      let lock = design.steps(of: id).contains { graph[$0].isScan } ? nil : graph[handler.node].serial
+      for case let field? in ([lock] + ordered).withoutRepeats where !scopes.has(field, in: id) {
+        let use = field == lock ? "`serial`" : "`ordered`"
+        reportMissingValue(of: field, at: sources.handlers[id.index].key, "this handler is \(use) by")
+      }
+    }
+  }
+
+  private mutating func reportMissingValue(of field: NameID, at item: Item, _ use: String) {
+    let name = shortened(graph[field])
+    findings.error(
+      .conflictingKeys, at: item, "\(use) `\(name)`, but can run outside the step with `by: \(name)`",
+      hint: "reach it only from inside that step, or use a field of the request")
+  }
+}

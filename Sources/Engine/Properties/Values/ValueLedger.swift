@@ -1,0 +1,94 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What each item did at each step, and whose write it met at a row. `WorkRecord` merges the items of a piece of work.
+struct ValueLedger: Sendable {
+  struct Facts: OptionSet, Sendable {
+    let rawValue: UInt8
+
+    static let began = Facts(rawValue: 1)
+    static let ended = Facts(rawValue: 2)
+    /// The step applied its effect, made its call or moved its row.
+    static let acted = Facts(rawValue: 4)
+    static let recognised = Facts(rawValue: 8)
+    static let outdated = Facts(rawValue: 16)
+  }
+
+  struct Entry: Sendable {
+    var facts: Facts = []
+    /// The last decision of a `choose`.
+    var option: Int?
+    /// The last other request or item that had written the step's row.
+    var writer: Lineage?
+  }
+
+  struct Place: Equatable, Fingerprintable, Sendable {
+    /// A position in `WorkLedger.works`.
+    let work: Int
+    let step: StepID
+    var items: ItemPath
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(work << 16 | step.index)
+      fingerprinter.feed(items)
+    }
+  }
+
+  static let empty = Boxed(wrappedValue: ValueLedger())
+
+  private var entries = LookupTable<Place, Entry>()
+  /// By row, its last two different writers.
+  private var writers = LookupTable<UInt64, (last: Lineage, other: Lineage?)>()
+  /// An order-independent hash of `entries`.
+  private(set) var digest: UInt64 = 0
+
+  subscript(place: Place) -> Entry { entries[place] ?? Entry() }
+
+  mutating func note(_ facts: Facts, at place: Place) { update(place) { $0.facts.formUnion(facts) } }
+
+  mutating func noteDecision(_ option: Int, turn: Int, at place: Place, in graph: Graph) {
+    update(place) { $0.option = option }
+    guard let field = graph.itemField(graph[place.step].itemField) else { return }
+    // The later turns of an earlier attempt are no longer owed.
+    for position in turn..<field.count {
+      let later = Place(work: place.work, step: place.step, items: field.item(position, in: place.items))
+      guard self[later].option != nil else { break }
+      update(later) { $0.option = nil }
+    }
+  }
+
+  mutating func note(_ event: RowEvent, at place: Place, _ catalogue: EffectCatalogue) {
+    let graph = catalogue.graph
+    guard let access = graph[event.step].row, let name = graph[event.step].rowName else { return }
+    var row = Fingerprinter()
+    row.feed(numbers: name.index, access.declared == nil ? event.unit.node.index : -1)
+    row.feed(catalogue.value(of: access.field, for: event.unit.lineage))
+    let own = Lineage(root: event.unit.root, items: place.items)
+    var other = writers[row.value].flatMap { $0.last == own ? $0.other : $0.last }
+    if event.outcome == .wrote {
+      writers[row.value] = (own, other)
+    } else if event.outcome == .found || event.outcome == .refused {
+      let isChanged = RowState(raw: event.state) != access.declared.map { graph.rows[$0].initial } ?? .missing
+      // No commit explains the state, so a sibling has written it in their common transaction.
+      if writers[row.value] == nil, isChanged, own.items != .none { other = Lineage(root: own.root) }
+      if other != nil { update(place) { $0.writer = other } }
+    }
+  }
+
+  private mutating func update(_ place: Place, _ change: (inout Entry) -> Void) {
+    func hash(_ entry: Entry) -> UInt64 {
+      var fingerprinter = Fingerprinter()
+      fingerprinter.feed(place)
+      fingerprinter.feed(numbers: Int(entry.facts.rawValue), entry.option ?? -1)
+      fingerprinter.feed(entry.writer?.root)
+      fingerprinter.feed(entry.writer?.items)
+      return fingerprinter.value
+    }
+    var entry = self[place]
+    digest &-= hash(entry)
+    change(&entry)
+    digest &+= hash(entry)
+    entries[place] = entry
+  }
+}

@@ -1,0 +1,185 @@
+import Checking
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+import Tracing
+
+/// An effect is owed for each value: of an item, a turn, or a field of the request.
+///
+/// Method: designs are checked in pairs that differ in one field.
+@Suite struct IdentityTests {
+  private static func check(_ text: String) throws -> GraphReport {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    try #require(loaded.graph != nil, "\(loaded.diagnostics.map(\.message))")
+    return Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+  }
+
+  private static func codes(_ text: String) throws -> Set<AnomalyCode> {
+    Set(try #require(try check(text).search).violations.map(\.code))
+  }
+
+  private static func workflow(_ steps: String, nodes: String = "", rest: String = "") -> String {
+    """
+    nodes:
+      web: {kind: client, do: [{call: order, key: order_id, retry: 3}]}
+      order: {work: durable, do: [{reply: started}, \(steps)]}
+      \(nodes)
+    \(rest)
+    """
+  }
+
+  private static func parts(_ steps: String) -> String { "{each: 2, by: part_id, do: [\(steps)]}" }
+
+  // MARK: Items and turns
+
+  @Test(arguments: [
+    ("{effect: charge, key: KEY}", ""),
+    ("{call: pay}", "pay: {do: [{effect: charge, key: KEY}]}"),
+    ("{call: pay, key: KEY}", "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"),
+    ("{call: pay, key: KEY}", "pay: {work: durable, do: [{effect: charge, key: part_id}]}"),
+    (
+      "{send: bills}",
+      "pay: {trigger: bills, do: [{effect: charge, key: KEY}]}\nchannels: {bills: {kind: queue, dlq: true}}"
+    ),
+    (
+      "{call: pay}",
+      "pay: {do: [{read: seen, row: KEY, found: [{stop: done}]}, {effect: charge, key: part_id}, {write: seen, row: KEY}]}"
+    ),
+  ])
+  func `an item that a sibling skips is lost`(step: String, node: String) throws {
+    let design = Self.workflow(Self.parts(step), nodes: node, rest: "expect: {once: [charge], all_or_none: []}")
+    #expect(try Self.codes(design.replacing("KEY", with: "order_id")) == [.lost])
+    #expect(try Self.codes(design.replacing("KEY", with: "part_id")) == [])
+  }
+
+  @Test(arguments: [
+    ("once", "order_id", []), ("once", "part_id", [.dup]), ("at_most_once", "part_id", [AnomalyCode.dup]),
+  ])
+  func `a stated field counts across the items`(list: String, key: String, found: [AnomalyCode]) throws {
+    let steps = Self.parts("{effect: charge, key: \(key)}")
+    #expect(try Self.codes(Self.workflow(steps, rest: "expect: {\(list): [{charge: order_id}]}")) == Set(found))
+  }
+
+  @Test(arguments: [("unit_id", []), ("part_id", [AnomalyCode.lost])])
+  func `nested items count by the innermost`(key: String, found: [AnomalyCode]) throws {
+    let steps = Self.parts("{each: 2, by: unit_id, do: [{effect: label, key: \(key)}]}")
+    #expect(try Self.codes(Self.workflow(steps)) == Set(found))
+  }
+
+  @Test(arguments: [("call_id", true, []), ("order_id", true, [.lost]), ("call_id", false, [AnomalyCode.dup])])
+  func `a turn keeps its key only with its decision`(key: String, isRecorded: Bool, found: [AnomalyCode]) throws {
+    let design = """
+      channels: {tasks: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: tasks}]}
+        agent:
+          trigger: tasks
+          do: [{loop: 2, by: call_id, recorded: \(isRecorded), choose: {pay: [{effect: payment, key: \(key)}], done: []}}]
+      """
+    #expect(try Self.codes(design) == Set(found))
+  }
+
+  @Test(arguments: [
+    "once: [charge]", "all_or_none: [[parcel, charge]]", "implies: [{if: parcel, then: charge}]",
+  ])
+  func `the effect of a sibling does not stand in for a missing one`(expect: String) throws {
+    let design = Self.workflow(
+      Self.parts("{effect: parcel, key: part_id}, {call: pay, on_error: ignore, retry: 0}"),
+      nodes: "pay: {do: [{effect: charge, key: part_id}]}", rest: "expect: {\(expect)}")
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    let request = Lab.plan(loaded, scenario: nil, faults: ["{drop: order -> pay}"], choices: .none, as: "--fault")
+    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
+    let run = Lab.run(loaded, try #require(plan), RunOptions(logs: .ideal))
+    #expect(run.verdict(failOn: .error) == .fail)
+  }
+
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
+  func `a scan visits the row of each item`(key: String, found: [AnomalyCode]) throws {
+    let design = Self.workflow(
+      Self.parts("{write: job, from: [missing], to: new, else: []}"),
+      nodes:
+        "relay: {trigger: every 1m, do: [{scan: job, in: [new], do: [{effect: mail, key: \(key)}, {write: job, to: sent}]}]}",
+      rest:
+        "rows: {job: {by: part_id, states: [new, sent]}}\nworkflow: {unique: [order_id]}\nexpect: {ends: {job: [sent]}}"
+    )
+    #expect(try Self.codes(design) == Set(found))
+  }
+
+  @Test(arguments: [
+    (parts("{effect: a}") + ", {effect: b, key: part_id}", "", "this step uses `part_id`, but can run outside"),
+    (parts("{call: pay}") + ", {call: pay}", "pay: {do: [{effect: a, key: part_id}]}", "this step uses `part_id`"),
+    (parts("{call: pay}") + ", {call: pay}", "pay: {serial: part_id, do: [{effect: a}]}", "is `serial` by `part_id`"),
+    (parts("{effect: a}") + ", {effect: a}", "\nexpect: {once: [{a: part_id}]}", "is counted by `part_id`"),
+    (parts("{effect: a}"), "\nworkflow: {unique: [part_id]}", "is a field of an item"),
+    (parts(parts("{effect: a}")), "", "an enclosing step already has `by: part_id`"),
+    ("{by: call_id, choose: {a: [], b: []}}", "", "has no `loop`"),
+    (parts("{call: pay}"), "pay: {do: [{each: 6000, by: unit_id, do: [{effect: a}]}]}", "has 12000 values"),
+  ])
+  func `a field without a value is an error in the file`(steps: String, node: String, message: String) {
+    let loaded = Lab.load(Array(Self.workflow(steps, nodes: node).utf8), file: "design.yaml")
+    #expect(loaded.graph == nil)
+    #expect(loaded.diagnostics.contains { $0.message.contains(message) }, "\(loaded.diagnostics.map(\.message))")
+  }
+
+  // MARK: Requests
+
+  @Test(arguments: [
+    "{tx: [{write: seen, from: [missing], to: taken, else: [{stop: done}]}, {write: plan, key: class_id}]}",
+    "{read: seen, is: {taken: [{stop: done}]}}, {write: plan, key: class_id}, {write: seen, to: taken}",
+    "{read: seen, missing: [{call: store}, {write: seen, to: taken}]}",
+  ])
+  func `a request that the row of another value skips is lost`(steps: String) throws {
+    let design = """
+      rows: {seen: {by: FIELD, states: [taken]}}
+      channels: {classes: {kind: queue, dlq: true, redrive: office}}
+      nodes:
+        app: {kind: client, do: [{send: classes}]}
+        planner: {trigger: classes, do: [\(steps)]}
+        store: {do: [{write: plan, key: class_id}]}
+      expect: {once: [{plan: class_id}]}
+      """
+    #expect(try Self.codes(design.replacing("FIELD", with: "school_id")) == [.lost])
+    #expect(try Self.codes(design.replacing("FIELD", with: "class_id")) == [])
+  }
+
+  @Test func `a row that another kind of request has closed skips no work of its own`() throws {
+    let design = """
+      rows: {account: {by: account_id, states: [open, closed], initial: open}}
+      nodes:
+        app: {kind: client, do: [{call: bank.pay}]}
+        desk: {kind: client, do: [{call: bank.close}]}
+        bank:
+          handlers:
+            pay: [{read: account, is: {closed: [{stop: closed}]}}, {effect: payout, key: transfer_id}]
+            close: [{write: account, to: closed}]
+      expect: {once: [{payout: transfer_id}]}
+      """
+    #expect(try Self.codes(design) == [])
+  }
+
+  @Test(arguments: [
+    (
+      "{each: 2, do: [{call: billing, key: order_id}]}", "billing: {work: durable, do: [{write: entry, key: order_id}]}"
+    ),
+    ("{write: entry, key: order_id}, {write: status, to: paid}", "\nrows: {status: {by: order_id, states: [paid]}}"),
+  ])
+  func `either of two requests can start the run that they share`(steps: String, nodes: String) throws {
+    #expect(try Self.codes(Self.workflow(steps, nodes: nodes, rest: "expect: {once: [entry]}")) == [])
+  }
+
+  @Test func `a unique field is shared only by different entry points`() throws {
+    let design = """
+      expect: {once: [{mail: order_id}]}
+      nodes:
+        api: {do: [{effect: mail}]}
+        web: {kind: client, do: [{call: api}]}
+      """
+    let unique = "workflow: {unique: [order_id]}\n" + design
+    #expect(try Self.codes(design) == [.dup])
+    #expect(try Self.codes(unique) == [])
+    #expect(try Self.check(unique).assumptions == ["two requests of one entry point always differ in `order_id`"])
+    #expect(try Self.codes(unique + "\n  app: {kind: client, do: [{call: api}]}") == [.dup])
+  }
+}

@@ -56,6 +56,24 @@ import Tracing
     #expect(system.verdict == (isError ? .fail : .inconclusive))
   }
 
+  @Test(arguments: ["{effect: charge, key: part_id}", "{call: pay, key: part_id}"])
+  func `each item has its own value in the spans`(step: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: order}]}
+        order: {do: [{each: 2, by: part_id, do: [\(step)]}]}
+        \(step.contains("pay") ? "pay: {do: [{effect: charge}]}" : "")
+      expect: {once: [charge]}
+      scenarios: {plain: {}}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let graph = try #require(loaded.graph)
+    let plan = try #require(Lab.plan(graph, scenario: "plain", faults: []))
+    let bytes = OTLPExport.bytes(of: loaded, plan, RunOptions(), style: .parent)
+    #expect(["part-1.1", "part-1.2"].allSatisfy { String(decoding: bytes, as: UTF8.self).contains($0) })
+    #expect(try observe(loaded, bytes, isComplete: true).errors.isEmpty)
+  }
+
   private func mistakes(in bytes: [UInt8], of run: ScenarioReport, _ loaded: LoadedGraph) throws -> [String] {
     let system = try observe(loaded, bytes, isComplete: true)
     let findings = system.report.findings.filter { $0.severity != .note }

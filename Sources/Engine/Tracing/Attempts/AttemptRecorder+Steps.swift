@@ -20,7 +20,7 @@ extension AttemptRecorder {
 
   @discardableResult
   private mutating func openTry(_ site: Site, in attempt: Int) -> Int {
-    let entry = open(.step(site.step), below: attempt)
+    let entry = open(.step(site.step), in: site.work.items, below: attempt)
     states[attempt]?.tries[site] = entry
     let verb = graph[site.step].verb
     if verb.output != nil || verb.ownEffect != nil { unapplied[site, default: []].append(entry) }
@@ -128,7 +128,7 @@ extension AttemptRecorder {
     let owner = graph[work.node].kind == .stream ? nil : attempt
     if claim(site, of: owner, as: outcome) != nil { return }
     // A transaction that finds its inbox row begins none of its steps.
-    let entry = open(.step(step), below: attempt)
+    let entry = open(.step(step), in: work.items, below: attempt)
     close(entry, as: outcome)
   }
 
@@ -153,7 +153,7 @@ extension AttemptRecorder {
   mutating func commit(_ transaction: Site?, in attempt: Int) {
     let sends = states[attempt]?.transactions.removeValue(forKey: transaction)
     guard sends != nil || transaction != nil && graph[entries[attempt].node].kind == .stream else { return }
-    let commit = open(.commit(transaction?.step), below: attempt)
+    let commit = open(.commit(transaction?.step), in: transaction?.work.items ?? entries[attempt].items, below: attempt)
     close(commit, as: .succeeded)
     for site in sends ?? [] {
       let entry = openTry(site, in: attempt)

@@ -130,8 +130,11 @@ package struct AttemptRecorder {
     return now
   }
 
-  mutating func open(_ subject: RunAttempts.Subject, below parent: Int) -> Int {
-    open(subject, at: entries[parent].node, on: entries[parent].machine, root: entries[parent].root, below: parent)
+  mutating func open(_ subject: RunAttempts.Subject, in items: ItemPath, below parent: Int) -> Int {
+    let owner = entries[parent]
+    let entry = open(subject, at: owner.node, on: owner.machine, root: owner.root, below: parent)
+    entries[entry].items = items
+    return entry
   }
 
   private mutating func open(
@@ -225,6 +228,7 @@ package struct AttemptRecorder {
   private mutating func openAttempt(at work: WorkUnit, on machine: MachineID, below parent: Int?) -> Int {
     let attempt = open(.attempt(work.handler), at: work.node, on: machine, root: work.root, below: parent)
     entries[attempt].work = work.workID
+    entries[attempt].items = work.items
     states[attempt] = Attempt(life: lives[machine] ?? 0)
     attemptsOfWork[work.whole, default: []].append(attempt)
     attemptsOfRoot[work.root, default: []].append(attempt)
@@ -255,6 +259,7 @@ package struct AttemptRecorder {
       let (lost, first) = (entries[attempt], entries[attempt].resumes ?? attempt)
       attempt = openAttempt(at: work, on: machine, below: lost.parent)
       (entries[attempt].message, entries[attempt].number, entries[attempt].resumes) = (lost.message, lost.number, first)
+      entries[attempt].items = lost.items
     }
     acting = attempt
     record(&self, attempt)

@@ -119,7 +119,7 @@ extension AttemptRecorder {
     }
     guard let original = messages.parkable[origin] else { return nil }
     let message = RunAttempts.Message(channel: trigger.channel, id: trigger.message)
-    let entry = open(.parking, below: original.sender)
+    let entry = open(.parking, in: entries[original.sender].items, below: original.sender)
     close(entry, as: .succeeded)
     entries[entry].message = message
     messages.parking[origin, default: []].append(entry)

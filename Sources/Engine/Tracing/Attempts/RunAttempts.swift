@@ -44,6 +44,7 @@ package struct RunAttempts: Sendable {
     package var node: NodeID
     package var machine: MachineID
     package let root: UInt64
+    package var items = ItemPath.none
     /// Of an attempt: the `workID` of its work.
     var work: UInt64 = 0
     /// The position of a step's attempt, or of the call or send that started an attempt.

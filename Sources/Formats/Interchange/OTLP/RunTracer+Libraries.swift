@@ -12,7 +12,7 @@ extension RunTracer {
     var spans = channel(of: entry).map { imitate(span, of: position, on: graph[$0]) } ?? [span]
     if let callee = entry.step.flatMap({ graph[$0].verb.callee }), isWorkflow(graph[callee].node) {
       (spans[0].name, spans[0].scope) = ("StartWorkflow:\(workflowType(of: callee))", Self.temporal)
-      spans[0].attributes = fieldValues(of: position) + [workflowID(of: callee, root: entry.root)]
+      spans[0].attributes = fieldValues(of: position) + [workflowID(of: callee, for: entry)]
     }
     guard isWorkflow(entry.node) else { return spans }
     if let handler = entry.handler { return workflow(spans, of: position, handler) }
@@ -121,15 +121,16 @@ extension RunTracer {
 
   private func workflowType(of handler: HandlerID) -> String { graph[handler].name ?? graph[graph[handler].node].name }
 
-  private func workflowID(of handler: HandlerID, root: UInt64) -> ExportedSpan.Attribute {
-    .init("temporalWorkflowID", "\(workflowType(of: handler))-\(root)")
+  private func workflowID(of handler: HandlerID, for entry: RunAttempts.Entry) -> ExportedSpan.Attribute {
+    let item = entry.items == .none ? "" : ".\(entry.items.raw)"
+    return .init("temporalWorkflowID", "\(workflowType(of: handler))-\(entry.root)\(item)")
   }
 
   private func marked(_ span: ExportedSpan, asPartOf attempt: Int) -> ExportedSpan {
     let entry = run.entries[attempt]
     var span = span
     span.scope = Self.temporal
-    if let handler = entry.handler { span.attributes.append(workflowID(of: handler, root: entry.root)) }
+    if let handler = entry.handler { span.attributes.append(workflowID(of: handler, for: entry)) }
     span.set("temporalRunID", hexadecimal(id(UInt64(entry.resumes ?? attempt))))
     return span
   }

@@ -57,8 +57,9 @@ struct RunTracer {
 
   func fieldValues(of position: Int) -> [ExportedSpan.Attribute] {
     let entry = run.entries[position]
-    let lasting = fields.map { field in
-      let value = run.deployment.value(of: field, for: Lineage(root: entry.root))
+    let known = fields.filter { field in graph.itemField(field).map { entry.items[$0.level] != .none } ?? true }
+    let lasting = known.map { field in
+      let value = run.deployment.value(of: field, for: Lineage(root: entry.root, items: entry.items))
       return ExportedSpan.Attribute("app.\(graph[field])", graph.label(ofKey: value.packed))
     }
     guard let key = entry.step.flatMap({ graph[$0].verb.key }), graph.isFresh(key) else { return lasting }

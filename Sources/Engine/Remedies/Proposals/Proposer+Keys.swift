@@ -64,9 +64,9 @@ extension Proposer {
     graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
   }
 
-  /// The field by which the step's work is counted, or else that of the innermost item around it.
+  /// The field by which the step's work is counted, or else that of the innermost item that it runs for.
   func neededKey(at step: StepID) -> NameID? {
-    countingField(at: step) ?? graph.itemSteps(around: step).first.flatMap { graph[$0].itemField }
+    countingField(at: step) ?? itemScopes.innermostField(at: [step])?.name
   }
 
   /// Proposals to give an `each` or a loop a `by`, and to make that the key of its keyed steps.
@@ -148,11 +148,11 @@ extension Proposer {
     }
   }
 
-  /// Counts an effect by its own key, where only a row that decides nothing has made `once` count it by another field.
+  /// Counts an effect by its own key, where `once` counts it by the field of a row that does not mark it as done.
   private func counting(at id: StepID) -> Change? {
     guard let effect = graph[id].verb.ownEffect, let field = countingField(at: id), let key = graph[id].verb.key,
       key != field, !graph.isFresh(key), graph.itemField(field) == nil,
-      !graph.steps.contains(where: { $0.row?.field == field && ($0.readsRow || $0.row?.states != nil) }),
+      !isMarked(id, by: field),
       let position = draft.text[["expect", "once"]]?.elements?.firstIndex(where: { $0.text == graph[effect] })
     else { return nil }
     let entry: YamlValue = [graph[effect]: .string(graph[key])]
@@ -160,6 +160,15 @@ extension Proposer {
     change.assumption =
       "two requests with one `\(clipped(graph[field]))` each deserve their `\(clipped(graph[effect]))`"
     return change
+  }
+
+  /// True if rows of this field are tested, and the step's own work changes one, as when it uses up a coupon.
+  private func isMarked(_ step: StepID, by field: NameID) -> Bool {
+    let accesses = graph.steps.filter { $0.row?.field == field }
+    guard accesses.contains(where: { $0.readsRow || $0.row?.states != nil }) else { return false }
+    let flow = index.flow()
+    let work = index.handlers(below: flow.reversed.reached(from: [graph[step].handler.index]), in: flow)
+    return accesses.contains { $0.writesRow && $0.row?.change != .keep && work.contains($0.handler) }
   }
 
   private func acceptingKeys(_ provider: NodeID) -> Change {

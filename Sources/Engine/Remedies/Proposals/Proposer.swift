@@ -14,6 +14,7 @@ final class Proposer: ChangeSource {
   let index: GraphIndex
   /// The design's coupling analysis. Lazy, because it takes quadratic time and most remedies do not need it.
   lazy var coupling = RuleMetrics(graph)
+  lazy var itemScopes = ItemScopes(index)
   /// The nodes suspected of causing the defect, most likely first. `channels` lists the suspected channels.
   let nodes: [NodeID]
   let channels: [ChannelID]

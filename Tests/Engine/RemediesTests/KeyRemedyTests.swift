@@ -1,0 +1,39 @@
+import LabEngine
+import ProgressGraph
+import Testing
+
+@testable import Remedies
+
+/// No proposed key takes two items, or two requests that only share a row, for the same work.
+@Suite struct KeyRemedyTests {
+  private func keyingLastStep(of text: String) throws -> String {
+    let draft = try #require(WhatIfDraft(load(text))).draft
+    let step = try #require(draft.graph.stepIDs.last)
+    return String(decoding: draft.making([Proposer(draft, about: []).key("order_id", on: step)]).bytes, as: UTF8.self)
+  }
+
+  @Test(arguments: ["effect: charge, key: order_id", "write: charge"])
+  func `work for an item gets the item's key`(step: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{each: 2, by: part_id, do: [{call: pay}]}]}
+        pay: {do: [{\(step)}]}
+      """
+    #expect(try keyingLastStep(of: text).contains("charge, key: part_id"))
+  }
+
+  @Test(arguments: [("", "once: [{payout: transfer_id}]"), ("to: closed, ", "key: account_id")])
+  func `an effect keeps its key unless its work uses up the row`(change: String, edit: String) throws {
+    let text = """
+      rows: {account: {by: account_id, states: [open, closed], initial: open}}
+      nodes:
+        app: {kind: client, do: [{call: teller}]}
+        teller:
+          do:
+            - {write: account, from: [open], \(change)else: [{stop: closed}]}
+            - {effect: payout, key: transfer_id}
+      expect: {once: [payout]}
+      """
+    #expect(try keyingLastStep(of: text).contains(edit))
+  }
+}

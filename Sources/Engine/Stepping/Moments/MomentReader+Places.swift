@@ -99,18 +99,19 @@ extension MomentReader {
     guard survey.track.isTraced, branch.trace.count <= RowFacts.longestTrace else {
       return store.locks.isEmpty ? [] : [Fact(.locks, store.locks.count, " held")]
     }
-    func value(_ root: UInt64) -> String {
-      graph.label(ofKey: execution.deployment.value(of: graph[node].serial, for: Lineage(root: root)).packed)
+    func value(_ lineage: Lineage) -> String {
+      graph.label(ofKey: execution.deployment.value(of: graph[node].serial, for: lineage).packed)
     }
     let past = branch.trace.prefix { $0.step <= survey.track.step }
     let known = RowFacts(of: node, in: past)
-    let running = survey.waits.roots(at: node, isRunning: true)
+    let running = survey.waits.lineages(at: node, isRunning: true)
     let held =
-      graph[node].lockLease == nil ? running.map { (value: value($0), holder: graph.label(ofRoot: $0)) } : known.leased
+      graph[node].lockLease == nil
+      ? running.map { (value: value($0), holder: graph.label(ofRoot: $0.root)) } : known.leased
     var locks = held.map { "\($0.value) by \($0.holder)" }
-    var blocked = survey.waits.roots(at: node, isRunning: false).filter { root in
-      held.contains { $0.value == value(root) }
-    }.map { "\(graph.label(ofRoot: $0)) needs \(value($0))" }
+    var blocked = survey.waits.lineages(at: node, isRunning: false).filter { lineage in
+      held.contains { $0.value == value(lineage) }
+    }.map { "\(graph.label(ofRoot: $0.root)) needs \(value($0))" }
     if store.locks.count > held.count {
       locks.append("\(store.locks.count - held.count) of open transactions")
     }

@@ -1,3 +1,4 @@
+import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
@@ -10,7 +11,8 @@ struct Waits {
   }
   private struct Turn: Equatable {
     var node: NodeID
-    var root: UInt64
+    /// Without items until the work has arrived.
+    var lineage: Lineage
     var isRunning: Bool
   }
   /// Each pair once, in the order of the work.
@@ -29,7 +31,8 @@ struct Waits {
   private mutating func add(_ work: WorkProgress, of root: UInt64) {
     let node = graph[work.handler].node
     if graph[node].serial != nil, [.running, .requested, .stored, .interrupted].contains(work.state) {
-      turns.append(Turn(node: node, root: root, isRunning: work.state == .running))
+      turns.append(
+        Turn(node: node, lineage: work.unit?.lineage ?? Lineage(root: root), isRunning: work.state == .running))
     }
     for step in work.steps {
       if work.state == .running, step.state == .running, let target = step.waitsFor,
@@ -42,8 +45,8 @@ struct Waits {
   }
 
   /// The triggers whose work a node with `serial` is running, or has yet to run.
-  func roots(at node: NodeID, isRunning: Bool) -> [UInt64] {
-    turns.filter { $0.node == node && $0.isRunning == isRunning }.map(\.root)
+  func lineages(at node: NodeID, isRunning: Bool) -> [Lineage] {
+    turns.filter { $0.node == node && $0.isRunning == isRunning }.map(\.lineage)
   }
 
   /// What a node cannot go on without, by name.

@@ -15,7 +15,7 @@ import Testing
       var keys = SchemaKeys()
       // Parsing is slow, and few designs have one of the last keys.
       let names = unused.compactMap { $0.split(separator: " ").last }
-      for text in [RandomRun.text(seed: seed), RandomStates.text(seed: seed)] {
+      for text in [RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed)] {
         if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }
       }
       for fault in faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }

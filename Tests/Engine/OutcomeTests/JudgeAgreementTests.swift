@@ -12,25 +12,27 @@ import Testing
 @Suite struct JudgeAgreementTests {
   private static let fewerSeeds = Sweep.seeds(5_000)
   /// The first 500 break every common kind of expectation.
-  private static let seeds = Sweep.seeds(5_000, small: 500)
+  private static let seeds = Sweep.designs(5_000, small: 500)
 
-  @Test func `both judges agree on every expectation`() {
+  @Test func `both judges agree on every expectation and result`() {
     var (judged, recovered) = (0, 0)
     var held: Set<Substring> = []
     var broken: Set<Substring> = []
+    var results: Set<RequestResult> = []
     var excuses: Set<ReferenceJudge.Excuse> = []
     Law.check(Self.seeds, minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed)
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       judged += 1
       if verdicts.hasRecovery { recovered += 1 }
-      let problems = verdicts.disagreements + Self.silentLosses(in: verdicts)
+      let problems = verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts)
       if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
       for expectation in verdicts.expectations {
         let kind = expectation.name.prefix { $0 != " " }
         if expectation.holds { held.insert(kind) }
         if expectation.isBroken { broken.insert(kind) }
       }
+      results.formUnion(verdicts.requests.map(\.result))
       excuses.formUnion(verdicts.violations.values.joined().compactMap(\.excuse))
       return .checked
     }
@@ -42,7 +44,24 @@ import Testing
     #expect(kinds.subtracting(held) == [])
     #expect(kinds.subtracting(broken) == [])
     #expect(Set(ReferenceJudge.Excuse.allCases).subtracting(excuses).isSubset(of: Sweep.isComplete ? [] : [.ignored]))
+    #expect(results == Set(RequestResult.allCases))
     #expect(recovered * 40 >= judged, "too few runs had a recovery")
+  }
+
+  @Test func `both judges agree on items and turns`() {
+    var results: Set<RequestResult> = []
+    var (held, broken) = (0, 0)
+    Law.check(Sweep.designs(5_000, small: 150), minimumPercent: 98) { seed in
+      let run = try RandomRun(seed: seed, design: RandomItems.text(seed: seed))
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      let problems = verdicts.disagreements + verdicts.resultDisagreements
+      if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
+      results.formUnion(verdicts.requests.map(\.result))
+      if verdicts.expectations.contains(where: \.isBroken) { broken += 1 } else { held += 1 }
+      return .checked
+    }
+    #expect(results.isSuperset(of: [.done, .refused, .parked, .partial, .lost]))
+    #expect(min(held, broken) * 5 >= held + broken, "\(held) held, \(broken) broken")
   }
 
   @Test func `tolerating one effect changes no expectation about another`() {

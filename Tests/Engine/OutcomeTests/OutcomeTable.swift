@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// What each handler did for each root trigger, read from the observations of a run. It judges nothing.
 ///
-/// A handler has one piece of work for each trigger, because the nodes of a random design form a tree.
+/// A handler has one piece of work for each trigger and item, because the nodes of a random design form a tree.
 struct OutcomeTable {
   struct Key: Hashable {
     var root: UInt64
@@ -23,10 +23,13 @@ struct OutcomeTable {
     var repliedOK = false
     /// The row accesses that met a write of an earlier attempt.
     var ownClaims: Set<StepID> = []
+    /// For each guard that met a row, the length of `allWrites` at that time.
+    var writesBeforeGuards: [StepID: Int] = [:]
     var failure: FailureReason?
     /// The machine of each attempt that has not ended.
     var openAttempts: [MachineID] = []
     var begun: Set<StepID> = []
+    var ended: Set<StepID> = []
     /// The steps of the latest attempt, and of the latest one that finished.
     var path: Set<StepID> = []
     var finishedPath: Set<StepID> = []
@@ -52,19 +55,30 @@ struct OutcomeTable {
   }
 
   let design: GraphIndex
+  /// As `WorkUnit.item`. The table leaves out the work of other items.
+  let item: [Int]
   private(set) var entries: [Key] = []
   private(set) var works: [Key: Work] = [:]
   /// In the order in which they happened.
   private(set) var effects: [AppliedEffect] = []
   private(set) var writes: [RowEvent] = []
+  /// Those of other items too.
+  private(set) var allEffects: [AppliedEffect] = []
+  private(set) var allWrites: [RowEvent] = []
   private(set) var staleWrites: [RowEvent] = []
   private(set) var retries: [Retries] = []
+  /// The triggers of which a channel or the engine has stored something.
+  private(set) var storedRoots: Set<UInt64> = []
   /// The ids of the records and durable runs that a log has lost.
-  var lostByLogs: Set<UInt64> = []
+  let lostByLogs: Set<UInt64>
   private var isRecovering = false
   private var graph: Graph { design.graph }
 
-  init(_ graph: Graph) { design = GraphIndex(graph) }
+  init(_ design: GraphIndex, item: [Int], lostByLogs: Set<UInt64>) {
+    self.design = design
+    self.item = item
+    self.lostByLogs = lostByLogs
+  }
 
   subscript(key: Key) -> Work { works[key] ?? Work() }
 
@@ -77,15 +91,24 @@ struct OutcomeTable {
     for key in works.keys { works[key]?.openAttempts.removeAll { $0 == machine } }
   }
 
-  mutating func read(_ observation: Observation, from machine: MachineID, at time: SimInstant) {
+  /// - Parameter isOwn: false for what another item did.
+  mutating func read(_ observation: Observation, from machine: MachineID, at time: SimInstant, isOwn: Bool) {
     if case .load(.cacheHit(let step, let root)) = observation {
       works[Key(root: root, handler: graph[step].handler)]?.results[step] = .cached
     }
     guard case .work(let event) = observation else { return }
+    if case .row(let access) = event, access.outcome == .wrote { allWrites.append(access) }
+    // A broker that restarts announces its records again.
+    if case .effect(let effect) = event, effect.record == nil || !allEffects.map(\.record).contains(effect.record) {
+      allEffects.append(effect)
+      if isOwn { effects.append(effect) }
+    }
+    if case .stored(let record) = event { storedRoots.insert(record.root) }
+    readRetries(event, at: time)
+    guard isOwn else { return }
     readWork(event, from: machine)
     readSteps(event)
     readRecords(event)
-    readRetries(event, at: time)
   }
 
   private mutating func readWork(_ event: WorkObservation, from machine: MachineID) {
@@ -131,10 +154,8 @@ struct OutcomeTable {
       if graph.nesting(of: step).contains(where: { if case .choose = graph[$0].verb { true } else { false } }) {
         self[unit].isRejected = true
       }
+    case .ended(let unit, let step): self[unit].ended.insert(step)
     case .recovery(.began): isRecovering = true
-    case .effect(let effect):
-      // A broker that restarts announces its records again.
-      if effect.record == nil || !effects.contains(where: { $0.record == effect.record }) { effects.append(effect) }
     case .outdated(let unit, let step): self[unit].results[step] = .outdated
     case .deduplicated(let unit, let step) where graph[step].verb.ownEffect != nil:
       self[unit].results[step] = .deduplicated
@@ -149,6 +170,8 @@ struct OutcomeTable {
       if access.outcome == .stale { staleWrites.append(access) }
       let step = graph[access.step]
       guard access.outcome == .found || access.outcome == .refused, step.row?.branches.isEmpty == false else { break }
+      let written = allWrites.count
+      self[access.unit].writesBeforeGuards[access.step] = written
       if access.outcome == .refused { self[access.unit].results[access.step] = .refused }
       if effects.contains(where: { $0.unit.root == access.unit.root && $0.name == step.rowName }) {
         self[access.unit].ownClaims.insert(access.step)

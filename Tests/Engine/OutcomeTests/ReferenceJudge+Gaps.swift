@@ -11,6 +11,14 @@ extension ReferenceJudge {
 
     var state: State
     var holder: Key
+    /// True in a branch that its `join` did not wait for.
+    var isSpare = false
+  }
+
+  /// The gaps before an effect. What a row skipped for another value's sake is lost.
+  func gaps(ofEffect step: StepID, _ root: UInt64) -> [Gap] {
+    let isTaken = isTakenForAnother(step, root)
+    return gaps(before: step, root).map { isTaken && $0.state == .skipped ? Gap(state: .lost, holder: $0.holder) : $0 }
   }
 
   /// Walks back from a step to the entry point, along every way that leads to it.
@@ -38,7 +46,8 @@ extension ReferenceJudge {
     func gap(_ state: Gap.State) -> Gap { Gap(state: state, holder: key) }
     if work.results[step] == .outdated { return gap(.superseded) }
     if work.results[step] == .refused { return gap(.skipped) }
-    if work.results[step] == .deduplicated, graph[step].verb.key.map(sharedFields.contains) == true,
+    if work.results[step] == .deduplicated,
+      graph[step].verb.key.map(sharedFields.contains) == true || hasCoarseKey(step),
       design[step].role == .forward || work.begun.contains(step)
     {
       return gap(isShared(step) ? .superseded : .lost)
@@ -59,12 +68,17 @@ extension ReferenceJudge {
     let metOwnClaim = work.ownClaims.contains {
       graph[$0].writesRow ? step > $0 : design.steps(guardedBy: $0).contains(step)
     }
-    let isDeclined = graph.nesting(of: step).contains { inner in
+    if isSkipped, isDeclined(step, by: work) || !metOwnClaim { return gap(.skipped) }
+    return graph.isLeftBehind(step) ? Gap(state: .handled, holder: key, isSpare: true) : gap(.lost)
+  }
+
+  /// True if the work's last decision was for another branch than that of the step.
+  func isDeclined(_ step: StepID, by work: OutcomeTable.Work) -> Bool {
+    graph.nesting(of: step).contains { inner in
       work.choices.values.contains { taken in
         graph[inner].parent.flatMap { taken[$0] }.map { $0 != design[inner].branch } == true
       }
     }
-    return gap(isSkipped && (isDeclined || !metOwnClaim) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost)
   }
 
   func unfinished(_ key: Key) -> Gap {

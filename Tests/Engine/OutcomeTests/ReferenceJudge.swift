@@ -18,13 +18,19 @@ struct ReferenceJudge {
     var excuse: Excuse?
   }
 
-  let table: OutcomeTable
+  /// As `RunTrace.tables`.
+  let tables: [OutcomeTable]
   /// Those that were injected.
   let faults: [Fault]
   /// The fields that have one value for all triggers.
   let sharedFields: [NameID]
   /// The table at the first rest, if `table` includes the recovery.
   var first: OutcomeTable?
+  /// The triggers for which the run shows `PARTIAL` or `SAGA`. Like all codes, these are the product's.
+  var halfDoneRoots: Set<UInt64> = []
+  /// Which of the items it judges.
+  var position = 0
+  var table: OutcomeTable { tables[position] }
   var isRecovered: Bool { first != nil }
   var design: GraphIndex { table.design }
   var graph: Graph { design.graph }
@@ -49,14 +55,14 @@ struct ReferenceJudge {
   // MARK: Counts
 
   func repeats(_ name: NameID) -> [Violation] {
-    let field = graph.expectations.countingField(of: name)
-    let applied = table.effects.filter { $0.name == name }
+    let field = step(of: name).flatMap(countingField)
+    let applied = table.allEffects.filter { $0.name == name }
     return applied.indices.compactMap { index in
       let effect = applied[index]
       let isRepeat = applied[..<index].contains { earlier in
         guard let field else { return earlier.unit.root == effect.unit.root && earlier.strand == effect.strand }
-        return earlier.unit.root == effect.unit.root
-          || sharedFields.contains(field) && remains(name, earlier.unit.root) && remains(name, effect.unit.root)
+        if earlier.unit.root == effect.unit.root { return countedValue(of: earlier) == countedValue(of: effect) }
+        return sharedFields.contains(field) && remains(name, earlier.unit.root) && remains(name, effect.unit.root)
       }
       return isRepeat ? Violation(reason: "repeated", excuse: tolerance([.dup], name, effect.unit.handler)) : nil
     }
@@ -71,8 +77,10 @@ struct ReferenceJudge {
     guard let step = step(of: name) else { return [] }
     return roots.flatMap { root -> [Violation] in
       if happened(name, root) { return remains(name, root) ? [] : [Violation(reason: "undone", excuse: .compensated)] }
-      guard isOwed(step, root) else { return [] }
-      let all = gaps(before: step, root)
+      guard isOwed(step, root), !isDoneBySibling(step, root) else { return [] }
+      let all = gaps(ofEffect: step, root)
+      let isDoneInAnotherTurn = loop(above: step) != nil && parts.contains { $0.happened(name, root) }
+      if isDoneInAnotherTurn, all.allSatisfy({ $0.state == .skipped }) { return [] }
       let isSkippedForRow = lineage(step).filter(isGuarded).contains { guarded in
         all.contains { $0.state == .skipped && $0.holder.handler == graph[guarded].handler }
       }
@@ -238,7 +246,7 @@ struct ReferenceJudge {
   }
 
   /// An undo that comes before its effect undoes nothing.
-  private func remains(_ name: NameID, _ root: UInt64) -> Bool {
+  func remains(_ name: NameID, _ root: UInt64) -> Bool {
     let undo = compensation(of: name)
     return table.effects.last { $0.unit.root == root && ($0.name == name || $0.name == undo) }?.name == name
   }
@@ -254,6 +262,7 @@ struct ReferenceJudge {
   /// Steps that handle a failure are owed once they have begun, or if the file lists them under `eventually`.
   func isOwed(_ step: StepID, _ root: UInt64) -> Bool {
     let listed = graph.expectations.impliesEventually ? [] : graph.expectations.eventually
+    if isInUndecidedTurn(step, root) { return false }
     return design[step].role == .forward || listed.contains { $0 == graph[step].verb.ownEffect }
       || table[Key(root: root, handler: graph[step].handler)].begun.contains(step)
   }
@@ -266,18 +275,15 @@ struct ReferenceJudge {
 
   /// True if the effect of one trigger counts for all.
   func isShared(_ step: StepID) -> Bool {
-    isCountedTogether(step) || sharesWork && sharedFields.contains { $0 == graph[step].verb.identity }
-  }
-
-  private func isCountedTogether(_ step: StepID) -> Bool {
-    graph[step].verb.ownEffect.flatMap(graph.expectations.countingField).map(sharedFields.contains) ?? false
+    if let field = countingField(of: step) { return sharedFields.contains(field) }
+    return sharesWork && sharedFields.contains { $0 == graph[step].verb.identity }
   }
 
   /// True if the shared fields identify one piece of work, because their row guards an effect.
   private var sharesWork: Bool { graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && isGuarded($0) } }
 
   private func failedCleanly(_ root: UInt64) -> Bool {
-    remaining(root).isEmpty
+    parts.allSatisfy { $0.remaining(root).isEmpty }
       && works(of: root).contains { isOutside($0) && table[$0].results.values.contains(.callFailed) }
   }
 }

@@ -18,6 +18,7 @@ struct Verdicts {
   /// The product's verdicts.
   let expectations: [ExpectationReport]
   let anomalies: [AnomalyReport]
+  let requests: [RequestReport]
   /// The reference's, by expectation: those of the first rest, then those that are left after the recovery.
   private(set) var violations: Violations
   private(set) var hasRecovery = false
@@ -26,26 +27,28 @@ struct Verdicts {
   init?(_ run: RandomRun) {
     guard let report = run.report() else { return nil }
     var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
-    var table = OutcomeTable(run.deployment.graph)
+    var trace = RunTrace(design: GraphIndex(run.deployment.graph))
     func finish() {
       while execution.advance(pace: { .goOn }) != nil {
         for event in execution.simulator.events {
-          if case .crashed(let machine, _, _) = event { table.crash(machine) }
+          if case .crashed(let machine, _, _) = event { trace.entries.append(.crashed(machine)) }
           guard case .observed(let machine, let observation) = event else { continue }
-          table.read(observation, from: machine, at: execution.simulator.now)
+          trace.entries.append(.observed(observation, machine, execution.simulator.now))
         }
       }
-      table.lostByLogs = execution.facts.missing
+      trace.lostByLogs = execution.facts.missing
     }
     execution.recoveryMode = .never
     finish()
     let injected = run.plan.faults.filter { !execution.unstruck.contains($0) }
-    let first = ReferenceJudge(table: table, faults: injected, sharedFields: run.plan.load.same)
+    let judgement = execution.judgement
+    var first = ReferenceJudge(tables: trace.tables, faults: injected, sharedFields: run.plan.load.same)
+    first.halfDoneRoots = Set(judgement.anomalies.filter { $0.code == .partial || $0.code == .saga }.map(\.root))
+    requests = report.scenarios[0].requests
     (reference, expectations, anomalies) = (first, report.expectations, report.scenarios[0].anomalies)
     let names = report.expectations.map(\.name)
     violations = Self.violations(of: names, by: first, in: execution)
     // Either judge may ask for the recovery, so that each is also tested where only the other sees pending work.
-    let judgement = execution.judgement
     hasRecovery =
       judgement.needsRecovery || violations.values.joined().contains { $0.excuse == .parked || $0.excuse == .waiting }
     guard hasRecovery else { return }
@@ -56,13 +59,18 @@ struct Verdicts {
     execution.recoveryMode = .always
     execution.beginRecovery()
     finish()
-    let last = ReferenceJudge(table: table, faults: injected, sharedFields: run.plan.load.same, first: first.table)
+    let last = ReferenceJudge(
+      tables: trace.tables, faults: injected, sharedFields: run.plan.load.same, first: first.table)
     violations.merge(Self.violations(of: names, by: last, in: execution), uniquingKeysWith: +)
   }
 
   private static func violations(of names: [String], by judge: ReferenceJudge, in run: Execution) -> Violations {
-    guard judge.graph.rows.isEmpty else { return judge.violationsOfRows() }
-    var violations = judge.violationsOfEffects()
+    let hasRows = !judge.graph.rows.isEmpty
+    var violations: Violations = [:]
+    for part in judge.parts {
+      violations.merge(hasRows ? part.violationsOfRows() : part.violationsOfEffects(), uniquingKeysWith: +)
+    }
+    if hasRows { return violations }
     let anomalies = run.judge.presentVerdict(settled: true, facts: run.facts, waits: nil).anomalies
     let findings = anomalies.map { $0.report(in: judge.graph) }.map { anomaly in
       ReferenceJudge.Finding(
@@ -71,6 +79,17 @@ struct Verdicts {
     }
     for name in names where violations[name] == nil { violations[name] = judge.violations(of: name, among: findings) }
     return violations
+  }
+
+  /// A line if the judges disagree on the results of the requests, or on which of them were accepted.
+  var resultDisagreements: [String] {
+    func words(_ result: RequestResult, _ isAccepted: Bool) -> String { "\(result)\(isAccepted ? "" : " unaccepted")" }
+    let product = requests.flatMap { repeatElement(words($0.result, $0.isAccepted), count: $0.count) }.sorted()
+    let expected = reference.requests.map { words(reference.result(of: $0), reference.isAccepted($0)) }.sorted()
+    guard product != expected else { return [] }
+    let open = Set(
+      reference.requests.flatMap(reference.openWork).map { "\($0.state) in \(reference.node($0.holder).name)" })
+    return ["results: product \(product) lacks \(requests.map(\.missing)), reference \(expected) \(open.sorted())"]
   }
 
   /// One line for each expectation that the judges disagree on, or that only one of them knows.

@@ -1,0 +1,151 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What became of each request (docs/judge.md#results), from the outcome table alone.
+extension ReferenceJudge {
+  /// A timer that only repairs rows makes no request.
+  var requests: [UInt64] {
+    table.entries.filter { entry in
+      !graph[entry.handler].isRepair && !design.steps(of: entry.handler).contains { graph[$0].isScan }
+    }.map(\.root)
+  }
+
+  func result(of root: UInt64) -> RequestResult {
+    let open = openWork(root)
+    let states = open.map { $0.state == .stuck && works(of: root).contains(where: hasExpired) ? .expired : $0.state }
+    let applied = table.allEffects.filter { $0.unit.root == root }
+    let isUndone = table.effects.contains { $0.unit.root == root && !remains($0.name, root) }
+    let isAccepted = isAccepted(root)
+    if open.isEmpty, !isUndone, isAccepted || !applied.isEmpty { return .done }
+    if !isUndone, !open.isEmpty, parts.allSatisfy({ $0.hasOnlyStrayRecords(root) }) { return .done }
+    if states.contains(.parked) { return .parked }
+    if states.contains(.stuck) { return .waiting }
+
+    let isRecorded = !open.isEmpty && Set(states).isSubset(of: [.gaveUp, .handled, .compensated])
+    let isHalfDone = isHalfDone(root)
+    let ignoresRecords = (isRecorded || isUndone) && !isHalfDone
+    let left = parts.flatMap { $0.remaining(root) }.filter { !isCarrier($0.step) && !(ignoresRecords && isRecord($0)) }
+    if !left.isEmpty, !open.isEmpty || isHalfDone { return .partial }
+    if isUndone { return .undone }
+    if !isAccepted { return .refused }
+    return isRecorded ? .failed : .lost
+  }
+
+  /// Its caller was told ok, or its record was stored.
+  func isAccepted(_ root: UInt64) -> Bool {
+    guard let entry = table.entries.first(where: { $0.root == root }) else { return false }
+    let isToldOK = table[entry].isFinished && !table[entry].results.values.contains(.callFailed)
+    return graph[entry.handler].isFiredByTimer || isToldOK || table.storedRoots.contains(root)
+  }
+
+  // MARK: Open work
+
+  func openWork(_ root: UInt64) -> [Gap] { parts.flatMap { $0.openEffects(root) + $0.blockedWork(root) } }
+
+  /// True if all that is open are dead letters, and each step that their work has left has had its effects.
+  private func hasOnlyStrayRecords(_ root: UInt64) -> Bool {
+    openEffects(root).isEmpty
+      && blockedWork(root).allSatisfy { gap in
+        let work = table[gap.holder]
+        let left = design.forwardSteps(of: gap.holder.handler).filter {
+          !work.ended.contains($0) && !isDeclined($0, by: work)
+        }
+        return gap.state == .parked && !work.isPaused && left.allSatisfy { hasHadItsEffects($0, root) }
+      }
+  }
+
+  private func hasHadItsEffects(_ step: StepID, _ root: UInt64) -> Bool {
+    graph.stepIDs.filter { lineage($0).flatMap(graph.nesting).contains(step) }.contains { below in
+      if case .signal = graph[below].verb { return true }
+      return graph[below].verb.ownEffect != nil
+    }
+  }
+
+  private func openEffects(_ root: UInt64) -> [Gap] {
+    graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && isOwed($0, root) }.flatMap { openGaps(before: $0, root) }
+  }
+
+  private func blockedWork(_ root: UInt64) -> [Gap] {
+    let begun = works(of: root).filter { !table[$0].isFinished && (table[$0].hasArrived || !table[$0].records.isEmpty) }
+    return begun.compactMap { key -> Gap? in
+      let gap = unfinished(key)
+      let isBlocked = gap.state == .parked || gap.state == .stuck && !isOutside(gap.holder)
+      return isBlocked || hasEndedAtFail(key) ? gap : nil
+    }
+  }
+
+  private func openGaps(before step: StepID, _ root: UInt64) -> [Gap] {
+    guard let name = graph[step].verb.ownEffect, !happened(name, root) || lacksCopy(of: step, root) else { return [] }
+    if isShared(step), roots.contains(where: { happened(name, $0) }) { return [] }
+    if isDoneBySibling(step, root) { return [] }
+    let all = gaps(ofEffect: step, root)
+    if all.contains(where: { $0.state == .superseded }) { return [] }
+    return all.compactMap { gap in
+      if gap.isSpare || isOptional(name, at: gap) { return nil }
+      guard gap.state == .skipped || isOffPath(step, root) else { return gap }
+      return isSkippedByFallback(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
+    }
+  }
+
+  /// Each branch of an `each` owes its own copy of an effect without a key.
+  private func lacksCopy(of step: StepID, _ root: UInt64) -> Bool {
+    guard table.item.isEmpty, graph[step].verb.key == nil, let parent = graph[step].parent,
+      case .each = graph[parent].verb
+    else {
+      return false
+    }
+    return Set(table.effects.filter { $0.step == step && $0.unit.root == root }.map(\.strand)).count < 2
+  }
+
+  /// An effect under `at_most_once` may be missing after a handled error, or beside another effect.
+  private func isOptional(_ name: NameID, at gap: Gap) -> Bool {
+    let optional = graph.expectations.optional
+    let hasOther = table.effects.contains {
+      $0.unit.root == gap.holder.root && !optional.contains($0.name) && !isCarrier($0.step)
+    }
+    return optional.contains(name) && (hasOther || gap.state == .handled || gap.state == .ignored)
+  }
+
+  /// True if work on the way to the step chose another branch.
+  private func isOffPath(_ step: StepID, _ root: UInt64) -> Bool {
+    lineage(step).contains { step in
+      graph[step].verb.event == nil && isDeclined(step, by: table[Key(root: root, handler: graph[step].handler)])
+    }
+  }
+
+  private func isSkippedByFallback(_ step: StepID, _ root: UInt64) -> Bool {
+    lineage(step).contains { step in
+      let work = table[Key(root: root, handler: graph[step].handler)]
+      let hasStopped = work.begun.contains { $0 < step && graph[$0].verb.isStop && design[$0].role == .fallback }
+      return hasStopped && design[step].role == .forward && !work.begun.contains(step)
+    }
+  }
+
+  private func hasEndedAtFail(_ key: Key) -> Bool {
+    table[key].begun.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop && design[$0].role == .forward }
+  }
+
+  // MARK: What remains
+
+  /// The manual defines this by the codes that the run shows.
+  private func isHalfDone(_ root: UInt64) -> Bool { halfDoneRoots.contains(root) }
+
+  /// A message that has a consumer.
+  private func isCarrier(_ step: StepID) -> Bool {
+    graph[step].verb.output != nil && !design.receivers(of: step).isEmpty
+  }
+
+  /// What a fallback did, or a write, message or call that no expectation lists.
+  private func isRecord(_ effect: AppliedEffect) -> Bool {
+    if design[effect.step].role != .forward { return true }
+    if case .effect = graph[effect.step].verb { return false }
+    return !listed.contains(effect.name)
+  }
+
+  private var listed: [NameID] {
+    let expected = graph.expectations
+    let required = expected.once + (expected.impliesEventually ? [] : expected.eventually)
+    return required + expected.allOrNone.joined() + expected.compensatedBy.map(\.effect)
+  }
+}

@@ -1,0 +1,83 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// For which value an effect is owed (docs/judge.md#for-which-value-an-effect-is-owed).
+extension ReferenceJudge {
+  /// A value of a field. The root is nil if the requests share it.
+  struct Value: Equatable {
+    var root: UInt64?
+    var item: [Int]
+  }
+
+  /// The judge of each item and turn. Without `by`, that is this one.
+  var parts: [ReferenceJudge] {
+    tables.indices.map { position in
+      var part = self
+      part.position = position
+      return part
+    }
+  }
+
+  /// Nil if the effect is counted by its trigger.
+  func countingField(of step: StepID) -> NameID? {
+    statedField(of: step) ?? design.itemOwners(above: step).last.flatMap { graph[$0].itemField }
+      ?? graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
+  }
+
+  func statedField(of step: StepID) -> NameID? {
+    graph.expectations.oncePerValue.first { $0.effect == graph[step].verb.ownEffect && $0.isStated }?.field
+  }
+
+  func value(of field: NameID?, at step: StepID, _ root: UInt64, _ item: [Int]) -> Value {
+    if let level = design.itemOwners(above: step).firstIndex(where: { graph[$0].itemField == field }) {
+      return Value(root: root, item: Array(item.prefix(level + 1)))
+    }
+    return Value(root: field.map(sharedFields.contains) == true ? nil : root, item: [])
+  }
+
+  func countedValue(of effect: AppliedEffect) -> Value {
+    value(of: countingField(of: effect.step), at: effect.step, effect.unit.root, effect.unit.item)
+  }
+
+  /// True if another item of the request has the effect for the value that this one owes.
+  func isDoneBySibling(_ step: StepID, _ root: UInt64) -> Bool {
+    guard !table.item.isEmpty else { return false }
+    let owed = value(of: countingField(of: step), at: step, root, table.item)
+    return table.allEffects.contains { $0.step == step && $0.unit.root == root && countedValue(of: $0) == owed }
+  }
+
+  func loop(above step: StepID) -> StepID? {
+    design.itemOwners(above: step).first { if case .choose = graph[$0].verb { true } else { false } }
+  }
+
+  /// A turn owes nothing before it is decided. The first stands for the trigger as a whole.
+  func isInUndecidedTurn(_ step: StepID, _ root: UInt64) -> Bool {
+    guard let loop = loop(above: step), table.item[0] > 1 else { return false }
+    return !table[Key(root: root, handler: graph[loop].handler)].choices.values.contains { $0[loop] != nil }
+  }
+
+  /// True if the key of a step in an item is one that its siblings have too.
+  func hasCoarseKey(_ step: StepID) -> Bool {
+    guard let key = graph[step].verb.key, let owner = design.itemOwners(above: step).last else { return false }
+    return key != graph[owner].itemField
+  }
+
+  /// True if a row skipped the way to the effect, and was last written for another value of the effect's field.
+  func isTakenForAnother(_ effect: StepID, _ root: UInt64) -> Bool {
+    guard let field = countingField(of: effect) else { return false }
+    let owed = value(of: field, at: effect, root, table.item)
+    return lineage(effect).contains { step in
+      table[Key(root: root, handler: graph[step].handler)].writesBeforeGuards.contains { test, count in
+        guard let row = graph[test].row?.field, row != field, design.steps(guardedBy: test).contains(step) else {
+          return false
+        }
+        let own = value(of: row, at: test, root, table.item)
+        let last = table.allWrites.prefix(count).last {
+          graph[$0.step].rowName == graph[test].rowName && value(of: row, at: test, $0.unit.root, $0.unit.item) == own
+        }
+        return last.map { value(of: field, at: effect, $0.unit.root, $0.unit.item) != owed } == true
+      }
+    }
+  }
+}

@@ -142,6 +142,12 @@ import Tracing
     #expect(run.violated == [] && run.requests.map(\.result) == [.parked])
   }
 
+  @Test func `an alert does not finish work whose last transition is missing`() throws {
+    let design = Self.claiming(desk: "{call: chat, key: post}").replacing("[queued],", with: "[queued, running],")
+    let run = try run(design, under: "{poison: worker/job-2}", load: .single)
+    #expect(run.requests.map(\.recovery?.hasWorked) == [true])
+  }
+
   private static func claiming(desk steps: String) -> String {
     """
     rows: {job: {by: id, states: [queued, running, done, failed], initial: queued}}

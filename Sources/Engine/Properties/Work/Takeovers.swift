@@ -122,10 +122,23 @@ private struct ParkedRecord {
   private func isFinished(by others: WorkSummary) -> Bool {
     let hasAddedEffect = owed.contains { others.applied.contains($0) && !progress.applied.contains($0) }
     let hasTriedAll = !owed.isEmpty && owed.allSatisfy(others.attempted.contains)
-    guard hasAddedEffect || hasTriedAll || others.transitions.elements.contains(where: isOwn) else { return false }
     var both = progress
     both.add(others)
+    let hasTakenPart = hasAddedEffect || others.transitions.elements.contains(where: isOwn)
+    guard hasTriedAll || hasTakenPart && !lacksTransition(after: both) else { return false }
     return !owed.contains { isMissing($0, after: both) } && !hasOpenRow(after: others)
+  }
+
+  /// True if nobody made the last change that the parked work always makes to one of its rows.
+  private func lacksTransition(after work: WorkSummary) -> Bool {
+    let certain = rowSteps.filter { graph[$0].isTransition && catalogue.index[$0].isCertain }.compactMap {
+      graph[$0].row
+    }
+    let made = work.transitions.elements.compactMap { graph[$0].row }
+    return graph.rows.indices.contains { row in
+      guard let last = certain.last(where: { $0.declared == row }) else { return false }
+      return !made.contains { $0.declared == row && $0.change == last.change }
+    }
   }
 
   private func isMissing(_ name: NameID, after work: WorkSummary) -> Bool {

@@ -83,19 +83,6 @@ public struct Backoff: Hashable, Sendable {
     return min(limit, SimDuration(microseconds: Int64(min(wait, 1e17))))
   }
 
-  /// The wait of an unlucky request: the lower end of the jitter.
-  ///
-  /// Full jitter has no lower end, and with waits of zero no number of retries would outlast any outage. So it gets
-  /// shares whose sum fewer than one request in 1,000 stays below. They grow because many equal waits average out.
-  public func shortestWait(afterRetries retries: Int) -> SimDuration {
-    let usual = wait(afterRetries: retries)
-    guard case .uniform(let low, _) = jitter.range(around: usual) else { return usual }
-    guard jitter == .full, retries > 0 else { return low }
-    let isLevel = retries >= 5 && (1...5).allSatisfy { wait(afterRetries: retries - $0) == usual }
-    let isSteep = usual > wait(afterRetries: retries - 1) * 10
-    return isSteep ? low : .microseconds(usual.microseconds / (isLevel ? 4 : 100))
-  }
-
   /// The sum of the waits before the first `retries` retries.
   public func total(ofRetries retries: Int) -> SimDuration {
     (0..<max(0, retries)).reduce(.zero) { $0 + wait(afterRetries: $1) }
@@ -157,17 +144,6 @@ extension Graph {
     var backoff = Backoff([policy.backoff] + policy.furtherWaits, factor: policy.factor, limit: limit)
     backoff.jitter = policy.jitter
     return backoff
-  }
-
-  /// True if jitter decides how soon some step or reader runs out of attempts.
-  public var hasJitteredLimit: Bool { limitingJitters.contains { $0 != .share(0) } }
-
-  /// The jitter of each step and reader that can run out of attempts.
-  public var limitingJitters: [Jitter] {
-    let limited = stepIDs.filter { step in
-      limitedRetries(of: step) ?? 0 > 0 || policy(of: step).budget != nil || policy(of: step).breaker != nil
-    }
-    return limited.map { policy(of: $0).jitter } + handlers.flatMap(\.readers).compactMap(\.backoff?.jitter)
   }
 
   private func isInDurableNode(_ step: StepID) -> Bool { self[self[self[step].handler].node].work == .durable }

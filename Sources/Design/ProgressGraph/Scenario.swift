@@ -32,7 +32,7 @@ public struct Fault: Hashable, Sendable {
   public var nth: Int
   /// Of a crash, pause, outage or slowness of a node: the one instance that it takes, from 1. Nil for all.
   public var instance: Int?
-  /// `jitter: shortest`: once it has begun, every backoff of the run is as short as `Backoff.shortestWait`.
+  /// `jitter: unlucky`: once it has begun, redeliveries and limited retries wait for `Backoff.unluckyWait`.
   public var shortensBackoffs = false
   /// The fault as it stands in the file or on the command line, in flow style.
   public var text: String

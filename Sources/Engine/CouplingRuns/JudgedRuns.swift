@@ -28,7 +28,7 @@ final class JudgedRuns {
     hasJitteredLimit = deployment.graph.hasJitteredLimit
   }
 
-  /// The fault with the shortest backoffs, if those can matter.
+  /// The fault with unlucky backoffs, if those can matter.
   func unlucky(_ fault: Fault) -> Fault { fault.shorteningBackoffs(hasJitteredLimit, in: deployment.graph) }
 
   /// Nil if the run or its recovery was cut.

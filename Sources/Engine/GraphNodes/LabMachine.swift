@@ -199,10 +199,10 @@ extension LabMachine: Machine {
     return if case .broker(let timer) = timer { timer.role } else { .housekeeping }
   }
 
-  public func shortestBackoff(of timer: LabTimer) -> SimDuration? {
-    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.shortestBackoff(of: timer) }
+  public func unluckyBackoff(of timer: LabTimer) -> SimDuration? {
+    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.unluckyBackoff(of: timer) }
     guard case .broker(.lease(let lease)) = timer, case .broker(let broker) = self else { return nil }
-    return broker.shared.shortestBackoff(ofLease: lease)
+    return broker.shared.unluckyBackoff(ofLease: lease)
   }
 
   public func pacing(of timer: LabTimer) -> Pacing {

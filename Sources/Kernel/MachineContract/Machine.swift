@@ -102,10 +102,10 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// - Parameter timer: armed by its last step.
   func pacing(of timer: Timer) -> Pacing
 
-  /// The length of a backoff with the least luck; nil for any other timer.
+  /// The length of a backoff for an unlucky request; nil for any other timer.
   ///
   /// - Parameter timer: armed by its last step, with a random length.
-  func shortestBackoff(of timer: Timer) -> SimDuration?
+  func unluckyBackoff(of timer: Timer) -> SimDuration?
 }
 
 extension Machine {
@@ -134,7 +134,7 @@ extension Machine {
   public static func hash(of timer: Timer) -> UInt32 { timer.lookupHash }
   public func role(of timer: Timer) -> TimerRole { .housekeeping }
   public func pacing(of timer: Timer) -> Pacing { .fixed }
-  public func shortestBackoff(of timer: Timer) -> SimDuration? { nil }
+  public func unluckyBackoff(of timer: Timer) -> SimDuration? { nil }
 }
 
 extension Machine where Workspace == Void {

@@ -468,7 +468,7 @@ extension Simulator {
   @inline(never)
   private mutating func shorten(_ wait: inout SimDuration, of timer: TimerRequest<M>, at machine: MachineID) {
     guard case .uniform(let low, _) = timer.range,
-      let shortest = cluster[machine].machine.shortestBackoff(of: timer.timer)
+      let shortest = cluster[machine].machine.unluckyBackoff(of: timer.timer)
     else { return }
     // Time has to pass, also with a jitter of 100%.
     wait = max(.microseconds(1), low, shortest)

@@ -56,7 +56,7 @@ struct FaultReader {
     guard let kind, let point else { return nil }
     var fault = Fault(kind: kind, point: point, nth: item["nth"]?.count ?? 1, text: FlowText.text(of: item))
     fault.instance = instance
-    fault.shortensBackoffs = item["jitter"]?.text == "shortest"
+    fault.shortensBackoffs = item["jitter"]?.text == "unlucky"
     for entry in item.pairs ?? [] { fault.entries[entry.name] = FlowText.text(of: entry.value) }
     return fault
   }

@@ -83,7 +83,8 @@ extension StepTables {
   private static let nth = Table.Key(
     "nth", .count(1...1_000_000), "Which occurrence of the message, point or trigger.", default: "`1`")
   private static let jitter = Table.Key(
-    "jitter", .word("random", "shortest"), "How long every backoff is, once the fault has begun.", default: "`random`")
+    "jitter", .word("random", "unlucky"), "Whether backoffs are drawn or short, once the fault has begun.",
+    default: "`random`")
   private static let lasting = Table.Key("for", .duration, "How long it lasts.", default: "`10s`")
   private static let by = Table.Key("by", .duration, "By how much.", default: "`1s`")
   private static let needsPoint = "It needs a [point](graph-file.md#points)."

@@ -82,11 +82,11 @@ extension BrokerMachine {
     return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .pollingInOutage : .fixed
   }
 
-  func shortestBackoff(ofLease lease: UInt64) -> SimDuration? {
+  func unluckyBackoff(ofLease lease: UInt64) -> SimDuration? {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else {
       return nil
     }
-    return row(of: consumer).reader.backoff?.shortestWait(afterRetries: lanes[lane].entries[entry].deliveries - 1)
+    return row(of: consumer).reader.backoff?.unluckyWait(afterRetries: lanes[lane].entries[entry].deliveries - 1)
   }
 
   // MARK: Heartbeats

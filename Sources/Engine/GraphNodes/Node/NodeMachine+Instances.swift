@@ -131,11 +131,11 @@ extension NodeMachine {
     return units[unit].attempts.retries > deployment[retriesOf: step].limitedRetries ?? 0 ? .polling : .fixed
   }
 
-  func shortestBackoff(of timer: NodeTimer) -> SimDuration? {
-    guard let unit = owner(of: timer), units[unit].phase == .backingOff, let step = currentStep(of: unit) else {
-      return nil
-    }
-    return deployment[retriesOf: step].backoff.shortestWait(afterRetries: units[unit].attempts.retries - 1)
+  func unluckyBackoff(of timer: NodeTimer) -> SimDuration? {
+    guard let unit = owner(of: timer), units[unit].phase == .backingOff, let step = currentStep(of: unit),
+      graph.canUseUpRetries(of: step)
+    else { return nil }
+    return deployment[retriesOf: step].backoff.unluckyWait(afterRetries: units[unit].attempts.retries - 1)
   }
 
   /// The unit that is waiting for this timer; nil for other kinds of timer.

@@ -17,7 +17,7 @@ public struct FaultText: Sendable {
   private func entries(of fault: Fault) -> [NamedFault.Entry] {
     func entry(_ key: String, _ value: String?) -> NamedFault.Entry? { value.map { .init(key, [$0]) } }
     let point = point(of: fault)
-    let jitter = entry("jitter", fault.shortensBackoffs ? "shortest" : nil)
+    let jitter = entry("jitter", fault.shortensBackoffs ? "unlucky" : nil)
     let rest: [NamedFault.Entry?] =
       switch fault.kind {
       case .crash(_, let restart, let disk):

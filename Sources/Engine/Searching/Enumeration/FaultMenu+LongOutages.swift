@@ -115,9 +115,9 @@ extension FaultMenu {
     return deployment.graph.longestStop(of: node)
   }
 
-  /// The same fault with the shortest backoffs, if it is as long as a `rides_out` that covers it. The seed draws one
+  /// The same fault with unlucky backoffs, if it is as long as a `rides_out` that covers it. The seed draws one
   /// length for each backoff, but a real outage meets many requests, and so the unlucky ones too.
-  func withShortestBackoffs(_ offer: FaultSite.Offer) -> FaultSite.Offer? {
+  func withUnluckyBackoffs(_ offer: FaultSite.Offer) -> FaultSite.Offer? {
     let kind = offer.fault.kind
     guard hasJitteredLimit, !offer.fault.shortensBackoffs,
       deployment.graph.expectations.ridesOut.contains(where: { $0.length == kind.duration && $0.concerns(kind) })

@@ -18,7 +18,7 @@ package final class FaultMenu: Sendable {
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
     package var variant = 0
-    /// The first variant with the shortest backoffs, which rank behind all lengths.
+    /// The first variant with unlucky backoffs, which rank behind all lengths.
     static let unluckyVariants = 1 << 20
 
     init(_ kind: Kind, _ subject: Int, _ place: Int = 0, nth: Int = 1) {

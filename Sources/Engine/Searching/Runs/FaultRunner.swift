@@ -24,7 +24,7 @@ struct FaultRunner: Sendable {
     var shortLengths: [SimDuration] = []
     /// Those in which the fault led to other decisions than those of the path.
     var deciding = RaceCandidates()
-    /// The versions of the fault that are still to be run with the shortest backoffs.
+    /// The versions of the fault that are still to be run with unlucky backoffs.
     fileprivate var unlucky: [FaultSite.Offer] = []
   }
 
@@ -143,7 +143,7 @@ struct FaultRunner: Sendable {
     }
     trail.finish(skipsLoops: skipsLoops, pace: pace)
     guard let judged = take(trail.run, [site.offer], &result.tally) else { return [] }
-    if trail.run.simulator.lastRandomTimer > site.action, let offer = setup.menu.withShortestBackoffs(site.offer) {
+    if trail.run.simulator.lastRandomTimer > site.action, let offer = setup.menu.withUnluckyBackoffs(site.offer) {
       result.unlucky.append(offer)
     }
     if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }

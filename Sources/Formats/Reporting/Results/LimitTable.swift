@@ -87,7 +87,7 @@ package struct LimitTable {
     let rest = text.style.width - names - lengths
     let isNarrow = rest < 36 || rows.isEmpty
     text.line(
-      cells: isNarrow ? [heading] : [heading, "rides out", "after that (with shortest backoffs)"],
+      cells: isNarrow ? [heading] : [heading, "rides out", "after that (with unlucky backoffs)"],
       padded: [names, lengths, 0], .strong)
     for row in rows {
       let options = row.run.options(seed: seed).joined(separator: " ")

@@ -4,9 +4,9 @@ import Results
 import Testing
 
 /// Method: designs whose retries outlast `rides_out` on average, but not for every request.
-@Suite struct ShortestBackoffTests {
-  @Test(arguments: [("full", false), ("70%", false), ("20%", true), ("30s", true)], [true, false])
-  func `rides_out holds only if the shortest waits last`(row: (jitter: String, holds: Bool), inCall: Bool) throws {
+@Suite struct UnluckyBackoffTests {
+  @Test(arguments: [("full", false), ("90%", false), ("20%", true), ("30s", true)], [true, false])
+  func `rides_out holds only if short waits last`(row: (jitter: String, holds: Bool), inCall: Bool) throws {
     // Five waits of 310 s in all.
     let backoff = "backoff: 10s, jitter: \(row.jitter)"
     let design = try ResultDesign(
@@ -19,14 +19,15 @@ import Testing
   }
 
   @Test(arguments: [1.0, 2, 10, 50], [1, 2, 3, 6, 12, 30])
-  func `under one request in 1,000 waits less with full jitter`(factor: Double, retries: Int) {
+  func `about one request in 1,000 at most waits less with full jitter`(factor: Double, retries: Int) {
     var backoff = Backoff([.seconds(1)], factor: factor, limit: .seconds(600))
     backoff.jitter = .full
-    let shortest = (0..<retries).map(backoff.shortestWait).reduce(.zero, +)
+    let shortest = (0..<retries).map(backoff.unluckyWait).reduce(.zero, +)
     let ranges = (0..<retries).map { backoff.jitter.range(around: backoff.wait(afterRetries: $0)) }
     var generator = SeededGenerator(seed: 1)
     let totals = (0..<20_000).map { _ in ranges.reduce(SimDuration.zero) { $0 + generator.draw($1) } }
-    #expect(totals.count { $0 < shortest } < 20)
+    // Where the bound is exact, 20 are expected, with a deviation of 4.5.
+    #expect(totals.count { $0 < shortest } < 35)
   }
 
   @Test func `many retries with full jitter ride out an outage, with a reservation`() throws {

@@ -148,6 +148,16 @@ import Tracing
     #expect(run.requests.map(\.recovery?.hasWorked) == [true])
   }
 
+  @Test(arguments: [false, true])
+  func `a takeover has to do the work of every item`(doesItems: Bool) throws {
+    let each = "{each: 2, by: line, do: [{effect: ship, key: line}]}"
+    let post = "{effect: mail, key: id}"
+    let desk = "desk: {trigger: dead, do: [\(doesItems ? each + ", " : "")\(post)]}"
+    let design = Self.design("\(each), \(post)", beside: desk, expect: "eventually: [ship]")
+    let run = try run(design, under: "{poison: worker/ship}", load: .single)
+    #expect(run.violated == [] && run.requests.map(\.result) == [doesItems ? .done : .parked])
+  }
+
   private static func claiming(desk steps: String) -> String {
     """
     rows: {job: {by: id, states: [queued, running, done, failed], initial: queued}}

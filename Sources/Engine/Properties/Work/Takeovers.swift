@@ -55,6 +55,7 @@ extension WorkJudge {
 private struct ParkedRecord {
   private let evidence: Evidence
   private let root: UInt64
+  private let item: ItemPath
   private let event: NameID?
   private let progress: WorkSummary
   private let owed: [NameID]
@@ -67,6 +68,7 @@ private struct ParkedRecord {
   init(_ record: StoredRecord, of handler: HandlerID, _ summaries: WorkSummaries, _ evidence: Evidence) {
     self.evidence = evidence
     root = record.root
+    item = summaries.origin(of: record)?.items ?? .none
     event = summaries.event(of: record)
     let work = evidence.ledger.workPosition(of: record, at: evidence.graph[handler].node, handler: handler)
     progress = work.map { summaries[$0] } ?? WorkSummary()
@@ -85,6 +87,7 @@ private struct ParkedRecord {
     for handler in others.pending.elements {
       let effects = catalogue.flow.effects(of: handler, event: event)
       future.applied.formUnion(effects)
+      future.promised.formUnion(effects)
       future.attempted.formUnion(effects)
       let transitions = catalogue.declaredRowSteps(below: handler).filter { graph[$0].isTransition }
       future.transitions.formUnion(IdentifierSet(transitions))
@@ -126,7 +129,17 @@ private struct ParkedRecord {
     both.add(others)
     let hasTakenPart = hasAddedEffect || others.transitions.elements.contains(where: isOwn)
     guard hasTriedAll || hasTakenPart && !lacksTransition(after: both) else { return false }
-    return !owed.contains { isMissing($0, after: both) } && !hasOpenRow(after: others)
+    let required = owed.filter { !graph.expectations.optional.contains($0) }
+    return !required.contains { isMissing($0, after: both) || lacksCopy(of: $0, after: others) }
+      && !hasOpenRow(after: others)
+  }
+
+  /// True if the effect is owed several times, and one of them is left.
+  private func lacksCopy(of name: NameID, after others: WorkSummary) -> Bool {
+    guard !others.promised.contains(name) else { return false }
+    if progress.owedToItems.contains(name) || others.owedToItems.contains(name) { return true }
+    let isRedone = others.applied.contains(name) || others.recognised.contains(name) || others.skipped.contains(name)
+    return catalogue.copied.contains(name) && progress.interrupted.contains(name) && !isRedone
   }
 
   /// True if nobody made the last change that the parked work always makes to one of its rows.
@@ -143,9 +156,7 @@ private struct ParkedRecord {
 
   private func isMissing(_ name: NameID, after work: WorkSummary) -> Bool {
     let expected = graph.expectations
-    if work.applied.contains(name) || work.recognised.contains(name) || expected.optional.contains(name) {
-      return false
-    }
+    if work.applied.contains(name) || work.recognised.contains(name) { return false }
     if catalogue.rows.commonEffects.contains(name), !evidence.effects(named: name).isEmpty { return false }
     let isOwedOnEveryPath = !expected.impliesEventually && expected.eventually.contains(name)
     return isOwedOnEveryPath || !work.skipped.contains(name)
@@ -153,11 +164,11 @@ private struct ParkedRecord {
 
   private func hasOpenRow(after others: WorkSummary) -> Bool {
     graph.expectations.ends.contains { ending in
-      guard rowSteps.contains(where: { graph[$0].row?.declared == ending.row }),
-        let last = evidence.history(of: ending.row, under: root)?.last
-      else { return false }
+      guard rowSteps.contains(where: { graph[$0].row?.declared == ending.row }) else { return false }
       let writes = others.transitions.elements.compactMap { graph[$0].row }.filter { $0.declared == ending.row }
-      return !ending.states.contains { state in state == last.state || writes.contains { $0.change == .set(state) } }
+      let isEnded = ending.states.contains { state in writes.contains { $0.change == .set(state) } }
+      let rows = evidence.histories(of: ending.row, under: root, item: item)
+      return !isEnded && rows.contains { !ending.states.contains($0.last.state) }
     }
   }
 }

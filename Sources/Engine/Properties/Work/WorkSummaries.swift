@@ -11,18 +11,27 @@ struct WorkSummary {
   var attempted = IdentifierSet<NameID>()
   /// Effects on branches that were not taken.
   var skipped = IdentifierSet<NameID>()
+  /// What the steps lead to that unfinished work has left, or not done in every branch.
+  var interrupted = IdentifierSet<NameID>()
+  /// Effects that one of its items still lacks, whoever could have applied them.
+  var owedToItems = IdentifierSet<NameID>()
   /// The transitions that were made, or tried on a row that has their state.
   var transitions = IdentifierSet<StepID>()
   /// The consumers that have not finished one of its records.
   var pending = IdentifierSet<HandlerID>()
+  /// What those lead to, in a summary that assumes their success.
+  var promised = IdentifierSet<NameID>()
 
   mutating func add(_ other: WorkSummary) {
     applied.formUnion(other.applied)
     recognised.formUnion(other.recognised)
     attempted.formUnion(other.attempted)
     skipped.formUnion(other.skipped)
+    interrupted.formUnion(other.interrupted)
+    owedToItems.formUnion(other.owedToItems)
     transitions.formUnion(other.transitions)
     pending.formUnion(other.pending)
+    promised.formUnion(other.promised)
   }
 }
 
@@ -72,7 +81,7 @@ struct WorkSummaries {
     return summary
   }
 
-  private func origin(of record: StoredRecord) -> StoredRecord.Origin? {
+  func origin(of record: StoredRecord) -> StoredRecord.Origin? {
     copies[SIMD2(record.root, record.path)]?.first { $0.origin != nil }?.origin
   }
 
@@ -102,6 +111,11 @@ struct WorkSummaries {
         offPath.formUnion(effects)
       } else {
         onPath.formUnion(effects)
+        let hasEnded = work.isFinished || catalogue.nestings[step.index].allSatisfy(work.ended.contains)
+        if !hasEnded { summary.interrupted.formUnion(effects) }
+      }
+      if catalogue.values.hasItems, !effects.isEmpty {
+        summary.owedToItems.formUnion(IdentifierSet(owedToItems(effects.elements, at: step, in: position)))
       }
       if hasBegun { summary.attempted.formUnion(effects) }
       if hasBegun, hasReachedState(of: step, in: position) { summary.transitions.insert(step) }
@@ -109,6 +123,18 @@ struct WorkSummaries {
     }
     summary.skipped = IdentifierSet(offPath.elements.filter { !onPath.contains($0) })
     return summary
+  }
+
+  private func owedToItems(_ effects: [NameID], at step: StepID, in position: Int) -> [NameID] {
+    evidence.items(owing: step, in: position).filter { $0 != .none }.flatMap { item -> [NameID] in
+      let work = evidence.record(of: position, item: item)
+      // The work that the step has started knows which branches it took.
+      let hasCallee = work.calls.contains { ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty }
+      let hasSent = graph[step].verb.output != nil && work.ended.contains(step)
+      let isPassedOn = hasSent || hasCallee && catalogue.names[step.index].isEmpty
+      guard !isPassedOn, !evidence.isOffPath(step, in: position, item: item) else { return [] }
+      return effects.filter { !evidence.isApplied($0, for: work.unit.lineage) }
+    }
   }
 
   private func isRecognised(_ step: StepID, in work: WorkRecord) -> Bool {
@@ -121,7 +147,9 @@ struct WorkSummaries {
   private func hasReachedState(of step: StepID, in position: Int) -> Bool {
     guard graph[step].isTransition, let access = graph[step].row, let row = access.declared else { return false }
     if ledger.rows.has(position, step, .wrote) { return true }
-    guard let last = evidence.history(of: row, under: ledger.works[position].unit.root)?.last else { return false }
-    return access.change == .set(last.state)
+    let unit = ledger.works[position].unit
+    return evidence.histories(of: row, under: unit.root, item: unit.items).contains {
+      access.change == .set($0.last.state)
+    }
   }
 }

@@ -251,7 +251,9 @@ final class Excuses {
 
   /// The position of the entry that accepts the anomaly.
   func tolerance(of anomaly: Anomaly) -> Int? {
-    guard !graph.expectations.tolerate.isEmpty else { return nil }
+    // The search for its channels takes as long as the chain of messages before it.
+    let isGroup = if case .group = anomaly.subject { true } else { false }
+    guard graph.expectations.tolerate.contains(where: { isGroup || $0.covers(anomaly.code) }) else { return nil }
     let gap = gaps[anomaly.root].first { $0.handler == anomaly.handler }
     let work = anomaly.unit.flatMap(evidence.ledger.position)
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)

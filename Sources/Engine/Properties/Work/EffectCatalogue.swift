@@ -64,6 +64,10 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var compensatingNames = IdentifierSet<NameID>()
   /// The steps at which work can wait with no limit.
   private(set) var endlessSteps = IdentifierSet<StepID>()
+  /// Indexed by step: `effectClass`.
+  private(set) var classes: [EffectClass?] = []
+  /// True if a branch or a fallback leads to an effect.
+  private(set) var hasAlternatives = false
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
@@ -126,6 +130,8 @@ package final class EffectCatalogue: @unchecked Sendable {
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
     isLocalGroup = graph.expectations.allOrNone.map(isLocal)
     copied = effectsWithCopies()
+    classes = graph.stepIDs.map(effectClass)
+    hasAlternatives = graph.stepIDs.contains { !index[$0].isCertain && !reach(of: $0).isEmpty }
     sharing = stepsSharingAnEffect()
     hasOperatorQueue = graph.stepIDs.contains {
       index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
@@ -218,6 +224,9 @@ package final class EffectCatalogue: @unchecked Sendable {
     graph.expectations.once.contains(name) || graph.expectations.atMostOnce.contains(name)
   }
 
+  /// Keeps the records of two steps apart, so that each has its own `undo` and branch. `EffectSharing` then decides,
+  /// by `GraphIndex.occurrences`, which records are one effect.
+  ///
   /// - Parameter seen: the earlier steps of the handler, by index.
   private func ordinal(of id: StepID, named own: [NameID], in range: Range<Int>, seen: inout [Int]) -> Int {
     // The effect of an external is a request, and two steps that call it make two requests: no ordinal in common.

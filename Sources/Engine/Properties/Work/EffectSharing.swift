@@ -29,7 +29,7 @@ struct EffectSharing: Sendable {
 }
 
 /// What the steps of one effect have in common.
-private struct EffectClass: Hashable {
+struct EffectClass: Hashable, Sendable {
   enum Scope: Hashable {
     case design
     case node(NodeID)
@@ -87,7 +87,7 @@ extension EffectCatalogue {
 
   /// The steps that apply one effect: those of one class that are the same occurrence in their handlers.
   private func stepsByEffect() -> [[StepID]] {
-    let classified = graph.stepIDs.compactMap { step in effectClass(of: step).map { (step: step, class: $0) } }
+    let classified = graph.stepIDs.compactMap { step in classes[step.index].map { (step: step, class: $0) } }
     return classified.grouped(by: \.class).flatMap { members in
       let numbered = members.map(\.step).grouped { graph[$0].handler }.flatMap { zip($0, index.occurrences(of: $0)) }
       return numbered.grouped(by: \.1).map { $0.map(\.0) }
@@ -95,7 +95,7 @@ extension EffectCatalogue {
   }
 
   /// A provider drops the second call with such a key, although a run scopes the key by its step and makes both.
-  private func hasProviderKey(_ step: StepID) -> Bool {
+  func hasProviderKey(_ step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb, let key = call.key else { return false }
     return graph[call.target].acceptsKeys && !freshKeys.contains(key)
   }
@@ -122,7 +122,7 @@ extension EffectCatalogue {
 
   /// A `write` goes to its own node's database. An `effect` of several nodes is one if the file expects it only once.
   /// Messages, versioned rows and the state of a stream job are told apart by their keys.
-  private func effectClass(of id: StepID) -> EffectClass? {
+  func effectClass(of id: StepID) -> EffectClass? {
     let (step, node) = (graph[id], graph[graph[id].handler].node)
     guard !names[id.index].isEmpty, !step.writesRow, !isResend(id) else { return nil }
     // The events of a topic are one effect if the file expects the topic itself only once.

@@ -1,0 +1,64 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// DUP: two attempts took ways that exclude each other, and each way applied the effect, itself or through its calls.
+///
+/// `EffectSharing` pairs the steps of such ways by their order. That fails if a step on one way did not run, or if one
+/// way has a fan-out. This compares the steps that did run.
+func repeatsInAlternatives(_ evidence: Evidence, besides known: [Anomaly]) -> [Anomaly] {
+  struct Place: Hashable {
+    let work: Int
+    let effectClass: EffectClass
+  }
+  let (ledger, catalogue) = (evidence.ledger, evidence.catalogue)
+  guard catalogue.hasAlternatives, ledger.effects.count > 1 else { return [] }
+  var ways: [Place: [(step: StepID, effect: EffectRecord)]] = [:]
+  var reported = Set(known.map { [$0.root, UInt64($0.subject.rank.1)] })
+  var anomalies: [Anomaly] = []
+  for (position, effect) in ledger.effects.enumerated() where !evidence.isUndone[position] {
+    guard let effectClass = catalogue.classes[effect.step.index], !catalogue.hasProviderKey(effect.step) else {
+      continue
+    }
+    for (work, step) in evidence.steps(above: effect) where ledger.works[work].arrivals > 1 {
+      let place = Place(work: work, effectClass: effectClass)
+      let earlier = ways[place, default: []]
+      guard !earlier.contains(where: { $0.step == step }) else { continue }
+      ways[place] = earlier + [(step, effect)]
+      let (name, root) = (effect.identity.name, effect.identity.root)
+      guard let first = earlier.first(where: { catalogue.neverRunTogether($0.step, step) })?.effect,
+        !evidence.hasRecognised(name, below: work), reported.insert([root, UInt64(name.index)]).inserted
+      else { continue }
+      var anomaly = Anomaly(
+        .dup, about: .effect(name), in: ledger.works[effect.works[0]].unit, count: 2, step: effect.firstAt)
+      anomaly.site = first.step
+      anomalies.append(anomaly.because(.differentKeys))
+    }
+  }
+  return anomalies
+}
+
+extension Evidence {
+  /// The effect's own step, and the calls that led to it.
+  fileprivate func steps(above effect: EffectRecord) -> [(work: Int, step: StepID)] {
+    let calls = callers(of: effect.works[0]).compactMap { ledger.works[$0].parentCall }
+    return [(effect.works[0], effect.step)] + calls.map { (ledger.calls[$0].work, ledger.calls[$0].step) }
+  }
+
+  /// True if a key has skipped the effect. The second way has then continued the first, and may add effects to it.
+  fileprivate func hasRecognised(_ name: NameID, below work: Int) -> Bool {
+    let record = ledger.works[work]
+    return record.rare.recognised.contains { catalogue.names[$0.index].contains(name) }
+      || record.calls.contains { call in
+        ledger.calls[call].callees.contains { $0 > work && hasRecognised(name, below: $0) }
+      }
+  }
+}
+
+extension EffectCatalogue {
+  /// Inside a loop or a fan-out, another turn or branch can take the other way.
+  fileprivate func neverRunTogether(_ one: StepID, _ other: StepID) -> Bool {
+    let common = nestings[one.index].filter(nestings[other.index].contains)
+    return index.excludes(one, other) && common.allSatisfy { graph[$0].verb.iterations == nil }
+  }
+}

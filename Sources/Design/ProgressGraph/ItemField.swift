@@ -9,6 +9,8 @@ public struct ItemField: Equatable, Sendable {
   public var level = 0
   /// The most values that it has inside one enclosing item.
   public var count = 0
+  /// The numbers that its items can have. Those of other fields of its level differ.
+  public var numbers = 1..<1
   /// The key under which its handlers are always started. Requests that share this key have the same items.
   public var startKey: NameID?
 
@@ -16,12 +18,23 @@ public struct ItemField: Equatable, Sendable {
 
   /// The path of one of its items. See `ItemPath.entering`.
   public func item(_ position: Int, in outer: ItemPath, earlierDecisions: Int? = nil) -> ItemPath {
-    outer.entering(level: level, position: position, of: count, earlierDecisions: earlierDecisions)
+    outer.entering(
+      level: level, position: position, of: count, offset: numbers.lowerBound - 1, earlierDecisions: earlierDecisions)
   }
 }
 
 extension Graph {
   public func itemField(_ name: NameID?) -> ItemField? { itemFields.first { $0.name == name } }
+
+  /// The fields that have a value in the path.
+  public func itemFields(in path: ItemPath) -> [ItemField] {
+    itemFields.filter { $0.numbers.contains(path[$0.level].number) }
+  }
+
+  /// True if the paths have different values of some field.
+  public func areSiblings(_ one: ItemPath, _ other: ItemPath) -> Bool {
+    itemFields(in: one).contains { $0.numbers.contains(other[$0.level].number) && one[$0.level] != other[$0.level] }
+  }
 
   /// The part of the path that decides the field's value: nothing, for a field of the request.
   public func items(_ path: ItemPath, deciding field: NameID?) -> ItemPath {

@@ -11,7 +11,8 @@ public enum ReleaseRules: Comparable, Sendable {
   /// forgotten when its work ends.
   case release4
   /// The semantics of 0.5.0 and earlier: any text in the place of a field, such as `none`, names a stable one.
-  /// A record that was processed but not committed outlives its retention.
+  /// A record that was processed but not committed outlives its retention. A replay forgets the compensations inside
+  /// a finished fan-out.
   case release5
   case current
 }

@@ -1,4 +1,5 @@
 public import Primitives
+import ProgressGraph
 
 /// What completes a wait: a `signal`, an input of the wait's name, or the reply to a message.
 public struct Signal: Equatable, Sendable {
@@ -31,7 +32,7 @@ public struct Signal: Equatable, Sendable {
 
   /// True for a wait of this name in this work. A wait outside the items takes the signal of any.
   func completes(_ name: NameID, for lineage: Lineage, in deployment: Deployment) -> Bool {
-    guard self.name == name, let key, items.agrees(with: lineage.items) else { return false }
+    guard self.name == name, let key, !deployment.graph.areSiblings(items, lineage.items) else { return false }
     return deployment.value(of: KeyValue(packed: key).field, for: Lineage(root: lineage.root)).packed == key
   }
 }

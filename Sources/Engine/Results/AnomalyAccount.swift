@@ -28,6 +28,8 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var members: [String]?
   /// The name of the node whose work has the anomaly.
   public var worker: String?
+  /// The item or turn that it is about, if it is not about a whole request.
+  public var item: String?
   /// For an ORPHAN anomaly: the callee whose result was not received, or the unused signal.
   public var other: String?
   /// For half-done work (a PARTIAL or SAGA anomaly): the names of the effects that remain applied.

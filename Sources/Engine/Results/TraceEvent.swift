@@ -129,6 +129,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var subject: Subject?
   /// The trigger or business key that the event is for: `web-1`, `order-2`.
   public var key: String?
+  /// The innermost item or turn of an effect: `part-1.2`.
+  public var item: String?
   public var detail: Detail?
   /// The number of the action in which the event happened, from 1. Never decreases along a trace.
   public var step = 0

@@ -12,14 +12,14 @@ public struct ItemPath: Hashable, Sendable {
 
     init(raw: UInt64) { self.raw = raw & (1 << Self.bits - 1) }
 
-    /// From 1, counted through all enclosing items.
+    /// From 1, counted through all enclosing items and all fields of its level.
     public var number: Int { Int(raw) & (1 << Self.numberBits - 1) }
     /// How often its turn was decided before, modulo 128.
     public var earlierDecisions: Int { Int(raw) >> Self.numberBits }
   }
 
   public static let levels = 3
-  /// The most values of one field in a request, which the reader enforces.
+  /// The most values of one level in a request, which the reader enforces.
   public static let mostItems = 10_000
   public static let none = ItemPath(raw: 0)
 
@@ -38,11 +38,14 @@ public struct ItemPath: Hashable, Sendable {
 
   /// - Parameters:
   ///   - position: from 0, below `count`.
+  ///   - offset: how many numbers the other fields of this level have before this one.
   ///   - earlierDecisions: nil for an item of `each`, which is as new as the turn around it.
-  public func entering(level: Int, position: Int, of count: Int, earlierDecisions: Int? = nil) -> ItemPath {
+  public func entering(level: Int, position: Int, of count: Int, offset: Int = 0, earlierDecisions: Int? = nil)
+    -> ItemPath
+  {
     let outer = prefix(level)
     let enclosing = outer[max(0, outer.depth - 1)]
-    let number = max(0, enclosing.number - 1) * count + position + 1
+    let number = offset + max(0, enclosing.number - 1) * count + position + 1
     let item = Item(raw: UInt64((earlierDecisions ?? enclosing.earlierDecisions) << Item.numberBits | number))
     return ItemPath(raw: outer.raw | item.raw << (level * Item.bits))
   }

@@ -17,7 +17,10 @@ import Tracing
   }
 
   private static func codes(_ text: String) throws -> Set<AnomalyCode> {
-    Set(try #require(try check(text).search).violations.map(\.code))
+    let report = try check(text)
+    let codes = Set(try #require(report.search).violations.map(\.code))
+    #expect((report.verdict(failOn: .error) == .fail) == !codes.isEmpty)
+    return codes
   }
 
   private static func workflow(_ steps: String, nodes: String = "", rest: String = "") -> String {
@@ -38,6 +41,7 @@ import Tracing
     ("{effect: charge, key: KEY}", ""),
     ("{call: pay}", "pay: {do: [{effect: charge, key: KEY}]}"),
     ("{call: pay, key: KEY}", "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"),
+    ("{call: pay, key: KEY}", "pay: {work: transactional, do: [{write: charge, key: part_id}]}"),
     ("{call: pay, key: KEY}", "pay: {work: durable, do: [{effect: charge, key: part_id}]}"),
     (
       "{send: bills}",
@@ -123,7 +127,35 @@ import Tracing
     #expect(loaded.diagnostics.contains { $0.message.contains(message) }, "\(loaded.diagnostics.map(\.message))")
   }
 
+  @Test(arguments: [("part_id", false), ("order_id", true)])
+  func `each item needs its own undo, also after a replay`(key: String, isLeft: Bool) throws {
+    let charges = Self.parts("{effect: charge, key: part_id, undo: {effect: refund, key: \(key)}}")
+    let design = Self.workflow(charges + ", {choose: {ok: [], no: [{fail: declined}]}}")
+    #expect(try Self.codes(design).contains(.saga) == isLeft)
+  }
+
+  @Test func `the items of two fields are different items`() throws {
+    let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
+    let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"
+    #expect(try Self.codes(Self.workflow(steps, nodes: provider)) == [])
+  }
+
   // MARK: Requests
+
+  @Test(arguments: [("school_id", [AnomalyCode.lost]), ("class_id", [])])
+  func `a job row stands for one value`(field: String, found: [AnomalyCode]) throws {
+    let design = """
+      rows: {job: {by: \(field), states: [new, done]}}
+      nodes:
+        app: {kind: client, do: [{call: api}]}
+        api: {do: [{write: job, from: [missing], to: new, else: []}]}
+        relay:
+          trigger: every 1m
+          do: [{scan: job, in: [new], do: [{write: plan, key: class_id}, {write: job, to: done}]}]
+      expect: {once: [{plan: class_id}]}
+      """
+    #expect(try Self.codes(design) == Set(found))
+  }
 
   @Test(arguments: [
     "{tx: [{write: seen, from: [missing], to: taken, else: [{stop: done}]}, {write: plan, key: class_id}]}",

@@ -190,7 +190,7 @@ extension GraphAssembly {
   private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
     let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) } + design.entryHandlers
     let compensations = Set(graph.expectations.compensatedBy.map(\.undoneBy))
-    if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), compensations) }
+    if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), design, compensations) }
     let declared = Set(graph.expectations.once)
     for pair in graph.expectations.compensatedBy
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
@@ -207,9 +207,10 @@ extension GraphAssembly {
     if item?["exclusive"] == nil { completeExclusive() }
   }
 
-  private mutating func completeOnce(_ path: MainPath, _ compensations: Set<NameID>) {
+  private mutating func completeOnce(_ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>) {
     let effects = graph.steps.map { step -> NameID? in if case .effect(let name, _) = step.verb { name } else { nil } }
     let main = Set(zip(effects, path.steps).compactMap { name, isMain in isMain ? name : nil })
+      .union(forwardStepsInItems(design).compactMap { effects[$0.index] })
     graph.expectations.impliesOnce = true
     let optional = Set(graph.expectations.atMostOnce)
     for name in effects.compactMap(\.self).withoutRepeats where !optional.contains(name) {

@@ -54,7 +54,7 @@ extension GraphAssembly {
     return keys.count == 1 ? keys[0].flatMap { graph.isFresh($0) ? nil : $0 } : nil
   }
 
-  /// Puts each field one level below all that can be around it.
+  /// Puts each field one level below all that can be around it, and numbers its values.
   private mutating func nestItemFields(_ scopes: ItemScopes) {
     let fields = graph.itemFields
     let enclosing = fields.map { field in
@@ -62,29 +62,42 @@ extension GraphAssembly {
         fields[other].name != field.name && field.steps.contains { scopes.mayHave(fields[other].name, at: $0) }
       }
     }
-    var nesting = fields.map { (level: 0, values: $0.count) }
-    for _ in 0..<ItemPath.levels {
-      nesting = zip(fields, enclosing).map { field, others in
-        let outer = others.map { nesting[$0] }
-        return (outer.map { $0.level + 1 }.max() ?? 0, field.count * (outer.map(\.values).max() ?? 1))
-      }
-    }
-    for (position, field) in fields.enumerated() {
-      let (name, place) = (shortened(graph[field.name]), by(field.steps[0]))
-      graph.itemFields[position].level = nesting[position].level
-      if nesting[position].level >= ItemPath.levels {
-        findings.error(
+    var levels = fields.map { _ in 0 }
+    for _ in 0..<ItemPath.levels { levels = enclosing.map { $0.map { levels[$0] + 1 }.max() ?? 0 } }
+    var used = Array(repeating: 0, count: ItemPath.levels)
+    for position in fields.indices.sorted(by: { (levels[$0], $0) < (levels[$1], $1) }) {
+      let (name, place, level) = (
+        shortened(graph[fields[position].name]), by(fields[position].steps[0]), levels[position]
+      )
+      guard level < ItemPath.levels else {
+        return findings.error(
           .outOfRange, at: place, "`by: \(name)` can be nested in \(ItemPath.levels) other steps with `by`",
           hint: "the limit is \(ItemPath.levels) levels, counted through calls and messages")
-      } else if nesting[position].values > ItemPath.mostItems {
-        findings.error(
-          .outOfRange, at: place, "with the enclosing items, `\(name)` has \(nesting[position].values) values",
-          hint: "the limit is \(ItemPath.mostItems) in one request")
       }
+      let first = used[level] + 1
+      let outer = enclosing[position].map { graph.itemFields[$0].numbers.upperBound - 1 }.max() ?? 1
+      used[level] += fields[position].count * outer
+      guard used[level] <= ItemPath.mostItems else {
+        return findings.error(
+          .outOfRange, at: place, "with `by: \(name)`, this level of items has \(used[level]) values",
+          hint: "the limit is \(ItemPath.mostItems) in one request, counted through the enclosing items")
+      }
+      graph.itemFields[position].level = level
+      graph.itemFields[position].numbers = first..<used[level] + 1
     }
   }
 
   // MARK: Uses
+
+  /// The steps that an item or turn can reach without a failure. It owes their effects on whichever branch it takes.
+  func forwardStepsInItems(_ design: GraphIndex) -> [StepID] {
+    let nested = graph.stepIDs.filter { design[$0].role == .forward && !graph.itemSteps(around: $0).isEmpty }
+    guard !nested.isEmpty else { return [] }
+    let visits = graph.steps.compactMap(\.row).filter { graph.itemField($0.field) != nil }.compactMap(\.visit?.index)
+    let forward = design.flow { design[$0].role == .forward }
+    let below = design.handlers(below: nested.compactMap(design.vertex(after:)) + visits, in: forward)
+    return nested + below.flatMap(design.forwardSteps)
+  }
 
   /// Counts each effect inside items for the innermost, unless one item has several of it.
   mutating func countEffectsByItem(_ design: GraphIndex) {

@@ -84,7 +84,7 @@ enum Tables {
       .init(
         "once", countedEffects,
         "Effects that happen exactly once per trigger, or per value of a field.",
-        default: "every `effect` on the main path",
+        default: "every `effect` on the main path, or in an item or turn",
         details: """
           `[{email: order_id}]` counts across triggers and branches. Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
           """),

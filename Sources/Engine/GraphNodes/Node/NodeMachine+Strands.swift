@@ -32,10 +32,12 @@ extension NodeMachine {
   }
 
   /// A replay has come past a join that is over: only strands that nobody waited for can have anything left to do.
+  /// The others are replayed too if they have compensations to register.
   func leaveBehind(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     guard units[unit].phase != .lost else { return }
     let fan = self[programOf: unit].fan(of: step)
-    if fan.needed < fan.targets.count { return fork(step, unit, isJoined: true, into: &out) }
+    let registersUndos = fan.hasUndos && deployment.rules > .release5
+    if fan.needed < fan.targets.count || registersUndos { return fork(step, unit, isJoined: true, into: &out) }
     for key in strandKeys(of: step, unit) { forgetHistory(below: units[unit].path + [key], of: unit) }
   }
 

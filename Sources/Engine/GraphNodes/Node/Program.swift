@@ -50,6 +50,7 @@ public struct Program: Equatable, Sendable {
     public var needed = 0
     /// Where the unit goes on behind the join.
     public var end = 0
+    var hasUndos = false
   }
 
   public private(set) var instructions: [Instruction] = []
@@ -204,7 +205,7 @@ public struct Program: Equatable, Sendable {
     _ id: StepID, branches: [[StepID]], strands: [Int], _ join: Join, in graph: Graph
   ) {
     instructions.append(.fork(id))
-    let outerExit = exit
+    let (outerExit, outerUndos) = (exit, undos.count)
     exit = [.endStrand]
     defer { exit = outerExit }
     let starts = branches.map { branch in
@@ -219,7 +220,8 @@ public struct Program: Equatable, Sendable {
       case .any: 1
       case .count(let count): min(count, strands.count)
       }
-    fans[id] = Fan(targets: strands.map { starts[$0] }, needed: needed, end: instructions.count)
+    fans[id] = Fan(
+      targets: strands.map { starts[$0] }, needed: needed, end: instructions.count, hasUndos: undos.count > outerUndos)
   }
 
   // MARK: Choices

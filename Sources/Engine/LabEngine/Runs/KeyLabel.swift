@@ -11,7 +11,8 @@ extension Graph {
     let key = KeyValue(packed: packed)
     guard key.item != .none else { return label(ofRequest: key) }
     let decision = key.item.earlierDecisions == 0 ? "" : "#\(key.item.earlierDecisions + 1)"
-    return "\(label(ofRequest: key)).\(key.item.number)\(decision)"
+    let number = key.item.number - (itemField(key.field)?.numbers.lowerBound ?? 1) + 1
+    return "\(label(ofRequest: key)).\(number)\(decision)"
   }
 
   private func label(ofRequest key: KeyValue) -> String {

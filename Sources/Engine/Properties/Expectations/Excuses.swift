@@ -50,7 +50,7 @@ final class Excuses {
     return (own.map(\.items) + rows.map(\.items)).map(item).withoutRepeats.compactMap { item in
       guard item != .none, !evidence.isApplied(name, for: Lineage(root: root, items: item)) else { return nil }
       let gaps = deciding(byItem[item] ?? [], before: name, isOfItem: true)
-      let isOtherTurn = catalogue.isInTurn(item) && gaps.first?.state == .skipped
+      let isOtherTurn = graph.itemFields(in: item).contains(where: graph.isTurn) && gaps.first?.state == .skipped
       return isOtherTurn ? nil : (item, gaps)
     }
   }

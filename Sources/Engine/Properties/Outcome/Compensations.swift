@@ -69,8 +69,9 @@ final class Compensations {
 
   /// To be sent or answered is not enough. Any effect of the undo may be the one that matters, so none may be lost.
   private func isComplete(_ undo: StepID, of effect: EffectRecord, under root: UInt64) -> Bool {
-    let names = catalogue.flow.ofUndo[undo] ?? []
     let item = evidence.item(of: effect)
+    // An undo that is itself an effect also ends if a sibling's key skips it.
+    let names = catalogue.flow.ofUndo[undo] ?? (item.path == .none ? [] : catalogue.names[undo.index])
     let open = names.filter { name in
       !evidence.effects(named: name, for: root).contains {
         ledger.effects[$0].lastAt > effect.lastAt && evidence.counts($0, for: item)

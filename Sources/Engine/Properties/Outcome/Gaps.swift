@@ -230,6 +230,19 @@ struct Gaps {
         }
       }
     }
+    if catalogue.values.canConfuseValues, work.isFinished { addConfusedGaps(ofWork: position) }
+  }
+
+  /// For work that did all its steps, and yet was taken for that of another value.
+  private mutating func addConfusedGaps(ofWork position: Int) {
+    let work = ledger.works[position]
+    for write in catalogue.index.steps(of: work.unit.handler) {
+      let names = evidence.effectsLeftToOthersRow(by: write, in: position)
+      guard !names.isEmpty else { continue }
+      var gap = gap(.lost, in: position)
+      gap.confusion = .skipped
+      add(gap, .step(write, work: position), IdentifierSet(names), to: work.unit.root)
+    }
     // An external without steps recognises a key under the calling step.
     guard work.unit.items != .none, catalogue.isSingleEffect(work.unit.handler), let call = work.parentCall,
       let step = work.rare.recognised.first

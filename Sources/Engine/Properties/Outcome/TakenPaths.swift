@@ -49,7 +49,7 @@ extension Evidence {
 
   private func hasSucceededInRecovery(_ call: StepID, _ work: WorkRecord) -> Bool {
     guard let firstRest else { return false }
-    return work.calls.contains { ledger.calls[$0].step == call && ledger.calls[$0].answeredAt > firstRest.step }
+    return calls(of: work).contains { ledger.calls[$0].step == call && ledger.calls[$0].answeredAt > firstRest.step }
   }
 
   /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
@@ -68,10 +68,13 @@ extension Evidence {
     let steps = catalogue.index.steps(of: work.unit.handler).filter {
       $0 != call && work.begun.contains($0) && catalogue.nestings[$0.index].contains(call)
     }
-    let own = work.effects.map { catalogue.step(in: work, applying: ledger.effects[$0]) }.filter(steps.contains)
+    let applied = work.effects.map { ledger.effects[$0] }.filter {
+      $0.identity.items.agrees(with: work.unit.items.positions)
+    }
+    let own = applied.map { catalogue.step(in: work, applying: $0) }.filter(steps.contains)
     let queues = own.compactMap { graph[$0].verb.output }
     if queues.contains(where: catalogue.isOperatorQueue) { return .parked }
-    let below = work.calls.filter { steps.contains(ledger.calls[$0].step) }.flatMap(effects(belowCall:))
+    let below = calls(of: work).filter { steps.contains(ledger.calls[$0].step) }.flatMap(effects(belowCall:))
     return own.isEmpty && below.isEmpty && !(work.rare.recognised + work.rare.outdated).contains(where: steps.contains)
       ? .ignored : .handled
   }
@@ -104,17 +107,17 @@ extension Evidence {
       let branches = graph[parent].row?.branches.indices ?? 0..<0
       return branches.contains { other in
         other != branch && ledger.rows.has(position, parent, .branch(other))
-          && (other == 1 || !isOwnClaim(parent) && !isMisleading(parent))
+          && (other == 1 || !isOwnClaim(parent)) && !isMisleading(parent)
       }
     }
     return isDeclined
       || catalogue.index.steps(of: work.unit.handler).contains { stop in
         guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
         return !catalogue.nestings[stop.index].contains { inner in
-          guard let test = graph[inner].parent, graph[test].row?.missing.contains(inner) != true else { return false }
+          guard let test = graph[inner].parent else { return false }
+          if graph[test].row?.missing.contains(inner) != true, isOwnClaim(test) { return true }
           // A test around both the `stop` and the step has not decided between them.
-          return isOwnClaim(test)
-            || isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
+          return isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
         }
       }
   }
@@ -134,13 +137,15 @@ extension Evidence {
   func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int, item: ItemPath? = nil) -> Bool {
     let work = record(of: position, item: item)
     guard let row = graph[step].rowName else {
-      return work.calls.flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }.contains {
-        callee in
-        callee > position && catalogue.hasRows
-          && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
-            meetsOwnClaim(at: $0, in: callee, of: owner)
-          }
-      }
+      guard graph[step].verb.callee != nil else { return false }
+      return calls(of: work).flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }
+        .contains {
+          callee in
+          callee > position && catalogue.hasRows
+            && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
+              meetsOwnClaim(at: $0, in: callee, of: owner)
+            }
+        }
     }
     if let declared = graph[step].row?.declared {
       return isMisledByOwnClaim(at: step, in: position, on: declared, item: work.unit.items)
@@ -164,6 +169,6 @@ extension Evidence {
   }
 
   private func failedCalls(at step: StepID, in work: WorkRecord) -> [Int] {
-    work.calls.filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
+    calls(of: work).filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
   }
 }

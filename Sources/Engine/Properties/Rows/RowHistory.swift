@@ -18,6 +18,8 @@ struct RowHistory: Sendable {
     /// The writer, as a position in `WorkLedger.works`; nil for the `initial` state.
     let writer: (work: Int, step: StepID)?
     let at: EventStep
+    /// The item in which the writer was.
+    var items = ItemPath.none
   }
 
   /// A sweep can repeat a cycle of states for long. Its beginning and its end tell all.

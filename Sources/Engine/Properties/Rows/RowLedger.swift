@@ -70,12 +70,14 @@ struct RowLedger: Sendable {
     rootOfWork: (Int) -> UInt64
   ) {
     if event.outcome == .wrote {
-      let entry = RowHistory.Entry(state: RowState(raw: event.state), writer: (work, event.step), at: step)
+      let entry = RowHistory.Entry(
+        state: RowState(raw: event.state), writer: (work, event.step), at: step, items: event.unit.items.positions)
       histories.append(entry, to: row, for: event.unit.lineage, catalogue)
       return note(.wrote, at: event.step, by: work)
     }
     guard event.outcome == .refused || event.outcome == .found || event.outcome == .missing,
-      let writer = histories.history(of: row, for: event.unit.lineage, catalogue)?.last.writer,
+      let last = histories.history(of: row, for: event.unit.lineage, catalogue)?.last, let writer = last.writer,
+      last.items.agrees(with: event.unit.items.positions),
       catalogue.graph[writer.step].handler == event.unit.handler, writer.step >= event.step,
       rootOfWork(writer.work) == event.unit.root
     else { return }

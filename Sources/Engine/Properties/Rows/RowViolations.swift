@@ -98,7 +98,7 @@ extension Evidence {
   func histories(of row: Int, under root: UInt64, item: ItemPath = .none) -> [RowHistory] {
     if let own = history(of: row, under: root, item: item) { return [own] }
     return ledger.rows.histories.histories(of: row, under: root, catalogue).filter {
-      $0.items.positions.agrees(with: item.positions)
+      !graph.areSiblings($0.items.positions, item.positions)
     }
   }
 

@@ -28,7 +28,10 @@ extension Evidence {
   /// - Parameter isSharedOnPurpose: whether requests share that key by design. If not, `swallowedTriggers` reports it.
   func isKeyTooCoarse(at step: StepID, for name: NameID, _ lineage: Lineage, isSharedOnPurpose: Bool) -> Bool {
     let item = catalogue.countedValue(of: name, for: lineage).items
-    guard item == .none else { return graph.items(item, deciding: graph[step].verb.identity) != item }
+    guard item == .none else {
+      // A run that is shared under the item's own key may have yet to apply the effect.
+      return graph[step].verb.callee == nil || graph.items(item, deciding: graph[step].verb.identity) != item
+    }
     guard let field = catalogue.values.fields[name], graph.itemField(field) == nil else { return false }
     return isSharedOnPurpose && catalogue.values.stated.contains(name) && !catalogue.shared.contains(field)
   }
@@ -38,7 +41,7 @@ extension Evidence {
     guard graph.expectations.once.contains(name) || graph.expectations.eventually.contains(name) else { return false }
     func misleads(_ test: StepID) -> Bool {
       guard meetsOtherValue(of: name, at: test, in: work, item: item) else { return false }
-      let isStrict = catalogue.values.stated.contains(name) && graph[test].row != nil
+      let isStrict = catalogue.values.stated.contains(name) && graph[test].row.map(isCounter) == false
       return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
     }
     if ledger.works[work].rare.outdated.contains(step), misleads(step) { return true }
@@ -47,7 +50,8 @@ extension Evidence {
 
   private func meetsOtherValue(of name: NameID, at test: StepID, in work: Int, item: ItemPath) -> Bool {
     guard let access = graph[test].row else {
-      let calls = record(of: work, item: item).calls.filter { ledger.calls[$0].step == test }
+      guard graph[test].verb.callee != nil else { return false }
+      let calls = calls(of: record(of: work, item: item)).filter { ledger.calls[$0].step == test }
       return calls.filter { ledger.calls[$0].outcome == .failed(.terminal) }.flatMap { ledger.calls[$0].callees }
         .contains { callee in
           let unit = ledger.works[callee].unit
@@ -62,13 +66,31 @@ extension Evidence {
     else { return false }
     let own = Lineage(root: ledger.works[work].unit.root, items: item)
     let value = catalogue.countedValue(of: name, for: own)
-    // A guard before the items is about the request as a whole.
-    if let level = graph.itemField(field)?.level, value.items[level] == .none { return false }
-    let isCounter = access.declared.map { graph.rows[$0].range != nil } ?? false
-    guard !isCounter || catalogue.values.stated.contains(name) else { return false }
+    // Before the items, only the key that starts their handler tells which requests have the same ones.
+    let isBeforeItems = graph.itemField(field).map { value.items[$0.level] == .none } ?? false
+    if isBeforeItems, graph.requestField(of: field) ?? access.field == access.field { return false }
+    guard catalogue.countedValue(of: name, for: writer) != value else { return false }
+    guard catalogue.values.stated.contains(name) else { return !isCounter(access) && isApplied(name, for: writer) }
     let entries = ledger.root(writer.root).map(entryHandlers) ?? []
-    let owesIt = writer.root == own.root || entries.contains { catalogue.reaches($0, name) }
-    return owesIt && catalogue.countedValue(of: name, for: writer) != value
+    return writer.root == own.root || entries.contains { catalogue.reaches($0, name) }
+  }
+
+  private func isCounter(_ access: RowAccess) -> Bool { access.declared.map { graph.rows[$0].range != nil } ?? false }
+
+  /// The effects that this write leaves to a scan, which visits the row only for another value of theirs.
+  func effectsLeftToOthersRow(by write: StepID, in work: Int) -> [NameID] {
+    let unit = ledger.works[work].unit
+    guard graph[write].writesRow, let access = graph[write].row, let row = access.declared,
+      ledger.rows.has(work, write, .wrote) || ledger.works[work].rare.outdated.contains(write),
+      let first = history(of: row, under: unit.root)?.root, first != unit.root
+    else { return [] }
+    let scans = catalogue.rows.flow.scans.compactMap { graph[$0].row }.filter { $0.maySelect(after: graph[write]) }
+    return graph.expectations.once.filter { name in
+      guard catalogue.values.stated.contains(name), !catalogue.reaches(unit.handler, name),
+        scans.compactMap(\.visit).contains(where: { catalogue.reaches($0, name) })
+      else { return false }
+      return isApplied(name, for: Lineage(root: first)) && !isApplied(name, for: unit.lineage)
+    }
   }
 
   /// True if the branch that the work took at this test did more than stop.

@@ -43,7 +43,7 @@ extension Evidence {
     return ledger.values[.init(work: work, step: step, items: own ?? ledger.works[work].unit.items.positions)]
   }
 
-  /// The record of the work without what the item's siblings did; for nil, all of it.
+  /// The record of the work without the steps and decisions of the item's siblings; for nil, all of it.
   func record(of position: Int, item: ItemPath?) -> WorkRecord {
     var work = ledger.works[position]
     guard let item, item != .none else { return work }
@@ -62,14 +62,12 @@ extension Evidence {
       let option = entry(at: decision.choose, in: position, item: item).option
       return option.map { $0 == decision.option } ?? (graph[decision.choose].itemField != nil)
     }
-    (work.calls, work.effects) = (PositionList(), PositionList())
-    for call in ledger.works[position].calls where ledger.calls[call].items.agrees(with: item) {
-      work.calls.append(call)
-    }
-    for effect in ledger.works[position].effects where ledger.effects[effect].identity.items.agrees(with: item) {
-      work.effects.append(effect)
-    }
     return work
+  }
+
+  /// The calls of a `record`, without those of its item's siblings.
+  func calls(of work: WorkRecord) -> [Int] {
+    work.calls.filter { ledger.calls[$0].items.agrees(with: work.unit.items.positions) }
   }
 
   // MARK: Effects
@@ -148,14 +146,10 @@ extension Evidence {
   func counts(_ effect: Int, for item: JudgedItem) -> Bool {
     guard item.path != .none else { return true }
     let identity = ledger.effects[effect].identity
-    var own = catalogue.countedValue(of: identity.name, for: identity.lineage).items
-    // Two fields of one level have nothing to do with each other.
-    if let field = graph.itemField(catalogue.values.fields[identity.name]), field.name != item.field ?? field.name,
-      field.level == item.path.depth - 1
-    {
-      own = own.prefix(field.level)
-    }
-    return own.agrees(with: item.path)
+    let own = catalogue.countedValue(of: identity.name, for: identity.lineage).items
+    // An effect that items of several fields have counts only for its own.
+    return catalogue.values.fields[identity.name] == nil
+      ? own.agrees(with: item.path) : !graph.areSiblings(own, item.path)
   }
 
   /// The item for which the effect is counted.

@@ -51,9 +51,4 @@ extension EffectCatalogue {
   func value(of field: NameID, for lineage: Lineage) -> UInt64 {
     graph.value(of: field, for: lineage, isShared: shared.contains(field)).packed
   }
-
-  /// True if a loop can have made a level of the path.
-  func isInTurn(_ items: ItemPath) -> Bool {
-    graph.itemFields.contains { graph.isTurn($0) && items[$0.level] != .none }
-  }
 }

@@ -40,7 +40,7 @@ struct ValueLedger: Sendable {
   private var entries = LookupTable<Place, Entry>()
   /// By row, its last two different writers.
   private var writers = LookupTable<UInt64, (last: Lineage, other: Lineage?)>()
-  /// An order-independent hash of `entries`.
+  /// An order-independent hash of both tables.
   private(set) var digest: UInt64 = 0
 
   subscript(place: Place) -> Entry { entries[place] ?? Entry() }
@@ -67,8 +67,9 @@ struct ValueLedger: Sendable {
     let own = Lineage(root: event.unit.root, items: place.items)
     var other = writers[row.value].flatMap { $0.last == own ? $0.other : $0.last }
     if event.outcome == .wrote {
-      writers[row.value] = (own, other)
-    } else if event.outcome == .found || event.outcome == .refused {
+      let former = writers.updateValue((own, other), forKey: row.value)
+      digest = digest &+ Self.hash(row, own, other) &- Self.hash(row, former?.last, former?.other)
+    } else if event.outcome == .found || event.outcome == .missing || event.outcome == .refused {
       let isChanged = RowState(raw: event.state) != access.declared.map { graph.rows[$0].initial } ?? .missing
       // No commit explains the state, so a sibling has written it in their common transaction.
       if writers[row.value] == nil, isChanged, own.items != .none { other = Lineage(root: own.root) }
@@ -76,14 +77,21 @@ struct ValueLedger: Sendable {
     }
   }
 
+  private static func hash(_ start: Fingerprinter, _ writers: Lineage?...) -> UInt64 {
+    var fingerprinter = start
+    for writer in writers {
+      fingerprinter.feed(writer?.root)
+      fingerprinter.feed(writer?.items)
+    }
+    return fingerprinter.value
+  }
+
   private mutating func update(_ place: Place, _ change: (inout Entry) -> Void) {
     func hash(_ entry: Entry) -> UInt64 {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(place)
       fingerprinter.feed(numbers: Int(entry.facts.rawValue), entry.option ?? -1)
-      fingerprinter.feed(entry.writer?.root)
-      fingerprinter.feed(entry.writer?.items)
-      return fingerprinter.value
+      return Self.hash(fingerprinter, entry.writer)
     }
     var entry = self[place]
     digest &-= hash(entry)

@@ -171,7 +171,7 @@ struct EventTranslator: Sendable {
     case .retrying(_, let step, let attempt): TraceEvent(lane, .retrying, name(step), detail: number(attempt))
     case .compensating: TraceEvent(lane, .compensating)
     case .effect(let effect): event(for: effect, at: lane)
-    case .deduplicated(_, let step): TraceEvent(lane, .deduplicated, name(step))
+    case .deduplicated(let unit, let step): TraceEvent(lane, .deduplicated, name(step), for: item(of: unit))
     case .outdated(_, let step): TraceEvent(lane, .outdated, name(step))
     case .called(_, let step, _, let attempt): TraceEvent(lane, .called, name(step), detail: number(attempt))
     case .answered(_, let step, _): TraceEvent(lane, .receivedReply, name(step))
@@ -299,6 +299,7 @@ struct EventTranslator: Sendable {
     let count = applications.count(effect)
     let key = graph.label(ofKey: effect.key) + (effect.strand.numbers ?? []).map { "/\($0)" }.joined()
     var event = TraceEvent(lane, .did, .name(graph[effect.name]), for: key)
+    event.item = item(of: effect.unit)
     if effect.isCompensation { event.detail = .compensation }
     if count > 1 { event.detail = .repeated(count, isKeyForgotten: effect.isForgotten) }
     if case .write = graph[effect.step].verb { event.verb = .wrote }
@@ -317,6 +318,10 @@ struct EventTranslator: Sendable {
   private func lane(_ machine: MachineID) -> TraceEvent.Lane { deployment.lane(of: machine) }
   private func lane(_ node: NodeID) -> TraceEvent.Lane {
     TraceEvent.Lane(actor: graph[node].name, place: deployment.owner(of: deployment.machine(of: node)))
+  }
+
+  private func item(of unit: WorkUnit) -> String? {
+    graph.itemFields(in: unit.items).max { $0.level < $1.level }.map { label($0.name, unit.lineage) }
   }
 
   private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }

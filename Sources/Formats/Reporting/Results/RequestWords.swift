@@ -35,6 +35,8 @@ extension RequestReport {
       circumstance == .fellBack ? "\(worker) falls back, with \(never ?? "no effect")" : "\(worker) gives up"
     case .parked, .waiting: task + (retention.map { "; dead letters last \($0.roundedDown)" } ?? "")
     case .lost: never
+    case .partial where !missing.isEmpty && missing.allSatisfy(remaining.contains):
+      "\(list(missing)) happened less often than needed"
     case .partial:
       remaining.isEmpty
         ? "a row is left unfinished"

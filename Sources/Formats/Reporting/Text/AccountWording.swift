@@ -31,6 +31,8 @@ struct AccountWording {
     let request = story?.request ?? ""
     let result = account.result?.predicate ?? "is not done"
     let times = count == 2 ? "twice" : "\(count) times"
+    let skipped =
+      "\(account.item ?? request) is skipped: another \(account.item == nil ? "request" : "item") has used its key"
     let message = "the message in \(subject)\(about)"
     return switch account.reason {
     case .repeated: ("\(subject) happened \(times)\(about)", story?.repeated())
@@ -68,13 +70,13 @@ struct AccountWording {
       )
     case .keyShared:
       (
-        "\(worker) skipped \(subject)\(about), because another trigger had used the same key",
-        "\(request) is skipped: another request has used its key"
+        "\(worker) skipped \(subject)\(about), because another \(account.item == nil ? "trigger" : "item") had used the same key",
+        skipped
       )
     case .runShared:
       (
-        "\(subject) did no work\(about), because another trigger had used the same key",
-        "\(request) is skipped: another request has used its key"
+        "\(subject) did no work\(about), because another \(account.item == nil ? "trigger" : "item") had used the same key",
+        skipped
       )
     case .requestFailed:
       (

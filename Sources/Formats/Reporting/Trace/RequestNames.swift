@@ -16,7 +16,7 @@ public struct RequestNames: Sendable {
     }
   }
 
-  /// The event under the name of its request. The key stays beside it if it is the value of another request.
+  /// The event under the name of its item or request. The key stays beside it if it is the value of another request.
   public func naming(_ event: TraceEvent) -> TraceEvent {
     // The key of a row access names the row.
     guard event.isEffect, event.attempt == nil, let key = event.key, let name = event.root.flatMap({ names[$0] })
@@ -24,7 +24,7 @@ public struct RequestNames: Sendable {
     let value = key.withoutInstance
     let isOwn = value.split(separator: "-").last == name.split(separator: "-").last
     var event = event
-    event.key = name + key.dropFirst(value.count) + (isOwn ? "" : " (key \(value))")
+    event.key = event.item ?? name + key.dropFirst(value.count) + (isOwn ? "" : " (key \(value))")
     return event
   }
 }

@@ -92,7 +92,7 @@ extension TracePrinter.Parts {
     case .published: "has published \(subject) for \(key)\(detail)"
     // An external node without steps has one effect, which has the node's name.
     case .did: "\(subject == actor.withoutInstance ? "handles the call" : performs(subject)) for \(key)\(detail)"
-    case .deduplicated: "detects a duplicate and skips \(subject)"
+    case .deduplicated: "detects a duplicate and skips \(subject)" + (key.isEmpty ? "" : " for \(key)")
     case .outdated: "rejects a stale version of \(subject)"
     case .movedRow: "sets \(subject) for \(key) to \(detail)"
     case .rowCreated: "has \(subject) for \(key): \(detail)"

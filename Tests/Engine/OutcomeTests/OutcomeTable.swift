@@ -42,6 +42,11 @@ struct OutcomeTable {
     var triggers: Set<UInt64> = []
     /// True if an attempt in the recovery has reached a `fail` in a branch of a `choose`.
     var isRejected = false
+    /// By `WorkUnit.path`: a sender that decides again can send a second event.
+    var arrivedEvents: Set<UInt64> = []
+    var finishedEvents: Set<UInt64> = []
+
+    var hasUnfinishedEvent: Bool { hasArrived && !isFinished || arrivedEvents != finishedEvents }
   }
 
   /// The attempts of one call, or the deliveries of one record.
@@ -122,6 +127,7 @@ struct OutcomeTable {
       if !entries.contains(key) { entries.append(key) }
     case .arrived(let unit, _):
       self[unit].hasArrived = true
+      self[unit].arrivedEvents.insert(unit.path)
       self[unit].triggers.insert(unit.trigger)
       if self[unit].openAttempts.isEmpty { self[unit].path = [] }
       self[unit].openAttempts.append(machine)
@@ -130,6 +136,7 @@ struct OutcomeTable {
       self[unit].isAborted = false
     case .finished(let unit):
       endAttempt(unit)
+      self[unit].finishedEvents.insert(unit.path)
       self[unit].finishedPath = self[unit].path
       if graph[unit.node].kind != .stream { self[unit].isFinished = true }
     case .checkpointed(let unit, _): self[unit].isFinished = true

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// What became of each request (docs/judge.md#results), from the outcome table alone.
+/// What became of each request (docs/judge.md#results).
 extension ReferenceJudge {
   /// A timer that only repairs rows makes no request.
   var requests: [UInt64] {
@@ -17,13 +17,14 @@ extension ReferenceJudge {
     let applied = table.allEffects.filter { $0.unit.root == root }
     let isUndone = table.effects.contains { $0.unit.root == root && !remains($0.name, root) }
     let isAccepted = isAccepted(root)
-    if open.isEmpty, !isUndone, isAccepted || !applied.isEmpty { return .done }
-    if !isUndone, !open.isEmpty, parts.allSatisfy({ $0.hasOnlyStrayRecords(root) }) { return .done }
+    let shown = codes[root] ?? []
+    let isOpen = shown.contains(.partial) || !parts.allSatisfy { $0.hasOnlyStrayRecords(root) }
+    if !isOpen, !isUndone, isAccepted || !applied.isEmpty { return .done }
     if states.contains(.parked) { return .parked }
     if states.contains(.stuck) { return .waiting }
 
     let isRecorded = !open.isEmpty && Set(states).isSubset(of: [.gaveUp, .handled, .compensated])
-    let isHalfDone = isHalfDone(root)
+    let isHalfDone = shown.contains(.partial) || shown.contains(.saga)
     let ignoresRecords = (isRecorded || isUndone) && !isHalfDone
     let left = parts.flatMap { $0.remaining(root) }.filter { !isCarrier($0.step) && !(ignoresRecords && isRecord($0)) }
     if !left.isEmpty, !open.isEmpty || isHalfDone { return .partial }
@@ -63,11 +64,21 @@ extension ReferenceJudge {
   }
 
   private func openEffects(_ root: UInt64) -> [Gap] {
-    graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && isOwed($0, root) }.flatMap { openGaps(before: $0, root) }
+    graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && isDue($0, root) }.flatMap { openGaps(before: $0, root) }
+  }
+
+  /// Steps that handle a failure count once they have begun, whatever an expectation lists.
+  private func isDue(_ step: StepID, _ root: UInt64) -> Bool {
+    !isInUndecidedTurn(step, root)
+      && lineage(step).allSatisfy {
+        design[$0].role == .forward || table[Key(root: root, handler: graph[$0].handler)].begun.contains($0)
+      }
   }
 
   private func blockedWork(_ root: UInt64) -> [Gap] {
-    let begun = works(of: root).filter { !table[$0].isFinished && (table[$0].hasArrived || !table[$0].records.isEmpty) }
+    let begun = works(of: root).filter {
+      table[$0].hasUnfinishedEvent || !table[$0].isFinished && !table[$0].records.isEmpty
+    }
     return begun.compactMap { key -> Gap? in
       let gap = unfinished(key)
       let isBlocked = gap.state == .parked || gap.state == .stuck && !isOutside(gap.holder)
@@ -127,9 +138,6 @@ extension ReferenceJudge {
   }
 
   // MARK: What remains
-
-  /// The manual defines this by the codes that the run shows.
-  private func isHalfDone(_ root: UInt64) -> Bool { halfDoneRoots.contains(root) }
 
   /// A message that has a consumer.
   private func isCarrier(_ step: StepID) -> Bool {

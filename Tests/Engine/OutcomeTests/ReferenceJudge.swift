@@ -26,8 +26,8 @@ struct ReferenceJudge {
   let sharedFields: [NameID]
   /// The table at the first rest, if `table` includes the recovery.
   var first: OutcomeTable?
-  /// The triggers for which the run shows `PARTIAL` or `SAGA`. Like all codes, these are the product's.
-  var halfDoneRoots: Set<UInt64> = []
+  /// The product's anomalies, by trigger. The manual defines half-done work by `PARTIAL` and `SAGA`.
+  var codes: [UInt64: [AnomalyCode]] = [:]
   /// Which of the items it judges.
   var position = 0
   var table: OutcomeTable { tables[position] }

@@ -43,7 +43,7 @@ struct Verdicts {
     let injected = run.plan.faults.filter { !execution.unstruck.contains($0) }
     let judgement = execution.judgement
     var first = ReferenceJudge(tables: trace.tables, faults: injected, sharedFields: run.plan.load.same)
-    first.halfDoneRoots = Set(judgement.anomalies.filter { $0.code == .partial || $0.code == .saga }.map(\.root))
+    first.codes = Dictionary(grouping: judgement.anomalies, by: \.root).mapValues { $0.map(\.code) }
     requests = report.scenarios[0].requests
     (reference, expectations, anomalies) = (first, report.expectations, report.scenarios[0].anomalies)
     let names = report.expectations.map(\.name)

@@ -1,6 +1,8 @@
+import CouplingAnalysis
 import CouplingRuns
 import LabEngine
 import LabTesting
+import Primitives
 import ProgressGraph
 import Results
 import Testing
@@ -30,10 +32,6 @@ import Testing
     ),
     (.dup, WorkerDesign(rest: "clock: {trigger: cron 1h, instances: %, do: [{effect: reminder}]}"), "2", "1"),
     (
-      .dup, WorkerDesign(topic: "dlq: true", worker: "kind: stream, state: %", steps: "{write: count, key: id}"),
-      "kept", "rewound"
-    ),
-    (
       .orphan,
       WorkerDesign(worker: "work: durable", steps: "{signal: go}, {compute: x, takes: 1s}, {wait: go, early: %}"),
       "dropped", "kept"
@@ -58,13 +56,33 @@ import Testing
   func `a setting causes its anomaly`(code: AnomalyCode, design: WorkerDesign, bad: String, good: String) throws {
     let versions = design.versions(bad, good)
     let (exposed, safe) = (try codes(versions.0), try codes(versions.1))
-    withKnownIssue("the search has no outage before a subscriber's first position") {
-      #expect(exposed.contains(code))
-    } when: {
-      bad == "latest"
-    }
-    // A record that is stored twice repeats the write of any stream job. `RepeatGridTests` tells the two states apart.
-    #expect(safe.contains(code) == (good == "rewound"))
+    #expect(exposed.contains(code))
+    #expect(!safe.contains(code))
+  }
+
+  /// A record that is stored twice repeats the write of any stream job, so the codes are alike.
+  @Test(arguments: [("kept", RetryVerdict.repeats), ("rewound", .unsafe)])
+  func `a restart repeats a write only to state that is kept`(state: String, verdict: RetryVerdict) throws {
+    let design = WorkerDesign(
+      topic: "dlq: true", worker: "kind: stream, state: \(state)", steps: "{write: count, key: id}")
+    let graph = try load(design.text).graph
+    let worker = try #require(graph.nodeIDs.first { graph[$0].name == "worker" })
+    #expect(CouplingStudy(measuring: graph, RunOptions(logs: .ideal)).retry(of: worker).verdict == verdict)
+    #expect(try codes(design.text).contains(.dup))
+  }
+
+  @Test(arguments: [
+    "{publish: jobs}", "{wait: 10m}, {publish: jobs}", "{choose: {skip: [{compute: x}], tell: [{publish: jobs}]}}",
+  ])
+  func `a subscriber that starts late at the latest record loses work`(steps: String) throws {
+    let design = """
+      channels: {jobs: {kind: topic, start: latest, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [\(steps)]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}]}
+      """
+    #expect(try codes(design).contains(.lost))
+    #expect(try !codes(design.replacing("latest", with: "earliest")).contains(.lost))
   }
 
   @Test func `the list has exactly the codes that runs show`() throws {

@@ -132,6 +132,7 @@ import Testing
       #expect(word == checked[text], "\(text)\n\(lab.screen.text)")
       shown.append(word)
     }
-    return Set(shown).count > 1 ? .checked : .skipped("the title showed fewer than two verdicts")
+    #expect(Set(shown).count > 1, "the title showed fewer than two verdicts")
+    return .checked
   }
 }

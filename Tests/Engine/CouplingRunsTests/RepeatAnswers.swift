@@ -14,8 +14,7 @@ final class RepeatAnswers {
   let study: CouplingStudy
   let search: SearchReport
   let map: [Diagram.Step]
-  /// Each effect that a run of the search has repeated, once for each run. Messages are left out, and so are the rows
-  /// of tables, which no step of the design writes.
+  /// Each effect that a run of the search has repeated, once for each run. Messages are left out.
   let repeats: [(effect: String, run: RunSpecification)]
 
   init(_ text: String, stateLimit: Int? = nil) throws {
@@ -27,15 +26,14 @@ final class RepeatAnswers {
     study = CouplingStudy(measuring: graph, options.run)
     search = try #require(Lab.check(loaded, options).search)
     map = Diagram(mapOf: graph).boxes.flatMap(\.steps)
-    let tables = graph.channels.filter { $0.kind == .table }.map(\.name)
     repeats = search.harms.flatMap { run in
-      run.harms.filter { $0.failure.code == .dup && !tables.contains($0.failure.subject) }.map {
-        ($0.failure.subject, run.run)
-      }
+      run.harms.filter { $0.failure.code == .dup }.map { ($0.failure.subject, run.run) }
     }
   }
 
   var servers: [NodeID] { graph.nodeIDs.filter { graph[$0].kind != .client } }
+
+  func isTable(_ name: String) -> Bool { graph.channels.contains { $0.kind == .table && $0.name == name } }
 
   /// True for a run of a single request, without a race.
   func isOneRequest(_ run: RunSpecification) -> Bool {

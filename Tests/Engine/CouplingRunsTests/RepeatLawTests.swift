@@ -58,7 +58,9 @@ import Testing
     return answers.repeats.grouped(by: \.effect).compactMap { runs in
       let steps = answers.steps(named: runs[0].effect)
       let isShown = steps.contains(where: repeats.isShown)
-      let isTold = isShown || !repeats.isComplete && steps.contains(where: repeats.isSuspected)
+      // No step of the design writes the rows of a table, so only a claim can name them.
+      let isClaimedTable = answers.isTable(runs[0].effect) && claims.contains { $0.allEffects.contains(runs[0].effect) }
+      let isTold = isShown || isClaimedTable || !repeats.isComplete && steps.contains(where: repeats.isSuspected)
       let hasWarning = claims.contains { $0.verdict != .safe || $0.isDoubtful }
       return isTold && hasWarning ? nil : "coupling misses \(runs[0].effect) under \(runs[0].run.faults.map(\.text))"
     }

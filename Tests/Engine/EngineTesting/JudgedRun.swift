@@ -22,7 +22,12 @@ package struct JudgedRun {
   }
 
   /// The codes of `M24.forecast`. Each use runs the search.
-  package var forecast: [AnomalyCode] { CouplingStudy.singleFaultCodes(of: design, RunOptions(logs: .ideal)) ?? [] }
+  package var forecast: [AnomalyCode] {
+    get throws {
+      let codes = CouplingStudy.singleFaultCodes(of: design, RunOptions(logs: .ideal))
+      return try #require(codes, "the search was cut short")
+    }
+  }
   package var outcome: [AnomalyCode] { report.outcome }
   package var violated: [String] { report.violated }
   package var findings: [String] { report.anomalies.map { "\($0.code.rawValue) \($0.subject) \($0.key)" } }

@@ -27,7 +27,7 @@ import Testing
     #expect(run.findings == ["DUP receipt guest-1"] && run.violated == ["once receipt"])
     #expect(run.paragraph.hasPrefix("`receipt` happened twice for guest-1, in steps that do not share a key"))
     #expect(run.report.trace.count { $0.detail == .repeated(2, isKeyForgotten: false) } == 1)
-    #expect(run.forecast.contains(.dup))
+    #expect(try run.forecast.contains(.dup))
   }
 
   @Test(arguments: [

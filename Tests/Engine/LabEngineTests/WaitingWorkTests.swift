@@ -45,7 +45,8 @@ import Testing
   @Test func `callers that hold every place of their callee are a deadlock`() throws {
     let run = try JudgedRun(Self.pool(), load: "2")
     #expect(run.findings == ["STUCK pool desk-1", "STUCK pool desk-2"])
-    #expect(run.violated == ["eventually summary"] && run.forecast.contains(.stuck))
+    #expect(run.violated == ["eventually summary"])
+    #expect(try run.forecast.contains(.stuck))
     #expect(
       run.paragraph.hasPrefix(
         "`pool` is stuck for desk-1 and desk-2: `desk` waits for `pool.batch`; `pool.batch` waits for `pool.item`, "
@@ -118,7 +119,8 @@ import Testing
     #expect(try JudgedRun(design).outcome == [])
     let run = try JudgedRun(design, "{drop: flow -> desk}")
     #expect(run.findings == ["STUCK flow desk-1"] && run.violated.contains("eventually payout"))
-    #expect(run.paragraph.contains("`flow` waits forever for the signal `approved`") && run.forecast.contains(.stuck))
+    #expect(run.paragraph.contains("`flow` waits forever for the signal `approved`"))
+    #expect(try run.forecast.contains(.stuck))
   }
 
   @Test(arguments: [("all", true), ("any", false)])

@@ -3,6 +3,7 @@ import DesignRules
 import Documents
 import LabEngine
 import LabTesting
+import Primitives
 import ProgressGraph
 import Results
 import Testing
@@ -48,9 +49,13 @@ import Testing
     return (advised.count, tested)
   }
 
-  @Test func `the advice of an entry removes that entry`() {
-    Law.check(Sweep.sample(library, small: 1) + ["naive-checkout.yaml"], minimumPercent: 25) { path in
-      guard let (loaded, report) = try broken(path) else { return .skipped("the design passes, or is large") }
+  @Test func `the advice of an entry removes that entry`() throws {
+    let paths = (Sweep.sample(library, small: 1) + ["naive-checkout.yaml"]).withoutRepeats
+    var designs: [String: (loaded: LoadedGraph, report: GraphReport)] = [:]
+    for path in paths { designs[path] = try broken(path) }
+    #expect(designs["naive-checkout.yaml"] != nil)
+    Law.check(designs.keys.sorted(), minimumPercent: 50) { path in
+      let (loaded, report) = try #require(designs[path])
       let counts = try checkEntries(of: loaded, report)
       if path == "naive-checkout.yaml" { #expect(counts.advised >= 3 && counts.tested > 0) }
       return counts.tested > 0 ? .checked : .skipped("no advice covers every fault")

@@ -68,18 +68,27 @@ import Testing
     #expect(price.lateEffects == ["order", "payments"] && price.tasks.contains { $0.request?.result == .parked })
   }
 
-  /// The mutants lack their first key, or acknowledge before their first consumer's work.
-  @Test func `the first remedy of a library design adds no harm`() {
+  /// Mutant 0 is the design itself, 1 lacks its first key, and 2 acknowledges before its first consumer's work. Nil if
+  /// the design has no such mutant.
+  private func mutant(_ number: Int, of path: String) throws -> LoadedGraph? {
+    let text = OddNames.withoutScenarios(try libraryText(path))
+    let texts = [
+      text, text.replacing(/((?:effect|write): \w+), key: \w+/, maxReplacements: 1) { $0.1 },
+      text.replacing("\n    trigger: ", with: "\n    ack: before\n    trigger: ", maxReplacements: 1),
+    ]
+    let loaded = load(texts[number])
+    let isValidChange = texts[number] != text && loaded.graph != nil
+    return number == 0 || isValidChange ? loaded : nil
+  }
+
+  @Test func `the first remedy of a library design adds no harm`() throws {
     let paths = (["drifted-shop/as-built.yaml"] + Sweep.sample(library, small: 1)).withoutRepeats
-    let cases = paths.flatMap { path in ([0] + Sweep.ifComplete(1, 2)).map { (path, $0) } }
-    Law.check(cases, minimumPercent: 15) { path, mutant in
-      let text = OddNames.withoutScenarios(try libraryText(path))
-      let texts = [
-        text, text.replacing(/((?:effect|write): \w+), key: \w+/, maxReplacements: 1) { $0.1 },
-        text.replacing("\n    trigger: ", with: "\n    ack: before\n    trigger: ", maxReplacements: 1),
-      ]
-      let loaded = load(texts[mutant])
-      guard mutant == 0 || texts[mutant] != text, let graph = loaded.graph else { return .skipped("no such mutant") }
+    let cases = try paths.flatMap { path in
+      try ([0] + Sweep.ifComplete(1, 2)).filter { try mutant($0, of: path) != nil }.map { (path, $0) }
+    }
+    Law.check(cases, minimumPercent: 15) { path, number in
+      let loaded = try #require(try mutant(number, of: path))
+      let graph = try #require(loaded.graph)
       guard graph.nodes.count < 15 else { return .skipped("15 nodes or more") }
       let found = plan(loaded, mostRuns: 4_000)
       guard let fix = found.fixes.first else {

@@ -26,7 +26,7 @@ import Tracing
     return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : Sweep.table(sample).map { $0 + ".yaml" }
   }()
 
-  @Test(arguments: Sweep.table(designs))
+  @Test(arguments: designs)
   func `the screen agrees with itself, and with a real crash`(name: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + name)))
     let graph = try #require(Lab.load(Array(text.utf8), file: name).graph)

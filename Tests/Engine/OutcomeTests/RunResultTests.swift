@@ -140,4 +140,10 @@ import Tracing
       """
     #expect(try run(design, under: "{crash: job, at: 5s, restart: \(outage)}").requests.map(\.result) == [result])
   }
+
+  @Test func `a request is not done if its callee ends at a fail`() throws {
+    let design = "nodes: {web: {kind: client, do: [{call: shop}]}, shop: {do: [{effect: hold}, {fail: declined}]}}"
+    let request = try #require(run(design).requests.first)
+    #expect(request.result == .partial && request.isDeclined)
+  }
 }

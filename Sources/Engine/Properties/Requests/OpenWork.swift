@@ -244,7 +244,10 @@ struct OpenWork {
   }
 
   private func endsAtFail(_ gap: Gap) -> Bool {
-    if case .work = gap.omitted { gap.work.map(hasRejected) ?? false } else { false }
+    guard case .work(let handler) = gap.omitted else { return false }
+    // The holder of called work is its caller.
+    return gap.work.map(hasRejected) == true
+      || handler != gap.handler && works.contains { ledger.works[$0].unit.handler == handler && hasRejected($0) }
   }
 
   /// A handler that leads to no effect and no row stands for work that the design does not describe.

@@ -146,4 +146,14 @@ import Tracing
     let request = try #require(run(design).requests.first)
     #expect(request.result == .partial && request.isDeclined)
   }
+
+  @Test func `a client that handles a terminal error was not told ok`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: flow, timeout: 20s, on_error: {failed: [{stop: skipped}]}}]}
+        flow: {engine: step_functions, retry: 1, do: [{effect: mail}]}
+      """
+    let request = try #require(run(design, under: "{poison: flow/mail}").requests.first)
+    #expect(request.result == .refused && request.told == .error)
+  }
 }

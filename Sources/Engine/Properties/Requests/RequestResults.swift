@@ -56,6 +56,11 @@ final class RequestResults {
       case .failed: .error
       case .timedOut, .unanswered: .nothing
       }
+    if told == .ok, let calls = root.work.map({ ledger.works[$0].calls }) {
+      // A client that handles a terminal error has still been told of it.
+      let isAnswered = calls.contains { ledger.calls[$0].outcome == .answered }
+      if !isAnswered, calls.contains(where: { ledger.calls[$0].hasFailed }) { told = .error }
+    }
     if !evidence.isOutside(entry), let work = root.work.map({ ledger.works[$0] }) {
       // A service hides the errors that it handles from its own caller.
       if work.hasAnswered || work.isFinished { told = .ok } else if work.lastAttemptFailed { told = .error }

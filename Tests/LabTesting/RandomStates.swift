@@ -6,10 +6,13 @@ public struct RandomStates {
   private var random: RandomWorkflow
   /// Whether the design is small enough to be explored with a crash at every point.
   private let isTiny: Bool
+  /// Whether each request has two jobs, as the items of an `each`.
+  private let hasItems: Bool
 
   /// Its one scenario, `random`, has no faults.
-  public static func text(seed: UInt64, isTiny: Bool = false) -> String {
-    var design = RandomStates(random: RandomWorkflow(generator: SeededGenerator(seed: seed)), isTiny: isTiny)
+  public static func text(seed: UInt64, isTiny: Bool = false, hasItems: Bool = false) -> String {
+    var design = RandomStates(
+      random: RandomWorkflow(generator: SeededGenerator(seed: seed)), isTiny: isTiny, hasItems: hasItems)
     return design.text()
   }
 
@@ -43,7 +46,8 @@ public struct RandomStates {
     let expectations =
       ["once: [mail]", "ends: {job: [done, cancelled]}"]
       + (implications.isEmpty ? [] : ["implies: [\(implications.joined(separator: ", "))]"])
-    let load = random.pick(["1", "{count: 2, every: 1ms}", "{count: 2, every: 1ms, same: [id]}"])
+    let load = random.pick(["1", "{count: 2, every: 1ms}", hasItems ? "1" : "{count: 2, every: 1ms, same: [id]}"])
+    if hasItems { requests = ["{each: 2, by: id, do: [\(requests.joined(separator: ", "))]}"] }
     let lines =
       ["rows: \(random.map(rows))", "nodes:", "  web: {kind: client, do: [\(requests.joined(separator: ", "))]}"]
       + ["  api: \(random.map(keys + ["handlers: \(random.map(handlers))"]))"] + nodes

@@ -25,8 +25,7 @@ import Testing
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       judged += 1
       if verdicts.hasRecovery { recovered += 1 }
-      let problems = verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts)
-      if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts), of: run)
       for expectation in verdicts.expectations {
         let kind = expectation.name.prefix { $0 != " " }
         if expectation.holds { held.insert(kind) }
@@ -54,14 +53,25 @@ import Testing
     Law.check(Sweep.designs(5_000, small: 150), minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed, design: RandomItems.text(seed: seed))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      let problems = verdicts.disagreements + verdicts.resultDisagreements
-      if !problems.isEmpty { Issue.record("seed \(seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
       results.formUnion(verdicts.requests.map(\.result))
       if verdicts.expectations.contains(where: \.isBroken) { broken += 1 } else { held += 1 }
       return .checked
     }
     #expect(results.isSuperset(of: [.done, .refused, .parked, .partial, .lost]))
     #expect(min(held, broken) * 5 >= held + broken, "\(held) held, \(broken) broken")
+  }
+
+  @Test func `both judges agree on what a consumer of dead letters has done`() {
+    var results: Set<RequestResult> = []
+    Law.check(Sweep.designs(1_000, small: 60), minimumPercent: 90) { seed in
+      let run = try RandomRun(seed: seed, design: RandomDeadLetters.text(seed: seed))
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
+      results.formUnion(verdicts.requests.map(\.result))
+      return .checked
+    }
+    #expect(results.isSuperset(of: [.done, .parked, .failed]))
   }
 
   @Test func `tolerating one effect changes no expectation about another`() {
@@ -109,6 +119,10 @@ import Testing
       return .checked
     }
     #expect(silenced.isSuperset(of: [.lost, .stuck, .partial, .saga, .dup, .diverge, .parked]))
+  }
+
+  private static func record(_ problems: [String], of run: RandomRun) {
+    if !problems.isEmpty { Issue.record("seed \(run.seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
   }
 
   private static func isOnEffects(_ expectation: Properties.Expectation) -> Bool {

@@ -7,6 +7,7 @@ extension ReferenceJudge {
   struct Gap {
     enum State {
       case superseded, skipped, handled, ignored, told, unanswered, compensated, parked, expired, gaveUp, stuck, lost
+      case forwarded
     }
 
     var state: State
@@ -93,7 +94,7 @@ extension ReferenceJudge {
     if !work.openAttempts.isEmpty { return gap(.stuck) }
     let isStored = work.records.contains { $0.value == .stored && !table.lostByLogs.contains($0.key) }
     if !handler.channels.isEmpty {
-      if work.records.values.contains(.parked) { return gap(isRejected(key) ? .skipped : .parked) }
+      if work.records.values.contains(.parked) { return gap(state(ofDeadLetter: key)) }
       return gap(hasExpired(key) ? .expired : isStored || work.records.isEmpty ? .stuck : .lost)
     }
     if isStored { return gap(.stuck) }

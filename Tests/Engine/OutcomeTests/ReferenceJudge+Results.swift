@@ -23,7 +23,7 @@ extension ReferenceJudge {
     if states.contains(.parked) { return .parked }
     if states.contains(.stuck) { return .waiting }
 
-    let isRecorded = !open.isEmpty && Set(states).isSubset(of: [.gaveUp, .handled, .compensated])
+    let isRecorded = !open.isEmpty && Set(states).isSubset(of: [.gaveUp, .handled, .forwarded, .compensated])
     let isHalfDone = shown.contains(.partial) || shown.contains(.saga)
     let ignoresRecords = (isRecorded || isUndone) && !isHalfDone
     let left = parts.flatMap { $0.remaining(root) }.filter { !isCarrier($0.step) && !(ignoresRecords && isRecord($0)) }
@@ -69,7 +69,7 @@ extension ReferenceJudge {
 
   /// Steps that handle a failure count once they have begun, whatever an expectation lists.
   private func isDue(_ step: StepID, _ root: UInt64) -> Bool {
-    !isInUndecidedTurn(step, root)
+    !isInUndecidedTurn(step, root) && !awaitsDeadLetter(step, root)
       && lineage(step).allSatisfy {
         design[$0].role == .forward || table[Key(root: root, handler: graph[$0].handler)].begun.contains($0)
       }
@@ -146,7 +146,11 @@ extension ReferenceJudge {
 
   /// What a fallback did, or a write, message or call that no expectation lists.
   private func isRecord(_ effect: AppliedEffect) -> Bool {
-    if design[effect.step].role != .forward { return true }
+    let entry = table.entries.first { $0.root == effect.unit.root }
+    let isOnUsualPath = graph.stepIDs.contains { step in
+      graph[step].verb.ownEffect == effect.name && entry.map { leads($0, to: step) } == true
+    }
+    if design[effect.step].role != .forward || !isOnUsualPath { return true }
     if case .effect = graph[effect.step].verb { return false }
     return !listed.contains(effect.name)
   }

@@ -78,7 +78,8 @@ struct ReferenceJudge {
     return roots.flatMap { root -> [Violation] in
       if happened(name, root) { return remains(name, root) ? [] : [Violation(reason: "undone", excuse: .compensated)] }
       guard isOwed(step, root), !isDoneBySibling(step, root) else { return [] }
-      let all = gaps(ofEffect: step, root)
+      let all = graph.stepIDs.filter { graph[$0].verb.ownEffect == name && isOwed($0, root) }
+        .flatMap { gaps(ofEffect: $0, root) }
       let isDoneInAnotherTurn = loop(above: step) != nil && parts.contains { $0.happened(name, root) }
       if isDoneInAnotherTurn, all.allSatisfy({ $0.state == .skipped }) { return [] }
       let isSkippedForRow = lineage(step).filter(isGuarded).contains { guarded in
@@ -123,6 +124,7 @@ struct ReferenceJudge {
       switch gap.state {
       case .superseded: .superseded
       case .parked: isRecovered ? nil : .parked
+      case .forwarded: .gaveUp
       case .expired: .expired
       case .compensated: .compensated
       case .stuck: longFaultExcuse(gap)
@@ -262,7 +264,7 @@ struct ReferenceJudge {
   /// Steps that handle a failure are owed once they have begun, or if the file lists them under `eventually`.
   func isOwed(_ step: StepID, _ root: UInt64) -> Bool {
     let listed = graph.expectations.impliesEventually ? [] : graph.expectations.eventually
-    if isInUndecidedTurn(step, root) { return false }
+    if isInUndecidedTurn(step, root) || awaitsDeadLetter(step, root) { return false }
     return design[step].role == .forward || listed.contains { $0 == graph[step].verb.ownEffect }
       || table[Key(root: root, handler: graph[step].handler)].begun.contains(step)
   }

@@ -6,11 +6,13 @@ import Testing
 /// Method: random designs with declared rows run under random faults. The product must break what the reference
 /// breaks without an excuse, and nothing in which the reference finds no violation.
 @Suite struct RowAgreementTests {
-  @Test func `both judges agree on the states of rows`() {
+  @Test(arguments: [false, true])
+  func `both judges agree on the states of rows`(hasItems: Bool) {
     var (held, broken, excused): (Set<Substring>, Set<Substring>, Int) = ([], [], 0)
     // It is rare that a record expires, as it does with seed 9206.
-    Law.check([9206] + Sweep.seeds(10_000), minimumPercent: 80) { seed in
-      let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed))
+    let seeds = [9206] + Sweep.designs(hasItems ? 2_000 : 10_000, small: 200)
+    Law.check(seeds, minimumPercent: 80, label: hasItems ? "with items" : nil) { seed in
+      let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed, hasItems: hasItems))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       // A row in a livelock has no final state.
       if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { return .skipped("a livelock") }

@@ -21,7 +21,9 @@ struct Verdicts {
   let requests: [RequestReport]
   /// The reference's, by expectation: those of the first rest, then those that are left after the recovery.
   private(set) var violations: Violations
-  private(set) var hasRecovery = false
+  /// The reference after the recovery, if there was one.
+  private var recovered: ReferenceJudge?
+  var hasRecovery: Bool { recovered != nil }
 
   /// Nil for a run that is too long.
   init?(_ run: RandomRun) {
@@ -43,15 +45,17 @@ struct Verdicts {
     let injected = run.plan.faults.filter { !execution.unstruck.contains($0) }
     let judgement = execution.judgement
     var first = ReferenceJudge(tables: trace.tables, faults: injected, sharedFields: run.plan.load.same)
-    first.codes = Dictionary(grouping: judgement.anomalies, by: \.root).mapValues { $0.map(\.code) }
+    first.codes = Self.codes(in: execution)
     requests = report.scenarios[0].requests
     (reference, expectations, anomalies) = (first, report.expectations, report.scenarios[0].anomalies)
     let names = report.expectations.map(\.name)
     violations = Self.violations(of: names, by: first, in: execution)
     // Either judge may ask for the recovery, so that each is also tested where only the other sees pending work.
-    hasRecovery =
+    let needsRecovery =
       judgement.needsRecovery || violations.values.joined().contains { $0.excuse == .parked || $0.excuse == .waiting }
-    guard hasRecovery else { return }
+    guard
+      needsRecovery || first.requests.contains(where: { first.graph.rows.isEmpty && first.result(of: $0) == .parked })
+    else { return }
     execution.recovery = Boxed(
       wrappedValue: RecoveryState(
         stage: .notBegun(isConfirmed: false), step: execution.simulator.steps, rest: execution.rest,
@@ -59,9 +63,16 @@ struct Verdicts {
     execution.recoveryMode = .always
     execution.beginRecovery()
     finish()
-    let last = ReferenceJudge(
+    var last = ReferenceJudge(
       tables: trace.tables, faults: injected, sharedFields: run.plan.load.same, first: first.table)
+    last.codes = Self.codes(in: execution)
+    recovered = last
     violations.merge(Self.violations(of: names, by: last, in: execution), uniquingKeysWith: +)
+  }
+
+  private static func codes(in run: Execution) -> [UInt64: [AnomalyCode]] {
+    let anomalies = run.judge.presentVerdict(settled: true, facts: run.facts, waits: nil).anomalies
+    return Dictionary(grouping: anomalies, by: \.root).mapValues { $0.map(\.code) }
   }
 
   private static func violations(of names: [String], by judge: ReferenceJudge, in run: Execution) -> Violations {
@@ -81,11 +92,17 @@ struct Verdicts {
     return violations
   }
 
-  /// A line if the judges disagree on the results of the requests, or on which of them were accepted.
+  /// A line if the judges disagree on a request: its result, its acceptance, or whether the recovery gets it done.
   var resultDisagreements: [String] {
-    func words(_ result: RequestResult, _ isAccepted: Bool) -> String { "\(result)\(isAccepted ? "" : " unaccepted")" }
-    let product = requests.flatMap { repeatElement(words($0.result, $0.isAccepted), count: $0.count) }.sorted()
-    let expected = reference.requests.map { words(reference.result(of: $0), reference.isAccepted($0)) }.sorted()
+    func words(_ result: RequestResult, isAccepted: Bool, second: RequestResult?) -> String {
+      result.rawValue + (isAccepted ? "" : " unaccepted") + (result == .parked && second == .done ? " then done" : "")
+    }
+    let product = requests.flatMap {
+      repeatElement(words($0.result, isAccepted: $0.isAccepted, second: $0.recovery?.result), count: $0.count)
+    }.sorted()
+    let expected = reference.requests.map {
+      words(reference.result(of: $0), isAccepted: reference.isAccepted($0), second: recovered?.result(of: $0))
+    }.sorted()
     guard product != expected else { return [] }
     let open = Set(
       reference.requests.flatMap(reference.openWork).map { "\($0.state) in \(reference.node($0.holder).name)" })

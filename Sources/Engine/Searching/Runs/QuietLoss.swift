@@ -10,6 +10,8 @@ enum QuietLoss {
       return request.isOwed && (request.result == .lost || request.result == .partial && request.circumstance == nil)
     }
     guard !lost.isEmpty, run.judgement.expectations.allSatisfy(\.holds), !graph.declares(.lost) else { return [] }
+    // A jump of a clock is no outage, but a far one ends a wait as a long outage does.
+    guard run.faults.allSatisfy({ $0.kind.addedDelay <= FaultCondition.longestShortFault }) else { return [] }
     let conditions = FaultCondition.all(of: run.faults.map(\.kind))
     let tolerances = graph.expectations.tolerate.filter { $0.applies(under: conditions) }
     return lost.filter { group in

@@ -1,3 +1,4 @@
+import LabTesting
 import Results
 import Testing
 
@@ -15,5 +16,10 @@ import Testing
       "do: [{call: pay, key: id, on_error: [{compute: log}]}]", rest: "expect: {\(expectations)}")
     let report = try ResultDesign(text).check()
     #expect(report.diagnostics.contains { $0.code == "HW908" && $0.severity == .warning } == warns)
+  }
+
+  @Test func `a far jump of a clock is no short fault`() throws {
+    let text = try #require(TextFile.read(Repository.path("Graphs/agent-swarm/supervisor.yaml")))
+    #expect(try !ResultDesign(text).check().diagnostics.contains { $0.code == "HW908" })
   }
 }

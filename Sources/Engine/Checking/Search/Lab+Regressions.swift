@@ -169,6 +169,8 @@ extension Lab {
       return recordFaults(loaded, RunRecipe(plan: plan), run, pace: pace)
     }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
+    // It takes the many requests of the load to fail, and trying to drop each of their actions takes minutes.
+    guard violation.load == nil else { return file }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
     return shrinker.shrink(file, pace: shrinking)
   }

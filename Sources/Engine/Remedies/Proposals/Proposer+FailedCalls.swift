@@ -25,7 +25,7 @@ extension Proposer {
   }
 
   func retries(after run: Diagnosis) -> [Proposal] {
-    failedCalls(in: run).flatMap { [retries(for: $0, $1, run), endlessRetries(at: $1)] }
+    failedCalls(in: run).flatMap { [unsharedRetries(for: $0, $1), retries(for: $0, $1, run), endlessRetries(at: $1)] }
   }
 
   /// At most 256: each proposal lists all upstream callers, and no search budget could try more.
@@ -68,6 +68,13 @@ extension Proposer {
     var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: id, .retry)
     retry.isLastResort = count == nil
     return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
+  }
+
+  /// More retries ride out no outage while the other requests use up the budget, or keep the breaker open.
+  private func unsharedRetries(for call: Call, _ id: StepID) -> Proposal {
+    guard !graph.expectations.ridesOut.isEmpty else { return [] }
+    let keys = (call.policy.budget == nil ? [] : ["retry_budget"]) + (call.policy.breaker == nil ? [] : ["breaker"])
+    return keys.map { set($0, "none", on: id, .retry) }
   }
 
   /// No number of retries outlasts every outage, but a durable node can wait.

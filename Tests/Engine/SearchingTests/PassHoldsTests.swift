@@ -68,10 +68,8 @@ import Testing
   @Test(arguments: Selector.allCases)
   func `a heuristic misses no kind of violation`(selector: Selector) throws {
     var omissions = Omissions()
-    // Few random designs have symmetric parts.
-    let minimum = selector == .section ? 20 : 10
-    Law.check(Sweep.designs(150, small: 5), minimumPercent: minimum, label: "\(selector)") { seed in
-      let (deployment, text) = try Self.design(seed: seed, isBranching: selector == .section && seed.isMultiple(of: 2))
+    Law.check(Sweep.designs(150, small: 5), minimumPercent: 20, label: "\(selector)") { seed in
+      let (deployment, text) = try Self.design(seed: seed, suiting: selector)
       var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
       reduced.run()
       let omitted = reduced.tally.omissions
@@ -120,9 +118,29 @@ import Testing
       """
   }
 
-  private static func design(seed: UInt64, isBranching: Bool = false) throws -> (Deployment, text: String) {
+  /// Adds equal consumers to a `RandomWorkflow`, which seldom has symmetric parts. They may share a mistake.
+  private static func addingTwins(to text: String, seed: UInt64) -> String {
+    var generator = SeededGenerator(seed: seed).fork(label: "twins")
+    let key = generator.next(below: 3) == 0 ? "" : ", key: id"
+    let ack = generator.next(below: 3) == 0 ? "before" : "after"
+    // Three of each class are representatives, so only a fourth is left out.
+    let names = (1...4).map { "twin\($0)" }
+    let twins = names.map { "  \($0): {trigger: news, ack: \(ack), do: [{effect: \($0)_note\(key)}]}\n" }
+    let client = "  web: {kind: client, do: ["
+    return (text.contains("\nchannels:\n") ? text : text + "channels:\n")
+      .replacing("\nchannels:\n", with: "\nchannels:\n  news: {kind: topic, dlq: true, redrive: ops}\n")
+      .replacing(client, with: twins.joined() + client + "{publish: news}, ")
+      .replacing("{once: [", with: "{once: [" + names.map { "\($0)_note, " }.joined())
+  }
+
+  private static func design(seed: UInt64, suiting selector: Selector? = nil) throws -> (Deployment, text: String) {
     let plain = seed % 10 == 9 ? RandomSystem.text(seed: seed) : RandomWorkflow.text(seed: seed)
-    let text = isBranching ? branching(seed: seed) : plain
+    let text =
+      switch selector {
+      case .section: seed.isMultiple(of: 2) ? branching(seed: seed) : plain
+      case .representatives: seed.isMultiple(of: 4) ? addingTwins(to: plain, seed: seed) : plain
+      case nil: plain
+      }
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
     return (Deployment(graph, logs: seed % 3 == 0 ? .replicated : .ideal), text)

@@ -46,7 +46,7 @@ import Testing
   @Test func `without a fault both find the same`() {
     var kinds: Set<Bool> = []
     Law.check(Sweep.designs(40, small: [0, 16]), minimumPercent: 15) { seed in
-      let text = RandomRows.text(seed: seed)
+      let text = RandomRows.text(seed: seed, isTiny: !seed.isMultiple(of: 2))
       let comparison = try Self.compare(text, faults: 0)
       #expect(comparison.explored.isSubset(of: comparison.raced), "seed \(seed)\n\(text)")
       kinds.insert(comparison.explored.isEmpty)
@@ -61,13 +61,14 @@ import Testing
     faults: Int
   ) {
     Law.check(Sweep.designs(50, small: 2), minimumPercent: 15, label: "\(faults) faults") { seed in
-      try Self.expectNothingMissed(in: RandomStates.text(seed: seed, isTiny: faults == 1), faults: faults)
+      let isTiny = faults == 1 || !seed.isMultiple(of: 2)
+      return try Self.expectNothingMissed(in: RandomStates.text(seed: seed, isTiny: isTiny), faults: faults)
     }
   }
 
   /// The search also tries faults other than a crash, so it may find more.
   @Test func `with a crash the search finds all that the interleavings show`() {
-    Law.check(Sweep.designs(10, small: [4]), minimumPercent: 15) { seed in
+    Law.check(Sweep.designs(10, small: [4, 7]), minimumPercent: 15) { seed in
       try Self.expectNothingMissed(in: RandomRows.text(seed: seed, isTiny: true), faults: 1)
     }
   }

@@ -61,7 +61,7 @@ import Testing
   private struct InvalidFault: Error {}
 
   @Test func `a poison at any step of a random design ends alike`() {
-    Law.check(Sweep.designs(40, small: 3), minimumPercent: 20) { seed in
+    Law.check(Sweep.designs(40, small: [2, 4]), minimumPercent: 20) { seed in
       let text = RandomConsumers.text(seed: seed)
       let deployment = Deployment(try #require(load(text).graph), logs: seed % 2 == 0 ? .replicated : .ideal)
       let menu = FaultMenu(deployment)

@@ -56,7 +56,8 @@ import Testing
     var withCommits = 0
     var withElections = 0
     var withReads = 0
-    Law.check(Sweep.seeds(100, from: 1, small: 10), minimumPercent: 100) { seed in
+    let seeds = Sweep.seeds(100, from: 1, small: 10)
+    Law.check(seeds, minimumPercent: 100) { seed in
       let group = Self.run(seed: seed, RaftGroup.machines(servers: seed % 4 == 0 ? 5 : 3))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
@@ -65,7 +66,7 @@ import Testing
       return .checked
     }
     // *Sometimes* checks: a machine that never did anything would break nothing either.
-    #expect(withCommits >= Sweep.count(76) && withElections >= Sweep.count(51) && withReads >= Sweep.count(26))
+    #expect(withCommits > seeds.count * 3 / 4 && withElections > seeds.count / 2 && withReads > seeds.count / 4)
   }
 
   @Test(
@@ -79,13 +80,14 @@ import Testing
       ], small: 3))
   func `settings that weaken nothing break nothing`(knobs: [(String, String)]) {
     var withCommits = 0
-    Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
+    let seeds = Sweep.seeds(30, from: 1, small: 3)
+    Law.check(seeds, minimumPercent: 100, label: "\(knobs)") { seed in
       let group = Self.run(seed: seed, RaftGroup.machines(knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
       return .checked
     }
-    #expect(withCommits >= Sweep.count(30) * 7 / 10)
+    #expect(withCommits >= seeds.count * 7 / 10)
   }
 
   @Test(
@@ -96,14 +98,16 @@ import Testing
       ] as [[(String, String)]], small: 2))
   func `members that change break nothing`(knobs: [(String, String)]) {
     var withChanges = 0
-    Law.check(Sweep.seeds(30, from: 1, small: 3), minimumPercent: 100, label: "\(knobs)") { seed in
+    // Seed 6 commits a change with each of these settings.
+    let seeds = Sweep.seeds(30, small: [5, 6, 7])
+    Law.check(seeds, minimumPercent: 100, label: "\(knobs)") { seed in
       let group = Self.run(
         seed: seed, changesMembers: true, RaftGroup.machines(servers: 3, spares: 2, knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.judge.laws.committed.membershipIndex > 0 { withChanges += 1 }
       return .checked
     }
-    #expect(withChanges >= Sweep.count(30) / 5)
+    #expect(withChanges >= max(1, seeds.count / 5))
   }
 
   @Test func `the same seed gives the same run`() {

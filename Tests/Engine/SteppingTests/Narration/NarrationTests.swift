@@ -17,7 +17,8 @@ import Testing
         #"(\d|\b[A-G]) and (\w\d|broker|[A-G]\b|\d more)|\d of \d|\d (entr|uncom|unused|member|working|bookie)|a majority has s|on a majority|every member"#
     )
     let claims = SentenceClaim.all[kind] ?? []
-    Law.check(Sweep.seeds(200, from: 1, small: 4).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
+    // The named seeds have such a sentence in every protocol.
+    Law.check(Sweep.seeds(200, small: [2, 5]).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
       let report = try Self.order(kind, seed: seed).carryOut(crew: OneByOne()) { _ in true }
       let graph = try #require(try Lab.load(BenchRecipe(replaying: report), file: "log").graph)
       let session = LabSession(graph, .calm(of: graph), RunOptions())

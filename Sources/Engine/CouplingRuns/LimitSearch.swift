@@ -106,6 +106,7 @@ struct LimitSearch {
     for moment in traffic.moments(at: first.place) where length > .zero {
       let use = Use(
         place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment.load)
+      if trial(use, for: length)?.isHarmless == true { continue }
       guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound != .steps else { break }
       guard found.bound == .result else { continue }
       length = found.length.lessATenth

@@ -23,11 +23,12 @@ final class OutageTraffic {
   /// Those whose accepted work is done without a fault, each with its `WorkResults.uses`.
   private var loads: [(load: Load, uses: [Edge.End: [SimInstant]])] = []
   private var overloads: [Load] = []
+  private var shortenedLoads: [Load] = []
   private var cutLoads: [Load] = []
   private var stepsLeft = 5_000_000
 
   private static let mostStepsOfRun = 1_000_000
-  private static let mostRequests = 1_000
+  private static let mostRequests = 4_000
   private static let mostUses = 4
 
   init(in graph: Graph, runs: JudgedRuns) {
@@ -39,6 +40,7 @@ final class OutageTraffic {
     let enough = Self.mostRequests + (bounds.max() ?? 0)
     // The search has the races of two requests.
     let stated = graph.scenarios.map(\.load).filter { $0.count > (hasSharedLimits ? 1 : 2) }
+    shortenedLoads = stated.filter { $0.shortened(toAbout: enough) != $0 }.withoutRepeats
     for load in stated.map({ $0.shortened(toAbout: enough) }).withoutRepeats { add(load) }
   }
 
@@ -87,10 +89,11 @@ final class OutageTraffic {
       let advice = "add a scenario with a `load` that gets there"
       gaps.append("outages with many requests, which share \(enumerated(unloaded, limit: 3)) (\(advice))")
     }
-    if hasSharedLimits, let longest = loads.map(\.load).max(by: { $0.end < $1.end }),
-      longest.end - .start < graph.expectations.ridesOut.map(\.length).max() ?? .forever
-    {
-      gaps.append("outages with more requests than the load `\(longest.written)`")
+    gaps += shortenedLoads.map { "outages under the whole load `\($0.written)`, which was shortened" }
+    let longest = graph.expectations.ridesOut.map(\.length).max() ?? .forever
+    let brief = loads.map(\.load).filter { $0.end - .start < longest }.map { "`\($0.written)`" }.withoutRepeats
+    if hasSharedLimits, !brief.isEmpty {
+      gaps.append("outages with traffic that goes on after the load \(enumerated(brief, limit: 3))")
     }
     return gaps
   }

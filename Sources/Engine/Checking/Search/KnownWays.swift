@@ -83,7 +83,8 @@ extension ViolationReport {
   /// Makes another of its runs the one that reports show. That run has yet to be traced.
   package mutating func show(_ witness: WayWitness) {
     let run = witness.run
-    guard faults != run.faults || choices != run.choices || same != run.same || starts != run.starts else { return }
+    guard faults != run.faults || load != run.load || choices != run.choices || same != run.same || starts != run.starts
+    else { return }
     faults = run.faults
     choices = run.choices
     load = run.load

@@ -39,7 +39,8 @@ extension StudiedOutages {
   func violations(besides searched: [ViolationReport]) -> [ViolationReport] {
     SearchSummary.best(of: found).filter { violation in
       !searched.contains { known in
-        violation.isSameFailure(as: known) || known.code == violation.code && known.alike.contains(violation.subject)
+        let isTwin = known.code == violation.code && known.alike.contains(violation.subject)
+        return violation.isSameFailure(as: known) || isTwin && !violation.breaksRidesOut
       }
     }.map { violation in
       var marked = violation

@@ -16,6 +16,9 @@ struct VerdictLine {
     self.init(of: part, subject: graph.file, [graph.expectationWords].compactMap(\.self) + reservations)
     if graph.isOpen, part.isComplete { details.append(graph.search?.rounds.stop?.verdictWords ?? "cut short") }
     if part.verdict == .pass, let weakest = graph.limits?.weakestWords { details.append(weakest) }
+    if part.verdict == .pass, graph.search?.outageGaps?.isEmpty == false {
+      details.append("outages only partly checked")
+    }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
   }
 

@@ -59,4 +59,16 @@ import Testing
     let parts = (1...3).map { Lab.part(of: loaded, options, Share($0, of: 3, design: 1)) }
     #expect(Lab.join(parts, of: loaded, options).search?.violations == Lab.check(loaded, options).search?.violations)
   }
+
+  @Test func `a load that is shortened is named`() throws {
+    let design = try ResultDesign(
+      """
+      nodes:
+        web: {kind: client, do: [{call: pay}]}
+        pay: {concurrency: 10, do: [{effect: charge, key: id}]}
+      expect: {rides_out: {pay: 5m}}
+      scenarios: {usual: {load: 15/s for 5m}}
+      """)
+    #expect(design.check().search?.outageGaps?.contains { $0.contains("`15/s for 5m`, which was shortened") } == true)
+  }
 }

@@ -10,13 +10,15 @@ package struct OutageStudy {
   package private(set) var limits = OutageLimits()
   private let runs: JudgedRuns
   private let traffic: OutageTraffic
+  private let emptyPromises: [String]
 
   /// Has only the runs that violate an expectation.
   package var tally: SearchTally { runs.tally }
   /// As `SearchReport.outageGaps`.
   package var gaps: [String] {
-    guard runs.deployment.graph.limitingJitters.contains(.full) else { return traffic.gaps }
-    return traffic.gaps + ["outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait"]
+    let known = emptyPromises + traffic.gaps
+    guard runs.deployment.graph.limitingJitters.contains(.full) else { return known }
+    return known + ["outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait"]
   }
 
   package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
@@ -24,6 +26,7 @@ package struct OutageStudy {
     let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
     runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
     traffic = OutageTraffic(in: graph, runs: runs)
+    emptyPromises = experiments?.emptyPromises ?? []
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
     traffic.rideOut(at: places)

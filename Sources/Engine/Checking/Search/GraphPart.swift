@@ -50,8 +50,6 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var incidents: [FoundRun<Incident>] = []
   var risks: [FoundRisk] = []
   var harms: [RunHarms] = []
-  /// As `SearchTally.hasOwedWork`; nil for a search by sections.
-  var hasOwedWork: Bool?
   /// The warnings for `SearchTally.quietLosses`.
   var quietLosses: [FoundRun<Diagnostic>]?
   /// Only in the slice of the program that has the rest, and only if its search was not cut short.

@@ -20,17 +20,10 @@ extension SearchSummary {
       return isStopped ? .stop : .goOn
     }
     slice.outages = StudiedOutages(limits: study.limits, gaps: study.gaps, found: found(in: study.tally, joinedBy: nil))
-    if study.tally.hasOwedWork { slice.hasOwedWork = true }
     guard isStopped else { return }
     slice.isComplete = false
     slice.rounds.leave(.longFaults, because: .limit)
     slice.omissions.add(.bound)
-  }
-
-  /// The search poisons every step, so any work that follows the acceptance of its request is left undone in some run.
-  func emptyPromise(in slices: [SearchSlice]) -> [String] {
-    guard !graph.expectations.ridesOut.isEmpty, slices.allSatisfy({ $0.hasOwedWork == false }) else { return [] }
-    return ["`rides_out` asks nothing here, since no work is accepted before it is done"]
   }
 }
 

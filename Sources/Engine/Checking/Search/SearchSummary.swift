@@ -29,7 +29,7 @@ struct SearchSummary {
       found: found(in: result.tally, joinedBy: result.symmetry) + evidence(result.tally.byReader)
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
-      risks: risks(in: result.tally), harms: result.tally.harms(in: graph), hasOwedWork: result.tally.hasOwedWork,
+      risks: risks(in: result.tally), harms: result.tally.harms(in: graph),
       quietLosses: quietLosses(in: result.tally))
   }
 
@@ -106,7 +106,7 @@ struct SearchSummary {
     let names = Expectation.names(in: graph)
     let outages = slices.compactMap(\.outages).first
     summary.limits = outages?.limits
-    summary.outageGaps = outages.map { (summary.isComplete ? emptyPromise(in: slices) : []) + $0.gaps }
+    summary.outageGaps = outages?.gaps
     var best = Self.best(of: slices.flatMap(\.found))
     best += outages?.violations(besides: best) ?? []
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))

@@ -193,8 +193,6 @@ package struct SearchTally: Sendable {
   package private(set) var observed: [AnomalyCode: Int] = [:]
   /// What some run came to of what some run has to.
   package private(set) var reached: Set<Sometimes> = []
-  /// True if some run ended with accepted work that was not done.
-  package private(set) var hasOwedWork = false
   /// Distinct states of the cluster in which faults struck and runs ended.
   private(set) var states: Set<UInt64> = []
   /// The same in the order in which they came, for merging.
@@ -313,7 +311,6 @@ package struct SearchTally: Sendable {
       observed[code, default: 0] += 1
     }
     reached.formUnion(judgement.reached)
-    hasOwedWork = hasOwedWork || judgement.requests.contains { $0.outcome.isOwed }
   }
 
   /// Every thing that violates an expectation, once.
@@ -365,7 +362,6 @@ package struct SearchTally: Sendable {
       if let count = other.observed[code] { observed[code, default: 0] += count }
     }
     reached.formUnion(other.reached)
-    hasOwedWork = hasOwedWork || other.hasOwedWork
     for state in other.stateList { note(state: state) }
     for finding in other.found { keep(finding.sharing(same)) }
     for finding in other.byReader { keepForReader(finding.sharing(same)) }

@@ -113,4 +113,22 @@ import Testing
       """)
     #expect(design.check().search?.outageGaps?.contains { $0.contains("asks nothing") } == asksNothing)
   }
+
+  @Test(arguments: [
+    ("{call: pay, key: id}, {send: mails}", "pay", true), ("{call: pay, key: id}, {send: mails}", "mailer", false),
+    ("{reply: accepted}, {call: pay, key: id}, {send: mails}", "pay", false),
+    ("{call: pay, key: id, on_error: ignore}, {send: mails}", "pay", false),
+  ])
+  func `it asks nothing of a node that is done before acceptance`(steps: String, node: String, isEmpty: Bool) throws {
+    let design = try ResultDesign(
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id}]}
+        shop: {do: [\(steps)]}
+        pay: {do: [{effect: charge, key: id}]}
+        mailer: {trigger: mails, do: [{effect: mail, key: id}]}
+      expect: {rides_out: {\(node): 1h}}
+      """)
+    #expect(design.check().search?.outageGaps?.contains { $0.contains("asks nothing") } == isEmpty)
+  }
 }

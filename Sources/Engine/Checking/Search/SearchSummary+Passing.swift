@@ -53,7 +53,8 @@ extension SearchSummary {
     return tally.quietLosses.entries.compactMap { holder, found, standing in
       guard let node = holder.map({ graph[$0].node }) ?? graph.workflow.start else { return nil }
       let faults = found.run(in: graph).faults.withoutHolds.texts.joined()
-      let effect = found.value.missing.first.map { "`\(graph[$0])`" } ?? "the work"
+      let effects = found.value.missing.filter { name in !graph.rows.contains { $0.name == name } }
+      let effect = effects.first.map { "`\(graph[$0])`" } ?? "the work"
       // Baselines identify a warning by its message, so only the hint names the run.
       let warning = Diagnostic(
         code: "HW908", severity: .warning,

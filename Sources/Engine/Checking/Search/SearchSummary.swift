@@ -131,7 +131,10 @@ struct SearchSummary {
       return count == 0 ? nil : ObservedAnomaly(code: code, count: count)
     }
     report.search = summary
-    report.diagnostics += FoundRun.mildest(of: slices.flatMap { $0.quietLosses ?? [] })
+    let losses = slices.flatMap { $0.quietLosses ?? [] }.filter { loss in
+      !summary.violations.contains { $0.code == .lost && $0.subject == loss.key && !$0.isDeclared }
+    }
+    report.diagnostics += FoundRun.mildest(of: losses)
     var coverage = slices[0].coverage
     for slice in slices.dropFirst() { coverage.merge(slice.coverage) }
     report.coverage = coverage.report(graph)

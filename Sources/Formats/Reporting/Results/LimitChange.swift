@@ -18,8 +18,14 @@ struct LimitChange {
   var isShorter: Bool { new.isBelow(old) }
 
   var words: String {
-    "\(clipped(new.place)) down: rides out \(new.lengthWords) instead of \(old.lengthWords)"
+    "\(clipped(new.place)) down: rides out \(length(of: new)) instead of \(length(of: old))"
       + (new.bound == .result ? ", then \(new.request.headline)" : "")
+  }
+
+  /// A limit also changes when a scenario gains or loses its load.
+  private func length(of limit: OutageLimit) -> String {
+    guard old.run.load != new.run.load else { return limit.lengthWords }
+    return limit.lengthWords + (limit.run.load.map { " under `\($0)`" } ?? " for one request")
   }
 }
 

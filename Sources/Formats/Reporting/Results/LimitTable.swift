@@ -85,9 +85,11 @@ package struct LimitTable {
     let names = max(heading.count, min(widest(rows.map(\.places)) + 2, text.style.width / 3)) + 2
     let lengths = widest(rows.flatMap(\.lengths) + ["rides out"]) + 2
     let rest = text.style.width - names - lengths
+    let isUnlucky = rows.flatMap(\.run.faults).flatMap(\.entries).contains { $0.key == "jitter" }
     let isNarrow = rest < 36 || rows.isEmpty
     text.line(
-      cells: isNarrow ? [heading] : [heading, "rides out", "after that (with unlucky backoffs)"],
+      cells: isNarrow
+        ? [heading] : [heading, "rides out", "after that" + (isUnlucky ? " (with unlucky backoffs)" : "")],
       padded: [names, lengths, 0], .strong)
     for row in rows {
       let options = row.run.options(seed: seed).joined(separator: " ")

@@ -156,4 +156,21 @@ import Tracing
     let request = try #require(run(design, under: "{poison: flow/mail}").requests.first)
     #expect(request.result == .refused && request.told == .error)
   }
+
+  @Test(arguments: [
+    "all: {trigger: news, do: [{call: a}, {call: b}]}",
+    "eu: {trigger: news, do: [{call: a}]}\n  us: {trigger: news, do: [{call: b}]}",
+    "all: {trigger: news, do: [{call: a}, {call: b}]}\n  desk: {trigger: news.dlq, do: [{call: a}, {effect: page}]}",
+  ])
+  func `a write to one store does not stand for that to another`(consumers: String) throws {
+    let design = """
+      channels: {news: {kind: topic, max_deliveries: 2, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{publish: news}]}
+        a: {do: [{write: price, key: id}]}
+        b: {do: [{write: price, key: id}]}
+        \(consumers)
+      """
+    #expect(try run(design, under: "{down: b, at: 0s, for: 1h}").requests.map(\.result) == [.parked])
+  }
 }

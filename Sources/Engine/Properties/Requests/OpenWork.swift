@@ -223,7 +223,9 @@ struct OpenWork {
     if let holder = gap.work.map({ ledger.works[$0] }), holder.isFinished || evidence.isUnfinishedRun(holder) {
       return false
     }
-    guard case .work(let handler) = gap.omitted else { return gap.effects.elements.allSatisfy(row.applied.contains) }
+    // Another step's effect of the same name does not make up for this one.
+    guard gap.effects.isEmpty else { return false }
+    guard case .work(let handler) = gap.omitted else { return true }
     let steps = catalogue.index.forwardSteps(of: handler)
     let unfinished = works.filter { ledger.works[$0].unit.handler == handler && !ledger.works[$0].isFinished }
     guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }

@@ -55,6 +55,9 @@ extension WorkJudge {
 private struct ParkedRecord {
   private let evidence: Evidence
   private let root: UInt64
+  private let handler: HandlerID
+  private let record: StoredRecord
+  private let summaries: WorkSummaries
   private let item: ItemPath
   private let event: NameID?
   private let progress: WorkSummary
@@ -67,6 +70,9 @@ private struct ParkedRecord {
 
   init(_ record: StoredRecord, of handler: HandlerID, _ summaries: WorkSummaries, _ evidence: Evidence) {
     self.evidence = evidence
+    self.handler = handler
+    self.record = record
+    self.summaries = summaries
     root = record.root
     item = summaries.origin(of: record)?.items ?? .none
     event = summaries.event(of: record)
@@ -138,6 +144,11 @@ private struct ParkedRecord {
   private func lacksCopy(of name: NameID, after others: WorkSummary) -> Bool {
     guard !others.promised.contains(name) else { return false }
     if progress.owedToItems.contains(name) || others.owedToItems.contains(name) { return true }
+    if let steps = catalogue.requests.sameNamed[name] {
+      let handlers = catalogue.index.handlers(below: [handler.index], in: catalogue.requests.certainFlow)
+      let places = steps.count { handlers.contains(graph[$0].handler) }
+      if places > 1, evidence.effects(named: name, for: root).count < places { return true }
+    }
     let isRedone = others.applied.contains(name) || others.recognised.contains(name) || others.skipped.contains(name)
     return catalogue.copied.contains(name) && progress.interrupted.contains(name) && !isRedone
   }

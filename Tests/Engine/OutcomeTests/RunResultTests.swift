@@ -173,4 +173,21 @@ import Tracing
       """
     #expect(try run(design, under: "{down: b, at: 0s, for: 1h}").requests.map(\.result) == [.parked])
   }
+
+  @Test(arguments: [("{call: inviter}", true), ("{send: invites}", false)])
+  func `only a compensation of related work takes a dead letter over`(step: String, isTakeover: Bool) throws {
+    let design = """
+      channels: {jobs: {kind: queue, max_deliveries: 2, dlq: true, redrive: ops}, invites: queue}
+      nodes:
+        web: {kind: client, do: [\(step), {send: jobs}]}
+        relay: {trigger: invites, do: [{call: inviter}]}
+        inviter: {do: [{effect: invite, key: id}]}
+        worker: {trigger: jobs, do: [{effect: report, key: id}]}
+        alarm: {trigger: jobs.dlq, do: [{effect: notice, key: id}]}
+      workflow: {start: web}
+      expect: {eventually: [report], compensated_by: {invite: notice}}
+      """
+    let run = try run(design, under: "{poison: worker/report}")
+    #expect(run.requests.contains { $0.result == .parked } == !isTakeover)
+  }
 }

@@ -102,11 +102,17 @@ private struct ParkedRecord {
   }
 
   private func isGivenUp(by others: WorkSummary) -> Bool {
-    let compensations = graph.expectations.compensatedBy.map(\.undoneBy)
-    let alternatives = graph.expectations.exclusive.filter { $0.contains(where: owed.contains) }.joined()
-    return (compensations + alternatives).contains { name in
+    func isDone(_ name: NameID) -> Bool {
       !owed.contains(name) && (others.applied.contains(name) || others.recognised.contains(name))
     }
+    let alternatives = graph.expectations.exclusive.filter { $0.contains(where: owed.contains) }.joined()
+    return alternatives.contains(where: isDone)
+      || graph.expectations.compensatedBy.contains { isDone($0.undoneBy) && belongsWithWork($0.effect) }
+  }
+
+  private func belongsWithWork(_ effect: NameID) -> Bool {
+    let isInGroup = graph.expectations.allOrNone.contains { $0.contains(effect) && $0.contains(where: owed.contains) }
+    return owed.contains(effect) || isInGroup || summaries.isApplied(effect, above: record)
   }
 
   private func closesRow(_ transition: StepID) -> Bool {

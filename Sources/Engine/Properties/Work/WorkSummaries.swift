@@ -81,6 +81,17 @@ struct WorkSummaries {
     return summary
   }
 
+  /// True if work that led to the record has applied the effect, itself or through its calls.
+  func isApplied(_ name: NameID, above record: StoredRecord) -> Bool {
+    var sender = origin(of: record)?.work
+    for _ in ledger.works.indices {
+      guard let top = sender.flatMap({ Array(evidence.callers(of: $0)).last }) else { break }
+      if evidence.effects(below: top).contains(where: { evidence.isNamed(name, $0) }) { return true }
+      sender = ledger.storedRecord(of: ledger.works[top].unit.trigger).flatMap { origin(of: ledger.stored[$0])?.work }
+    }
+    return false
+  }
+
   func origin(of record: StoredRecord) -> StoredRecord.Origin? {
     copies[SIMD2(record.root, record.path)]?.first { $0.origin != nil }?.origin
   }

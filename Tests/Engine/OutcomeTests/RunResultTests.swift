@@ -98,7 +98,11 @@ import Tracing
       channels: {orders: queue}
       nodes:
         web: {kind: client, do: [{send: orders}, {wait: 10s}, {call: shop}]}
-        shop: {do: [{write: order, from: [\(from.0)], to: cancelled, else: [{stop: late}]}, {effect: refund, key: id}]}
+        shop:
+          do:
+            - {compute: validate}
+            - {write: order, from: [\(from.0)], to: cancelled, else: [{stop: late}]}
+            - {effect: refund, key: id}
         depot: {trigger: orders, do: [{write: order, to: shipped}, {effect: parcel, key: id}]}
       expect: {ends: {order: [cancelled, shipped]}}
       """

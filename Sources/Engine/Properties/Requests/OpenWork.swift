@@ -106,9 +106,11 @@ struct OpenWork {
 
   /// True for a failed call that other work has overtaken: the row has ended, and its first step would only stop.
   private func isTooLate(_ handler: HandlerID, at gap: Gap) -> Bool {
-    guard gap.state == .told || gap.state == .unanswered, let first = graph[handler].steps.first,
+    func isCompute(_ step: StepID) -> Bool { if case .compute = graph[step].verb { true } else { false } }
+    guard gap.state == .told || gap.state == .unanswered,
+      let first = graph[handler].steps.first(where: { !isCompute($0) }),
       let access = graph[first].row, let declared = access.declared,
-      access.otherwise?.first.map({ graph[$0].verb.isStop }) == true,
+      access.otherwise?.first(where: { !isCompute($0) }).map({ graph[$0].verb.isStop }) == true,
       let last = evidence.history(of: declared, under: row.root)?.last, let write = last.writer?.step
     else { return false }
     let writer = graph[write].handler

@@ -108,7 +108,7 @@ import Testing
     #expect(report.contains("nothing finishes partial work: the caller `fan-app` must follow up"))
     #expect(
       report.contains(
-        /mails any outage beyond \w+: done[^:]+: team backlog: 4d `[^`]+` must clear a dead letter of `tickets`/))
+        /mails any outage beyond \w+: done[^:]+: team backlog: 4d `[^`]+` must delete a dead letter of `tickets`/))
   }
 
   @Test func `coupling has the limits of check`() throws {

@@ -45,7 +45,7 @@ extension RequestReport {
     }
   }
 
-  fileprivate var cleanUp: String { "\(person) must clear a dead letter of \(queue ?? worker)" }
+  fileprivate var cleanUp: String { "\(person) must delete a dead letter of \(queue ?? worker)" }
 
   /// Where parked or waiting work is, and who has to act.
   var task: String {

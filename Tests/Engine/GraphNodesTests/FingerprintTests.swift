@@ -202,7 +202,7 @@ import Testing
         "signals, read",
         changed {
           _ = $0.signals.insert(Self.signal())
-          _ = $0.signals.take(NameID(1), root: 1, in: deployment)
+          _ = $0.signals.take(NameID(1), for: Lineage(root: 1), in: deployment)
         }
       ),
       ("signals, on their way", changed { $0.signals.record(Self.signal(), for: .unit(1)) }),

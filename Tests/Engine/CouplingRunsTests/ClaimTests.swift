@@ -21,7 +21,11 @@ import Tracing
 
   @Test func `no claim about the library contradicts its run`() {
     #expect(Library.names.count > 100)
-    Law.check(Sweep.sample(Library.names), minimumPercent: 90) { try checkClaims(Library.text($0)) }
+    Law.check(Library.measuredSample, minimumPercent: 90) { try checkClaims(Library.text($0)) }
+  }
+
+  @Test(arguments: Library.estimated) func `a design that the laws leave out has only estimates`(name: String) throws {
+    #expect(try checkClaims(Library.text(name)) != .checked)
   }
 
   @Test func `the formula of the blast radius agrees with the outages`() {

@@ -29,12 +29,22 @@ extension GraphAssembly {
       findings.warning(
         .unclearField, at: item, "a field is needed here, so `\(text)` is read as the name of one",
         hint: "name a field of the request, such as `order_id`")
-    case .expression:
-      findings.warning(
-        .unclearField, at: item, "`\(shortened(text))` is read as one field, which is the same in every attempt",
-        hint: "if that is right, give it a plain name; if a retry computes another value, write `uuid`")
+    case .expression: warnAboutStableReading(of: text, at: item)
     }
     return field
+  }
+
+  /// The `key` of a step whose receiver may deduplicate by it.
+  mutating func idempotencyKey(of step: Item) -> NameID? {
+    guard let item = step["key"] else { return nil }
+    if let text = item.text, FieldSpelling.isDoubtfulKey(text) { warnAboutStableReading(of: text, at: item) }
+    return optionalField(item)
+  }
+
+  private mutating func warnAboutStableReading(of text: String, at item: Item) {
+    findings.warning(
+      .unclearField, at: item, "`\(shortened(text))` is read as one field, which is the same in every attempt",
+      hint: "if that is right, name it like `order_id`; if a retry has another value, write `uuid`; for no key, `none`")
   }
 
   /// The field of a lock. A lock on a value that each attempt makes anew excludes nobody.
@@ -47,8 +57,9 @@ extension GraphAssembly {
   }
 
   /// A version that each attempt makes anew is always the latest, so the write is as repeatable as with such a key.
+  /// The written key then only names the row. Kept without the version, it would deduplicate.
   mutating func write(_ effect: NameID, _ step: Item) -> Verb {
-    let key = optionalField(step["key"])
+    let key = idempotencyKey(of: step)
     let version = optionalField(step["version"])
     guard !readsFieldsLiterally, let version, graph.isFresh(version) else {
       return .write(effect: effect, key: key, version: version)

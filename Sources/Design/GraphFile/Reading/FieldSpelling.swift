@@ -24,7 +24,21 @@ package enum FieldSpelling: Equatable {
 
   package static func meansNone(_ text: String) -> Bool { Spelling.word(text, among: wordsForNone) != nil }
 
-  private static let wordsForNone = Spelling.falseWords + ["none", "null", "nil", "nothing", "nobody", "no one", "n/a"]
+  private static let wordsForNone =
+    Spelling.falseWords + [
+      "none", "null", "nil", "nothing", "nobody", "no one", "n/a", "undefined", "no key", "no_key", "-",
+    ]
+
+  /// True for a name that may be a field of the request, but as a key often means a new value or none.
+  static func isDoubtfulKey(_ text: String) -> Bool {
+    FieldSpelling(text) == .field && (doubtfulKeys.contains(folded(text)) || folded(text).hasSuffix(".attempt"))
+  }
+
+  private static let doubtfulKeys =
+    Spelling.trueWords + [
+      "missing", "new", "fresh", "generated", "auto", "randomid", "guid", "ulid", "nanoid", "timestamp",
+      "attemptnumber", "retrycount",
+    ]
 
   // MARK: Terms
 
@@ -36,18 +50,28 @@ package enum FieldSpelling: Equatable {
 
     var isGenerator: Bool {
       guard let name = path.last else { return false }
-      let receiver = path.dropLast().last
-      // Temporal's `workflow.uuid4()` and `workflow.now()` return the same value in a replay.
-      if receiver == "workflow" { return false }
-      if name == "attempt" || Self.generators.contains(name) { return true }
-      let isOfLibrary = receiver.map(Self.libraries.contains) ?? false
-      if isOfLibrary, Self.libraryFunctions.contains(name) || Self.values.contains(name) { return true }
-      // With an argument, `UUID(text)` only converts it.
-      if rest.hasPrefix("()"), Self.values.contains(name) { return true }
-      if rest.hasPrefix("(") { return name.hasPrefix("rand") || name == "nanoid" }
-      return receiver == nil && ["uuid", "now", "random"].contains(name)
+      let receivers = path.dropLast()
+      if name == "attempt" { return receivers.isEmpty || receivers.contains(where: Self.attemptCounters.contains) }
+      if receivers.contains(where: Self.engines.contains) { return false }
+      if Self.generators.contains(name) || usesLibrary { return true }
+      if rest.hasPrefix("("), name.hasPrefix("rand") || ["now", "nanoid"].contains(name) { return true }
+      // `order.uuid()` is an accessor, and `UUID(text)` only converts its argument.
+      guard receivers.isEmpty else { return false }
+      if rest.hasPrefix("(") { return rest.hasPrefix("()") && Self.values.contains(name) }
+      return ["uuid", "now", "random"].contains(name)
     }
 
+    private var usesLibrary: Bool {
+      zip(path, path.dropFirst()).contains { library, member in
+        let converts = member == "uuid" && rest.hasPrefix("(") && !rest.hasPrefix("()")
+        let makesValue = Self.libraryFunctions.contains(member) || Self.values.contains(member) && !converts
+        return Self.libraries.contains(library) && makesValue
+      }
+    }
+
+    /// The generators of a workflow engine, such as `workflow.uuid4()`, return the same value in a replay.
+    private static let engines = words("workflow ctx context")
+    private static let attemptCounters = words("activity info ctx context job task")
     /// These make a new value wherever they stand.
     private static let generators = words(
       """
@@ -66,19 +90,23 @@ package enum FieldSpelling: Equatable {
     private static func words(_ text: String) -> Set<String> { Set(text.split(separator: " ").map(String.init)) }
   }
 
+  private static func folded(_ name: some StringProtocol) -> String { name.lowercased().filter { !"_- ".contains($0) } }
+
   private static func isInName(_ character: Character) -> Bool {
     character.isLetter || character.isNumber || character == "_" || character == "."
   }
 
   private static func terms(of text: String) -> [Term] {
-    let text = text.replacing("::", with: ".")
+    // `a::b` and `a[:b]` are paths too.
+    let text = text.replacing("::", with: ".").replacing("[:", with: ".").replacing("info().", with: "info.")
     // `order-uuid` is one name, but `order_id-attempt` and `order-uuid()` join two.
-    let isHyphenatedName = text.allSatisfy { isInName($0) && $0 != "_" || $0 == "-" }
-    return text.split { !isInName($0) && !isHyphenatedName }.compactMap { name in
+    let isOneName = text.allSatisfy { isInName($0) && $0 != "_" || $0 == "-" || $0 == " " }
+    return text.split { !isInName($0) && !isOneName }.compactMap { name in
       let rest = text[name.endIndex...]
       // A quoted name selects a field, as in `event["uuid"]`.
       if rest.hasPrefix("\"") || rest.hasPrefix("'") { return nil }
-      let path = name.lowercased().filter { $0 != "_" && $0 != "-" }.split(separator: ".").map(String.init)
+      // After `items[0]`, the path `.uuid` begins with an empty name.
+      let path = folded(name).split(separator: ".", omittingEmptySubsequences: false).map(String.init)
       return Term(path: path, rest: rest)
     }
   }

@@ -94,7 +94,7 @@ extension GraphAssembly {
       let table = value.text.flatMap { channelIDs[$0] }.flatMap { graph[$0].kind == .table ? $0 : nil }
       return intern(value).map { .read(name: $0, table: table, maxAge: item["max_age"]?.duration) }
     case "scan": return intern(value).map { .read(name: $0, table: nil, maxAge: nil) }
-    case "effect": return intern(value).map { .effect(effect: $0, key: optionalField(item["key"])) }
+    case "effect": return intern(value).map { .effect(effect: $0, key: idempotencyKey(of: item)) }
     case "tx":
       return .transaction(steps: readSteps(value, handler, parent: id), dedup: item["dedup"]?.flag ?? true)
     case "checkpoint": return value.text == nil ? nil : .checkpoint
@@ -149,7 +149,7 @@ extension GraphAssembly {
     StepTables.call.table.read(keys, into: &call)
     call.policy = keys.retryPolicy(in: graph[caller])
     checkRetries(in: item, of: caller)
-    call.key = optionalField(item["key"])
+    call.key = idempotencyKey(of: item)
     call.cache = item["cache"]?.cache
     // The callee is outside of an engine that would otherwise run both sides.
     if item["reliable"]?.flag == false, item["late"] == nil, call.policy.late == .joins { call.policy.late = .ignored }

@@ -24,6 +24,8 @@ import Testing
     ("team: a", "database: mysql", "at the top of the file"), ("key: sku", "database: MySQL", "at the top of the file"),
     ("team: a", "db: mysql", "at the top of the file"), ("once: [shown]", "max_outage: 1m", "at the top of the file"),
     ("name: feed", "rides_out: 2m", "`expect: {rides_out: 2m}`"),
+    ("name: feed", "ridesOut: 2m", "`expect: {rides_out: 2m}`"),
+    ("name: feed", "ride_out: 2m", "`expect: {rides_out: 2m}`"), ("team: a", "start: latest", "belongs in `channels: "),
     ("name: feed", "rides_out: 120", "`expect: {rides_out: …}`"),
     ("team: a", "resume: start", "trigger: {CHANNEL: {resume: start}}"),
     ("team: a", "work: durable, resume: start", "trigger: {CHANNEL: {resume: start}}"),

@@ -14,12 +14,16 @@ struct KeyLocation: Sendable {
   /// The locations of a key, nearest to the top of the file first.
   static func all(of name: String) -> [KeyLocation] { byName[name] ?? [] }
 
+  /// The keys of all maps.
+  static let names = byName.keys.sorted()
+
   /// Says where to write the pair, as in "in `expect: {rides_out: 2m}`". Nil without locations.
   static func phrase(for pair: Pair, at locations: [KeyLocation]) -> String? {
-    let entry = "\(pair.name): \(EverydayWords.written(pair.value) ?? "…")"
+    guard let name = locations.first?.key.name else { return nil }
+    let entry = "\(name): \(EverydayWords.written(pair.value) ?? "…")"
     // One variant of a step or a fault is enough as an example.
     let phrases = locations.grouped { $0.owner ?? $0.path.joined(separator: "/") }.map { $0[0].phrase(for: entry) }
-    return phrases.isEmpty ? nil : phrases.prefix(3).joined(separator: ", or ")
+    return phrases.prefix(3).joined(separator: ", or ")
   }
 
   /// True if the value is one of the key's own words, which makes it almost certain that this key is meant.
@@ -45,7 +49,6 @@ struct KeyLocation: Sendable {
   /// These occur at several paths, so their locations start from themselves.
   private static let owners = [StepTables.steps, StepTables.faults, LogTables.protocols]
 
-  /// For lookup only.
   private static let byName: [String: [KeyLocation]] = {
     var locations = keys(in: .table(Tables.graph), at: []).sorted { $0.path.count < $1.path.count }
       .map { KeyLocation(key: $0.key, owner: nil, path: $0.path, selector: nil) }

@@ -17,11 +17,16 @@ extension Findings {
     let valid = keys.map(\.name).withoutRepeats
     let nearest = names.isExhausted ? nil : names.nearest(to: pair.name, among: valid)
     let locations = KeyLocation.all(of: pair.name)
-    let home = KeyLocation.phrase(for: pair, at: locations.filter { fits(pair.value, $0.key) })
+    let home = home(of: pair, among: locations)
     if let nearest {
       return "did you mean `\(nearest)`?" + (home.map { " `\(pair.name)` belongs \($0)" } ?? "")
     }
     if let home { return "move it: it belongs \(home)" }
+    if locations.isEmpty, !names.isExhausted, let meant = names.nearest(to: pair.name, among: KeyLocation.names),
+      let home = self.home(of: pair, among: KeyLocation.all(of: meant))
+    {
+      return "did you mean `\(meant)`? It belongs \(home)"
+    }
 
     func list(_ names: [String]) -> String { enumerated(names.map { "`\($0)`" }) }
     let namesake = KeyLocation.phrase(for: Pair(key: pair.key, value: .noKeys), at: locations)
@@ -39,6 +44,12 @@ extension Findings {
         "`headway explain \(pair.name)` has its values"
       }
     return (namesake ?? "") + choices
+  }
+
+  /// A key that has the value among its words goes before one that takes any name.
+  private func home(of pair: Pair, among locations: [KeyLocation]) -> String? {
+    KeyLocation.phrase(for: pair, at: locations.filter { $0.hasWord(pair.value) })
+      ?? KeyLocation.phrase(for: pair, at: locations.filter { fits(pair.value, $0.key) })
   }
 
   /// Amends the advice on a word from another system, if that word is also a key in another map.

@@ -165,12 +165,11 @@ extension Lab {
     if let path = violation.path { return record(path, violation, of: loaded, deployment, options) }
     guard let plan = plan(repeating: violation, in: graph) else { return nil }
     let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
-    guard violation.steps <= RunShrinker.lengthLimit else {
+    // The actions of a load would take minutes to shrink, and fit in no token.
+    guard violation.steps <= RunShrinker.lengthLimit, violation.load == nil else {
       return recordFaults(loaded, RunRecipe(plan: plan), run, pace: pace)
     }
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
-    // It takes the many requests of the load to fail, and trying to drop each of their actions takes minutes.
-    guard violation.load == nil else { return file }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
     return shrinker.shrink(file, pace: shrinking)
   }

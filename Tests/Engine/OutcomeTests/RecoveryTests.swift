@@ -150,11 +150,13 @@ import Tracing
 
   @Test(arguments: [false, true])
   func `a takeover has to do the work of every item`(doesItems: Bool) throws {
-    let each = "{each: 2, by: line, do: [{effect: ship, key: line}]}"
-    let post = "{effect: mail, key: id}"
-    let desk = "desk: {trigger: dead, do: [\(doesItems ? each + ", " : "")\(post)]}"
-    let design = Self.design("\(each), \(post)", beside: desk, expect: "eventually: [ship]")
-    let run = try run(design, under: "{poison: worker/ship}", load: .single)
+    let each = "{each: 2, by: line, do: [{compute: pack}, {call: depot}]}"
+    let nodes = [
+      "desk: {trigger: dead, do: [\(doesItems ? each + ", " : ""){call: post}]}",
+      "depot: {do: [{effect: ship, key: line}]}", "post: {do: [{effect: mail, key: id}]}",
+    ].joined(separator: "\n  ")
+    let design = Self.design("\(each), {call: post}", beside: nodes, expect: "eventually: [ship]")
+    let run = try run(design, under: "{poison: worker/pack}", load: .single)
     #expect(run.violated == [] && run.requests.map(\.result) == [doesItems ? .done : .parked])
   }
 

@@ -140,7 +140,9 @@ struct WorkSummaries {
     evidence.items(owing: step, in: position).filter { $0 != .none }.flatMap { item -> [NameID] in
       let work = evidence.record(of: position, item: item)
       // The work that the step has started knows which branches it took.
-      let hasCallee = work.calls.contains { ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty }
+      let hasCallee = evidence.calls(of: work).contains {
+        ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty
+      }
       let hasSent = graph[step].verb.output != nil && work.ended.contains(step)
       let isPassedOn = hasSent || hasCallee && catalogue.names[step.index].isEmpty
       guard !isPassedOn, !evidence.isOffPath(step, in: position, item: item) else { return [] }

@@ -194,4 +194,9 @@ import Tracing
     let run = try run(design, under: "{poison: worker/report}")
     #expect(run.requests.contains { $0.result == .parked } == !isTakeover)
   }
+
+  @Test func `a redrive that is rejected again has not worked`() throws {
+    let run = try run(Self.consumer("{choose: {late: [{fail: late}], bad: [{fail: bad}]}}"))
+    #expect(run.requests.map(\.recovery?.failure) == [.parked])
+  }
 }

@@ -40,6 +40,10 @@ struct OpenWork {
       gaps.append(gap)
       missing.formUnion(IdentifierSet(names))
     }
+    for var gap in allGaps where isRejectedAgain(gap) {
+      gap.state = .parked
+      gaps.append(gap)
+    }
     for name in graph.expectations.once + graph.expectations.eventually
     where row.owed.contains(name) && !explained.contains(name) && !row.applied.contains(name) {
       missing.insert(name)
@@ -93,6 +97,12 @@ struct OpenWork {
     // A path that a failure has forced on the work is not one that the design chose.
     return catalogue.index[step].role == .forward && !evidence.isPassedBy(step, ledger.works[work])
       && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
+  }
+
+  /// True for a redriven record whose work chose to fail. It breaks no expectation, but is a dead letter once more.
+  private func isRejectedAgain(_ gap: Gap) -> Bool {
+    guard gap.state == .skipped, case .work = gap.omitted, let work = gap.work else { return false }
+    return evidence.isRejected(work)
   }
 
   private func omittedHandler(at gap: Gap) -> HandlerID {

@@ -134,6 +134,13 @@ import Tracing
     #expect(try Self.codes(design).contains(.saga) == isLeft)
   }
 
+  @Test(arguments: [("call_id", false), ("order_id", true)])
+  func `a fault is tried after two turns of one branch`(key: String, isLeft: Bool) throws {
+    let charge = "{effect: charge, key: call_id, undo: {effect: refund, key: \(key)}}"
+    let steps = "{loop: 2, by: call_id, choose: {pay: [\(charge)], done: []}}, {call: ship, retry: 0}"
+    #expect(try Self.codes(Self.workflow(steps, nodes: "ship: {do: [{compute: plan}]}")).contains(.saga) == isLeft)
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

@@ -23,6 +23,8 @@ struct BranchVariations {
     let option: Int
     /// The step and option that another trigger has chosen, where they can race: each pair of branches has to meet.
     let rival: [Int]?
+    /// True if an earlier item or turn has taken it too. Only then can a fault confuse the two.
+    var isRepeat = false
   }
 
   /// Whether an attempt at a node with `fails` failed, after no failure or after one at `earlier`.
@@ -42,6 +44,8 @@ struct BranchVariations {
   private var firstDecision: (root: UInt64, step: StepID, option: Int)?
   /// Taken by some way, or about to be.
   private var reached: Set<Branch> = []
+  /// What the items and turns of the present way have taken.
+  private var takenByItems: Set<Branch> = []
   private var draws: Set<Draw> = []
   /// Where attempts of the present path have failed at random.
   private var failures: [MachineID] = []
@@ -102,7 +106,7 @@ struct BranchVariations {
     current = plan
     ordinals = ChoiceOrdinals()
     (firstDecision, repeats) = (nil, [:])
-    failures = []
+    (failures, takenByItems) = ([], [])
     inherited = combinations.count
     return current
   }
@@ -122,6 +126,7 @@ struct BranchVariations {
         guard repeats[key, default: 0] <= Self.mostRepeats else { continue }
       }
       branch(at: step, of: root, took: decision.taken, of: decision.options, ordinal: decision.ordinal)
+      if decision.isOfItem, kept == nil { takenByItems.insert(Branch(step: step, option: decision.taken, rival: nil)) }
     }
   }
 
@@ -148,12 +153,17 @@ struct BranchVariations {
     // The first decision of the rival stands for it: all its decisions together would make the ways exponential.
     let rival = firstDecision.flatMap { $0.root == root ? nil : [$0.step.index, $0.option] }
     if hasRows, firstDecision == nil { firstDecision = (root, step, taken) }
-    reached.insert(Branch(step: step, option: taken, rival: rival))
+    let earlier = takenByItems
+    func branch(_ option: Int) -> Branch {
+      let isRepeat = earlier.contains(Branch(step: step, option: option, rival: nil))
+      return Branch(step: step, option: option, rival: rival, isRepeat: isRepeat)
+    }
+    reached.insert(branch(taken))
     // Up to a forced choice, this way is the one from which it branched off.
     let isForced = current.choices[ordinal] != nil
     if isForced { combinations.removeSubrange(inherited...) }
     for option in options where option != taken {
-      guard !isCombining, reached.insert(Branch(step: step, option: option, rival: rival)).inserted else {
+      guard !isCombining, reached.insert(branch(option)).inserted else {
         if !isForced, !current.isRace { combinations.append((current, ordinal, option)) }
         continue
       }
@@ -173,6 +183,7 @@ package struct ChoiceOrdinals {
     package let taken: Int
     let options: [Int]
     package let ordinal: Int
+    var isOfItem = false
   }
 
   private struct Opening: Hashable {
@@ -197,7 +208,8 @@ package struct ChoiceOrdinals {
         guard let ordinal = byOpening[Opening(machine: machine, generation: choice.generation)] else { break }
         decisions.append(Decision(machine: machine, taken: option, options: choice.options, ordinal: ordinal))
       case .observed(_, .work(.chose(let unit, let step, _, _))):
-        if let last = decisions.indices.last { decisions[last].branch = decisions[last].branch ?? (step, unit.root) }
+        guard let last = decisions.indices.last, decisions[last].branch == nil else { break }
+        (decisions[last].branch, decisions[last].isOfItem) = ((step, unit.root), unit.items != .none)
       case .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceAbandoned, .writeStarted,
         .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
         .healed, .observed:

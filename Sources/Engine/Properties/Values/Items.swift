@@ -56,11 +56,13 @@ extension Evidence {
     work.ended = IdentifierSet(own(work.ended.elements, .ended))
     work.rare.recognised = own(work.rare.recognised, .recognised)
     work.rare.outdated = own(work.rare.outdated, .outdated)
-    work.rare.decisions = work.rare.decisions.filter { decision in
-      guard isInside(decision.choose) else { return true }
+    work.rare.decisions = catalogue.index.steps(of: work.unit.handler).flatMap { step -> [Decision] in
+      guard case .choose(let choose) = graph[step].verb else { return [] }
+      guard isInside(step) else { return ledger.works[position].rare.decisions.filter { $0.choose == step } }
       // A turn that is no longer owed has declined every branch.
-      let option = entry(at: decision.choose, in: position, item: item).option
-      return option.map { $0 == decision.option } ?? (graph[decision.choose].itemField != nil)
+      let declined = graph[step].itemField == nil ? nil : choose.branches.count
+      let option = entry(at: step, in: position, item: item).option ?? declined
+      return option.map { [Decision(choose: step, option: $0, turns: [])] } ?? []
     }
     return work
   }

@@ -42,6 +42,13 @@ import Tracing
     ("{call: pay}", "pay: {do: [{effect: charge, key: KEY}]}"),
     ("{call: pay, key: KEY}", "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"),
     ("{call: pay, key: KEY}", "pay: {work: transactional, do: [{write: charge, key: part_id}]}"),
+    (
+      "{call: pay}",
+      """
+      pay: {do: [{read: seen, row: KEY, found: [{write: audit, key: part_id}, {stop: done}]}, \
+      {effect: charge, key: part_id}, {write: seen, row: KEY}]}
+      """
+    ),
     ("{call: pay, key: KEY}", "pay: {work: durable, do: [{effect: charge, key: part_id}]}"),
     (
       "{send: bills}",

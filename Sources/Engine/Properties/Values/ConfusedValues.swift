@@ -41,7 +41,8 @@ extension Evidence {
     guard graph.expectations.once.contains(name) || graph.expectations.eventually.contains(name) else { return false }
     func misleads(_ test: StepID) -> Bool {
       guard meetsOtherValue(of: name, at: test, in: work, item: item) else { return false }
-      let isStrict = catalogue.values.stated.contains(name) && graph[test].row.map(isCounter) == false
+      let isNamed = catalogue.values.stated.contains(name) || graph.itemField(catalogue.values.fields[name]) != nil
+      let isStrict = isNamed && graph[test].row.map(isCounter) == false
       return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
     }
     if ledger.works[work].rare.outdated.contains(step), misleads(step) { return true }

@@ -80,6 +80,7 @@ import Tracing
     ("{read: r, row: id, found: [{effect: gift, key: a}]}, {effect: gift, key: c}", "{effect: gift, key: b}", ["gift"]),
     ("{each: 2, do: [{call: mailer}]}", "{call: mailer}", ["mail"]),
     ("{effect: voucher, key: a}", "{effect: voucher, key: a}, {effect: voucher, key: b}", []),
+    ("{each: 2, do: [{call: post, key: a}]}", "{call: post, key: b}", ["letter"]),
     ("{call: psp, key: id}", "{call: psp, key: id}", []),
     ("{effect: voucher}", "{effect: apology}", []),
     ("{publish: news, event: late}", "{publish: news, event: declined}", []),
@@ -93,6 +94,7 @@ import Tracing
         shop: {do: [{call: pay, on_error: {timeout: [\(first)], Declined: [\(second)]}}]}
         pay: {do: [{fail: Declined}]}
         mailer: {do: [{effect: mail}]}
+        post: {kind: external, idempotency: true, do: [{effect: letter}]}
         psp: {kind: external, idempotency: true}
       expect: {at_most_once: [\(first.contains("single") ? "single" : "")]}
       """

@@ -26,12 +26,13 @@ func repeatsInAlternatives(_ evidence: Evidence, besides known: [Anomaly]) -> [A
       guard !earlier.contains(where: { $0.step == step }) else { continue }
       ways[place] = earlier + [(step, effect)]
       let (name, root) = (effect.identity.name, effect.identity.root)
-      guard let first = earlier.first(where: { catalogue.neverRunTogether($0.step, step) })?.effect,
-        !evidence.hasRecognised(name, below: work), reported.insert([root, UInt64(name.index)]).inserted
+      guard let first = earlier.first(where: { catalogue.neverRunTogether($0.step, step) }),
+        !evidence.hasContinued(first.step, applying: name, in: work),
+        reported.insert([root, UInt64(name.index)]).inserted
       else { continue }
       var anomaly = Anomaly(
         .dup, about: .effect(name), in: ledger.works[effect.works[0]].unit, count: 2, step: effect.firstAt)
-      anomaly.site = first.step
+      anomaly.site = first.effect.step
       anomalies.append(anomaly.because(.differentKeys))
     }
   }
@@ -45,12 +46,19 @@ extension Evidence {
     return [(effect.works[0], effect.step)] + calls.map { (ledger.calls[$0].work, ledger.calls[$0].step) }
   }
 
-  /// True if a key has skipped the effect. The second way has then continued the first, and may add effects to it.
-  fileprivate func hasRecognised(_ name: NameID, below work: Int) -> Bool {
+  /// True if the other way met the effect of this step under its key. It may then add further effects.
+  fileprivate func hasContinued(_ first: StepID, applying name: NameID, in work: Int) -> Bool {
+    hasRecognised(name, below: work) {
+      catalogue.index.excludes(first, $0) && graph[$0].verb.key == graph[first].verb.key
+    }
+  }
+
+  private func hasRecognised(_ name: NameID, below work: Int, at isMeant: (StepID) -> Bool = { _ in true }) -> Bool {
     let record = ledger.works[work]
-    return record.rare.recognised.contains { catalogue.names[$0.index].contains(name) }
+    return record.rare.recognised.contains { isMeant($0) && catalogue.names[$0.index].contains(name) }
       || record.calls.contains { call in
-        ledger.calls[call].callees.contains { $0 > work && hasRecognised(name, below: $0) }
+        isMeant(ledger.calls[call].step)
+          && ledger.calls[call].callees.contains { $0 > work && hasRecognised(name, below: $0) }
       }
   }
 }

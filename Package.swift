@@ -115,8 +115,10 @@ let layers: [[Module]] = [
   [
     cold(
       "Engine/CouplingRuns",
-      "CouplingAnalysis GraphNodes LabEngine MachineContract Primitives ProgressGraph Properties Results Searching Text"
-    )
+      """
+      CouplingAnalysis GraphNodes LabEngine MachineContract Primitives ProgressGraph Properties Results Searching
+      Simulation Text
+      """)
   ],
   [
     cold(

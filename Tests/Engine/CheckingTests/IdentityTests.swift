@@ -56,7 +56,8 @@ import Tracing
     ),
     (
       "{call: pay}",
-      "pay: {do: [{read: seen, row: KEY, found: [{stop: done}]}, {effect: charge, key: part_id}, {write: seen, row: KEY}]}"
+      "pay: {do: [{read: seen, row: KEY, found: [{stop: done}]}, "
+        + "{effect: charge, key: part_id}, {write: seen, row: KEY}]}"
     ),
   ])
   func `an item that a sibling skips is lost`(step: String, node: String) throws {
@@ -87,7 +88,11 @@ import Tracing
         web: {kind: client, do: [{send: tasks}]}
         agent:
           trigger: tasks
-          do: [{loop: 2, by: call_id, recorded: \(isRecorded), choose: {pay: [{effect: payment, key: \(key)}], done: []}}]
+          do:
+            - loop: 2
+              by: call_id
+              recorded: \(isRecorded)
+              choose: {pay: [{effect: payment, key: \(key)}], done: []}
       """
     #expect(try Self.codes(design) == Set(found))
   }
@@ -111,7 +116,8 @@ import Tracing
     let design = Self.workflow(
       Self.parts("{write: job, from: [missing], to: new, else: []}"),
       nodes:
-        "relay: {trigger: every 1m, do: [{scan: job, in: [new], do: [{effect: mail, key: \(key)}, {write: job, to: sent}]}]}",
+        "relay: {trigger: every 1m, do: [{scan: job, in: [new], "
+        + "do: [{effect: mail, key: \(key)}, {write: job, to: sent}]}]}",
       rest:
         "rows: {job: {by: part_id, states: [new, sent]}}\nworkflow: {unique: [order_id]}\nexpect: {ends: {job: [sent]}}"
     )

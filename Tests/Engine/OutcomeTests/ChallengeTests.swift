@@ -5,7 +5,8 @@ import Testing
 
 /// No run contradicts the report of a passing design: its expectations, its limits, or a redrive that it asks for.
 ///
-/// Method: `ReportChallenge` injects faults at random moments among overlapping requests, with other seeds than the check.
+/// Method: `ReportChallenge` injects faults at random moments among overlapping requests, with other seeds than the
+/// check.
 @Suite struct ChallengeTests {
   @Test func `no run contradicts the report of a random design`() {
     var tested: [ReportChallenge.Claim: Int] = [:]

@@ -170,8 +170,9 @@ extension Execution {
   }
 
   private mutating func redrive(leftBy awaited: [Takeover]) {
-    let taken = judging.takeovers(facts: facts).filter(\.isComplete)
-    let left = Set(awaited.map(ParkedMessage.init)).subtracting(taken.map(ParkedMessage.init))
+    let complete = judging.takeovers(facts: facts).filter(\.isComplete)
+    var left = Set(awaited.map(ParkedMessage.init))
+    for takeover in complete { left.remove(ParkedMessage(takeover)) }
     let letters = redrives(singly: false, where: left.contains)
     if letters.isEmpty { redriveSingly() } else { perform(letters, then: .redriven) }
   }

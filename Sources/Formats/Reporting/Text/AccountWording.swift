@@ -31,6 +31,7 @@ struct AccountWording {
     let request = story?.request ?? ""
     let result = account.result?.predicate ?? "is not done"
     let times = count == 2 ? "twice" : "\(count) times"
+    let keyReuse = "another \(account.item == nil ? "trigger" : "item") had used the same key"
     let skipped =
       "\(account.item ?? request) is skipped: another \(account.item == nil ? "request" : "item") has used its key"
     let message = "the message in \(subject)\(about)"
@@ -70,12 +71,12 @@ struct AccountWording {
       )
     case .keyShared:
       (
-        "\(worker) skipped \(subject)\(about), because another \(account.item == nil ? "trigger" : "item") had used the same key",
+        "\(worker) skipped \(subject)\(about), because \(keyReuse)",
         skipped
       )
     case .runShared:
       (
-        "\(subject) did no work\(about), because another \(account.item == nil ? "trigger" : "item") had used the same key",
+        "\(subject) did no work\(about), because \(keyReuse)",
         skipped
       )
     case .requestFailed:

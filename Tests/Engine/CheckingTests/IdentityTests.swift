@@ -225,7 +225,7 @@ import Tracing
     let design = """
       expect: {once: [{mail: order_id}]}
       nodes:
-        api: {do: [{effect: mail}]}
+        api: {work: idempotent, do: [{effect: mail}]}
         web: {kind: client, do: [{call: api}]}
       """
     let unique = "workflow: {unique: [order_id]}\n" + design

@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test func withoutARemedyItEndsWithOne() throws {
-    let cut = try run("fix", "shop.yaml", "--budget", "70")
+    let cut = try run("fix", "shop.yaml", "--budget", "90")
     #expect(
       cut.status == 1 && cut.output.contains("No remedy was found.") && cut.output.contains("changes of settings"))
     try folder.write("broken.yaml", "nodes: {a: {}}")

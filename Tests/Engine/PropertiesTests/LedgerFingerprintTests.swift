@@ -20,7 +20,7 @@ import Testing
         "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
-        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut",
+        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes",
         "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare",
       ])
     #expect(
@@ -34,7 +34,7 @@ import Testing
     #expect(
       Self.fields(of: CallRecord(work: 0, step: StepID(1))) == [
         "work", "step", "strand", "outcome", "request", "calledAt", "attempts", "failedAt", "answeredAttemptAt",
-        "ignoredAt", "callees", "sharesRun", "timeouts",
+        "ignoredAt", "callees", "sharesRun", "timeouts", "items",
         "answeredAt",
       ])
     #expect(
@@ -51,7 +51,7 @@ import Testing
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
         "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "lookUps",
-        "rows",
+        "rows", "values",
         // Found again from the records, or in the sum.
         "applied", "deepest", "workIndex", "effectIndex", "storedIndex", "messageIndex", "rootIndex", "signalIndex",
         "triggered", "latest",

@@ -146,6 +146,7 @@ extension CallRecord {
     fingerprinter.feed(work)
     fingerprinter.feed(step)
     fingerprinter.feed(strand)
+    fingerprinter.feed(items)
     switch outcome {
     case .pending: fingerprinter.feed(0 as UInt64)
     case .answered: fingerprinter.feed(1 as UInt64)

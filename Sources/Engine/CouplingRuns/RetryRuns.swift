@@ -123,9 +123,13 @@ struct RetryRuns {
       if !survey.isComplete { measured.isWhole = false }
       let usual = survey.repeats.filter { $0.faults.isEmpty && counts($0.value) }
       measured.withoutRetry.formUnion(usual.compactMap(\.value.site))
+      let duplicated = survey.repeats.filter { $0.faults.contains(where: \.isDuplicate) }.map(\.value.site)
       for run in survey.repeats where run.faults.count == 1 {
         // A repeat that needs no fault shows in nearly every run, and is no retry's doing.
         if usual.contains(where: { $0.value.site == run.value.site && $0.value.count >= run.value.count }) { continue }
+        // The redrive of work that finished late is a duplicate, and no retry of the node.
+        let isRedrive = run.value.recovery == .appeared && run.faults[0].crashedNode == nil
+        if isRedrive, duplicated.contains(run.value.site) { continue }
         let plan = RunPlan(name: "repeat", load: baseline.load, faults: run.faults, choices: run.choices, outcome: nil)
         // The estimate lacks the steps of the jobs that fill tables, which the deployment adds.
         guard let found = note(run.value, in: plan, baseline: baseline), let crashed = run.faults[0].crashedNode,

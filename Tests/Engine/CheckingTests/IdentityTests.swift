@@ -154,6 +154,16 @@ import Tracing
     #expect(try Self.codes(Self.workflow(steps, nodes: "ship: {do: [{compute: plan}]}")).contains(.saga) == isLeft)
   }
 
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
+  func `a guard in an item comes before its inner items`(field: String, found: [AnomalyCode]) throws {
+    let worker = """
+      pack: {do: [{read: seen, row: \(field), found: [{stop: done}]}, \
+      {each: 2, by: unit_id, do: [{effect: label, key: unit_id}]}, {write: seen, row: \(field)}]}
+      """
+    let rest = "workflow: {unique: [order_id]}\nexpect: {once: [label], all_or_none: []}"
+    #expect(try Self.codes(Self.workflow(Self.parts("{call: pack}"), nodes: worker, rest: rest)) == Set(found))
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

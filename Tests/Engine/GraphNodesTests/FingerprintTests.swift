@@ -330,6 +330,7 @@ import Testing
     let signals: [(String, Signal)] = [
       ("id", Self.signal { $0.id = 2 }), ("name", Self.signal { $0.name = NameID(2) }),
       ("key", Self.signal { $0.key = 3 }), ("root", Self.signal { $0.root = 4 }),
+      ("items", Self.signal { $0.items = ItemPath(raw: 1) }),
     ]
     Self.expectAllDiffer(signals, Self.signal())
     #expect(Self.fields(of: Self.signal()) == signals.map(\.0))
@@ -362,6 +363,7 @@ import Testing
       ("effect", Self.message { $0.effect = effect }), ("invocation", Self.message { $0.invocation = invocation }),
       ("isCompensation", Self.message { $0.isCompensation = true }),
       ("strand", Self.message { $0.strand = StrandPath.none.appending(0) }),
+      ("items", Self.message { $0.items = ItemPath(raw: 1) }),
       ("replyTo", Self.message { $0.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
       ("session", Self.message { $0.session = 1 }),
     ]

@@ -68,7 +68,7 @@ extension Evidence {
     let own = Lineage(root: ledger.works[work].unit.root, items: item)
     let value = catalogue.countedValue(of: name, for: own)
     // Before the items, only the key that starts their handler tells which requests have the same ones.
-    let isBeforeItems = graph.itemField(field).map { value.items[$0.level] == .none } ?? false
+    let isBeforeItems = graph.itemField(field) != nil && value.items == .none
     if isBeforeItems, graph.requestField(of: field) ?? access.field == access.field { return false }
     guard catalogue.countedValue(of: name, for: writer) != value else { return false }
     guard catalogue.values.stated.contains(name) else { return !isCounter(access) && isApplied(name, for: writer) }

@@ -47,7 +47,10 @@ extension Evidence {
   func record(of position: Int, item: ItemPath?) -> WorkRecord {
     var work = ledger.works[position]
     guard let item, item != .none else { return work }
-    func isInside(_ step: StepID) -> Bool { catalogue.values.levels[step.index].map { $0 < item.depth } ?? false }
+    func hasEntered(_ level: Int?) -> Bool { level.map { $0 < item.depth } ?? false }
+    func isInside(_ step: StepID) -> Bool {
+      catalogue.nestings[step.index].contains { hasEntered(catalogue.values.levels[$0.index]) }
+    }
     func own(_ steps: [StepID], _ fact: ValueLedger.Facts) -> [StepID] {
       steps.filter { !isInside($0) || entry(at: $0, in: position, item: item).facts.contains(fact) }
     }
@@ -60,7 +63,7 @@ extension Evidence {
       guard case .choose(let choose) = graph[step].verb else { return [] }
       guard isInside(step) else { return ledger.works[position].rare.decisions.filter { $0.choose == step } }
       // A turn that is no longer owed has declined every branch.
-      let declined = graph[step].itemField == nil ? nil : choose.branches.count
+      let declined = hasEntered(graph.itemField(graph[step].itemField)?.level) ? choose.branches.count : nil
       let option = entry(at: step, in: position, item: item).option ?? declined
       return option.map { [Decision(choose: step, option: $0, turns: [])] } ?? []
     }

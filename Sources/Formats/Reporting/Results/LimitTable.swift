@@ -101,12 +101,15 @@ package struct LimitTable {
         continue
       }
       let left = wrapped(row.places, to: names - 4)
-      let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + [(options, .muted)]
-      for line in 0..<max(left.count, right.count) {
+      // Options are copied, so they are never wrapped. Long ones begin further left, below the row.
+      let excess = widest([options]) - rest
+      let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + (excess > 0 ? [] : [(options, .muted)])
+      for line in 0..<max(left.count, right.count, row.lengths.count) {
         text.add(line < left.count ? left[line] : "", indent: 2, padded: names - 2)
         text.add(row.lengths.dropFirst(line).first ?? "", padded: lengths, .strong)
         if line < right.count { text.line(right[line].0, right[line].1) } else { text.line() }
       }
+      if excess > 0 { text.line(options, indent: max(4, names + lengths - excess), .muted) }
     }
     for remark in remarks { text.paragraph(remark, indent: 2, .muted) }
   }

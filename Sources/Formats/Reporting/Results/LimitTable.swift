@@ -42,7 +42,7 @@ package struct LimitTable {
     }
   }
 
-  /// Groups with one result and one person to act, whose limits are at most half as long again as the first.
+  /// Groups with one result and one person to act, whose limits are at most twice as long as the first.
   private static func alike(_ sorted: [OutageLimit]) -> [[OutageLimit]] {
     var groups: [[OutageLimit]] = []
     for limit in sorted {
@@ -50,7 +50,7 @@ package struct LimitTable {
         let first = group[0]
         return first.bound == limit.bound && first.request.headline == limit.request.headline
           && first.request.circumstance == limit.request.circumstance
-          && (first.isNegligible ? limit.isNegligible : limit.length * 2 <= first.length * 3)
+          && (first.isNegligible ? limit.isNegligible : limit.length <= first.length * 2)
           && (first.unnoticed == nil && first.deadLetter == nil && limit.deadLetter == nil
             && limit.request.circumstance != .strayDeadLetter && !limit.request.needsPerson
             || first.consequence == limit.consequence)
@@ -100,16 +100,21 @@ package struct LimitTable {
         text.line(options, indent: 4, .muted)
         continue
       }
-      let left = wrapped(row.places, to: names - 4)
+      var left = wrapped(row.places, to: names - 4)
       // Options are copied, so they are never wrapped. Long ones begin further left, below the row.
       let excess = widest([options]) - rest
       let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + (excess > 0 ? [] : [(options, .muted)])
+      let start = max(4, names + lengths - excess)
+      let hasSpareLine = excess > 0 && left.count > max(right.count, row.lengths.count)
+      let lastNames = hasSpareLine && widest([left[left.count - 1]]) + 4 <= start ? left.removeLast() : ""
       for line in 0..<max(left.count, right.count, row.lengths.count) {
         text.add(line < left.count ? left[line] : "", indent: 2, padded: names - 2)
         text.add(row.lengths.dropFirst(line).first ?? "", padded: lengths, .strong)
         if line < right.count { text.line(right[line].0, right[line].1) } else { text.line() }
       }
-      if excess > 0 { text.line(options, indent: max(4, names + lengths - excess), .muted) }
+      guard excess > 0 else { continue }
+      text.add(lastNames, indent: 2, padded: start - 2)
+      text.line(options, .muted)
     }
     for remark in remarks { text.paragraph(remark, indent: 2, .muted) }
   }

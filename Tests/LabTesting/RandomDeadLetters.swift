@@ -3,6 +3,9 @@ import Primitives
 /// A design drawn by seed whose dead letters have a consumer. It raises an alert, does some or all of the parked work,
 /// gives that work up, or does nothing.
 public enum RandomDeadLetters {
+  /// What the file says of the apology. The last makes it a mere alert.
+  private static let meanings = ["exclusive: [[parcel, apology]]", "compensated_by: {charge: apology}", "tolerate: []"]
+
   /// Its one scenario, `random`, has no faults. The worker also fails at random, so that many runs park a record.
   public static func text(seed: UInt64) -> String {
     var random = RandomWorkflow(generator: SeededGenerator(seed: seed).fork(label: "dead letters"))
@@ -12,7 +15,7 @@ public enum RandomDeadLetters {
     let rescue = names.isEmpty ? ["{compute: log}"] : names.map(effect)
     let expectations =
       ["\(random.pick(["once", "once", "at_most_once"])): [charge, parcel]"] + random.sometimes("eventually: [parcel]")
-      + (names.contains("apology") ? random.sometimes("exclusive: [[parcel, apology]]") : [])
+      + (names.contains("apology") ? [random.pick(Self.meanings)] : [])
     return """
       horizon: 10m
       nodes:

@@ -21,7 +21,9 @@ public struct RandomItems {
     let entry = link(to: steps, in: [])
     var lines = ["horizon: 10m", "nodes:", "  web: {kind: client, do: [\(entry)]}"] + random.nodes
     if !random.channels.isEmpty { lines += ["channels:"] + random.channels }
-    if lines.contains(where: { $0.contains(": id") }) { lines += random.rarely("workflow: {unique: [id]}") }
+    if lines.contains(where: { $0.contains("key: id") || $0.contains("row: id") }) {
+      lines += random.rarely("workflow: {unique: [id]}")
+    }
     let sharing = lines.contains { $0.contains(": account") } ? ["{count: 2, every: 30ms, same: [account]}"] : []
     lines.append(
       "scenarios: {random: {load: \(random.pick(["1", "1", "{count: 2, every: 1ms}"] + sharing + sharing))}}")

@@ -21,12 +21,15 @@ extension ReferenceJudge {
       let excludesParked = graph.expectations.exclusive.contains {
         $0.contains(name) && $0.contains(where: parked.contains)
       }
-      return !parked.contains(name) && excludesParked
+      let compensates = graph.expectations.compensatedBy.contains { $0.undoneBy == name && parked.contains($0.effect) }
+      return compensates || !parked.contains(name) && excludesParked
     }
     let isComplete = parked.allSatisfy {
       happened($0, key.root) || done.contains($0) || graph.expectations.optional.contains($0)
     }
-    let hasFinished = isComplete && (parked.allSatisfy(offered.contains) || done.contains(where: parked.contains))
+    let earlier = table.effects.filter { $0.unit.root == key.root && leads(key, to: $0.step) }.map(\.name)
+    let hasAdded = done.contains { parked.contains($0) && !earlier.contains($0) }
+    let hasFinished = isComplete && (parked.allSatisfy(offered.contains) || hasAdded)
     return hasGivenUp || hasFinished ? .forwarded : .parked
   }
 

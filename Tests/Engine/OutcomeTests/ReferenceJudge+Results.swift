@@ -50,17 +50,18 @@ extension ReferenceJudge {
       && blockedWork(root).allSatisfy { gap in
         let work = table[gap.holder]
         let left = design.forwardSteps(of: gap.holder.handler).filter {
-          !work.ended.contains($0) && !isDeclined($0, by: work)
+          !work.ended.contains($0) && !isDeclined($0, by: work) && !isInUndecidedTurn($0, root)
         }
         return gap.state == .parked && !work.isPaused && left.allSatisfy { hasHadItsEffects($0, root) }
       }
   }
 
   private func hasHadItsEffects(_ step: StepID, _ root: UInt64) -> Bool {
-    graph.stepIDs.filter { lineage($0).flatMap(graph.nesting).contains(step) }.contains { below in
-      if case .signal = graph[below].verb { return true }
-      return graph[below].verb.ownEffect != nil
-    }
+    let below = graph.stepIDs.filter { lineage($0).flatMap(graph.nesting).contains(step) }
+    let effects = below.filter { graph[$0].verb.ownEffect != nil && isDue($0, root) && !isOffPath($0, root) }
+    if case .signal = graph[step].verb { return true }
+    return !effects.isEmpty
+      && effects.allSatisfy { step in table.effects.contains { $0.step == step && $0.unit.root == root } }
   }
 
   private func openEffects(_ root: UInt64) -> [Gap] {
@@ -94,6 +95,8 @@ extension ReferenceJudge {
     if all.contains(where: { $0.state == .superseded }) { return [] }
     return all.compactMap { gap in
       if gap.isSpare || isOptional(name, at: gap) { return nil }
+      // A key has skipped the step, whatever a later attempt decided.
+      if gap.state == .lost, table[gap.holder].results[step] == .deduplicated { return gap }
       guard gap.state == .skipped || isOffPath(step, root) else { return gap }
       return isSkippedByFallback(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
     }
@@ -119,7 +122,7 @@ extension ReferenceJudge {
   }
 
   /// True if work on the way to the step chose another branch.
-  private func isOffPath(_ step: StepID, _ root: UInt64) -> Bool {
+  func isOffPath(_ step: StepID, _ root: UInt64) -> Bool {
     lineage(step).contains { step in
       graph[step].verb.event == nil && isDeclined(step, by: table[Key(root: root, handler: graph[step].handler)])
     }

@@ -8,6 +8,8 @@ extension ReferenceJudge {
   struct Value: Equatable {
     var root: UInt64?
     var item: [Int]
+
+    func includes(_ other: Value) -> Bool { root == other.root && other.item.starts(with: item) }
   }
 
   /// The judge of each item and turn. Without `by`, that is this one.
@@ -47,6 +49,20 @@ extension ReferenceJudge {
     return table.allEffects.contains { $0.step == step && $0.unit.root == root && countedValue(of: $0) == owed }
   }
 
+  /// The effects of other items that count for this one in a group. Only a group within a loop tells turns apart.
+  func effects(standingInFor group: [StepID], _ root: UInt64) -> [AppliedEffect] {
+    guard !table.item.isEmpty else { return [] }
+    let isWithinLoop = group.allSatisfy { loop(above: $0) != nil }
+    if isWithinLoop, group.allSatisfy({ isInUndecidedTurn($0, root) || isOffPath($0, root) }) { return [] }
+    return table.allEffects.filter { effect in
+      guard effect.unit.root == root, group.contains(effect.step) else { return false }
+      if isDoneBySibling(effect.step, root) { return true }
+      guard !isWithinLoop, let loop = loop(above: effect.step) else { return false }
+      let isInItemOfTurn = design.itemOwners(above: effect.step).last != loop
+      return !isInItemOfTurn || isInUndecidedTurn(effect.step, root) || isOffPath(effect.step, root)
+    }
+  }
+
   func loop(above step: StepID) -> StepID? {
     design.itemOwners(above: step).first { if case .choose = graph[$0].verb { true } else { false } }
   }
@@ -65,18 +81,28 @@ extension ReferenceJudge {
 
   /// True if a row skipped the way to the effect, and was last written for another value of the effect's field.
   func isTakenForAnother(_ effect: StepID, _ root: UInt64) -> Bool {
-    guard let field = countingField(of: effect) else { return false }
+    let expected = graph.expectations
+    let isOptional = expected.optional.contains {
+      $0 == graph[effect].verb.ownEffect && !expected.eventually.contains($0)
+    }
+    guard !isOptional, let field = countingField(of: effect) else { return false }
     let owed = value(of: field, at: effect, root, table.item)
     return lineage(effect).contains { step in
       table[Key(root: root, handler: graph[step].handler)].writesBeforeGuards.contains { test, count in
         guard let row = graph[test].row?.field, row != field, design.steps(guardedBy: test).contains(step) else {
           return false
         }
+        // The items of two requests are different work only by a start key.
+        let isBeforeItems = graph.itemField(field) != nil && design.itemOwners(above: test).isEmpty
+        if isBeforeItems, [nil, row].contains(graph.itemField(field)?.startKey) { return false }
         let own = value(of: row, at: test, root, table.item)
         let last = table.allWrites.prefix(count).last {
           graph[$0.step].rowName == graph[test].rowName && value(of: row, at: test, $0.unit.root, $0.unit.item) == own
         }
-        return last.map { value(of: field, at: effect, $0.unit.root, $0.unit.item) != owed } == true
+        guard let writer = last?.unit else { return false }
+        let written = value(of: field, at: effect, writer.root, writer.item)
+        let hasEffect = table.allEffects.contains { $0.step == effect && written.includes(countedValue(of: $0)) }
+        return !written.includes(owed) && (hasEffect || statedField(of: effect) != nil)
       }
     }
   }

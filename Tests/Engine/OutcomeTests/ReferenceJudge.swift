@@ -40,11 +40,11 @@ struct ReferenceJudge {
   func violationsOfEffects() -> [String: [Violation]] {
     let expected = graph.expectations
     var all: [String: [Violation]] = [:]
-    for name in expected.once {
-      let field = expected.countingField(of: name).map { " by \(graph[$0])" } ?? ""
-      all["once \(graph[name])\(field)"] = repeats(name) + missing(name, isOnce: true)
+    func counted(_ name: NameID) -> String {
+      graph[name] + (expected.countingField(of: name).map { " by \(graph[$0])" } ?? "")
     }
-    for name in expected.atMostOnce { all["at_most_once \(graph[name])"] = repeats(name) }
+    for name in expected.once { all["once \(counted(name))"] = repeats(name) + missing(name, isOnce: true) }
+    for name in expected.atMostOnce { all["at_most_once \(counted(name))"] = repeats(name) }
     for name in expected.eventually { all["eventually \(graph[name])"] = missing(name, isOnce: false) }
     for group in expected.allOrNone { all["all_or_none \(title(group))"] = roots.compactMap { halfDone(group, $0) } }
     for group in expected.exclusive { all["exclusive \(title(group))"] = roots.compactMap { diverged(group, $0) } }
@@ -148,6 +148,7 @@ struct ReferenceJudge {
     func result(of step: StepID) -> OutcomeTable.StepResult? {
       table[Key(root: root, handler: graph[step].handler)].results[step]
     }
+    func remaining(_ root: UInt64) -> [AppliedEffect] { self.remaining(root) + effects(standingInFor: steps, root) }
     func isOwn(_ step: StepID) -> Bool { remaining(root).contains { $0.step == step } }
     let members = steps.filter { step in
       // The `else` of a random design always stops.
@@ -155,9 +156,7 @@ struct ReferenceJudge {
       return (isOwn(step) || result(of: step) != .outdated && !(result(of: step) == .refused && isServed))
         && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
     }
-    guard steps.contains(where: { step in table.effects.contains { $0.step == step && $0.unit.root == root } }) else {
-      return nil
-    }
+    guard table.allEffects.contains(where: { steps.contains($0.step) && $0.unit.root == root }) else { return nil }
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
     let lacking = members.filter { step in
       if result(of: step) == .refused { return !isOwn(step) }

@@ -76,10 +76,12 @@ struct ReportChallenge {
 
   /// True if one request can use up what another needs. The figures then hold for the loads that the file states.
   private var sharesLimits: Bool {
-    let policies = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy } else { nil } }
-    return policies.contains { $0.breaker != nil || $0.budget != nil }
+    calls.contains { $0.policy.breaker != nil || $0.policy.budget != nil }
       || graph.channels.contains { $0.maxWaiting != nil }
+      || graph.nodes.map(\.admission).contains { $0.maxWaiting != nil || $0.maxWait != nil || $0.rate != nil }
   }
+
+  private var calls: [Call] { graph.steps.compactMap { if case .call(let call) = $0.verb { call } else { nil } } }
 
   /// False if the report says that its limits and `rides_out` were not checked for many requests.
   private var coversTraffic: Bool {
@@ -132,13 +134,14 @@ struct ReportChallenge {
     if try judge(adding(fault, to: calm)) != nil, coversTraffic { tested[.ridesOut, default: 0] += 1 }
   }
 
-  /// A limit is measured to within a tenth, and an outage of under 10 ms is printed as none.
+  /// Tries up to 80% of a limit, which was measured at other moments. One of under 10 ms is printed as no outage.
   private mutating func challenge(_ limit: OutageLimit, _ calm: Run, span: SimDuration) throws {
     let printed = report.limits?.all.filter { $0.place == limit.place }.map(\.length).min() ?? limit.length
     guard printed >= .milliseconds(10),
       let place = graph.outagePlaces.first(where: { graph.name(of: $0) == limit.place })
     else { return }
-    let length = SimDuration.milliseconds(min(printed, limit.retention ?? .forever, .hours(1)).microseconds / 1_250)
+    let length = SimDuration.milliseconds(
+      min(printed, limit.retention ?? .forever, .hours(1)).microseconds / 1_000 * 4 / 5)
     let fault = try outage(of: place, as: "down", within: span, for: pick([length, moment(within: length)]))
     let run = adding(fault, to: calm)
     guard let result = try judge(run) else { return }
@@ -173,8 +176,9 @@ struct ReportChallenge {
     let staysDown = run.plan.faults.contains { !$0.kind.heals && !$0.kind.isPoison }
     guard !asking.isEmpty, !staysDown, let before = execute(run) else { return }
     var redriven = run
+    let moment = momentOfRedrive(after: run).written
     for channel in Set(asking.compactMap(\.channel)).sorted() {
-      redriven = adding(try fault("{redrive: \(channel)}"), to: redriven)
+      redriven = adding(try fault("{redrive: \(channel), at: \(moment)}"), to: redriven)
     }
     guard let after = execute(redriven) else { return }
     tested[.redrive, default: 0] += 1
@@ -184,6 +188,14 @@ struct ReportChallenge {
     if !broken(in: after).isEmpty || unfinished(after.requests) > unfinished(before.requests) - unfinished(asking) {
       contradict("the redrive breaks \(broken(in: after)), and leaves \(after.requests.headline ?? "")", redriven)
     }
+  }
+
+  /// No operator is faster than a circuit breaker. Zero means as soon as the run is at rest.
+  private func momentOfRedrive(after run: Run) -> SimDuration {
+    guard let breaker = calls.compactMap(\.policy.breaker?.length).max() else { return .zero }
+    var execution = Execution(deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
+    execution.finish()
+    return (execution.simulator.now - .start) + breaker
   }
 
   // MARK: Runs

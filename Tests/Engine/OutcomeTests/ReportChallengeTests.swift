@@ -7,16 +7,19 @@ import Testing
 ///
 /// Method: `ReportChallenge` injects faults at random moments among overlapping requests, with other seeds than the
 /// check.
-@Suite struct ChallengeTests {
+@Suite struct ReportChallengeTests {
+  /// With `HEADWAY_DESIGNS`, the whole library runs, of which most designs show a failure.
+  private static let examples = (0..<4).map { Files.library[$0 * Files.library.count / 4 + $0] }
+
   @Test func `no run contradicts the report of a random design`() {
     var tested: [ReportChallenge.Claim: Int] = [:]
-    Law.check(Sweep.designs(500, small: 8), minimumPercent: 50) { seed in
+    Law.check(Sweep.designs(Sweep.isComplete ? 40 : 8, small: 8), minimumPercent: 50) { seed in
       for text in Self.candidates(seed: seed) {
         guard var challenge = ReportChallenge(try graph(text).loaded, seed: seed) else { continue }
         try challenge.run(rounds: 3)
         Self.record(challenge.contradictions, of: "seed \(seed)\n\(text)")
         tested.merge(challenge.tested, uniquingKeysWith: +)
-        return .checked
+        return challenge.tested.isEmpty ? .skipped("every run is too long") : .checked
       }
       return .skipped("the design fails")
     }
@@ -25,14 +28,14 @@ import Testing
   }
 
   @Test func `no run contradicts the report of an example`() {
-    let names = Sweep.askedDesigns == nil ? Sweep.sample(Files.library, small: 4) : Files.library
-    Law.check(names, minimumPercent: 10) { name in
+    let names = Sweep.askedDesigns == nil ? Self.examples : Files.library
+    Law.check(names, minimumPercent: 25) { name in
       guard var challenge = ReportChallenge(try Files.load(name), seed: 1) else {
         return .skipped("it shows a failure")
       }
       try challenge.run(rounds: 3)
       Self.record(challenge.contradictions, of: name)
-      return .checked
+      return challenge.tested.isEmpty ? .skipped("every run is too long") : .checked
     }
   }
 

@@ -1,6 +1,6 @@
 import ClusterModel
 import GraphNodes
-import Primitives
+package import Primitives
 package import ProgressGraph
 package import Results
 import Simulation
@@ -8,7 +8,7 @@ import Simulation
 /// A run that records its `AccessOrder`. A copy is a snapshot, from which it can continue under further holds.
 package struct OrderedRun: Sendable {
   package private(set) var execution: Execution
-  package private(set) var order: AccessOrder
+  @Boxed package private(set) var order: AccessOrder
 
   /// - Parameters:
   ///   - start: a run that has not begun.
@@ -42,7 +42,7 @@ package struct OrderedRun: Sendable {
   @inline(__always)
   private mutating func run(while goesOn: (borrowing Simulator<LabMachine>) -> Bool, pace: () -> Pace) {
     while goesOn(execution.simulator), execution.hurry(keepsCause: true, pace: pace) {
-      order.read(execution.simulator.record, holds: execution.simulator.begunHolds) {
+      _order.wrappedValue.read(execution.simulator.record, holds: execution.simulator.begunHolds) {
         execution.simulator.cluster[$0].isRunning
       }
     }

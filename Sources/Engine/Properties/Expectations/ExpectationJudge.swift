@@ -136,12 +136,19 @@ struct ExpectationJudge {
 
   /// No excuse and no tolerance applies to these: the file has asked for this work in spite of the outage.
   private var unfinishedRequests: [ViolationCause] {
-    requests.filter(\.outcome.isOwed).map { group in
+    requests.filter { $0.outcome.isOwed || hasParkedWork($0) }.map { group in
+      let result = group.outcome.isOwed ? group.outcome.result : .parked
       let node = group.outcome.holder.map { evidence.graph[$0].node } ?? evidence.graph.startNode(ofRoot: group.root)
       return .failure(
         CleanFailure(
-          root: group.root, step: group.step, reason: .notRiddenOut, subject: node, result: group.outcome.result))
+          root: group.root, step: group.step, reason: .notRiddenOut, subject: node, result: result))
     }
+  }
+
+  /// True if all effects happened, but the work never finished and a person has to look at its dead letter.
+  private func hasParkedWork(_ group: RequestGroup) -> Bool {
+    guard group.outcome.isAccepted, group.outcome.circumstance == .strayDeadLetter else { return false }
+    return excuses.gaps[group.root].contains { $0.state == .parked }
   }
 
   // MARK: Explanations

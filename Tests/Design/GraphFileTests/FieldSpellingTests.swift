@@ -11,7 +11,8 @@ import Testing
     "now()", "Date.now()", "new Date()", "time.time()", "time.Now().Unix()", "uuid4", "${uuid}", "order_id+attempt",
     "order_id-attempt", "${id}-${attempt}", "id:attempt", "Guid.NewGuid()", "uuid.New()", "Uuid::new_v4()",
     "SecureRandom.uuid", "nanoid(10)", "Math.random()", "random.randint(0, 9)", "activity.info().attempt",
-    "DateTime.Now.Ticks", "LocalDateTime.now()", "ctx.attempt", "new uuid",
+    "DateTime.Now.Ticks", "LocalDateTime.now()", "ctx.attempt", "new uuid", "DateTime.UtcNow.Ticks", "Str::uuid()",
+    "shortuuid.uuid()", "Random.nextLong()", "time.monotonic()",
   ])
   func `a generator is recognised`(text: String) { #expect(FieldSpelling(text) == .generated) }
 
@@ -22,6 +23,7 @@ import Testing
     "hash(body)", "a+b", "uuid.uuid5(ns, id)", "UUID(order_id)", "event['uuid']", "workflow.uuid4()",
     "$.uuid", "params[:uuid]", "items[0].uuid", "order?.uuid", "getOrder().uuid", "order.uuid()", "event.timestamp()",
     "order uuid", "payment.attempt", "uuid.UUID(id)", "ctx.rand.uuidv4()", "context.NewGuid()", "guid", "timestamp",
+    "context.aws_request_id", "receipt_handle", "order_id_attempt", "order_id-timestamp", "random_key", "TODO",
   ])
   func `another expression is one field, with a warning`(text: String) throws {
     let decoded = OneReader(steps: "{effect: charge, key: \"\(text)\"}").decoded
@@ -30,7 +32,7 @@ import Testing
     #expect(decoded.diagnostics.contains { $0.code == "HW055" && $0.severity == .warning })
   }
 
-  @Test(arguments: ["none", "None", "false", "no", "OFF", "nobody", "no_key"])
+  @Test(arguments: ["none", "None", "false", "no", "OFF", "nobody", "no_key", "no-one", "never", "(none)"])
   func `a word for none equals leaving the key out`(word: String) throws {
     let text = """
       channels: {jobs: {kind: queue, dlq: true, key: X, redrive: X, schema: X}}

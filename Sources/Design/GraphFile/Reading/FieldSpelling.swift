@@ -26,19 +26,28 @@ package enum FieldSpelling: Equatable {
 
   private static let wordsForNone =
     Spelling.falseWords + [
-      "none", "null", "nil", "nothing", "nobody", "no one", "n/a", "undefined", "no key", "no_key", "-",
+      "none", "null", "nil", "nothing", "nobody", "no one", "n/a", "undefined", "no key", "no_key", "-", "no_one",
+      "never", "unset", "not set", "not_set", "(none)", "<none>",
     ]
 
   /// True for a name that may be a field of the request, but as a key often means a new value or none.
   static func isDoubtfulKey(_ text: String) -> Bool {
-    FieldSpelling(text) == .field && (doubtfulKeys.contains(folded(text)) || folded(text).hasSuffix(".attempt"))
+    let name = folded(text)
+    return FieldSpelling(text) == .field
+      && (doubtfulKeys.contains(name) || doubtfulEndings.contains(where: name.hasSuffix))
   }
 
   private static let doubtfulKeys =
     Spelling.trueWords + [
       "missing", "new", "fresh", "generated", "auto", "randomid", "guid", "ulid", "nanoid", "timestamp",
-      "attemptnumber", "retrycount",
+      "rand", "randomkey", "freshuuid", "time", "currenttime", "perattempt", "disabled", "empty", "unknown", "tbd",
+      "todo",
     ]
+  /// These are doubtful in a path or a longer name too. A platform makes the last three for each delivery.
+  private static let doubtfulEndings = [
+    ".attempt", "idattempt", "idtimestamp", "attemptnumber", "retrycount", "awsrequestid", "receipthandle",
+    "deliverytag",
+  ]
 
   // MARK: Terms
 
@@ -53,8 +62,9 @@ package enum FieldSpelling: Equatable {
       let receivers = path.dropLast()
       if name == "attempt" { return receivers.isEmpty || receivers.contains(where: Self.attemptCounters.contains) }
       if receivers.contains(where: Self.engines.contains) { return false }
-      if Self.generators.contains(name) || usesLibrary { return true }
-      if rest.hasPrefix("("), name.hasPrefix("rand") || ["now", "nanoid"].contains(name) { return true }
+      if path.contains(where: Self.generators.contains) || usesLibrary { return true }
+      let isRandom = name.hasPrefix("rand") || receivers.last == "random"
+      if rest.hasPrefix("("), isRandom || ["now", "nanoid"].contains(name) { return true }
       // `order.uuid()` is an accessor, and `UUID(text)` only converts its argument.
       guard receivers.isEmpty else { return false }
       if rest.hasPrefix("(") { return rest.hasPrefix("()") && Self.values.contains(name) }
@@ -84,8 +94,10 @@ package enum FieldSpelling: Equatable {
       uuid guid ulid ksuid cuid nanoid objectid uniqid newid createid generateid v4 v7 now time timens microtime date \
       timestamp random
       """)
-    private static let libraries = words("uuid guid ulid ksuid xid securerandom math time date datetime instant zone")
-    private static let libraryFunctions = words("new newv4 newv7 nowv7 newstring newrandom make generate hex current")
+    private static let libraries = words(
+      "uuid shortuuid guid ulid ksuid xid securerandom faker str math time date datetime instant zone")
+    private static let libraryFunctions = words(
+      "new newv4 newv7 nowv7 newstring newrandom make generate hex current monotonic")
 
     private static func words(_ text: String) -> Set<String> { Set(text.split(separator: " ").map(String.init)) }
   }

@@ -56,6 +56,12 @@ import Testing
   @Test(arguments: [
     ("trigger: prices", "trigger: cron 0 3 * * *", "`trigger: every 1h`"),
     ("trigger: prices", "trigger: '*/5 * * * *'", "`trigger: every 1h`"),
+    ("trigger: prices", "trigger: {cron: '0 3 * * *'}", "`trigger: every 1h`"),
+    ("name: feed", "workflow: {unique: sku}", "`unique: [sku]`"),
+    ("key: sku}", "key: sku}, {each: parts, do: [{effect: mail}]}", "`each: 2, by: item_id`"),
+    ("key: sku}", "key: sku}, {each: 2, as: part, do: [{effect: mail}]}", "`by: part`"),
+    ("key: sku}", "key: sku}, {loop: 2, do: [{effect: mail}]}", "`{each: 2, do: "),
+    ("key: sku}", "key: sku}, {parallel: [[{effect: mail}]], by: part}", "`choose`, `each`"),
     ("trigger: prices", "trigger: rate(5 minutes)", "`trigger: every 1h`"),
     ("once: [shown]", "tolerate: [{anomaly: duplicate, because: cheap}]", "write `DUP`"),
     ("once: [shown]", "never: [surprises]", "`DUP`, `LOST`"), ("outcome: []", "outcome: done", "`result: done`"),

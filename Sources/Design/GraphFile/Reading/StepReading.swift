@@ -57,7 +57,7 @@ extension GraphAssembly {
     graph.steps[id.index].verb = meaning
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
     if verb.name == "scan" { readScan(of: id, item) }
-    if meaning.isGroup { graph.steps[id.index].itemField = optionalField(item["by"]) }
+    if verb.name == "each" || verb.name == "choose" { graph.steps[id.index].itemField = optionalField(item["by"]) }
     if verb.name == "tx" { readIsolation(of: id, item) }
     if meaning.isUnconfirmed, isWrittenInTransaction(id), let key = item.pair("await")?.key {
       findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")

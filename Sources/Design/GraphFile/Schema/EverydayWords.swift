@@ -97,14 +97,25 @@ struct EverydayWords: Sendable {
         "replace the map with `retry: \(attempts.map { String(max(1, $0) - 1) } ?? "N")`, which leaves out the first "
         + "attempt; beside it, `backoff: 1s` is the first wait, which doubles with jitter"
     }
+    if pair.name == "each", table.key("each") != nil, value.plainText?.first?.isLetter == true {
+      return "write how many items to try, and the field that tells them apart: `each: 2, by: item_id`"
+    }
+    if pair.name == "unique", table.key("unique") != nil, let field = value.validName {
+      return "write a list: `unique: [\(shortened(field))]`"
+    }
     if table.noun == Tables.scenario.noun { return advice(onEnding: pair) }
     guard table.noun == Tables.node.noun, let first = value.pairs?.first else { return nil }
     if pair.name == "instances" { return leastInstances }
+    if pair.name == "trigger", isTimer(first) { return timerAdvice }
     guard pair.name == "trigger", let name = written(first.value), first.value.text != nil, !first.value.isEmpty
     else { return nil }
-    if ["cron", "schedule", "every", "rate"].contains(first.name) { return timerAdvice }
     return "write `trigger: \(name)`. If it is a table's change stream, its writer has "
       + "`tx: [{write: NAME}, {publish: \(name)}]`"
+  }
+
+  /// True for an entry of a `trigger` that is meant as a timer, such as `cron: "0 3 * * *"`.
+  private static func isTimer(_ entry: Pair) -> Bool {
+    ["cron", "schedule", "every", "rate"].contains(entry.name) && entry.value.text != nil && !entry.value.isEmpty
   }
 
   /// Tells a scenario's `outcome`, which lists anomaly codes, from its `result`.
@@ -231,7 +242,9 @@ struct EverydayWords: Sendable {
     .init("sleep wait_for wait_for_signal wait_signal await_signal", "wait"),
     .init("transaction", "tx"),
     .init("for_each map", "each"), .init("switch branch choice", "choose"), .init("respond return", "reply"),
-    .init("throw raise", "fail"),
+    .init("throw raise", "fail"), .init("as item item_id item_key per", "by"),
+    .init(
+      "loop", "choose", "write `{each: 2, do: [STEPS]}`, or for turns `{loop: 2, choose: {NAME: [STEPS], done: []}}`"),
     .init(
       "heartbeat heartbeat_timeout schedule_to_start_timeout", "retry", notModelled),
     .init("non_retryable non_retryable_errors", "retry", "leave it out: a `fail` step in the callee is never retried"),

@@ -43,6 +43,9 @@ public struct RemedyKind: Hashable, Sendable {
   public static let confirmation = Self("confirmation", "an awaited step", to: "wait for the confirmation")
   public static let propagation = Self("propagation", "an error that is passed on", to: "pass the error on")
   public static let counting = Self("counting", "`once` by request", to: "count the effect for each request", .design)
+  public static let rowField = Self(
+    "rowField", "a finer field", to: "give each piece of work its own row", .design,
+    needs: "the unique index or the look-up on that field")
   public static let sync = Self("sync", "`sync: always`", to: "sync each write before it is confirmed", .design)
   public static let retry = Self("retry", "retries", to: "retry until the fault is over")
   public static let fewerRetries = Self("fewerRetries", "fewer retries", to: "limit the retries")

@@ -20,6 +20,10 @@ import Testing
   private static let guarded = "{read: paid, row: order_id, found: [{stop: is paid}]}"
   private static let update = "{read: cart, row: cart_id}, {write: cart, row: cart_id}"
 
+  private static let coarseClaim =
+    "rows: {seen: {by: «school|class», states: [taken]}}\nexpect: {once: [{plan: class}]}\n"
+    + shop("", "{tx: [{write: seen, from: [missing], to: taken, else: [{stop: seen}]}, {write: plan, key: class}]}")
+
   private static let edits: [(RemedyKind, String)] = [
     (
       .conditionalWrite, shop("", guarded + ", {write: paid, row: order_id«|, if: unchanged, else: [{stop: is paid}]»}")
@@ -44,6 +48,14 @@ import Testing
     (
       .isolation,
       shop("", "{tx: [\(update)]«|, isolation: serializable»}")
+    ),
+    (.rowField, coarseClaim),
+    (
+      .rowField,
+      shop(
+        "",
+        "{read: seen, row: «school|class», found: [{stop: seen}]}, {write: plan}, {write: seen, row: «school|class»}")
+        + "\nexpect: {once: [{plan: class}]}"
     ),
     (.lock, shop("«|serial: cart_id, »", update)),
     (.lock, shop("serial: «user|cart_id», ", update)),
@@ -71,6 +83,12 @@ import Testing
     }
     #expect(edited.contains(after), "\(edited)")
     #expect(after.contains("else: [{stop") || !edited.contains { $0.contains("else: [{stop") })
+  }
+
+  @Test func `a row that exists before the work keeps its field`() throws {
+    let seat = versions(Self.coarseClaim).before.replacing("[taken]", with: "[free, taken], initial: free")
+    let draft = try #require(Draft(load(seat.replacing("[missing]", with: "[free]"))))
+    #expect(Proposer(draft, about: ["shop"]).proposals(of: .rowField).isEmpty)
   }
 
   @Test func `a stuck claim gets a sweep, and a transaction names its inbox`() {

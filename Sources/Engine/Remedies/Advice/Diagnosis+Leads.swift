@@ -59,7 +59,8 @@ extension Diagnosis {
       let conditions = lead(.conditionalWrite, .isolation, at: [node], if: isRace)
       return Proposer(draft, index, about: []).actsBeforeWriting(node) ? locks + conditions : conditions + locks
     }
-    return lead(.transition, at: nodes(.movedRow), if: shows(.stuck, .state, .stale))
+    return lead(.rowField, at: nodes(.foundRow, .movedRow), if: shows(.lost))
+      + lead(.transition, at: nodes(.movedRow), if: shows(.stuck, .state, .stale))
       + lead(.transaction, at: nodes(.movedRow), if: shows(.state, .stale) && !shows(.stuck)) + races
   }
 

@@ -151,8 +151,7 @@ extension Proposer {
   /// Counts an effect by its own key, where `once` counts it by the field of a row that does not mark it as done.
   private func counting(at id: StepID) -> Change? {
     guard let effect = graph[id].verb.ownEffect, let field = countingField(at: id), let key = graph[id].verb.key,
-      key != field, !graph.isFresh(key), graph.itemField(field) == nil,
-      !isMarked(id, by: field),
+      key != field, !graph.isFresh(key), graph.itemField(field) == nil, !isMarked(id, by: field),
       let position = draft.text[["expect", "once"]]?.elements?.firstIndex(where: { $0.text == graph[effect] })
     else { return nil }
     let entry: YamlValue = [graph[effect]: .string(graph[key])]
@@ -166,8 +165,7 @@ extension Proposer {
   private func isMarked(_ step: StepID, by field: NameID) -> Bool {
     let accesses = graph.steps.filter { $0.row?.field == field }
     guard accesses.contains(where: { $0.readsRow || $0.row?.states != nil }) else { return false }
-    let flow = index.flow()
-    let work = index.handlers(below: flow.reversed.reached(from: [graph[step].handler.index]), in: flow)
+    let work = handlers(inRequestsOf: step)
     return accesses.contains { $0.writesRow && $0.row?.change != .keep && work.contains($0.handler) }
   }
 

@@ -100,6 +100,7 @@ final class Proposer: ChangeSource {
       case .contract: channels.map(contract)
       case .instances: nodes.map { [set("instances", "2", on: $0, kind)] }
       case .conditionalWrite: conditionalWrites
+      case .rowField: finerRows
       case .lock: locks
       case .isolation: isolations
       case .transition: transitions
@@ -124,6 +125,12 @@ final class Proposer: ChangeSource {
   }
 
   var readers: [Consumption] { channels.flatMap(index.consumptions(of:)) }
+
+  /// All handlers that a request can run if it can reach this step.
+  func handlers(inRequestsOf step: StepID) -> [HandlerID] {
+    let flow = index.flow()
+    return index.handlers(below: flow.reversed.reached(from: [graph[step].handler.index]), in: flow)
+  }
 
   func isWrite(_ step: StepID) -> Bool { if case .write = graph[step].verb { true } else { false } }
 }

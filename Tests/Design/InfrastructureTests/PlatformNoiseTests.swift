@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import ProgressGraph
 import Results
 import Testing
 
@@ -73,6 +74,8 @@ struct PlatformNoiseTests {
     let plain = "\n  Q: {Type: AWS::SQS::Queue}"
     #expect(try codes(plain + poller).sorted() == ["HW103", "HW106"] && codes(plain + sender) == [])
     #expect(try codes(Self.queue("VisibilityTimeout: 60,") + poller) == ["HW104"])
+    let graph = try #require(read(Self.queue("VisibilityTimeout: 60,") + poller).loaded.graph)
+    #expect(graph.channels.allSatisfy { $0.redrive == nil })
   }
 
   @Test(arguments: [

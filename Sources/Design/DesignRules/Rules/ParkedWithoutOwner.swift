@@ -79,7 +79,7 @@ enum ParkedWithoutOwner: Rule {
         ([id] + index.subscribers(of: id)).allSatisfy({ graph[$0].redrive == nil && index.consumers(of: $0).isEmpty })
       else { return nil }
       let isUnread = !imported.hasGoals && sources.allSatisfy { index.consumers(of: $0).isEmpty }
-      guard isUnread == isReadElsewhere else { return nil }
+      guard isUnread == isReadElsewhere, !isReportedByImporter(name, imported) else { return nil }
       let scope = isUnread ? " here, but their queue is read outside of these files" : ""
       return Finding(
         name, "the dead letters in `\(name)` have no consumer and no alarm\(scope)", at: .channel(id),
@@ -87,6 +87,15 @@ enum ParkedWithoutOwner: Rule {
         fix: graph[id].kind == .queue
           ? PlatformSetting.alarmAdvice(on: name, in: imported.format(at: .channel(id)))
           : "subscribe a queue to it, or add to headway.yaml `channels: {\(name): {redrive: TEAM}}`")
+    }
+  }
+
+  /// The importer knows more than the graph: that a function polls the source, or that a topic keeps nothing.
+  private static func isReportedByImporter(_ deadLetters: String, _ imported: ImportedDesign) -> Bool {
+    imported.importerFindings.contains { finding in
+      let isUnwatched = finding.code == guide.code && finding.subject == deadLetters
+      let isLost = finding.code == AnomalyCode.lost.rawValue && finding.names.contains(deadLetters)
+      return isUnwatched || isLost
     }
   }
 }

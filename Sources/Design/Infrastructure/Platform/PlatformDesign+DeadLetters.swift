@@ -86,7 +86,6 @@ extension PlatformDesign {
         reportUnwatched(channel)
       } else if polledOut.contains(name), !overlay.hasGoals {
         // The rule sees no consumer of the source, and would take it to be in other files.
-        change(name, ["redrive": channel.key.word("nobody, as reported")])
         reportUnwatched(channel)
       }
     }

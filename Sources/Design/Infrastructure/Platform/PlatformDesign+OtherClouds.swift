@@ -45,8 +45,6 @@ extension PlatformDesign {
     guard let topic = catalog.declared(policy?.at("DeadLetterTopic"), .topic).first,
       !catalog.all(subscription.type).contains(where: { catalog.resolve($0.values["Topic"], .topic)?.id == topic.id })
     else { return }
-    // Suppress rule HW104 (dead letters without an owner): the warning below says more clearly that they are lost.
-    change(topic.name, ["redrive": key.word("nobody, as reported")])
     var remark = Diagnostic(
       code: "LOST", severity: .warning, subject: name, names: [topic.name],
       message: "the dead letters of `\(name)` are lost: `\(topic.name)` has no subscription to store them",

@@ -18,6 +18,10 @@ import Testing
         user: {kind: client, concurrency: 2, do: [{call: api, timeout: 1m}]}
         api: {concurrency: 5, \(api)}
       """
+    return try session(of: design, faults: faults)
+  }
+
+  private func session(of design: String, faults: [String] = []) throws -> LabSession {
     let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
     let request = Lab.plan(loaded, scenario: nil, faults: faults, as: "--fault")
     let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
@@ -93,6 +97,21 @@ import Testing
     #expect(early[.rows] == "stock for sku-1: missing")
     let late = try facts(at: .foundRow, plus: 1_000, in: &session)
     #expect(late[.locks] == nil && late[.blocked] == nil && late[.rows] == "stock for sku-1: 2 writes")
+  }
+
+  @Test(arguments: ["part_id", "{by: part_id, lease: 1m}"])
+  func `each item has a lock of its own`(serial: String) throws {
+    var session = try session(
+      of: """
+        nodes:
+          user: {kind: client, do: [{each: 2, by: part_id, do: [{call: api, timeout: 1m}]}]}
+          api:
+            concurrency: 5
+            serial: \(serial)
+            do: [{read: stock, row: part_id}, {compute: plan, takes: 1s}, {write: stock, row: part_id}]
+        """)
+    let early = try facts(at: .missedRow, in: &session)
+    #expect(early[.locks] == "part-1.1 by user-1; part-1.2 by user-1" && early[.blocked] == nil)
   }
 
   @Test func `the inspector shows a write that waits for a transaction`() throws {

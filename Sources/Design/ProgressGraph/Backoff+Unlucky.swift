@@ -33,7 +33,8 @@ extension Backoff {
   /// simplex, divided by that of their box.
   private static func unluckySum(of widths: [Double]) -> Double {
     let divisors = widths.filter { $0 > 0 }.sorted(by: >).enumerated().map { Double($0 + 1) * $1 }
-    var (low, high) = (0, widths.reduce(0, +)) as (Double, Double)
+    var low = 0.0
+    var high = widths.reduce(0, +)
     for _ in 0..<20 {
       let sum = (low + high) / 2
       var probability = 1.0

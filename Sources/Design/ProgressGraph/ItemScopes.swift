@@ -54,7 +54,7 @@ public struct ItemScopes: Sendable {
       + graph.handlerIDs.filter { graph[$0].startsItself || graph[$0].isRepair }
     var outside = entries.filter { !graph[$0].isVisit }.map(\.index)
     var inside = graph.stepIDs.filter(nested.contains).compactMap(index.vertex(after:))
-    // A visit has the values of its row, whoever scans.
+    // A visit has the values of its row, and not those of the work that scans.
     for scan in graph.steps.compactMap(\.row) {
       guard let visit = scan.visit?.index else { continue }
       let declarations = graph.itemField(scan.field)?.steps ?? []

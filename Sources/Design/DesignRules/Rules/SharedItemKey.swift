@@ -32,9 +32,9 @@ enum SharedItemKey: Rule {
       // Without a `by` on the group, even the items nested in it are the same each time.
       let ownFields = design.graph[group].itemField.map { [$0] + steps.compactMap { design.graph[$0].itemField } } ?? []
       return steps.compactMap { step in
-        guard let key = design.graph[step].verb.key, !design.graph.isFresh(key), !ownFields.contains(key),
-          !isTurnInside(steps, key, design.graph)
-        else { return nil }
+        guard let key = design.graph[step].verb.key else { return nil }
+        let differs = design.graph.isFresh(key) || ownFields.contains(key) || isTurnInside(steps, key, design.graph)
+        guard !differs else { return nil }
         let skipped = work(deduplicatedAt: step, design).filter { !isCounted($0, by: key, design) }
         guard !skipped.isEmpty, reported.insert(step).inserted else { return nil }
         return finding(at: step, key: key, in: group, skipping: skipped, design)
@@ -98,9 +98,10 @@ enum SharedItemKey: Rule {
     let graph = design.graph
     let noun = graph[group].verb.forks ? "item" : "turn"
     let effects = skipping.flatMap { names(of: $0, design) }.withoutRepeats
+    let groupName = graph[group].verb.forks ? "`each`" : "loop"
     let ownKey =
       graph[group].itemField.map { "write `key: \(graph[$0])`" }
-      ?? "add `by: \(noun)_id` to the \(graph[group].verb.forks ? "`each`" : "loop"), and make that the key"
+      ?? "add `by: \(noun)_id` to the \(groupName), and make that the key"
     let countedOnce = effects.first.map { "; if one for all is meant, write `once: [{\($0): \(graph[key])}]`" }
     return Finding(
       design.node(of: step).name,

@@ -63,12 +63,13 @@ extension GraphAssembly {
       }
     }
     var levels = fields.map { _ in 0 }
+    // Each round settles one more level. Fields that enclose each other end up beyond the limit.
     for _ in 0..<ItemPath.levels { levels = enclosing.map { $0.map { levels[$0] + 1 }.max() ?? 0 } }
     var used = Array(repeating: 0, count: ItemPath.levels)
     for position in fields.indices.sorted(by: { (levels[$0], $0) < (levels[$1], $1) }) {
-      let (name, place, level) = (
-        shortened(graph[fields[position].name]), by(fields[position].steps[0]), levels[position]
-      )
+      let name = shortened(graph[fields[position].name])
+      let place = by(fields[position].steps[0])
+      let level = levels[position]
       guard level < ItemPath.levels else {
         return findings.error(
           .outOfRange, at: place, "`by: \(name)` can be nested in \(ItemPath.levels) other steps with `by`",
@@ -110,9 +111,8 @@ extension GraphAssembly {
       guard let field = scopes.innermostField(at: steps)?.name else { continue }
       let isListedTwice = steps.grouped { graph[$0].handler }.contains { design.occurrences(of: $0).contains(1) }
       let isDeeper = steps.contains { scopes.innermostField(at: [$0])?.name != field }
-      guard !isListedTwice, !isDeeper, !plainFanOuts.contains(where: { scopes.mayHave(field, at: $0) }) else {
-        continue
-      }
+      let hasPlainFanOut = plainFanOuts.contains { scopes.mayHave(field, at: $0) }
+      guard !isListedTwice, !isDeeper, !hasPlainFanOut else { continue }
       graph.expectations.oncePerValue.append(.init(name, by: field))
     }
   }

@@ -24,9 +24,9 @@ extension NodeMachine {
     var rows = database.rows.scanned.filter { $0.declared == access.declared && access.accepts($0.state, age: $0.age) }
     if units[unit].replay.isResumed {
       // The journal has brought back the visit that was under way, and an engine would not start it a second time.
-      let resumed = units.all.filter { $0.work.handler == access.visit && $0.replay.isResumed }.map(
-        \.trigger.work.lineage)
-      rows.removeAll { resumed.contains(Lineage(root: $0.root, items: $0.items)) }
+      let resumed = units.all.filter { $0.work.handler == access.visit && $0.replay.isResumed }
+      let visited = resumed.map(\.trigger.work.lineage)
+      rows.removeAll { visited.contains(Lineage(root: $0.root, items: $0.items)) }
     }
     observe(.scanned, RowState(raw: Int32(clamping: rows.count)), step, unit, into: &out)
     units[unit].selected = rows.reversed().map {

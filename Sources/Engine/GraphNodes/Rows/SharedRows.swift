@@ -27,9 +27,9 @@ public final class SharedRows: Sendable {
     let accesses = graph.rows.indices.map { row in graph.steps.compactMap(\.row).filter { $0.declared == row } }
     ageTests = accesses.map { $0.filter { $0.older != nil } }
     scans = accesses.map { $0.filter { $0.visit != nil } }
-    let initial = RowSet(
-      graph.rows.indices.filter { graph.rows[$0].initial != .missing && graph.itemField(graph.rows[$0].field) == nil }
-        .map(RowSet.init(row:)))
+    // The row of an item is created when that item begins.
+    let ofRequests = graph.rows.indices.filter { graph.itemField(graph.rows[$0].field) == nil }
+    let initial = RowSet(ofRequests.filter { graph.rows[$0].initial != .missing }.map(RowSet.init(row:)))
     let created = graph.handlerIDs.map { initial.isEmpty ? [] : flow.rows(startedAt: $0).intersection(initial) }
     createdByHandler = created
     createdByChannel = graph.channelIDs.map { RowSet(index.recipients(of: $0).map { created[$0.index] }) }

@@ -6,7 +6,7 @@ import ProgressGraph
 /// The faults that the search usually leaves out, because a fault of another kind does the same: a broker that forgets
 /// a delivery repeats it, as a duplicate does. They are tried where `under` or `rides_out` tells the two kinds apart.
 extension FaultMenu {
-  /// Those that begin just before a message arrives.
+  /// The counterparts that begin just before a message arrives.
   func counterparts(
     at instant: SimInstant, beforeMessage nth: Int, _ message: MessageKind, of link: FaultWalk.Link, number: Int
   ) -> [FaultSite.Offer] {

@@ -115,11 +115,9 @@ struct DesignStructure: Sendable {
     _ = blank(index.channel(named: graph[name]))
     refer(to: expected.compensatedBy.filter { $0.effect == name }.map { .name($0.undoneBy) })
     _ = blank(expected.countingField(of: name))
+    let lists = [expected.once, expected.atMostOnce, expected.eventually, graph.workflow.unique]
     return .name(
-      isFresh: graph.isFresh(name),
-      isExpected: [expected.once, expected.atMostOnce, expected.eventually, graph.workflow.unique].map {
-        $0.contains(name)
-      },
+      isFresh: graph.isFresh(name), isExpected: lists.map { $0.contains(name) },
       tolerated: expected.tolerate.filter { $0.subject == name }.map {
         .init(anomaly: $0.anomaly, subject: nil, under: $0.under, because: "")
       },

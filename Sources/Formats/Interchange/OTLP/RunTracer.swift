@@ -57,9 +57,8 @@ struct RunTracer {
 
   func fieldValues(of position: Int) -> [ExportedSpan.Attribute] {
     let entry = run.entries[position]
-    let known = fields.filter { field in
-      graph.itemField(field).map { $0.numbers.contains(entry.items[$0.level].number) } ?? true
-    }
+    let itemFields = graph.itemFields(in: entry.items).map(\.name)
+    let known = fields.filter { graph.itemField($0) == nil || itemFields.contains($0) }
     let lasting = known.map { field in
       let value = run.deployment.value(of: field, for: Lineage(root: entry.root, items: entry.items))
       return ExportedSpan.Attribute("app.\(graph[field])", graph.label(ofKey: value.packed))

@@ -31,9 +31,9 @@ struct AccountWording {
     let request = story?.request ?? ""
     let result = account.result?.predicate ?? "is not done"
     let times = count == 2 ? "twice" : "\(count) times"
-    let keyReuse = "another \(account.item == nil ? "trigger" : "item") had used the same key"
-    let skipped =
-      "\(account.item ?? request) is skipped: another \(account.item == nil ? "request" : "item") has used its key"
+    let isItem = account.item != nil
+    let keyReuse = "another \(isItem ? "item" : "trigger") had used the same key"
+    let skipped = "\(account.item ?? request) is skipped: another \(isItem ? "item" : "request") has used its key"
     let message = "the message in \(subject)\(about)"
     return switch account.reason {
     case .repeated: ("\(subject) happened \(times)\(about)", story?.repeated())
@@ -69,16 +69,8 @@ struct AccountWording {
         "\(subject) never did its work\(about), and its caller did not wait for a reply",
         "\(subject) never does the work of \(request)"
       )
-    case .keyShared:
-      (
-        "\(worker) skipped \(subject)\(about), because \(keyReuse)",
-        skipped
-      )
-    case .runShared:
-      (
-        "\(subject) did no work\(about), because \(keyReuse)",
-        skipped
-      )
+    case .keyShared: ("\(worker) skipped \(subject)\(about), because \(keyReuse)", skipped)
+    case .runShared: ("\(subject) did no work\(about), because \(keyReuse)", skipped)
     case .requestFailed:
       (
         "\(subject) gave up\(about) after an error, and no effect remains",

@@ -59,7 +59,8 @@ extension GraphAssembly {
       return
     }
     for entry in trigger.oneOrMore {
-      for item in entry.pairs?.map(\.key) ?? [entry] {
+      let channels = entry.pairs?.filter { !EverydayWords.isTimer($0) }.map(\.key)
+      for item in channels ?? [entry] {
         guard let text = item.text else { continue }
         // The check of shapes has reported a malformed timer, unless it is a key.
         let isTimer = entry.pairs == nil && ScalarReading.timer(text) != nil

@@ -114,7 +114,7 @@ struct EverydayWords: Sendable {
   }
 
   /// True for an entry of a `trigger` that is meant as a timer, such as `cron: "0 3 * * *"`.
-  private static func isTimer(_ entry: Pair) -> Bool {
+  static func isTimer(_ entry: Pair) -> Bool {
     ["cron", "schedule", "every", "rate"].contains(entry.name) && entry.value.text != nil && !entry.value.isEmpty
   }
 

@@ -119,6 +119,7 @@ import Testing
   @Test(
     arguments: [
       job("", guarded + ", {write: paid, row: order_id«|, if: unchanged, else: [{stop: is paid}]»}"),
+      coarseClaim,
       // Only triggers that share the row, and not the field of the lock, meet.
       job("serial: «user|order_id», ", guarded + ", {write: paid, row: order_id}, {read: seen, row: user}"),
       job("serial: {by: user, lease: «forever|1m»}, ", "{write: seen, row: user}"),

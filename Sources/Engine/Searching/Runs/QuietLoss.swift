@@ -7,7 +7,8 @@ enum QuietLoss {
   static func requests(in run: SearchTally.Run, of graph: Graph) -> [RequestOutcome] {
     let lost = run.judgement.requests.filter { group in
       let request = group.outcome
-      return request.isOwed && (request.result == .lost || request.result == .partial && request.circumstance == nil)
+      let isLoss = request.result == .lost || request.result == .partial && request.circumstance == nil
+      return request.isOwed && isLoss && !missesOnlyOptionalEffects(request, in: graph)
     }
     guard !lost.isEmpty, run.judgement.expectations.allSatisfy(\.holds), !graph.declares(.lost) else { return [] }
     // A jump of a clock is no outage, but a far one ends a wait as a long outage does.
@@ -23,6 +24,11 @@ enum QuietLoss {
       let subjects = tolerances.filter { codes.contains(where: $0.covers) }.map(\.subject)
       return !isAccepted && !covers(subjects, group.outcome, in: graph)
     }.map(\.outcome)
+  }
+
+  /// A result counts an optional effect as missing if the request has no other, but the file accepts that loss.
+  private static func missesOnlyOptionalEffects(_ request: RequestOutcome, in graph: Graph) -> Bool {
+    !request.missing.isEmpty && request.missing.allSatisfy(graph.expectations.optional.contains)
   }
 
   private static func covers(_ subjects: [NameID?], _ request: RequestOutcome, in graph: Graph) -> Bool {

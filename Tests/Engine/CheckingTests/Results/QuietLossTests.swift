@@ -1,4 +1,5 @@
 import LabTesting
+import ProgressGraph
 import Results
 import Testing
 
@@ -21,5 +22,12 @@ import Testing
   @Test func `a far jump of a clock is no short fault`() throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/agent-swarm/supervisor.yaml")))
     #expect(try !ResultDesign(text).check().diagnostics.contains { $0.code == "HW908" })
+  }
+
+  @Test func `an optional effect gets no warning although it is the only one`() throws {
+    let design = try ResultDesign(
+      ResultDesign.queued("ack: before, do: [{call: pay, key: id}]", rest: "expect: {at_most_once: [charge]}"))
+    #expect(try design.run(["{crash: worker, before: pay}"]).requests.map(\.result) == [.lost])
+    #expect(!design.check().diagnostics.contains { $0.code == "HW908" })
   }
 }

@@ -183,6 +183,8 @@ extension BrokerMachine {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
     lanes[lane].entries[entry].lease.end = end
+    let fencesJob =
+      isStream(consumer) && deployment.rules > .release5 && fate(of: lanes[lane].entries[entry], at: consumer) == .park
     if isStream(consumer) { endSession(of: consumer, into: &out) }
     if end == .lapsed, row(of: consumer).reader.resume == .start {
       reconnect(consumer, into: &out)
@@ -192,6 +194,8 @@ extension BrokerMachine {
       revoke(lane, entry, into: &out)
     }
     serve(into: &out)
+    // A job learns from its next delivery that its session is over, but none follows for a parked record.
+    if fencesJob { out.send(.leaseOver(channel: channel, lease: lease), to: deployment.machine(of: consumer)) }
   }
 
   /// Redelivers, in order, all uncommitted records of `first`'s ordering group, because a commit stores only an offset.

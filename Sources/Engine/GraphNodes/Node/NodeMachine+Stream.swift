@@ -167,6 +167,15 @@ extension NodeMachine {
     out.observe(.rewound(id))
   }
 
+  /// Ends the session if the job still has this record, so that it does not commit what its broker has parked.
+  func endSession(holding lease: Unit.Lease, into out: inout LabOutbox) {
+    let isRunning = units.contains { $0.trigger.lease == lease }
+    let isProcessed = job.epoch.records.contains { $0.position.channel == lease.channel && $0.lease == lease.number }
+    guard isRunning || isProcessed || inbox.arrivals.contains(where: { $0.lease == lease }) else { return }
+    rewind(into: &out)
+    subscribe(into: &out)
+  }
+
   /// A record failed: the job goes down as a whole and comes up again, later each time until a checkpoint succeeds.
   func restartJob(into out: inout LabOutbox) {
     rewind(into: &out)

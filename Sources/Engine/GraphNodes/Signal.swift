@@ -12,7 +12,7 @@ public struct Signal: Equatable, Sendable {
   public var key: UInt64?
   /// The sender's root trigger.
   public var root: UInt64
-  /// The item that it is for, if its `key` names one or it comes from work for one.
+  /// The item that it is for, by its `key`; without a key, the sender's.
   var items: ItemPath
 
   public init(id: UInt64, name: NameID, key: UInt64?, root: UInt64, items: ItemPath = .none) {

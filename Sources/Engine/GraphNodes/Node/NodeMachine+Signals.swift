@@ -19,7 +19,8 @@ extension NodeMachine {
     let root = units[unit].work.root
     let isUnshared = key.map(isFresh) ?? false
     let value = isUnshared ? nil : deployment.value(of: key, for: Lineage(root: root)).packed
-    let items = graph.items(units[unit].work.items, deciding: key)
+    // Without a key, a signal is for the work that sends it, and so for its item.
+    let items = key == nil ? units[unit].work.items : graph.items(units[unit].work.items, deciding: key)
     units[unit].phase = .storing
     send(
       Signal(id: units[unit].attempts.awaited, name: name, key: value, root: root, items: items), to: target, unit,

@@ -8,8 +8,8 @@ import shlex
 import subprocess
 import time
 
-# Only a program that hangs gets this far.
-DEADLINE_SECONDS = 120
+# Only for a program that hangs. Beside the tests, a command may get a twentieth of a core.
+DEADLINE_SECONDS = 900
 
 
 class Program:

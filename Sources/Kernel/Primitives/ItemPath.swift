@@ -65,7 +65,12 @@ public struct ItemPath: Hashable, Sendable {
 extension ItemPath: Fingerprintable {
   /// Feeds nothing outside of items, so that a design without `by` has the state hashes of its saved runs.
   @inlinable
-  public func feed(into fingerprinter: inout Fingerprinter) { if raw != 0 { fingerprinter.feed(~raw) } }
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    guard raw != 0 else { return }
+    // The marker tells it from a neighbouring field that is also fed only if it is set.
+    fingerprinter.feed(UInt64.max)
+    fingerprinter.feed(raw)
+  }
 }
 
 /// The request that work is for, and the items in it. The value of every field follows from these.

@@ -363,7 +363,7 @@ import Testing
       ("effect", Self.message { $0.effect = effect }), ("invocation", Self.message { $0.invocation = invocation }),
       ("isCompensation", Self.message { $0.isCompensation = true }),
       ("strand", Self.message { $0.strand = StrandPath.none.appending(0) }),
-      ("items", Self.message { $0.items = ItemPath(raw: 2) }),
+      ("items", Self.message { $0.items = ItemPath(raw: 1) }),
       ("replyTo", Self.message { $0.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
       ("session", Self.message { $0.session = 1 }),
     ]

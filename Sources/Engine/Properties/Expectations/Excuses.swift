@@ -10,7 +10,6 @@ final class Excuses {
   private let evidence: Evidence
   /// By root.
   let failures: [UInt64: CleanFailure]
-  private(set) lazy var gaps = Gaps(evidence)
   private lazy var isOutlasted = evidence.outlastedRoots()
   private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
   /// The first work of any trigger that is parked or waiting.
@@ -20,6 +19,7 @@ final class Excuses {
     .reduce(into: IdentifierSet<NameID>()) { $0.formUnion($1.effects) }
   private lazy var hasTimer = catalogue.hasRows && graph.handlers.contains { $0.isFiredByTimer || $0.isRepair }
 
+  private var gaps: Gaps { evidence.gaps }
   private var graph: Graph { _read { yield evidence.graph } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
   private var conditions: [FaultCondition] { evidence.facts.conditions }

@@ -148,7 +148,7 @@ struct ExpectationJudge {
   /// True if all effects happened, but the work never finished and a person has to look at its dead letter.
   private func hasParkedWork(_ group: RequestGroup) -> Bool {
     guard group.outcome.isAccepted, group.outcome.circumstance == .strayDeadLetter else { return false }
-    return excuses.gaps[group.root].contains { $0.state == .parked }
+    return evidence.gaps[group.root].contains { $0.state == .parked }
   }
 
   // MARK: Explanations

@@ -34,7 +34,7 @@ extension WorkJudge {
   /// What an operator has to start again, oldest first.
   public func reruns(facts: RunFacts) -> [Rerun] {
     guard catalogue.hasOperatorQueue else { return [] }
-    return Gaps(Evidence(ledger: ledger, catalogue: catalogue, facts: facts)).reruns
+    return Evidence(ledger: ledger, catalogue: catalogue, facts: facts).gaps.reruns
   }
 }
 

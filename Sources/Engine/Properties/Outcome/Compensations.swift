@@ -5,9 +5,8 @@ import ProgressGraph
 /// Decides which effects were undone (docs/judge.md#an-undone-effect).
 ///
 /// A compensation counts only after the effect's last application: an undo that races a late success undoes nothing.
-final class Compensations {
+struct Compensations {
   private let evidence: Evidence
-  private lazy var gaps = Gaps(evidence)
 
   private var ledger: WorkLedger { _read { yield evidence.ledger } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
@@ -81,7 +80,7 @@ final class Compensations {
     let owed = catalogue.flow.effects(of: undo, hasBegun: true)
     return open.count < names.count
       && open.allSatisfy { name in
-        let own = gaps[root].filter { $0.effects.contains(name) && $0.items.agrees(with: item.path) }
+        let own = evidence.gaps[root].filter { $0.effects.contains(name) && $0.items.agrees(with: item.path) }
         if own.isEmpty { return !owed.contains(name) || !evidence.effects(named: name, for: root).isEmpty }
         return own.allSatisfy { $0.state == .skipped || $0.state == .superseded }
       }

@@ -52,10 +52,9 @@ struct Gap {
 
 /// Finds the gaps of a settled run. Every state but `lost` needs evidence, so that what is not understood is reported.
 struct Gaps {
-  private let evidence: Evidence
+  /// Its owner.
+  private unowned let evidence: Evidence
   private var byRoot: [UInt64: [Gap]] = [:]
-  /// The records of one send, by root and path: repeats, the copies of a topic's queues, and dead letters.
-  private let copies: [SIMD2<UInt64>: [Int]]
   /// Indexed by work: the records that started it.
   private var records: [[Int]]
   /// Indexed by work, for unfinished work. Callers come first, so that a chain of calls is walked once.
@@ -71,7 +70,6 @@ struct Gaps {
   init(_ evidence: Evidence) {
     self.evidence = evidence
     let stored = evidence.ledger.stored
-    copies = Dictionary(grouping: stored.indices) { SIMD2(stored[$0].root, stored[$0].path) }
     records = Array(repeating: [], count: evidence.ledger.works.count)
     holders = Array(repeating: nil, count: records.count)
     for record in stored.indices { addGaps(ofRecord: record) }
@@ -97,11 +95,12 @@ struct Gaps {
     var channels: [ChannelID] = []
     var place = (work: work, record: record)
     for _ in 0...ledger.works.count {
-      if let record = place.record ?? place.work.flatMap({ records[$0].first }) {
-        let channel = ledger.stored[record].channel
+      if let position = place.record ?? place.work.flatMap({ records[$0].first }) {
+        let record = ledger.stored[position]
+        let channel = record.channel
         let sources = [channel] + graph[channel].subscriptions + catalogue.index.channels(parkingIn: channel)
-        channels += copies(of: record).map(\.channel).filter(sources.contains)
-        place = (origin(of: record)?.work, nil)
+        channels += evidence.copies(of: record).map(\.channel).filter(sources.contains)
+        place = (evidence.origin(of: record)?.work, nil)
       } else if let call = place.work.flatMap({ ledger.works[$0].parentCall }) {
         place.work = ledger.calls[call].work
       } else {
@@ -133,14 +132,15 @@ struct Gaps {
       }
     }
     for queue in catalogue.index.subscribers(of: record.channel)
-    where !copies(of: position).contains(where: { $0.channel == queue }) {
+    where !evidence.copies(of: record).contains(where: { $0.channel == queue }) {
       unstarted += catalogue.index.consumers(of: queue).map {
         Gap(state: .stuck, handler: $0, record: position, step: record.seenAt)
       }
     }
     for var gap in unstarted {
-      if catalogue.values.hasItems { gap.items = origin(of: position)?.items ?? .none }
-      add(gap, .work(gap.handler), catalogue.flow.effects(of: gap.handler, event: event(of: position)), to: record.root)
+      if catalogue.values.hasItems { gap.items = evidence.origin(of: record)?.items ?? .none }
+      let effects = catalogue.flow.effects(of: gap.handler, event: evidence.event(of: record))
+      add(gap, .work(gap.handler), effects, to: record.root)
     }
   }
 
@@ -159,13 +159,13 @@ struct Gaps {
     let work = ledger.workPosition(of: record, at: graph[handler].node, handler: handler)
     let parked: Gap.State = work.map(evidence.isRejected) == true ? .skipped : .parked
     guard let queue = graph.reader(handler, of: record.channel).deadLetters else { return parked }
-    if let letter = copies(of: position).first(where: { $0.channel == queue && $0.expiredAt >= 0 }) {
+    if let letter = evidence.copies(of: record).first(where: { $0.channel == queue && $0.expiredAt >= 0 }) {
       return evidence.outlastsRetention(of: letter) ? .expired : .lost
     }
     let readers = catalogue.index.recipients(of: queue)
     guard !readers.isEmpty else { return evidence.isRead(queue) || graph[queue].keepsUnread ? parked : .lost }
     // An infrastructure file does not say what the consumer does.
-    guard graph.isOnPlatform || !isDiscarded(position, by: readers) else { return .lost }
+    guard graph.isOnPlatform || !isDiscarded(record, by: readers) else { return .lost }
     let isTakenOver = evidence.hasTakeover(under: record.root) {
       $0.channel == record.channel && $0.message == record.message && $0.consumer == graph[handler].node
     }
@@ -173,8 +173,8 @@ struct Gaps {
   }
 
   /// True if the consumers of a dead letter have finished, and left no effect.
-  private func isDiscarded(_ record: Int, by readers: [HandlerID]) -> Bool {
-    let works = copies(of: record).flatMap { letter in
+  private func isDiscarded(_ record: StoredRecord, by readers: [HandlerID]) -> Bool {
+    let works = evidence.copies(of: record).flatMap { letter in
       catalogue.consumers(of: letter).filter(readers.contains).compactMap {
         ledger.workPosition(of: letter, at: graph[$0].node, handler: $0)
       }
@@ -183,19 +183,6 @@ struct Gaps {
       && works.allSatisfy {
         ledger.works[$0].isFinished && ledger.works[$0].rare.recognised.isEmpty && evidence.effects(below: $0).isEmpty
       }
-  }
-
-  private func copies(of record: Int) -> some Sequence<StoredRecord> {
-    let stored = ledger.stored
-    return copies[SIMD2(stored[record].root, stored[record].path), default: []].lazy.map { stored[$0] }
-  }
-
-  private func origin(of record: Int) -> StoredRecord.Origin? { copies(of: record).first { $0.origin != nil }?.origin }
-
-  private func event(of record: Int) -> NameID? {
-    if let origin = origin(of: record) { return graph[origin.step].verb.event }
-    guard case .channel(_, let event) = graph.entryPoint(ofRoot: ledger.stored[record].root)?.source else { return nil }
-    return event
   }
 
   // MARK: Work
@@ -209,7 +196,7 @@ struct Gaps {
       // Work with no forward step left may still have to undo something.
       add(holder, .work(work.unit.handler), IdentifierSet(), to: work.unit.root)
     }
-    let event = records[position].first.flatMap(event)
+    let event = records[position].first.flatMap { evidence.event(of: ledger.stored[$0]) }
     var done = IdentifierSet<StepID>()
     if catalogue.hasOperatorQueue, evidence.isParkedByFallback(position) {
       reruns.append(Rerun(work: work.unit, event: event))

@@ -26,7 +26,7 @@ struct OpenWork {
     self.anomalies = anomalies
     self.excuses = excuses
     self.evidence = evidence
-    allGaps = excuses.gaps[row.root]
+    allGaps = evidence.gaps[row.root]
     var explained = IdentifierSet<NameID>()
     var superseded: [ItemPath: IdentifierSet<NameID>] = [:]
     for gap in allGaps {
@@ -230,7 +230,7 @@ struct OpenWork {
 
   /// True for a dead letter or an expired record whose work has nothing left to add.
   private func isSpareRecord(_ gap: Gap) -> Bool {
-    guard gap.state == .parked || gap.state == .expired, excuses.gaps.channel(of: gap) != nil else { return false }
+    guard gap.state == .parked || gap.state == .expired, evidence.gaps.channel(of: gap) != nil else { return false }
     // A paused run, and work that a fallback has parked, need a person in any case.
     if let holder = gap.work.map({ ledger.works[$0] }), holder.isFinished || evidence.isUnfinishedRun(holder) {
       return false

@@ -88,7 +88,7 @@ final class RequestResults {
     let hasEnded = open.isRecorded || !undone.isEmpty
     let left = hasEnded && !open.isHalfDone ? standing.filter { !isRecord($0) } : standing
     // A run may give up, and compensate, after all its effects have happened.
-    let gap = open.gaps.min { $0.state < $1.state } ?? excuses.gaps[root.root].first { $0.state == .gaveUp }
+    let gap = open.gaps.min { $0.state < $1.state } ?? evidence.gaps[root.root].first { $0.state == .gaveUp }
     request.result =
       if gap?.state == .parked {
         .parked
@@ -117,10 +117,10 @@ final class RequestResults {
 
   /// Nil for a durable run that is still open: its journal has the work.
   private func channel(holding gap: Gap) -> ChannelID? {
-    guard let work = gap.work.map({ ledger.works[$0] }) else { return excuses.gaps.channel(of: gap) }
+    guard let work = gap.work.map({ ledger.works[$0] }) else { return evidence.gaps.channel(of: gap) }
     guard !evidence.isUnfinishedRun(work) else { return nil }
     let outputs = work.effects.compactMap { graph[ledger.effects[$0].step].verb.output }
-    return outputs.first { work.isFinished && catalogue.isOperatorQueue($0) } ?? excuses.gaps.channel(of: gap)
+    return outputs.first { work.isFinished && catalogue.isOperatorQueue($0) } ?? evidence.gaps.channel(of: gap)
   }
 
   /// True for an effect that only records the request or its failure: no work is half done because it remains.

@@ -5,9 +5,8 @@ import ProgressGraph
 /// LOST: a key or a row of another value made work skip an effect, which its own value now lacks.
 func confusedValues(_ evidence: Evidence) -> [Anomaly] {
   guard evidence.catalogue.values.canConfuseValues else { return [] }
-  let gaps = Gaps(evidence)
   return evidence.ledger.roots.flatMap { root in
-    gaps[root.root].filter { $0.confusion != nil }.grouped(by: \.handler).compactMap { same -> Anomaly? in
+    evidence.gaps[root.root].filter { $0.confusion != nil }.grouped(by: \.handler).compactMap { same -> Anomaly? in
       let gap = same[0]
       guard let reason = gap.confusion, let work = gap.work, let name = gap.effects.elements.first else { return nil }
       let subject: AnomalySubject = reason == .keyShared ? .effect(name) : .node(evidence.graph[gap.handler].node)

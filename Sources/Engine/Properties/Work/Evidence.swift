@@ -30,9 +30,11 @@ final class Evidence {
   /// The same over all roots; empty unless they share a field.
   private(set) lazy var effectsByName = catalogue.shared.isEmpty ? [:] : byName(Array(ledger.effects.indices))
   private lazy var startedRuns = IdentifierSet(ledger.works { $0.acceptedAt >= 0 }.map(\.unit.handler))
-  /// These two are for lookup only.
+  /// These three are for lookup only.
   private(set) lazy var countedEffects = findCountedEffects()
   private(set) lazy var enteredItems = findEnteredItems()
+  private(set) lazy var recordsBySend = findRecordsBySend()
+  private(set) lazy var gaps = Gaps(self)
   /// `deadLetters`, which several predicates read.
   private(set) lazy var deadLetterAnomalies = deadLetters(self)
   private(set) lazy var takeovers = findTakeovers()

@@ -74,8 +74,8 @@ private struct ParkedRecord {
     self.record = record
     self.summaries = summaries
     root = record.root
-    item = summaries.origin(of: record)?.items ?? .none
-    event = summaries.event(of: record)
+    item = evidence.origin(of: record)?.items ?? .none
+    event = evidence.event(of: record)
     let work = evidence.ledger.workPosition(of: record, at: evidence.graph[handler].node, handler: handler)
     progress = work.map { summaries[$0] } ?? WorkSummary()
     let all = evidence.catalogue.flow.effects(of: handler, event: event).elements

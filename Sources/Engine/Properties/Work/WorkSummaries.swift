@@ -13,7 +13,7 @@ struct WorkSummary {
   var skipped = IdentifierSet<NameID>()
   /// What the steps lead to that unfinished work has left, or not done in every branch.
   var interrupted = IdentifierSet<NameID>()
-  /// Effects that one of its items still lacks, whoever could have applied them.
+  /// Effects that one of its items still lacks, after all work of the run.
   var owedToItems = IdentifierSet<NameID>()
   /// The transitions that were made, or tried on a row that has their state.
   var transitions = IdentifierSet<StepID>()
@@ -38,8 +38,6 @@ struct WorkSummary {
 /// The summary of each piece of work in a run, from one pass over the ledger.
 struct WorkSummaries {
   private let evidence: Evidence
-  /// The records of one send, by root and path. For lookup only.
-  private let copies: [SIMD2<UInt64>: [StoredRecord]]
   private var byWork: [WorkSummary] = []
 
   private var ledger: WorkLedger { evidence.ledger }
@@ -48,10 +46,9 @@ struct WorkSummaries {
 
   init(_ evidence: Evidence) {
     self.evidence = evidence
-    copies = Dictionary(grouping: evidence.ledger.stored) { SIMD2($0.root, $0.path) }
     var sent = Array(repeating: [StoredRecord](), count: ledger.works.count)
     for record in ledger.stored {
-      if let origin = origin(of: record) { sent[origin.work].append(record) }
+      if let origin = evidence.origin(of: record) { sent[origin.work].append(record) }
     }
     byWork = ledger.works.indices.map(ownSteps)
     // Work is recorded after the work that starts it.
@@ -63,17 +60,11 @@ struct WorkSummaries {
 
   subscript(work: Int) -> WorkSummary { byWork[work] }
 
-  func event(of record: StoredRecord) -> NameID? {
-    if let origin = origin(of: record) { return graph[origin.step].verb.event }
-    guard case .channel(_, let event) = graph.entryPoint(ofRoot: record.root)?.source else { return nil }
-    return event
-  }
-
   /// What became of a record's dead letter in this queue, and in the channels that it went on to.
   func deadLetter(of record: StoredRecord, in queue: ChannelID) -> WorkSummary {
     var channels = IdentifierSet([queue])
     var summary = WorkSummary()
-    for copy in copies[SIMD2(record.root, record.path), default: []] where channels.contains(copy.channel) {
+    for copy in evidence.copies(of: record) where channels.contains(copy.channel) {
       let next = catalogue.index.subscribers(of: copy.channel) + catalogue.index.deadLetters(of: copy.channel)
       channels.formUnion(IdentifierSet(next))
       summary.add(consumers(of: copy))
@@ -83,17 +74,15 @@ struct WorkSummaries {
 
   /// True if work that led to the record has applied the effect, itself or through its calls.
   func isApplied(_ name: NameID, above record: StoredRecord) -> Bool {
-    var sender = origin(of: record)?.work
+    var sender = evidence.origin(of: record)?.work
     for _ in ledger.works.indices {
       guard let top = sender.flatMap({ Array(evidence.callers(of: $0)).last }) else { break }
       if evidence.effects(below: top).contains(where: { evidence.isNamed(name, $0) }) { return true }
-      sender = ledger.storedRecord(of: ledger.works[top].unit.trigger).flatMap { origin(of: ledger.stored[$0])?.work }
+      sender = ledger.storedRecord(of: ledger.works[top].unit.trigger).flatMap {
+        evidence.origin(of: ledger.stored[$0])?.work
+      }
     }
     return false
-  }
-
-  func origin(of record: StoredRecord) -> StoredRecord.Origin? {
-    copies[SIMD2(record.root, record.path)]?.first { $0.origin != nil }?.origin
   }
 
   private func consumers(of record: StoredRecord) -> WorkSummary {

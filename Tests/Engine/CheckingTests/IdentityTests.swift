@@ -206,6 +206,22 @@ import Tracing
     #expect(try Self.codes(design.replacing("FIELD", with: "class_id")) == [])
   }
 
+  @Test(arguments: [("school_id", [AnomalyCode.lost]), ("class_id", [])])
+  func `a key is too coarse although its field also guards other work`(key: String, found: [AnomalyCode]) throws {
+    let design = """
+      channels: {classes: {kind: queue, dlq: true, redrive: office}}
+      nodes:
+        app: {kind: client, do: [{send: classes}]}
+        planner:
+          trigger: classes
+          do:
+            - {write: plan, key: \(key)}
+            - {read: seen, row: school_id, missing: [{effect: welcome, key: school_id}, {write: seen, row: school_id}]}
+      expect: {once: [{plan: class_id}], all_or_none: []}
+      """
+    #expect(try Self.codes(design) == Set(found))
+  }
+
   @Test func `a row that another kind of request has closed skips no work of its own`() throws {
     let design = """
       rows: {account: {by: account_id, states: [open, closed], initial: open}}

@@ -160,7 +160,7 @@ struct ReferenceJudge {
     let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
     let lacking = members.filter { step in
       if result(of: step) == .refused { return !isOwn(step) }
-      let isDeduplicated = result(of: step) == .deduplicated
+      let isDeduplicated = result(of: step) == .deduplicated && countingField(of: step) == nil
       return !(isShared(step) || isDeduplicated && codes.contains(.partial) ? roots.flatMap(remaining) : done).contains
       { $0.step == step }
         && !gaps(before: step, root).contains { $0.state == .superseded }

@@ -50,7 +50,10 @@ struct RowCatalogue: Sendable {
         workFields.contains(key) || index.isCounted(id, by: key)
       else { continue }
       keyedByWork.insert(id)
-      if let name = step.verb.ownEffect { commonEffects.insert(name) }
+      // An effect with a counting field is common only if the triggers share that field.
+      if let name = step.verb.ownEffect, graph.expectations.countingField(of: name) == nil {
+        commonEffects.insert(name)
+      }
     }
     // A handler with a once-in-total effect may skip it, because another trigger's work can apply it instead.
     for step in graph.steps where step.verb.ownEffect.map(commonEffects.contains) == true {

@@ -11,7 +11,8 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
     where group.contains(where: { !evidence.effects(named: $0, under: root.root).isEmpty }) {
       // Triggers that race through one handler with one key may each apply a part of the group.
       func isDeduplicated(_ name: NameID) -> Bool {
-        evidence.catalogue.isLocalGroup[position] && !evidence.effects(named: name).isEmpty
+        evidence.catalogue.isLocalGroup[position] && evidence.catalogue.values.fields[name] == nil
+          && !evidence.effects(named: name).isEmpty
           && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap {
             evidence.ledger.works[$0].rare.recognised
           }

@@ -23,6 +23,13 @@ import Tracing
     return codes
   }
 
+  private static func run(_ text: String, _ faults: String...) throws -> GraphReport {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let request = Lab.plan(loaded, scenario: nil, faults: faults, choices: .none, as: "--fault")
+    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
+    return Lab.run(loaded, try #require(plan), RunOptions(logs: .ideal))
+  }
+
   private static func workflow(_ steps: String, nodes: String = "", rest: String = "") -> String {
     """
     nodes:
@@ -104,11 +111,20 @@ import Tracing
     let design = Self.workflow(
       Self.parts("{effect: parcel, key: part_id}, {call: pay, on_error: ignore, retry: 0}"),
       nodes: "pay: {do: [{effect: charge, key: part_id}]}", rest: "expect: {\(expect)}")
-    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
-    let request = Lab.plan(loaded, scenario: nil, faults: ["{drop: order -> pay}"], choices: .none, as: "--fault")
-    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
-    let run = Lab.run(loaded, try #require(plan), RunOptions(logs: .ideal))
-    #expect(run.verdict(failOn: .error) == .fail)
+    #expect(try Self.run(design, "{drop: order -> pay}").verdict(failOn: .error) == .fail)
+  }
+
+  @Test(arguments: ["{call: pay}", parts("{call: pay}"), "{parallel: [[{call: pay}], [{compute: log}]]}"])
+  func `a brief outage excuses no call in a fan-out`(step: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: order}]}
+        order: {do: [\(step)]}
+        pay: {do: [{effect: charge}]}
+      expect: {eventually: [charge]}
+      """
+    #expect(try Self.run(design, "{crash: pay, at: 0s, restart: 3s}").verdict(failOn: .error) == .fail)
+    #expect(try Self.run(design, "{crash: pay, at: 0s, restart: 1m}").verdict(failOn: .error) == .pass)
   }
 
   @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])

@@ -101,9 +101,8 @@ struct WorkRecord: Sendable {
     finishedAt = step
   }
 
-  mutating func noteFailure(_ reason: FailureReason, at step: EventStep, isCall: Bool) {
+  mutating func noteFailure(_ reason: FailureReason, at step: EventStep) {
     failedAt = step
-    if reason == .timedOut, !isCall { hasTimedOut = true }
     if reason == .cancelled { wasRefused = true }
   }
 

@@ -143,12 +143,14 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       note(unit, step) { if !isStream { $0.noteFinish(at: step) } }
     case .checkpointed(let unit, _): note(unit, step) { $0.finishedAt = step }
     case .failed(let unit, let at, let reason):
-      let isCall = at.map { catalogue.callModes[$0.index] != nil } ?? false
-      note(unit, step) { $0.noteFailure(reason, at: step, isCall: isCall) }
+      note(unit, step) { $0.noteFailure(reason, at: step) }
+      if reason == .timedOut { noteTimeout(of: unit, at, step: step) }
     case .aborted(let unit): note(unit, step) { $0.abortedAt = step }
     case .attached(let unit): noteAttachment(of: unit)
     case .retrying(let unit, let at, let attempt): note(unit, step) { $0.noteRetry(of: at, count: attempt - 1) }
-    case .strandFailed(let unit, _, _): note(unit, step) { $0.noteStrandEnd(unit.strand) }
+    case .strandFailed(let unit, let at, let reason):
+      note(unit, step) { $0.noteStrandEnd(unit.strand) }
+      if reason == .timedOut { noteTimeout(of: unit, at, step: step) }
     case .compensating(let unit), .waiting(let unit, _): note(unit, step) { _ in }
     case .timedOut(let unit, let at):
       note(unit, step) { if catalogue.stepFacts[at.index].isWait { $0.hasTimedOut = true } }
@@ -193,6 +195,12 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .redriven(let trigger): noteConsumer(of: trigger, step: step) { $0 = StoredRecord.Consumer(node: $0.node) }
     case .resumed(let unit, _): note(unit, step) { $0.suspendedAt = never }
     }
+  }
+
+  /// A call has its own record, and a fan-out only passes on the error of a branch.
+  private func noteTimeout(of unit: WorkUnit, _ at: StepID?, step: EventStep) {
+    if let at, catalogue.callModes[at.index] != nil || catalogue.graph[at].verb.forks { return }
+    note(unit, step) { $0.hasTimedOut = true }
   }
 
   private func notePassedOver(_ trigger: StoredTrigger, step: EventStep) {

@@ -180,6 +180,13 @@ import Tracing
     #expect(try Self.codes(Self.workflow(Self.parts("{call: pack}"), nodes: worker, rest: rest)) == Set(found))
   }
 
+  @Test func `the row of an earlier turn is not the claim of an earlier attempt`() throws {
+    let greeting = "{read: seen, row: order_id, missing: [{write: seen, row: order_id}, {effect: greeting}]}"
+    let loop = "{loop: 2, by: call_id, choose: {act: [\(greeting)], done: []}, weights: {act: 1000, done: 1}}"
+    let design = Self.workflow(loop, rest: "workflow: {unique: [order_id]}\nexpect: {at_most_once: [seen, greeting]}")
+    #expect(try Self.run(design).scenarios[0].requests.map(\.result) == [.done])
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

@@ -106,7 +106,7 @@ extension Evidence {
       }
       let branches = graph[parent].row?.branches.indices ?? 0..<0
       return branches.contains { other in
-        other != branch && ledger.rows.has(position, parent, .branch(other))
+        other != branch && hasTaken(branch: other, at: parent, in: position, item: item)
           && (other == 1 || !isOwnClaim(parent)) && !isMisleading(parent)
       }
     }
@@ -155,7 +155,10 @@ extension Evidence {
       return false
     }
     let handler = ledger.works[owner].unit.handler
-    let claims = effects(named: row, under: work.unit.root).filter { graph[ledger.effects[$0].step].rowName == row }
+    let claims = effects(named: row, under: work.unit.root).filter { claim in
+      let write = ledger.effects[claim]
+      return graph[write.step].rowName == row && !graph.areSiblings(write.identity.items, work.unit.items.positions)
+    }
     // A retry that another call or record carries is new work, and the attempt that it replaces has failed.
     let isRetry = claims.flatMap { ledger.effects[$0].works }.flatMap(callers).contains { other in
       let earlier = ledger.works[other]

@@ -61,10 +61,13 @@ extension Evidence {
             }
         }
     }
-    guard let field = catalogue.values.fields[name], field != access.field,
-      let writer = entry(at: test, in: work, item: item).writer
-    else { return false }
+    guard let writer = entry(at: test, in: work, item: item).writer else { return false }
     let own = Lineage(root: ledger.works[work].unit.root, items: item)
+    guard let field = catalogue.values.fields[name] else {
+      // Each item owes such an effect, but nothing says that another request does.
+      return writer.root == own.root && !isCounter(access) && isApplied(name, for: writer)
+    }
+    guard field != access.field else { return false }
     let value = catalogue.countedValue(of: name, for: own)
     // Before the items, only the key that starts their handler tells which requests have the same ones.
     let isBeforeItems = graph.itemField(field) != nil && value.items == .none

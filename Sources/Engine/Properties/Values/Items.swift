@@ -62,12 +62,21 @@ extension Evidence {
     work.rare.decisions = catalogue.index.steps(of: work.unit.handler).flatMap { step -> [Decision] in
       guard case .choose(let choose) = graph[step].verb else { return [] }
       guard isInside(step) else { return ledger.works[position].rare.decisions.filter { $0.choose == step } }
-      // A turn that is no longer owed has declined every branch.
+      // A turn that the finished attempt did not come to has declined every branch.
       let declined = hasEntered(graph.itemField(graph[step].itemField)?.level) ? choose.branches.count : nil
-      let option = entry(at: step, in: position, item: item).option ?? declined
+      let last = entry(at: step, in: position, item: item)
+      let option = work.isFinished && last.facts.contains(.overtaken) ? declined : last.option ?? declined
       return option.map { [Decision(choose: step, option: $0, turns: [])] } ?? []
     }
     return work
+  }
+
+  /// True if some attempt took this branch of a read, for this item rather than for a sibling.
+  func hasTaken(branch: Int, at read: StepID, in work: Int, item: ItemPath?) -> Bool {
+    guard let item, let level = catalogue.values.levels[read.index], level < item.depth else {
+      return ledger.rows.has(work, read, .branch(branch))
+    }
+    return entry(at: read, in: work, item: item).branches.contains(branch)
   }
 
   /// The calls of a `record`, without those of its item's siblings.

@@ -13,12 +13,16 @@ struct ValueLedger: Sendable {
     static let acted = Facts(rawValue: 4)
     static let recognised = Facts(rawValue: 8)
     static let outdated = Facts(rawValue: 16)
+    /// An earlier turn of the loop was decided again after this one.
+    static let overtaken = Facts(rawValue: 32)
   }
 
   struct Entry: Sendable {
     var facts: Facts = []
     /// The last decision of a `choose`.
     var option: Int?
+    /// The branches that a read took in any attempt, as sorted positions in `RowAccess.branches`.
+    var branches: [Int] = []
     /// The last other request or item that had written the step's row.
     var writer: Lineage?
   }
@@ -48,14 +52,20 @@ struct ValueLedger: Sendable {
   mutating func note(_ facts: Facts, at place: Place) { update(place) { $0.facts.formUnion(facts) } }
 
   mutating func noteDecision(_ option: Int, turn: Int, at place: Place, in graph: Graph) {
-    update(place) { $0.option = option }
+    update(place) {
+      $0.option = option
+      $0.facts.remove(.overtaken)
+    }
     guard let field = graph.itemField(graph[place.step].itemField) else { return }
-    // The later turns of an earlier attempt are no longer owed.
     for position in turn..<field.count {
       let later = Place(work: place.work, step: place.step, items: field.item(position, in: place.items))
       guard self[later].option != nil else { break }
-      update(later) { $0.option = nil }
+      update(later) { $0.facts.insert(.overtaken) }
     }
+  }
+
+  mutating func noteBranch(_ branch: Int, at place: Place) {
+    update(place) { if !$0.branches.contains(branch) { $0.branches = ($0.branches + [branch]).sorted() } }
   }
 
   mutating func note(_ event: RowEvent, at place: Place, _ catalogue: EffectCatalogue) {
@@ -91,6 +101,7 @@ struct ValueLedger: Sendable {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(place)
       fingerprinter.feed(numbers: Int(entry.facts.rawValue), entry.option ?? -1)
+      for branch in entry.branches { fingerprinter.feed(branch) }
       return Self.hash(fingerprinter, entry.writer)
     }
     var entry = self[place]

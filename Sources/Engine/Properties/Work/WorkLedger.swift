@@ -387,6 +387,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       let branch = catalogue.graph[event.step].row?.branch(for: RowState(raw: event.state))
     {
       rows.note(.branch(branch), at: event.step, by: work)
+      if catalogue.values.hasItems { values.noteBranch(branch, at: place(event.unit, event.step)) }
     }
     if let row = catalogue.graph[event.step].row?.declared {
       rows.note(event, onDeclared: row, by: work, at: step, catalogue) { [works] in works[$0].unit.root }

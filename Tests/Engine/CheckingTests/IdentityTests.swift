@@ -187,6 +187,21 @@ import Tracing
     #expect(try Self.run(design).scenarios[0].requests.map(\.result) == [.done])
   }
 
+  @Test(arguments: [
+    (parts("{call: tool}"), RequestResult.done),
+    ("{loop: 2, by: part_id, recorded: true, choose: {a: [{call: tool}], b: []}, weights: {a: 1000, b: 1}}", .parked),
+  ])
+  func `a dead letter is spare only if no turn can follow`(step: String, result: RequestResult) throws {
+    let design = """
+      channels: {jobs: {kind: queue, dlq: true, max_deliveries: 1}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        agent: {trigger: jobs, do: [\(step)]}
+        tool: {do: [{effect: mail, key: part_id}]}
+      """
+    #expect(try Self.run(design, "{drop: tool -> agent}").scenarios[0].requests.map(\.result) == [result])
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

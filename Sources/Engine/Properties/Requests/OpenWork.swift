@@ -239,6 +239,8 @@ struct OpenWork {
     guard gap.effects.isEmpty else { return false }
     guard case .work(let handler) = gap.omitted else { return true }
     let steps = catalogue.index.forwardSteps(of: handler)
+    // Nothing shows how many more turns a loop would take.
+    guard !steps.contains(where: { graph[$0].verb.iterations != nil && !graph[$0].verb.forks }) else { return false }
     let unfinished = works.filter { ledger.works[$0].unit.handler == handler && !ledger.works[$0].isFinished }
     guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }
     return !steps.isEmpty
@@ -251,10 +253,17 @@ struct OpenWork {
 
   /// The work that waits for a signal has gaps of its own. Any other step without an effect is undescribed work.
   private func addsNothing(_ step: StepID) -> Bool {
+    // Its inner steps are asked one by one.
+    if graph[step].verb.forks { return true }
     let effects = catalogue.flow.effects(of: step, hasBegun: false).elements
-    guard effects.isEmpty else { return effects.allSatisfy(row.applied.contains) }
+    guard effects.isEmpty else { return effects.allSatisfy { row.applied.contains($0) || isSkipped($0) } }
     let steps = graph[step].verb.callee.map { graph[$0].steps } ?? [step]
     return !steps.isEmpty && steps.allSatisfy { if case .signal = graph[$0].verb { true } else { false } }
+  }
+
+  private func isSkipped(_ name: NameID) -> Bool {
+    let own = allGaps.filter { $0.effects.contains(name) }
+    return !own.isEmpty && own.allSatisfy { $0.state == .skipped }
   }
 
   private func endsAtFail(_ gap: Gap) -> Bool {

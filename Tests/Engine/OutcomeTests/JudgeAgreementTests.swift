@@ -13,21 +13,11 @@ import Testing
   private static let fewerSeeds = Sweep.seeds(5_000)
   /// The first 500 break every common kind of expectation.
   private static let seeds = Sweep.designs(5_000, small: 500)
-  private static let designsWithResults = Sweep.askedDesigns ?? (Sweep.isComplete ? 1_445 : 500)
 
-  private static let strayDeadLetter: Comment = "only the reference finds that the dead letter adds nothing"
-  private static let resultExceptions: [UInt64: Comment] = [
-    113: "work that is rejected and parked again is `done` after the recovery", 1407: strayDeadLetter,
-    1444: strayDeadLetter,
-  ]
-  private static let itemExceptions: [UInt64: Comment] = [
-    93: strayDeadLetter, 281: "a row that stops an item does not lose the items inside it",
-    200: "`eventually` holds for an effect under `at_most_once` that another request's row skipped",
-    303: "a skip in the replay of one turn is taken for a loss of the next",
-  ]
-  private static let takeoverExceptions: [UInt64: Comment] = [
-    231: "an effect that happened with and without a key remains after its compensation"
-  ]
+  /// These designs have shown a mistake in one of the judges, so they always run.
+  private static let hardWorkflows: [UInt64] = [1407, 1444, 4214, 4783, 4789]
+  private static let hardItems: [UInt64] = [200, 281, 303, 467, 1357, 1446, 1735, 1750, 2560, 3218, 3238, 4045, 4319]
+  private static let hardDeadLetters: [UInt64] = [231, 1536]
 
   @Test func `both judges agree on every expectation and result`() {
     var (judged, recovered) = (0, 0)
@@ -35,15 +25,12 @@ import Testing
     var broken: Set<Substring> = []
     var results: Set<RequestResult> = []
     var excuses: Set<ReferenceJudge.Excuse> = []
-    Law.check(Self.seeds, minimumPercent: 98) { seed in
+    Law.check((Self.seeds + Self.hardWorkflows).withoutRepeats, minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed)
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       judged += 1
       if verdicts.hasRecovery { recovered += 1 }
-      Self.record(verdicts.disagreements + Self.silentLosses(in: verdicts), of: run)
-      if seed < Self.designsWithResults {
-        Self.record(verdicts.resultDisagreements, of: run, except: Self.resultExceptions)
-      }
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts), of: run)
       for expectation in verdicts.expectations {
         let kind = expectation.name.prefix { $0 != " " }
         if expectation.holds { held.insert(kind) }
@@ -68,10 +55,10 @@ import Testing
   @Test func `both judges agree on items and turns`() {
     var results: Set<RequestResult> = []
     var (held, broken) = (0, 0)
-    Law.check(Sweep.designs(Sweep.isComplete ? 1_000 : 150, small: 150), minimumPercent: 98) { seed in
+    Law.check(Sweep.designs(5_000, small: Array(0..<150) + Self.hardItems), minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed, design: RandomItems.text(seed: seed))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run, except: Self.itemExceptions)
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
       results.formUnion(verdicts.requests.map(\.result))
       if verdicts.expectations.contains(where: \.isBroken) { broken += 1 } else { held += 1 }
       return .checked
@@ -82,10 +69,10 @@ import Testing
 
   @Test func `both judges agree on what a consumer of dead letters has done`() {
     var results: Set<RequestResult> = []
-    Law.check(Sweep.designs(Sweep.isComplete ? 300 : 60, small: 60), minimumPercent: 90) { seed in
+    Law.check(Sweep.designs(1_000, small: Array(0..<60) + Self.hardDeadLetters), minimumPercent: 90) { seed in
       let run = try RandomRun(seed: seed, design: RandomDeadLetters.text(seed: seed))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run, except: Self.takeoverExceptions)
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
       results.formUnion(verdicts.requests.map(\.result))
       return .checked
     }
@@ -139,11 +126,8 @@ import Testing
     #expect(silenced.isSuperset(of: [.lost, .stuck, .partial, .saga, .dup, .diverge, .parked]))
   }
 
-  /// - Parameter exceptions: the known disagreements, by seed.
-  private static func record(_ problems: [String], of run: RandomRun, except exceptions: [UInt64: Comment] = [:]) {
-    guard !problems.isEmpty else { return }
-    let words: Comment = "seed \(run.seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))"
-    if let reason = exceptions[run.seed] { withKnownIssue(reason) { Issue.record(words) } } else { Issue.record(words) }
+  private static func record(_ problems: [String], of run: RandomRun) {
+    if !problems.isEmpty { Issue.record("seed \(run.seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
   }
 
   private static func isOnEffects(_ expectation: Properties.Expectation) -> Bool {

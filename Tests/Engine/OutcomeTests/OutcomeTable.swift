@@ -154,6 +154,8 @@ struct OutcomeTable {
 
   private mutating func readSteps(_ event: WorkObservation) {
     switch event {
+    // A journal replays the steps of all turns at once, and does not say whose they are.
+    case .replayed(let unit, let step) where !item.isEmpty && !self[unit].begun.contains(step): break
     case .began(let unit, let step), .replayed(let unit, let step):
       self[unit].begun.insert(step)
       self[unit].path.insert(step)

@@ -36,7 +36,8 @@ extension ReferenceJudge {
       return violations(.partial, .saga) { finding in
         let key = work(finding)
         let isOwn = group(finding)?.compactMap(step).allSatisfy { graph[$0].handler == key.handler } ?? true
-        return node(key).name == words[1] && (finding.anomaly.code == .partial || table[key].isAborted && isOwn)
+        let isAborted = tables.contains { $0[key].isAborted }
+        return node(key).name == words[1] && (finding.anomaly.code == .partial || isAborted && isOwn)
       }
     case "ordered":
       return violations(.ooo) { finding in

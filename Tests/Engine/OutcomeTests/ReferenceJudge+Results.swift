@@ -15,7 +15,7 @@ extension ReferenceJudge {
     let open = openWork(root)
     let states = open.map { $0.state == .stuck && works(of: root).contains(where: hasExpired) ? .expired : $0.state }
     let applied = table.allEffects.filter { $0.unit.root == root }
-    let isUndone = table.effects.contains { $0.unit.root == root && !remains($0.name, root) }
+    let isUndone = table.effects.contains { $0.unit.root == root && self.isUndone($0) }
     let isAccepted = isAccepted(root)
     let shown = codes[root] ?? []
     let isOpen = shown.contains(.partial) || !parts.allSatisfy { $0.hasOnlyStrayRecords(root) }
@@ -49,9 +49,12 @@ extension ReferenceJudge {
     openEffects(root).isEmpty
       && blockedWork(root).allSatisfy { gap in
         let work = table[gap.holder]
-        let left = design.forwardSteps(of: gap.holder.handler).filter {
-          !work.ended.contains($0) && !isDeclined($0, by: work) && !isInUndecidedTurn($0, root)
+        let steps = design.forwardSteps(of: gap.holder.handler)
+        let hasLoop = steps.contains {
+          if case .choose = graph[$0].verb { graph[$0].verb.iterations != nil } else { false }
         }
+        guard !hasLoop, !hasEndedAtFail(gap.holder) else { return false }
+        let left = steps.filter { !work.ended.contains($0) && !isDeclined($0, by: work) }
         return gap.state == .parked && !work.isPaused && left.allSatisfy { hasHadItsEffects($0, root) }
       }
   }
@@ -83,7 +86,7 @@ extension ReferenceJudge {
     return begun.compactMap { key -> Gap? in
       let gap = unfinished(key)
       let isBlocked = gap.state == .parked || gap.state == .stuck && !isOutside(gap.holder)
-      return isBlocked || hasEndedAtFail(key) ? gap : nil
+      return isBlocked || hasEndedAtFail(key) && ![.handled, .ignored].contains(gap.state) ? gap : nil
     }
   }
 
@@ -97,7 +100,7 @@ extension ReferenceJudge {
       if gap.isSpare || isOptional(name, at: gap) { return nil }
       // A key has skipped the step, whatever a later attempt decided.
       if gap.state == .lost, table[gap.holder].results[step] == .deduplicated { return gap }
-      guard gap.state == .skipped || isOffPath(step, root) else { return gap }
+      guard gap.state == .skipped || isOffPath(step, root) || hasFailedAtStop(before: step, root) else { return gap }
       return isSkippedByFallback(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
     }
   }
@@ -125,6 +128,14 @@ extension ReferenceJudge {
   func isOffPath(_ step: StepID, _ root: UInt64) -> Bool {
     lineage(step).contains { step in
       graph[step].verb.event == nil && isDeclined(step, by: table[Key(root: root, handler: graph[step].handler)])
+    }
+  }
+
+  /// True if the work was about to stop before the step anyway.
+  private func hasFailedAtStop(before step: StepID, _ root: UInt64) -> Bool {
+    lineage(step).contains { step in
+      let work = table[Key(root: root, handler: graph[step].handler)]
+      return !work.isFinished && work.ownClaims.isEmpty && work.begun.contains { $0 < step && graph[$0].verb.isStop }
     }
   }
 

@@ -52,7 +52,7 @@ extension ReferenceJudge {
   /// The effects of other items that count for this one in a group. Only a group within a loop tells turns apart.
   func effects(standingInFor group: [StepID], _ root: UInt64) -> [AppliedEffect] {
     guard !table.item.isEmpty else { return [] }
-    let isWithinLoop = group.allSatisfy { loop(above: $0) != nil }
+    let isWithinLoop = group.allSatisfy { loop(above: $0) != nil && graph.itemField(countingField(of: $0)) != nil }
     if isWithinLoop, group.allSatisfy({ isInUndecidedTurn($0, root) || isOffPath($0, root) }) { return [] }
     return table.allEffects.filter { effect in
       guard effect.unit.root == root, group.contains(effect.step) else { return false }

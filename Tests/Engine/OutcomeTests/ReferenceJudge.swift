@@ -241,15 +241,23 @@ struct ReferenceJudge {
 
   func remaining(_ root: UInt64) -> [AppliedEffect] {
     table.effects.filter { effect in
-      effect.unit.root == root && remains(effect.name, root)
+      effect.unit.root == root && !isUndone(effect)
         && lineage(effect.step).allSatisfy { design[$0].role != .compensating }
     }
   }
 
-  /// An undo that comes before its effect undoes nothing.
   func remains(_ name: NameID, _ root: UInt64) -> Bool {
-    let undo = compensation(of: name)
-    return table.effects.last { $0.unit.root == root && ($0.name == name || $0.name == undo) }?.name == name
+    table.effects.contains { $0.unit.root == root && $0.name == name && !isUndone($0) }
+  }
+
+  /// An undo that comes before its effect undoes nothing, and one undo does not serve for two keys.
+  func isUndone(_ effect: AppliedEffect) -> Bool {
+    guard let undo = compensation(of: effect.name) else { return false }
+    let own = table.effects.filter { $0.unit.root == effect.unit.root }
+    let later = own.reversed().prefix { $0.name != effect.name || $0.key != effect.key }
+    let undoneKeys = Set(later.filter { $0.name == undo }.map(\.key))
+    return undoneKeys.contains(effect.key)
+      || undoneKeys.count >= Set(own.filter { $0.name == effect.name }.map(\.key)).count
   }
 
   private func compensation(of name: NameID) -> NameID? {

@@ -202,6 +202,22 @@ import Tracing
     #expect(try Self.run(design, "{drop: tool -> agent}").scenarios[0].requests.map(\.result) == [result])
   }
 
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
+  func `a refusal that the caller ignores is a skip`(field: String, found: [AnomalyCode]) throws {
+    let claim = "{write: seen, from: [missing], to: taken, else: [{fail: Taken}]}"
+    let design = Self.workflow(
+      Self.parts("{call: pay, on_error: {Taken: ignore}}"),
+      nodes: "pay: {do: [{tx: [\(claim), {write: charge, key: part_id}]}]}",
+      rest: "rows: {seen: {by: \(field), states: [taken]}}\nworkflow: {unique: [order_id]}")
+    #expect(try Self.codes(design) == Set(found))
+  }
+
+  @Test func `a broken implication names its item`() throws {
+    let steps = Self.parts("{effect: charge, key: order_id}, {effect: parcel, key: part_id}")
+    let run = try Self.run(Self.workflow(steps, rest: "expect: {implies: [{if: parcel, then: charge}]}"))
+    #expect(run.scenarios[0].anomalies.first { $0.code == .state }?.key == "part-1.2")
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"
@@ -228,6 +244,10 @@ import Tracing
   @Test(arguments: [
     "{tx: [{write: seen, from: [missing], to: taken, else: [{stop: done}]}, {write: plan, key: class_id}]}",
     "{read: seen, is: {taken: [{stop: done}]}}, {write: plan, key: class_id}, {write: seen, to: taken}",
+    """
+    {call: marks, on_error: {Taken: [{write: audit, key: class_id}, {stop: done}]}}, \
+    {write: plan, key: class_id}, {write: seen, to: taken}
+    """,
     "{read: seen, missing: [{call: store}, {write: seen, to: taken}]}",
   ])
   func `a request that the row of another value skips is lost`(steps: String) throws {
@@ -238,6 +258,7 @@ import Tracing
         app: {kind: client, do: [{send: classes}]}
         planner: {trigger: classes, do: [\(steps)]}
         store: {do: [{write: plan, key: class_id}]}
+        marks: {do: [{read: seen, found: [{fail: Taken}]}]}
       expect: {once: [{plan: class_id}]}
       """
     #expect(try Self.codes(design.replacing("FIELD", with: "school_id")) == [.lost])

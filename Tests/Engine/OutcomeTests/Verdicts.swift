@@ -83,10 +83,9 @@ struct Verdicts {
     }
     if hasRows { return violations }
     let anomalies = run.judge.presentVerdict(settled: true, facts: run.facts, waits: nil).anomalies
-    let findings = anomalies.map { $0.report(in: judge.graph) }.map { anomaly in
-      ReferenceJudge.Finding(
-        anomaly: anomaly, root: judge.roots.first { anomaly.key.hasSuffix("-\($0 & 0xFFFF)") } ?? 0,
-        reason: anomaly.account?.reason.rawValue)
+    let findings = anomalies.map { anomaly in
+      let report = anomaly.report(in: judge.graph)
+      return ReferenceJudge.Finding(anomaly: report, root: anomaly.root, reason: report.account?.reason.rawValue)
     }
     for name in names where violations[name] == nil { violations[name] = judge.violations(of: name, among: findings) }
     return violations

@@ -77,7 +77,8 @@ private func breach(of position: Int, among roots: [UInt64], item: JudgedItem, _
   let unit = last.work.map { evidence.ledger.works[$0].unit }
   let root = unit?.root ?? roots[0]
   var anomaly = Anomaly(
-    code: .state, subject: .implication(position), key: root, count: 1, step: last.at, unit: unit,
+    code: .state, subject: .implication(position), key: evidence.key(of: item, under: root), count: 1, step: last.at,
+    unit: unit,
     handler: unit?.handler ?? evidence.ledger.root(root).flatMap(evidence.entryPoint), root: root)
   if let row = implication.terms.compactMap(\.row).first,
     let history = evidence.history(of: row, under: root, item: item.path)

@@ -37,31 +37,47 @@ extension Evidence {
 
   /// True if the work would have done the step, but for a row that was written for another value of the effect.
   func isRowTooCoarse(before step: StepID, for name: NameID, in work: Int, item: ItemPath) -> Bool {
-    guard graph.expectations.once.contains(name) || graph.expectations.eventually.contains(name) else { return false }
+    guard isRequired(name) else { return false }
     func misleads(_ test: StepID) -> Bool {
-      guard meetsOtherValue(of: name, at: test, in: work, item: item) else { return false }
+      let rows = rowsOfOtherValues(of: name, at: test, in: work, item: item)
+      guard !rows.isEmpty else { return false }
       let isNamed = catalogue.values.stated.contains(name) || graph.itemField(catalogue.values.fields[name]) != nil
-      let isStrict = isNamed && graph[test].row.map(isCounter) == false
+      let isStrict = isNamed && !rows.allSatisfy(isCounter)
       return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
     }
     if ledger.works[work].rare.outdated.contains(step), misleads(step) { return true }
     return !isOffPath(step, in: work, item: item, unless: misleads) && isOffPath(step, in: work, item: item)
   }
 
-  private func meetsOtherValue(of name: NameID, at test: StepID, in work: Int, item: ItemPath) -> Bool {
-    guard let access = graph[test].row else {
-      guard graph[test].verb.callee != nil else { return false }
-      let calls = calls(of: record(of: work, item: item)).filter { ledger.calls[$0].step == test }
-      return calls.filter { ledger.calls[$0].outcome == .failed(.terminal) }.flatMap { ledger.calls[$0].callees }
-        .contains { callee in
-          let unit = ledger.works[callee].unit
-          return callee > work
-            && catalogue.index.steps(of: unit.handler).contains {
-              meetsOtherValue(of: name, at: $0, in: callee, item: unit.items.positions)
-            }
-        }
+  /// True if such a row made the work fail, in a call of `holder` that ignores the error.
+  func isRefusalIgnored(of work: Int, for name: NameID, by holder: Int?) -> Bool {
+    let calls = callers(of: work).compactMap { ledger.works[$0].parentCall }.map { ledger.calls[$0] }
+    guard isRequired(name), let call = calls.first(where: { $0.work == holder }) else { return false }
+    return !rowsOfOtherValues(of: name, at: call.step, in: call.work, item: call.items).isEmpty
+  }
+
+  private func isRequired(_ name: NameID) -> Bool {
+    graph.expectations.once.contains(name) || graph.expectations.eventually.contains(name)
+  }
+
+  /// The rows that this step met, itself or in a call that they made fail, and that were written for another value.
+  private func rowsOfOtherValues(of name: NameID, at test: StepID, in work: Int, item: ItemPath) -> [RowAccess] {
+    if let access = graph[test].row {
+      return meetsOtherValue(of: name, at: test, in: work, item: item) ? [access] : []
     }
-    guard let writer = entry(at: test, in: work, item: item).writer else { return false }
+    guard graph[test].verb.callee != nil else { return [] }
+    let calls = calls(of: record(of: work, item: item)).map { ledger.calls[$0] }
+    let refused = calls.filter { $0.step == test && $0.outcome == .failed(.terminal) }
+    return refused.flatMap(\.callees).filter { $0 > work }.flatMap { callee in
+      let unit = ledger.works[callee].unit
+      return catalogue.index.steps(of: unit.handler).flatMap {
+        rowsOfOtherValues(of: name, at: $0, in: callee, item: unit.items.positions)
+      }
+    }
+  }
+
+  private func meetsOtherValue(of name: NameID, at test: StepID, in work: Int, item: ItemPath) -> Bool {
+    guard let access = graph[test].row, let writer = entry(at: test, in: work, item: item).writer else { return false }
     let own = Lineage(root: ledger.works[work].unit.root, items: item)
     guard let field = catalogue.values.fields[name] else {
       // Each item owes such an effect, but nothing says that another request does.

@@ -166,6 +166,11 @@ extension Evidence {
       ? own.agrees(with: item.path) : !graph.areSiblings(own, item.path)
   }
 
+  /// What an anomaly of the item is reported for, as `Anomaly.key`.
+  func key(of item: JudgedItem, under root: UInt64) -> UInt64 {
+    item.field.map { catalogue.value(of: $0, for: Lineage(root: root, items: item.path)) } ?? root
+  }
+
   /// The item for which the effect is counted.
   func item(of effect: EffectRecord) -> JudgedItem {
     guard effect.identity.items != .none else { return .all }

@@ -28,17 +28,19 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
       }
       let remaining = group.map { applied($0).filter { !evidence.isUndone[$0] } }
       let items = evidence.judgedItems(of: group.map { evidence.catalogue.values.fields[$0] }, under: [root.root])
-      let byItem = items.lazy.map { item in remaining.map { $0.filter { evidence.counts($0, for: item) } } }
-      guard let standing = byItem.first(where: { $0.contains(where: \.isEmpty) && !$0.allSatisfy(\.isEmpty) }) else {
+      func members(of item: JudgedItem) -> [[Int]] { remaining.map { $0.filter { evidence.counts($0, for: item) } } }
+      guard let item = items.first(where: { (1..<group.count).contains(members(of: $0).count(where: \.isEmpty)) })
+      else {
         continue
       }
+      let standing = members(of: item)
       let present = standing.filter { !$0.isEmpty }
       let last = present.joined().max { evidence.ledger.effects[$0].lastAt < evidence.ledger.effects[$1].lastAt }
       guard let last, let work = evidence.ledger.effects[last].works.last else { continue }
       let unit = evidence.ledger.works[work].unit
       var anomaly = Anomaly(
         .saga, about: .group(position), in: unit, count: present.count, step: evidence.ledger.effects[last].lastAt)
-      (anomaly.key, anomaly.root) = (root.root, root.root)
+      (anomaly.key, anomaly.root) = (evidence.key(of: item, under: root.root), root.root)
       anomaly.standing = zip(group, standing).filter { !$1.isEmpty }.map(\.0)
       anomalies.append(anomaly)
     }

@@ -54,7 +54,11 @@ extension ReferenceJudge {
           if case .choose = graph[$0].verb { graph[$0].verb.iterations != nil } else { false }
         }
         guard !hasLoop, !hasEndedAtFail(gap.holder) else { return false }
-        let left = steps.filter { !work.ended.contains($0) && !isDeclined($0, by: work) }
+        let left = steps.filter { step in
+          let isForOtherEvent =
+            graph[step].when != nil && !work.begun.contains(step) && work.begun.contains { $0 > step }
+          return !work.ended.contains(step) && !isDeclined(step, by: work) && !isForOtherEvent
+        }
         return gap.state == .parked && !work.isPaused && left.allSatisfy { hasHadItsEffects($0, root) }
       }
   }

@@ -90,6 +90,9 @@ struct Gaps {
     (gap.record ?? gap.work.flatMap { records[$0].first }).map { ledger.stored[$0].channel }
   }
 
+  /// The event of the record that started the work.
+  func event(of work: Int) -> NameID? { records[work].first.flatMap { evidence.event(of: ledger.stored[$0]) } }
+
   /// The channels whose records led to this work or record, at whatever distance.
   func channels(above work: Int?, record: Int?) -> [ChannelID] {
     var channels: [ChannelID] = []
@@ -196,7 +199,7 @@ struct Gaps {
       // Work with no forward step left may still have to undo something.
       add(holder, .work(work.unit.handler), IdentifierSet(), to: work.unit.root)
     }
-    let event = records[position].first.flatMap { evidence.event(of: ledger.stored[$0]) }
+    let event = event(of: position)
     var done = IdentifierSet<StepID>()
     if catalogue.hasOperatorQueue, evidence.isParkedByFallback(position) {
       reruns.append(Rerun(work: work.unit, event: event))

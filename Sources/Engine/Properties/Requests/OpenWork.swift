@@ -245,7 +245,9 @@ struct OpenWork {
     guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }
     return !steps.isEmpty
       && unfinished.allSatisfy { work in
-        steps.allSatisfy {
+        let event = evidence.gaps.event(of: work)
+        return steps.filter { ledger.works[work].begun.contains($0) || catalogue.index.runs($0, for: event) }.allSatisfy
+        {
           ledger.works[work].ended.contains($0) || evidence.isOffPath($0, in: work) || addsNothing($0)
         }
       }

@@ -17,6 +17,8 @@ public enum RecoveryOperation: Equatable, Sendable {
   case resume
   /// At a node: work that a fallback has handed to an operator's queue starts again, as for a new message.
   indirect case rerun(WorkUnit, event: NameID?)
+  /// At a durable node: `resume` for one paused run.
+  case resumeRun(serial: UInt32)
 }
 
 extension RecoveryOperation: Fingerprintable {
@@ -31,6 +33,7 @@ extension RecoveryOperation: Fingerprintable {
       fingerprinter.feed(singly)
       for message in messages { fingerprinter.feed(message) }
     case .resume: fingerprinter.feed(53 as UInt64)
+    case .resumeRun(let serial): fingerprinter.feed(57 | UInt64(serial) << 8)
     case .rerun(let work, let event):
       fingerprinter.feed(54 as UInt64)
       fingerprinter.feed(work)

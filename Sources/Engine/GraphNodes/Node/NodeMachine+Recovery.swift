@@ -9,6 +9,9 @@ extension NodeMachine {
 
   public var hasSuspendedRuns: Bool { units.contains { $0.phase == .suspended } }
 
+  /// The serial numbers of the runs that wait for a person.
+  public var suspendedRuns: [UInt32] { units.all.filter { $0.phase == .suspended }.map(\.serial) }
+
   /// This node, if the handler is one of its own and has steps: run files come from anywhere.
   public func owner(of handler: HandlerID) -> NodeID? {
     node.handlers.contains(handler) && !graph[handler].steps.isEmpty && !isStream ? id : nil
@@ -24,9 +27,11 @@ extension NodeMachine {
       commit(.fixed, into: &out)
       out.observe(.recovery(.fixed(id)))
     case .resume:
-      for serial in units.all.filter({ $0.phase == .suspended }).map(\.serial) {
+      for serial in suspendedRuns {
         if let unit = units.handle(of: serial) { resumeSuspended(unit, into: &out) }
       }
+    case .resumeRun(let serial):
+      if let unit = units.handle(of: serial), units[unit].phase == .suspended { resumeSuspended(unit, into: &out) }
     case .rerun(var work, let event):
       work.trigger = freshID()
       out.observe(.recovery(.rerun(work)))

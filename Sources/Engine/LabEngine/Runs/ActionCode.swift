@@ -55,7 +55,7 @@ package enum ActionCode {
     case .redrive: "redrive"
     case .redriveSingly: "redrive-singly"
     case .redriveSome(_, _, let singly): singly ? "redrive-singly" : "redrive"
-    case .resume: "unsuspend"
+    case .resume, .resumeRun: "unsuspend"
     case .rerun: "rerun"
     }
   }
@@ -63,6 +63,7 @@ package enum ActionCode {
   private static func arguments(of operation: RecoveryOperation) -> [UInt64] {
     switch operation {
     case .begin, .fix, .resume: []
+    case .resumeRun(let serial): [UInt64(serial)]
     case .redrive(let consumer), .redriveSingly(let consumer): [UInt64(consumer.raw)]
     case .redriveSome(let consumer, let messages, _): [UInt64(consumer.raw)] + messages
     case .rerun(let work, let event):
@@ -173,6 +174,7 @@ package enum ActionCode {
         case ("recover", 1) where node != nil: .begin
         case ("fix", 1) where node != nil || isBroker: .fix
         case ("unsuspend", 1) where node != nil || isBroker: .resume
+        case ("unsuspend", 2) where node != nil: UInt32(words[1]).map { .resumeRun(serial: $0) }
         case ("redrive", 2) where isBroker: UInt16(words[1]).map { .redrive(NodeID(raw: $0)) }
         case ("redrive-singly", 2) where isBroker: UInt16(words[1]).map { .redriveSingly(NodeID(raw: $0)) }
         case ("redrive", 3...) where isBroker, ("redrive-singly", 3...) where isBroker:

@@ -18,6 +18,8 @@ struct RecoveryState: Sendable {
     case awaiting([Takeover])
     /// A reader of batches that has dead letters at the next rest gets them again, in batches of one.
     case redriven
+    /// Work was parked again after it was redriven together. One of these operations follows at each rest.
+    case oneByOne(ArraySlice<Execution.Operation>)
     case last
   }
 
@@ -28,6 +30,8 @@ struct RecoveryState: Sendable {
   var judgement: Judgement
   var load: LoadReport?
   var reruns: [Rerun] = []
+  /// True if the redrive returned several requests of a load at once.
+  var wasBurst = false
 
   var hasBegun: Bool { if case .notBegun = stage { false } else { true } }
 }
@@ -110,6 +114,7 @@ extension Execution {
     case .healing: redriveAll()
     case .awaiting(let takeovers): redrive(leftBy: takeovers)
     case .redriven: redriveSingly()
+    case .oneByOne(let operations): performFirst(of: operations)
     case .last: break
     }
     return ending == nil
@@ -153,17 +158,19 @@ extension Execution {
     reopen()
     let wait = redrives.isEmpty && restarts.isEmpty ? .zero : timeToForgetFailures
     guard wait > .zero || !restarts.isEmpty else { return redriveAll() }
-    simulator.stayAwake(until: simulator.now + wait)
-    horizon.postpone(until: simulator.now + wait)
+    stayAwake(for: wait)
   }
 
   private mutating func redriveAll() {
     let brokers = deployment.graph.channelIDs.compactMap { simulator.cluster[deployment.broker(of: $0)].machine.broker }
     let hasBatches = deployment.graph.handlers.contains { $0.readers.contains { $0.batch > 1 } }
+    let letters = brokers.reduce(0) { $0 + $1.deadLetterCount }
     // A single dead letter has its batch to itself.
-    let mayShareBatch = hasBatches && brokers.reduce(0) { $0 + $1.deadLetterCount } != 1
+    let mayShareBatch = hasBatches && letters != 1
+    let isBurst = load.isMeasured && deployment.rules > .release5 && letters + resumesOfEachRun.count > 1
+    recovery?.wrappedValue.wasBurst = isBurst
     let incomplete = judging.takeovers(facts: facts).filter { !$0.isComplete }
-    perform(redrives, then: mayShareBatch ? .redriven : .last)
+    perform(redrives, then: mayShareBatch || isBurst ? .redriven : .last)
     guard !incomplete.isEmpty else { return }
     recovery?.wrappedValue.stage = .awaiting(incomplete)
     if ending != nil { redrive(leftBy: incomplete) }
@@ -179,7 +186,30 @@ extension Execution {
 
   /// A batch can fail although each of its records would succeed, as when they share a time limit.
   private mutating func redriveSingly() {
-    perform(redrivesWithoutTakeover(singly: true), then: .redriven)
+    let batches = redrivesWithoutTakeover(singly: true)
+    perform(batches, then: .redriven)
+    if batches.isEmpty, recovery?.wrappedValue.wasBurst == true { beginOneByOne() }
+  }
+
+  /// A redrive of everything can itself overflow a queue, exceed a rate or meet a half-open breaker.
+  private mutating func beginOneByOne() {
+    let operations = redrivesOfEachLetter + resumesOfEachRun
+    // In a run that never rests, each operation would take a whole horizon.
+    guard !operations.isEmpty, rest != .limit else { return }
+    recovery?.wrappedValue.stage = .oneByOne(operations[...])
+    reopen()
+    stayAwake(for: max(timeToForgetFailures, timeBetweenRedrives))
+  }
+
+  private mutating func performFirst(of operations: ArraySlice<Operation>) {
+    guard let first = operations.first, rest != .limit else { return perform([], then: .last) }
+    perform([first], then: .oneByOne(operations.dropFirst()))
+    stayAwake(for: timeBetweenRedrives)
+  }
+
+  private mutating func stayAwake(for wait: SimDuration) {
+    simulator.stayAwake(until: simulator.now + wait)
+    horizon.postpone(until: simulator.now + wait)
   }
 
   private mutating func perform(_ redrives: [Operation], then stage: RecoveryState.Stage) {
@@ -250,6 +280,31 @@ extension Execution {
     }
     let paused = machines { $0.node?.hasSuspendedRuns == true || $0.broker?.hasExhaustedInvocations == true }
     return letters + paused.map { operation(.resume, at: $0) } + reruns
+  }
+
+  private var redrivesOfEachLetter: [Operation] {
+    let taken = Set(judging.takeovers(facts: facts).map(ParkedMessage.init))
+    return deployment.graph.channelIDs.flatMap { channel -> [Operation] in
+      let machine = deployment.broker(of: channel)
+      guard let broker = simulator.cluster[machine].machine.broker else { return [] }
+      return broker.consumersWithDeadLetters.flatMap { consumer in
+        broker.parkedMessages(of: consumer)
+          .filter { !taken.contains(ParkedMessage(channel: channel, consumer: consumer, id: $0)) }
+          .map { operation(.redriveSome(consumer, messages: [$0], singly: false), at: machine) }
+      }
+    }
+  }
+
+  private var resumesOfEachRun: [Operation] {
+    machines { $0.node?.hasSuspendedRuns == true }.flatMap { machine in
+      let runs = simulator.cluster[machine].machine.node?.suspendedRuns ?? []
+      return runs.map { operation(.resumeRun(serial: $0), at: machine) }
+    }
+  }
+
+  /// At least a second, and half the speed of the lowest `rate`, since a run rests before its tokens are back.
+  private var timeBetweenRedrives: SimDuration {
+    deployment.graph.nodes.compactMap { $0.admission.rate?.time(for: 2) }.reduce(.seconds(1), max)
   }
 
   /// No operator is faster than a circuit breaker, or than the age after which a claim may be taken over. A run does

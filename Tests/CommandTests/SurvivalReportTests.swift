@@ -120,9 +120,7 @@ import Testing
   @Test func `the report on 28 nodes fits in 40 lines`() throws {
     let design = try #require(TextFile.read(Repository.path("Graphs/marketplace/durable-saga.yaml")))
     let report = try run("check", design).output
-    let lines = report.count { $0 == "\n" }
-    #expect(report.hasPrefix("if this is down") && lines <= 42, "\(report)")
-    withKnownIssue("the options of the two rows with a backlog take a line of their own") { #expect(lines <= 40) }
+    #expect(report.hasPrefix("if this is down") && report.count { $0 == "\n" } <= 40, "\(report)")
   }
 
   @Test func `a repeated call to an external without steps is a question`() throws {

@@ -106,14 +106,17 @@ package struct LimitTable {
       let right = wrapped(row.consequence, to: rest).map { ($0, row.ink) } + (excess > 0 ? [] : [(options, .muted)])
       let start = max(4, names + lengths - excess)
       let hasSpareLine = excess > 0 && left.count > max(right.count, row.lengths.count)
-      let lastNames = hasSpareLine && widest([left[left.count - 1]]) + 4 <= start ? left.removeLast() : ""
-      for line in 0..<max(left.count, right.count, row.lengths.count) {
+      var beforeOptions = hasSpareLine && widest([left[left.count - 1]]) + 4 <= start ? left.removeLast() : ""
+      var figures = row.lengths
+      let isBacklogAlone = excess > 0 && beforeOptions.isEmpty && figures.count > max(left.count, right.count)
+      if isBacklogAlone, widest(figures) + 6 <= start { beforeOptions = "  " + figures.removeLast() }
+      for line in 0..<max(left.count, right.count, figures.count) {
         text.add(line < left.count ? left[line] : "", indent: 2, padded: names - 2)
-        text.add(row.lengths.dropFirst(line).first ?? "", padded: lengths, .strong)
+        text.add(figures.dropFirst(line).first ?? "", padded: lengths, .strong)
         if line < right.count { text.line(right[line].0, right[line].1) } else { text.line() }
       }
       guard excess > 0 else { continue }
-      text.add(lastNames, indent: 2, padded: start - 2)
+      text.add(beforeOptions, indent: 2, padded: start - 2)
       text.line(options, .muted)
     }
     for remark in remarks { text.paragraph(remark, indent: 2, .muted) }

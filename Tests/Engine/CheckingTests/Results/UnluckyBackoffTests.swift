@@ -31,8 +31,10 @@ import Testing
   }
 
   @Test func `many retries with full jitter ride out an outage, with a reservation`() throws {
-    let worker = "work: durable, do: [{call: pay, key: id, retry: 30, backoff: 10s, max_backoff: 1m, jitter: full}]"
+    let retries = "retry: 30, backoff: 10s, max_backoff: 1m, jitter: full, exhausted: pause"
+    let worker = "work: durable, do: [{call: pay, key: id, \(retries)}]"
     let report = try ResultDesign(ResultDesign.queued(worker, rest: "expect: {rides_out: {pay: 2m}}")).check()
+    #expect(report.verdict(failOn: .error) == .pass)
     #expect(report.expectations.first { $0.name == "rides_out pay 2m" }?.holds == true)
     #expect(report.search?.outageGaps?.contains { $0.contains("`jitter: full`") } == true)
   }

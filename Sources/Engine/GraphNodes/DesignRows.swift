@@ -187,6 +187,8 @@ public struct NodeRow: Sendable {
   /// True with a `max_waiting`, a `max_wait` or a `rate`.
   public let hasAdmissionLimit: Bool
   let acknowledgement: Acknowledgement
+  /// True for a single instance that pulls records, and whose slots other triggers use too.
+  let pullsBesideOtherWork: Bool
   let rate: Rate?
 
   init(_ id: NodeID, in graph: Graph) {
@@ -198,8 +200,10 @@ public struct NodeRow: Sendable {
     repairsWork = bootHandler != nil || graph[id].handlers.contains { graph[$0].isVisit }
     machineCount = graph[id].machineCount
     holdsNoThread = graph[id].holdsNoThread
-    concurrency = graph[id].handlers.flatMap { graph[$0].readers }.compactMap(\.concurrency)
-      .reduce(graph[id].concurrency, max)
+    let readers = graph[id].handlers.flatMap { graph[$0].readers }
+    concurrency = readers.compactMap(\.concurrency).reduce(graph[id].concurrency, max)
+    let sharesSlots = machineCount == 1 && !holdsNoThread && graph[id].handlers.flatMap { graph[$0].triggers }.count > 1
+    pullsBesideOtherWork = sharesSlots && readers.contains(where: \.pulls)
   }
 }
 
@@ -261,6 +265,13 @@ extension Deployment {
   func reader(_ handler: HandlerID, of channel: ChannelID) -> Reader {
     let row = consumer(graph[handler].node, of: channel)
     return row.handler == handler ? row.reader : graph.reader(handler, of: channel)
+  }
+
+  /// True if the node tells this queue when it is full, since the broker sees only the slots of its own records.
+  func reportsRoom(_ node: NodeID, to channel: ChannelID) -> Bool {
+    guard self[node].pullsBesideOtherWork, rules > .release5, channel != engine else { return false }
+    let reader = consumer(node, of: channel).reader
+    return reader.pulls && reader.prefetch == 0 && graph[channel].kind == .queue && graph[channel].counts != .calls
   }
 
   /// The engine delivers to any node, so its consumers have no rows.

@@ -75,13 +75,15 @@ public enum Notice: Equatable, Sendable {
   indirect case prefetched(Delivery)
   /// A consumer's connection has closed, with the leases of the records that it worked on and of those that it kept.
   case closed(working: [UInt64], waiting: [UInt64])
-  /// A consumer takes records again after an outage.
+  /// A consumer takes records again, after an outage or after it was `full`.
   case available
   /// To the instance that has exceeded the hold of this delivery, under `on_timeout: stop`.
   case disconnect(ChannelID, lease: UInt64)
   /// Under `ack: poll`: the position behind this record is committed, while its work goes on.
   case committed(lease: UInt64)
   indirect case database(DatabaseNotice)
+  /// A reader that pulls has no slot for this delivery. Over the network, its next `available` could overtake this.
+  case full(lease: UInt64)
 }
 
 /// An RPC on the wire.

@@ -231,10 +231,17 @@ extension BrokerMachine {
     var idlest: Int?
     for consumer in candidates(for: lane)
     where consumerStates[consumer].busy < rows[consumer].capacity && hasToken(for: consumer) {
+      if awaitsRoom(at: consumers[consumer], in: lane) { continue }
       if let idlest, consumerStates[idlest].busy <= consumerStates[consumer].busy { continue }
       idlest = consumer
     }
     return idlest
+  }
+
+  /// True if the consumer has left a record, and will say when it has room. It would refuse the whole backlog too.
+  private func awaitsRoom(at consumer: NodeID, in lane: Int) -> Bool {
+    guard deployment.reportsRoom(consumer, to: channel) else { return false }
+    return lanes[lane].entries.positions(.untaken, 0).contains { lanes[lane].entries[$0].holder?.consumer == consumer }
   }
 
   /// Frees the consumer slot that a delivered record occupied. A batch occupies one slot until all its records end.

@@ -232,6 +232,7 @@ extension BrokerMachine: Fingerprintable {
       for (lane, entry) in batch(lease) { lanes[lane].entries[entry].lease.isUnreceived = true }
     case .instant(.closed(let working, let waiting)):
       connectionClosed(of: node(at: sender), working: working, waiting: waiting, into: &out)
+    case .instant(.full(let lease)): release(lease, by: node(at: sender), wasRefused: true, into: &out)
     case .instant(.available):
       instanceReturned(of: node(at: sender), into: &out)
       revokeUntaken(of: node(at: sender), into: &out)

@@ -37,6 +37,9 @@ extension NodeMachine {
     guard let handler = deployment.consumer(id, of: channel).handler
     else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
+    if !hasRoom, deployment.reportsRoom(id, to: channel) {
+      return out.send(.instant(.full(lease: delivery.lease)), to: deployment.broker(of: channel))
+    }
     if closedChannels.contains(channel) || isFull(for: delivery, at: handler) {
       return out.send(
         .gaveUp(channel: channel, lease: delivery.lease, wasRefused: true), to: deployment.broker(of: channel))
@@ -212,6 +215,14 @@ extension NodeMachine {
 
   func announceAvailability(into out: inout LabOutbox) {
     for channel in connectedChannels { out.send(.instant(.available), to: deployment.broker(of: channel)) }
+  }
+
+  /// Pulls again, if the work that has just ended leaves the only free slot.
+  func announceRoom(into out: inout LabOutbox) {
+    guard units.slotCount == capacity - 1 else { return }
+    for channel in connectedChannels where deployment.reportsRoom(id, to: channel) {
+      out.send(.instant(.available), to: deployment.broker(of: channel))
+    }
   }
 
   public func closingNotices() -> [(message: NodeMessage, receiver: MachineID)] {

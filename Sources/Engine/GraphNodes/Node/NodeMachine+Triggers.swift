@@ -260,6 +260,7 @@ extension NodeMachine {
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
     if !inbox.isEmpty { admitWaiting(into: &out) }
     lookForWork(into: &out)
+    if deployment[id].pullsBesideOtherWork { announceRoom(into: &out) }
   }
 
   func admitWaiting(into out: inout LabOutbox) {

@@ -279,7 +279,7 @@ extension NodeMachine {
     case .instant(.database): wakeBlocked(into: &out)
     case .instant(.disconnect(let channel, _)): stopReading(channel, into: &out)
     case .instant(.overdue(let root)): refireTick(root: root, into: &out)
-    case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
+    case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut), .instant(.full),
       .instant(.unreceived), .instant(.done), .instant(.closed), .instant(.committed), .instant(.available),
       .instant(.redrive):
       preconditionFailure("\(node.name) is no broker")

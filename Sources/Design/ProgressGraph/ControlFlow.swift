@@ -83,6 +83,9 @@ extension Graph {
   /// True if the step after these never runs, because every path through them comes to a `stop` or a `fail`.
   public func ends(_ steps: [StepID]) -> Bool { !exits(of: steps[...]).contains(.next) }
 
+  /// True if every path through these steps comes to a `fail`.
+  public func alwaysFails(_ steps: [StepID]) -> Bool { exits(of: steps[...]).isEmpty }
+
   fileprivate func exits(of steps: ArraySlice<StepID>) -> Exits {
     steps.reduce(.next) { $0.followed(by: exits(of: $1).union(self[$1].when == nil ? [] : .next)) }
   }

@@ -6,24 +6,47 @@ import Text
 
 /// Finds the entries of `rides_out` that hold for any length, because it covers only accepted work.
 extension Experiments {
+  /// False if every caller waits for all its work, and hears of every error.
+  var canOweWork: Bool { !callsThatHideErrors.isEmpty || baselines.contains { earliestAcceptance(in: $0) != nil } }
+
   var emptyPromises: [String] {
-    // After a handled error, the caller can be told ok although work is missing.
-    let handlesErrors = graph.steps.contains {
-      if case .call(let call) = $0.verb { call.onError != .fail } else { false }
-    }
-    guard !handlesErrors, !graph.expectations.ridesOut.isEmpty else { return [] }
+    guard !graph.expectations.ridesOut.isEmpty else { return [] }
+    guard canOweWork else { return ["`rides_out` asks nothing here, since no work is accepted before it is done"] }
     let acceptances = baselines.map(earliestAcceptance)
-    if acceptances.allSatisfy({ $0 == nil }) {
-      return ["`rides_out` asks nothing here, since no work is accepted before it is done"]
-    }
+    let hidden = nodesWithHiddenErrors
     return graph.expectations.ridesOut.compactMap { limit in
-      guard case .node(let node) = limit.place, uses(.node(node)) else { return nil }
+      guard case .node(let node) = limit.place, uses(.node(node)), !hidden.contains(node) else { return nil }
       let worksLater = zip(baselines, acceptances).contains { baseline, acceptance in
         baseline.results.works.contains { $0.unit.node == node && $0.finish?.step ?? .max >= acceptance ?? .max }
       }
       let name = clipped(graph[node].name)
       return worksLater ? nil : "`rides_out` asks nothing of `\(name)`, which is done before any work is accepted"
     }
+  }
+
+  /// After an error of these, the caller can be told ok although work is missing, or work is stored for later.
+  private var callsThatHideErrors: [StepID] {
+    let graph = index.graph
+    return graph.stepIDs.filter { id in
+      guard case .call(let call) = graph[id].verb else { return false }
+      return call.onError == .ignore || graph.inlineBlocks(of: id).contains { !passesErrorOn($0) }
+    }
+  }
+
+  private func passesErrorOn(_ fallback: Block) -> Bool {
+    let graph = index.graph
+    let staysLocal = fallback.steps.allSatisfy { step in
+      if case .reply = graph[step].verb { return false }
+      return index.vertex(after: step) == nil && graph.inlineBlocks(of: step).allSatisfy(\.steps.isEmpty)
+    }
+    return staysLocal && graph.alwaysFails(fallback.steps)
+  }
+
+  /// Those whose outage can make one of `callsThatHideErrors` fail.
+  private var nodesWithHiddenErrors: [NodeID] {
+    let calls = callsThatHideErrors
+    let callees = index.handlers(below: calls.compactMap(index.vertex(after:)))
+    return index.nodes(of: calls) + callees.map { index.graph[$0].node }
   }
 
   /// The first action from which the design may owe work; nil if its caller waits for all of it.

@@ -118,6 +118,10 @@ import Testing
     ("{call: pay, key: id}, {send: mails}", "pay", true), ("{call: pay, key: id}, {send: mails}", "mailer", false),
     ("{reply: accepted}, {call: pay, key: id}, {send: mails}", "pay", false),
     ("{call: pay, key: id, on_error: ignore}, {send: mails}", "pay", false),
+    ("{call: pay, key: id, on_error: [{compute: log}, {fail: sorry}]}, {send: mails}", "pay", true),
+    ("{call: pay, key: id, on_error: [{stop: later}]}, {send: mails}", "pay", false),
+    ("{call: pay, key: id, on_error: {timeout: ignore, refused: [{fail: sorry}]}}, {send: mails}", "pay", false),
+    ("{call: pay, key: id}, {call: ads, on_error: ignore}, {send: mails}", "pay", true),
   ])
   func `it asks nothing of a node that is done before acceptance`(steps: String, node: String, isEmpty: Bool) throws {
     let design = try ResultDesign(
@@ -126,6 +130,7 @@ import Testing
         web: {kind: client, do: [{call: shop, key: id}]}
         shop: {do: [\(steps)]}
         pay: {do: [{effect: charge, key: id}]}
+        ads: {do: [{read: banner}]}
         mailer: {trigger: mails, do: [{effect: mail, key: id}]}
       expect: {rides_out: {\(node): 1h}}
       """)

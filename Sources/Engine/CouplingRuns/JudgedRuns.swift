@@ -12,7 +12,13 @@ final class JudgedRuns {
   struct Run {
     let plan: RunPlan
     let requests: [RequestOutcome]
+    /// One of `requests` stands for all that ended alike.
+    let requestCount: Int
+
+    var owesWork: Bool { requests.contains(where: \.isOwed) }
   }
+
+  static let mostStepsUnderLoad = 1_000_000
 
   let deployment: Deployment
   let seed: UInt64
@@ -31,6 +37,14 @@ final class JudgedRuns {
   /// The fault with unlucky backoffs, if those can matter.
   func unlucky(_ fault: Fault) -> Fault { fault.shorteningBackoffs(hasJitteredLimit, in: deployment.graph) }
 
+  /// Runs a load until its first rest, without judging it.
+  func execute(_ faults: [Fault], under load: Load) -> ObservedRun {
+    ObservedRun(
+      unobserved: RunPlan(name: "load", load: load, faults: faults, outcome: nil), in: deployment,
+      blankJudge: WorkJudge(graph: deployment.graph, same: load.same), seed: seed, mostSteps: Self.mostStepsUnderLoad,
+      pace: pace)
+  }
+
   /// Nil if the run or its recovery was cut.
   func judge(_ run: ObservedRun) -> Run? {
     guard run.execution.isComplete else { return nil }
@@ -45,7 +59,8 @@ final class JudgedRuns {
     }
     let judgement = execution.judgement
     tally.take(judgement, of: plan, in: execution, seed: seed)
-    return Run(plan: plan, requests: judgement.requests.map(\.outcome))
+    let count = judgement.requests.reduce(0) { $0 + $1.count }
+    return Run(plan: plan, requests: judgement.requests.map(\.outcome), requestCount: count)
   }
 }
 

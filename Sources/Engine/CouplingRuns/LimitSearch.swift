@@ -22,7 +22,7 @@ struct LimitSearch {
     /// True if the node crashes, and so loses the work that it has.
     var isCrash = false
     /// A load of the file, in place of the one request of the baseline.
-    var load: Load?
+    var load: OutageTraffic.Moment?
   }
 
   /// One outage, and the request that it hurt, or else the first.
@@ -103,12 +103,13 @@ struct LimitSearch {
     let known = limits.all.filter { isOwn($0) && $0.bound == .result && $0.request.isAccepted }
     var length = known.map(\.length.lessATenth).min() ?? ladder[ladder.count - 1]
     var shortest: Limit?
-    for moment in traffic.moments(at: first.place) where length > .zero {
+    for moment in traffic.moments(at: first.place) + traffic.lastingMoments(at: first.place) where length > .zero {
       let use = Use(
-        place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment.load)
+        place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment)
       if trial(use, for: length)?.isHarmless == true { continue }
-      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound != .steps else { break }
-      guard found.bound == .result else { continue }
+      guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound == .result else {
+        continue
+      }
       length = found.length.lessATenth
       shortest = found
     }
@@ -207,7 +208,7 @@ struct LimitSearch {
     let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)), isCrash: use.isCrash)
     if let load = use.load {
       // Some requests of a load are refused in any outage, so only accepted work counts.
-      guard let run = traffic.run(fault, under: load) else { return nil }
+      guard let run = traffic.run(fault, lasting: length, at: load) else { return nil }
       let owed = run.requests.first(where: \.isOwed)
       return Trial(length: length, plan: run.plan, request: owed ?? use.usual, isHarmless: owed == nil)
     }

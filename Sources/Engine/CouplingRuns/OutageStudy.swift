@@ -9,33 +9,31 @@ package import Searching
 package struct OutageStudy {
   package private(set) var limits = OutageLimits()
   private let runs: JudgedRuns
-  private let traffic: OutageTraffic
-  private let emptyPromises: [String]
 
   /// Has only the runs that violate an expectation.
   package var tally: SearchTally { runs.tally }
   /// As `SearchReport.outageGaps`.
-  package var gaps: [String] {
-    let known = emptyPromises + traffic.gaps
-    guard runs.deployment.graph.limitingJitters.contains(.full) else { return known }
-    return known + ["outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait"]
-  }
+  package private(set) var gaps: [String]
 
   package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
     let experiments = Experiments(graph, options, pace: pace)
     let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
     runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
-    traffic = OutageTraffic(in: graph, runs: runs)
-    emptyPromises = experiments?.emptyPromises ?? []
+    let traffic = OutageTraffic(in: graph, runs: runs, canOweWork: experiments?.canOweWork ?? true)
+    gaps = experiments?.emptyPromises ?? []
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
     traffic.rideOut(at: places)
-    guard let experiments else {
+    if let experiments {
+      var search = LimitSearch(experiments, traffic, runs: runs)
+      for place in places { search.add(place, to: &limits) }
+    } else {
       limits.omitted = places.map(graph.name(of:))
-      return
     }
-    var search = LimitSearch(experiments, traffic, runs: runs)
-    for place in places { search.add(place, to: &limits) }
+    gaps += traffic.takeGaps()
+    if deployment.graph.limitingJitters.contains(.full) {
+      gaps.append("outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait")
+    }
   }
 }
 
@@ -47,7 +45,8 @@ extension OutageLimits {
   init(measuring places: [Edge.End], in experiments: Experiments) {
     self.init()
     let runs = JudgedRuns(experiments.deployment, seed: experiments.seed, pace: experiments.pace)
-    var search = LimitSearch(experiments, OutageTraffic(in: experiments.graph, runs: runs), runs: runs)
+    let traffic = OutageTraffic(in: experiments.graph, runs: runs, canOweWork: experiments.canOweWork)
+    var search = LimitSearch(experiments, traffic, runs: runs)
     for place in places { search.add(place, to: &self) }
   }
 }

@@ -15,73 +15,99 @@ final class OutageTraffic {
   struct Moment {
     let load: Load
     let start: SimInstant
+    /// Set if the load goes on during the outage.
+    var lasting: LastingTraffic?
   }
 
   private let runs: JudgedRuns
   private let graph: Graph
   private let sharedLimits: [SharedLimit]
   /// Those whose accepted work is done without a fault, each with its `WorkResults.uses`.
-  private var loads: [(load: Load, uses: [Edge.End: [SimInstant]])] = []
+  private var loads: [(load: Load, uses: [Edge.End: [SimInstant]], lasting: LastingTraffic?)] = []
   private var overloads: [Load] = []
   private var shortenedLoads: [Load] = []
   private var cutLoads: [Load] = []
+  private var gapsOfRidesOut: [String] = []
+  private let canOweWork: Bool
+  /// The largest `max_waiting` that prolonged traffic is to fill.
+  private let roomToFill: Int
   private var stepsLeft = 5_000_000
 
-  private static let mostStepsOfRun = 1_000_000
   private static let mostRequests = 4_000
+  /// A limit takes a dozen runs, so its traffic is shorter.
+  private static let mostAddedForLimit = 200
+  private static let mostRoomToFill = 10_000
+  private static let mostProlongedSteps = 5_000_000
   private static let mostUses = 4
 
-  init(in graph: Graph, runs: JudgedRuns) {
+  /// - Parameter canOweWork: false if no work is accepted before it is done, so that no load needs to go on.
+  init(in graph: Graph, runs: JudgedRuns, canOweWork: Bool) {
+    self.canOweWork = canOweWork
     self.runs = runs
     self.graph = graph
     sharedLimits = SharedLimit.all(in: graph)
-    guard hasSharedLimits || !graph.expectations.ridesOut.isEmpty else { return }
     let bounds = graph.channels.compactMap(\.maxWaiting) + graph.nodes.compactMap(\.admission.maxWaiting)
+    roomToFill = bounds.filter { $0 <= Self.mostRoomToFill }.max() ?? 0
+    guard hasSharedLimits || !graph.expectations.ridesOut.isEmpty else { return }
     let enough = Self.mostRequests + (bounds.max() ?? 0)
     // The search has the races of two requests.
     let stated = graph.scenarios.map(\.load).filter { $0.count > (hasSharedLimits ? 1 : 2) }
     shortenedLoads = stated.filter { $0.shortened(toAbout: enough) != $0 }.withoutRepeats
-    for load in stated.map({ $0.shortened(toAbout: enough) }).withoutRepeats { add(load) }
+    let fitting = stated.map { $0.shortened(toAbout: enough) }.withoutRepeats
+    let share = Self.mostProlongedSteps / max(1, fitting.count { !$0.isBurst })
+    for load in fitting { add(load, prolongedSteps: share) }
   }
 
   var hasSharedLimits: Bool { !sharedLimits.isEmpty }
 
   /// Just before the first requests use the place, and in the middle of each load, when work is under way.
   func moments(at place: Edge.End) -> [Moment] {
-    loads.flatMap { load, uses -> [Moment] in
+    loads.flatMap { load, uses, _ -> [Moment] in
       guard let times = uses[place], let first = times.first else { return [] }
       let starts = times.prefix(Self.mostUses) + load.laterPhases.map { first + $0 }
-      return starts.map { max(0, $0.microseconds - 1) / 1_000 }.withoutRepeats.map {
-        Moment(load: load, start: .start + .milliseconds($0))
-      }
+      return starts.map(\.millisecondBefore).withoutRepeats.map { Moment(load: load, start: $0) }
     }
   }
 
-  /// Nil if the run was cut.
-  func run(_ fault: Fault, under load: Load) -> JudgedRuns.Run? {
-    guard stepsLeft > 0 else {
-      cutLoads.append(load)
-      return nil
+  /// The peak of each load that can go on.
+  func lastingMoments(at place: Edge.End) -> [Moment] {
+    loads.compactMap { load, uses, lasting in
+      guard let lasting, let first = uses[place]?.first else { return nil }
+      return Moment(load: load, start: (first + load.timeUntilPeak).millisecondBefore, lasting: lasting)
     }
-    let run = ObservedRun(
-      unobserved: RunPlan(name: "load", load: load, faults: [runs.unlucky(fault)], outcome: nil), in: runs.deployment,
-      blankJudge: WorkJudge(graph: runs.deployment.graph, same: load.same), seed: runs.seed,
-      mostSteps: Self.mostStepsOfRun, pace: runs.pace)
-    return judge(run)
+  }
+
+  /// Runs one trial for a limit. Nil if the run was cut.
+  func run(_ fault: Fault, lasting length: SimDuration, at moment: Moment) -> JudgedRuns.Run? {
+    guard let lasting = moment.lasting else { return run(fault, under: moment.load) }
+    return lasting.run(fault, lasting: length, addingAtMost: Self.mostAddedForLimit + roomToFill)
   }
 
   /// Runs each kind of outage that `rides_out` covers. Every place gets one kind before any gets the next.
   func rideOut(at places: [Edge.End]) {
     let all = places.flatMap { place in outages(of: place).enumerated().map { (turn: $0, kind: $1, place: place) } }
-    for (_, kind, place) in all.sorted(by: { $0.turn < $1.turn }) {
+      .sorted { $0.turn < $1.turn }
+    var broken: Set<Edge.End> = []
+    for (_, kind, place) in all {
       for moment in moments(at: place) where runs.pace() == .goOn {
-        _ = run(Fault(kind: kind, point: .at(moment.start), text: ""), under: moment.load)
+        let run = run(Fault(kind: kind, point: .at(moment.start), text: ""), under: moment.load)
+        if run?.owesWork == true { broken.insert(place) }
       }
     }
+    // Prolonged loads are costly, and add nothing where the promise is already broken.
+    for (_, kind, place) in all {
+      guard let length = graph.expectations.outageToRideOut(at: place) else { continue }
+      for moment in lastingMoments(at: place) where !broken.contains(place) && runs.pace() == .goOn {
+        let fault = Fault(kind: kind, point: .at(moment.start), text: "")
+        let added = max(0, Self.mostRequests + roomToFill - (moment.load.isClosed ? 0 : moment.load.count))
+        if moment.lasting?.run(fault, lasting: length, addingAtMost: added)?.owesWork == true { broken.insert(place) }
+      }
+    }
+    gapsOfRidesOut = takeLastingGaps(of: "`rides_out`")
   }
 
-  /// What the runs so far do not cover.
-  var gaps: [String] {
+  /// What the runs do not cover. Call it once, after those for the limits.
+  func takeGaps() -> [String] {
     var gaps = overloads.map { "outages under the load `\($0.written)`, which leaves work undone without a fault" }
     gaps += cutLoads.withoutRepeats.map { "some outages under the load `\($0.written)`, which take too many steps" }
     let unloaded = sharedLimits.filter { moments(at: $0.place).isEmpty }.map { $0.words(in: graph) }.withoutRepeats
@@ -90,21 +116,37 @@ final class OutageTraffic {
       gaps.append("outages with many requests, which share \(enumerated(unloaded, limit: 3)) (\(advice))")
     }
     gaps += shortenedLoads.map { "outages under the whole load `\($0.written)`, which was shortened" }
-    let longest = graph.expectations.ridesOut.map(\.length).max() ?? .forever
-    let brief = loads.map(\.load).filter { $0.end - .start < longest }.map { "`\($0.written)`" }.withoutRepeats
-    if hasSharedLimits, !brief.isEmpty {
-      gaps.append("outages with traffic that goes on after the load \(enumerated(brief, limit: 3))")
+    let onlyBursts = sharedLimits.map(\.place).filter { canOweWork && lastingMoments(at: $0).isEmpty }
+    let bursts = onlyBursts.flatMap(moments(at:)).map { "`\($0.load.written)`" }.withoutRepeats
+    if !bursts.isEmpty {
+      let advice = "add a scenario with a `load` of several seconds"
+      gaps.append("outages with traffic that goes on after the burst \(enumerated(bursts, limit: 3)) (\(advice))")
     }
-    return gaps
+    return gaps + gapsOfRidesOut + takeLastingGaps(of: "limits")
   }
 
-  private func add(_ load: Load) {
+  private func takeLastingGaps(of subject: String) -> [String] {
+    loads.flatMap { $0.lasting?.takeGaps(of: subject) ?? [] }.withoutRepeats
+  }
+
+  /// Nil if the run was cut.
+  private func run(_ fault: Fault, under load: Load) -> JudgedRuns.Run? {
+    guard stepsLeft > 0 else {
+      cutLoads.append(load)
+      return nil
+    }
+    return judge(runs.execute([runs.unlucky(fault)], under: load))
+  }
+
+  private func add(_ load: Load, prolongedSteps: Int) {
     let run = ObservedRun(
       RunPlan(name: "load", load: load, faults: [], outcome: nil), in: runs.deployment, seed: runs.seed,
-      mostSteps: min(stepsLeft, Self.mostStepsOfRun), pace: runs.pace)
+      mostSteps: min(stepsLeft, JudgedRuns.mostStepsUnderLoad), pace: runs.pace)
     guard let calm = judge(run) else { return }
-    guard !calm.requests.contains(where: \.isOwed) else { return overloads.append(load) }
-    loads.append((load, WorkResults(run, GraphIndex(runs.deployment.graph)).uses))
+    guard !calm.owesWork else { return overloads.append(load) }
+    let requests = load.isClosed ? calm.requestCount : load.count
+    let lasting = canOweWork ? LastingTraffic(load, requests: requests, runs: runs, mostSteps: prolongedSteps) : nil
+    loads.append((load, WorkResults(run, GraphIndex(runs.deployment.graph)).uses, lasting))
   }
 
   private func judge(_ run: ObservedRun) -> JudgedRuns.Run? {
@@ -129,31 +171,15 @@ final class OutageTraffic {
   }
 }
 
+extension SimInstant {
+  fileprivate var millisecondBefore: SimInstant { .start + .milliseconds(max(0, microseconds - 1) / 1_000) }
+}
+
 extension FaultTarget {
   fileprivate init(_ place: Edge.End) {
     switch place {
     case .node(let node): self = .node(node)
     case .channel(let channel): self = .channel(channel)
     }
-  }
-}
-
-extension Load {
-  /// The time until its middle, and until its busiest part.
-  fileprivate var laterPhases: [SimDuration] {
-    let busiest = parts.indices.max { parts[$0].to < parts[$1].to } ?? 0
-    return [.microseconds(end.microseconds / 2), parts.prefix(busiest).map(\.length).reduce(.zero, +)]
-  }
-
-  /// The same rates for a shorter time. How many requests a closed load makes is not known beforehand.
-  fileprivate func shortened(toAbout requests: Int) -> Load {
-    guard count > requests, !isClosed else { return self }
-    guard shape != nil else { return Load(count: requests, every: every, same: same) }
-    let shorter = parts.map { part in
-      var part = part
-      part.length = .milliseconds(max(1, part.length.microseconds / 1_000 * Int64(requests) / Int64(count)))
-      return part
-    }
-    return Load(.open(shorter), same: same)
   }
 }

@@ -71,4 +71,48 @@ import Testing
       """)
     #expect(design.check().search?.outageGaps?.contains { $0.contains("`15/s for 5m`, which was shortened") } == true)
   }
+
+  /// The queue drops a record once more than `room` wait.
+  private static func bounded(_ room: Int, load: String, work: String = "1ms", expect: String = "5m") -> String {
+    ResultDesign.queued(
+      "latency: \(work), do: [{call: pay, key: id}]",
+      queue: "max_waiting: \(room), overflow: drop_oldest, dlq: true, redrive: ops",
+      rest: "max_outage: 1d\nexpect: {rides_out: {worker: \(expect)}}\nscenarios: {usual: {load: \(load)}}")
+  }
+
+  @Test(arguments: [
+    ("1/s for 30s", "1/s for 10m"), ("~1/s for 30s", "~1/s for 10m"),
+    ("{count: 5, every: 2s}", "{count: 300, every: 2s}"),
+    ("[1/m for 10m, 1/s for 20s]", "[1/m for 10m, 1/s for 10m]"),
+    ("1/m..1/s for 1m", "[1/m..1/s for 1m, 1/s for 10m]"),
+    ("{users: 2, think: 2s, for: 20s}", "{users: 2, think: 2s, for: 10m}"),
+  ])
+  func `traffic goes on during an outage`(load: String, prolonged: String) throws {
+    let design = try ResultDesign(Self.bounded(100, load: load))
+    let violation = try #require(design.check().search?.violations.first { $0.breaksRidesOut })
+    #expect(violation.load == prolonged)
+    #expect(try design.repeated(violation).violated.contains("rides_out worker 5m"))
+  }
+
+  @Test func `a queue rides out the time in which traffic fills it`() throws {
+    let report = try ResultDesign(Self.bounded(100, load: "1/s for 10s", expect: "1m")).check()
+    #expect(report.verdict(failOn: .error) == .pass)
+    #expect(report.search?.outageGaps == ["limits with traffic that goes on after `1/s for 310s`"])
+    let worker = try #require(report.search?.limits?.measured.first { $0.place == "worker" })
+    #expect((.seconds(85)...SimDuration.seconds(101)).contains(worker.length))
+  }
+
+  @Test(arguments: [
+    (bounded(100, load: "{count: 20, every: 1ms}"), "after the burst `1000/s for 20ms`"),
+    (bounded(100, load: "1/s for 10s", work: "3s"), "since `1/s for 10m` fails without a fault"),
+    (
+      bounded(50_000, load: "100/s for 2s", expect: "1m").replacing("latency: 1ms", with: "concurrency: 9"),
+      "`rides_out` with traffic that goes on after `100/s for 40s`"
+    ),
+  ])
+  func `traffic that cannot go on is named`(text: String, gap: String) throws {
+    let search = try #require(try ResultDesign(text).check().search)
+    #expect(!search.violations.contains { $0.breaksRidesOut })
+    #expect(search.outageGaps?.contains { $0.contains(gap) } == true, "\(search.outageGaps ?? [])")
+  }
 }

@@ -1,0 +1,84 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Searching
+
+/// Lets one load of the file go on during an outage, as real traffic does (docs/pass.md#traffic-that-goes-on).
+final class LastingTraffic {
+  private let stated: Load
+  private let rate: Rate
+  private let runs: JudgedRuns
+  /// Up to this length, the design bears the load without a fault.
+  private var sustainedLength: SimDuration
+  /// The shortest prolonged load that it does not bear.
+  private var overload: Load?
+  /// The shortest load that ended before an outage that did no harm.
+  private var outlasted: Load?
+  private var wasCut = false
+  private var stepsLeft: Int
+
+  /// Nil for a burst.
+  ///
+  /// - Parameter requests: how many the load makes without a fault.
+  init?(_ stated: Load, requests: Int, runs: JudgedRuns, mostSteps: Int) {
+    guard !stated.isBurst else { return nil }
+    self.stated = stated
+    self.runs = runs
+    rate = stated.lastingRate(requests: requests)
+    sustainedLength = stated.length
+    stepsLeft = mostSteps
+  }
+
+  /// Runs an outage that begins at the peak of the load. Nil if the load cannot go on, or the run was cut.
+  ///
+  /// The traffic lasts twice as long as the outage, since backoffs and breakers hold work up after its end.
+  func run(_ fault: Fault, lasting outage: SimDuration, addingAtMost requests: Int) -> JudgedRuns.Run? {
+    let longest = stated.length + rate.time(for: requests)
+    let load = stated.prolonged(to: min(stated.timeUntilPeak + min(outage, longest) * 2, longest), at: rate)
+    guard isSustained(load), let observed = execute([runs.unlucky(fault)], under: load) else { return nil }
+    guard let run = runs.judge(observed) else {
+      wasCut = true
+      return nil
+    }
+    let endsEarly = load.length - stated.timeUntilPeak < outage && !run.owesWork
+    if endsEarly, load.length < outlasted?.length ?? .forever { outlasted = load }
+    return run
+  }
+
+  /// What the runs since the last call do not cover.
+  ///
+  /// - Parameter subject: what they were for.
+  func takeGaps(of subject: String) -> [String] {
+    defer { (overload, outlasted, wasCut) = (nil, nil, false) }
+    let reasons = [
+      overload.map { "`\(stated.written)`, since `\($0.written)` fails without a fault" },
+      outlasted.map { "`\($0.written)`" }, wasCut ? "`\(stated.written)`, which takes too many steps" : nil,
+    ]
+    return reasons.compactMap(\.self).map { "\(subject) with traffic that goes on after \($0)" }
+  }
+
+  /// The file does not state the prolonged load, so a design that cannot bear it has broken no expectation.
+  private func isSustained(_ load: Load) -> Bool {
+    if load.length <= sustainedLength { return true }
+    guard load.length < overload?.length ?? .forever, let calm = execute([], under: load) else { return false }
+    let judgement = calm.execution.judgement
+    let breaksExpectation = judgement.expectations.contains { !$0.violatedBy.isEmpty }
+    if breaksExpectation || judgement.requests.contains(where: \.outcome.isOwed) {
+      overload = load
+      return false
+    }
+    sustainedLength = load.length
+    return true
+  }
+
+  private func execute(_ faults: [Fault], under load: Load) -> ObservedRun? {
+    let run = stepsLeft > 0 ? runs.execute(faults, under: load) : nil
+    stepsLeft -= run?.steps ?? 0
+    if run?.execution.isComplete == true { return run }
+    wasCut = true
+    return nil
+  }
+}

@@ -63,4 +63,11 @@ import Testing
     let run = try LoadRun(batches(worker: "concurrency: 20", limit: "6s"), "{count: 100, every: 200ms}")
     #expect(run.run.outcome == [])
   }
+
+  @Test(arguments: [("19m", true), ("22m", false)])
+  func `a record counts while every instance refuses it`(limit: String, isLate: Bool) throws {
+    let design = sharedWorker(first: "send: archives}, {send: archives", limit: limit)
+      .replacing("concurrency: 1", with: "instances: 2")
+    #expect(try LoadRun(design, Self.hourly).run.outcome.contains(.overload) == isLate)
+  }
 }

@@ -219,8 +219,10 @@ package struct LoadMeter: Sendable {
   @inline(never)
   private mutating func handOut(_ message: UInt64, of channel: ChannelID, to consumer: NodeID) {
     guard channels[channel.index].limit != nil else { return }
-    handedRecords[recordKey(message, at: consumer)] = HandedRecord(
-      channel: channel, handedAt: now.time, backlogStart: channels[channel.index].backlogStart(at: now.time))
+    let key = recordKey(message, at: consumer)
+    // A record that a busy consumer refuses is offered again, and the backlog looks empty each time.
+    let start = handedRecords[key]?.backlogStart ?? channels[channel.index].backlogStart(at: now.time)
+    handedRecords[key] = HandedRecord(channel: channel, handedAt: now.time, backlogStart: start)
   }
 
   @inline(never)

@@ -12,8 +12,8 @@ public enum ReleaseRules: Comparable, Sendable {
   case release4
   /// The semantics of 0.5.0 and earlier: any text in the place of a field, such as `none`, names a stable one.
   /// A record that was processed but not committed outlives its retention. A replay forgets the compensations inside
-  /// a finished fan-out. A recovery never redrives one by one. A reader that pulls takes a record while
-  /// other triggers have all its slots.
+  /// a finished fan-out. A recovery never redrives one by one, nor waits for a `rate`. A reader that pulls
+  /// takes a record while other triggers have all its slots.
   case release5
   case current
 }

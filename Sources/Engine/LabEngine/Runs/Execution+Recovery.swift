@@ -302,17 +302,20 @@ extension Execution {
     }
   }
 
-  /// At least a second, and half the speed of the lowest `rate`, since a run rests before its tokens are back.
-  private var timeBetweenRedrives: SimDuration {
-    deployment.graph.nodes.compactMap { $0.admission.rate?.time(for: 2) }.reduce(.seconds(1), max)
+  private var timeBetweenRedrives: SimDuration { max(.seconds(1), timeToRefillTokens) }
+
+  /// For two tokens of the lowest `rate`, since latencies vary.
+  private var timeToRefillTokens: SimDuration {
+    deployment.graph.nodes.compactMap { $0.admission.rate?.time(for: 2) }.reduce(.zero, max)
   }
 
-  /// No operator is faster than a circuit breaker, or than the age after which a claim may be taken over. A run does
-  /// not wait for either before it rests.
+  /// No operator is faster than a circuit breaker, a `rate`, or the age after which a claim may be taken over. A run
+  /// does not wait for these before it rests.
   private var timeToForgetFailures: SimDuration {
     let graph = deployment.graph
     let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
     let age = graph.handlers.contains(where: \.isFiredByTimer) ? .zero : deployment.sharedRows.longestAge
-    return breakers.map(\.length).reduce(age, max)
+    let refill = deployment.rules > .release5 ? timeToRefillTokens : .zero
+    return breakers.map(\.length).reduce(max(age, refill), max)
   }
 }

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -76,22 +77,22 @@ import Testing
   private static func bounded(_ room: Int, load: String, work: String = "1ms", expect: String = "5m") -> String {
     ResultDesign.queued(
       "latency: \(work), do: [{call: pay, key: id}]",
-      queue: "max_waiting: \(room), overflow: drop_oldest, dlq: true, redrive: ops",
+      queue: "max_waiting: \(room), overflow: drop_oldest, dlq: true, redrive: ops, max_deliveries: 100",
       rest: "max_outage: 1d\nexpect: {rides_out: {worker: \(expect)}}\nscenarios: {usual: {load: \(load)}}")
   }
 
-  @Test(arguments: [
-    ("1/s for 30s", "1/s for 10m"), ("~1/s for 30s", "~1/s for 10m"),
-    ("{count: 5, every: 2s}", "{count: 300, every: 2s}"),
-    ("[1/m for 10m, 1/s for 20s]", "[1/m for 10m, 1/s for 10m]"),
-    ("1/m..1/s for 1m", "[1/m..1/s for 1m, 1/s for 10m]"),
-    ("{users: 2, think: 2s, for: 20s}", "{users: 2, think: 2s, for: 10m}"),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("1/s for 10s", "1/s for "), ("~1/s for 10s", "~1/s for "), ("{count: 5, every: 2s}", "every: 2s"),
+      ("[1/m for 10m, 1/s for 10s]", "[1/m for 10m, 1/s for "), ("1/m..1/s for 20s", "[1/m..1/s for 20s, 1/s for "),
+      ("{users: 2, think: 2s, for: 10s}", "{users: 2, think: 2s, for: "),
+    ]))
   func `traffic goes on during an outage`(load: String, prolonged: String) throws {
-    let design = try ResultDesign(Self.bounded(100, load: load))
+    let design = try ResultDesign(Self.bounded(25, load: load, expect: "1m"))
     let violation = try #require(design.check().search?.violations.first { $0.breaksRidesOut })
-    #expect(violation.load == prolonged)
-    #expect(try design.repeated(violation).violated.contains("rides_out worker 5m"))
+    #expect(violation.load?.contains(prolonged) == true)
+    #expect(try design.repeated(violation).violated == ["rides_out worker 1m"])
+    #expect(try design.run(violation.faults.texts, load: load).violated == [])
   }
 
   @Test func `a queue rides out the time in which traffic fills it`() throws {

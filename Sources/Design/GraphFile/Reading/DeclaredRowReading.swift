@@ -160,21 +160,6 @@ extension GraphAssembly {
     return states.isEmpty ? nil : .row(row, states)
   }
 
-  /// Counts the effects around a declared row for each value of its field, since any trigger or scan may perform them.
-  mutating func countEffectsByRow(_ design: GraphIndex) {
-    guard !graph.rows.isEmpty else { return }
-    let flow = RowFlow(design)
-    for name in graph.expectations.once + graph.expectations.atMostOnce
-    where graph.expectations.countingField(of: name) == nil {
-      let steps = graph.stepIDs.filter { graph[$0].effect == name }
-      // A handler that always does it twice means two effects.
-      let certain = steps.filter { design[$0].isCertain && design[$0].event == nil }.map { graph[$0].handler }
-      guard certain.withoutRepeats.count == certain.count, let field = steps.lazy.compactMap(flow.countingField).first
-      else { continue }
-      graph.expectations.oncePerValue.append(.init(name, by: field))
-    }
-  }
-
   /// Effects that follow one row belong together, whichever triggers apply them.
   mutating func judgeImplicationsByRow(_ design: GraphIndex) {
     guard !graph.expectations.implies.isEmpty else { return }

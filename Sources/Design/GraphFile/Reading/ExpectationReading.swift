@@ -196,9 +196,7 @@ extension GraphAssembly {
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
-    countEffectsByItem(design)
-    countGuardedEffects(design)
-    countEffectsByRow(design)
+    addCountingFields(design)
     judgeImplicationsByRow(design)
     if item?["eventually"] == nil, graph.workflow.mustComplete {
       let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }

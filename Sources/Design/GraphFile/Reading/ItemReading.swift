@@ -100,27 +100,6 @@ extension GraphAssembly {
     return nested + below.flatMap(design.forwardSteps)
   }
 
-  /// Counts each effect inside items for the innermost, unless one item has several of it.
-  mutating func countEffectsByItem(_ design: GraphIndex) {
-    guard !graph.itemFields.isEmpty else { return }
-    let scopes = ItemScopes(design)
-    let plainFanOuts = graph.stepIDs.filter { graph[$0].verb.forks && graph[$0].itemField == nil }
-    for name in graph.expectations.once + graph.expectations.atMostOnce
-    where graph.expectations.countingField(of: name) == nil {
-      let steps = steps(applying: name, in: design)
-      guard let field = scopes.innermostField(at: steps)?.name else { continue }
-      let isListedTwice = steps.grouped { graph[$0].handler }.contains { design.occurrences(of: $0).contains(1) }
-      let isDeeper = steps.contains { scopes.innermostField(at: [$0])?.name != field }
-      let hasPlainFanOut = plainFanOuts.contains { scopes.mayHave(field, at: $0) }
-      guard !isListedTwice, !isDeeper, !hasPlainFanOut else { continue }
-      graph.expectations.oncePerValue.append(.init(name, by: field))
-    }
-  }
-
-  private func steps(applying name: NameID, in design: GraphIndex) -> [StepID] {
-    graph.stepIDs.filter { design.effectNames(of: graph[$0]).contains(name) }
-  }
-
   mutating func checkItemUses() {
     guard !graph.itemFields.isEmpty else { return }
     let design = GraphIndex(graph)

@@ -185,20 +185,6 @@ extension GraphAssembly {
     }
   }
 
-  /// Checks a `once` effect per row instead of per request, if the handler skips it when its own row already exists.
-  mutating func countGuardedEffects(_ design: GraphIndex) {
-    for (id, step) in zip(graph.stepIDs, graph.steps) where step.readsRow {
-      guard let field = step.row?.field else { continue }
-      for inner in design.steps(deduplicatedBy: id)
-      where graph.mostExecutions(of: inner) == 1 && design[inner].role == .forward {
-        guard let name = graph[inner].verb.ownEffect, graph[inner].row == nil, graph.expectations.once.contains(name),
-          graph.expectations.countingField(of: name) == nil
-        else { continue }
-        graph.expectations.oncePerValue.append(.init(name, by: field))
-      }
-    }
-  }
-
   mutating func readLock(_ item: Item?, into node: inout Node) {
     node.serial = lockField(item)
     guard node.serial != nil, let lease = item?.pair("lease") else { return }

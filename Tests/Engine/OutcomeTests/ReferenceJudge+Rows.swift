@@ -59,6 +59,39 @@ extension ReferenceJudge {
     return all
   }
 
+  /// How many requests can be `done`: at least those that finished all their work, and none with an unfinished row.
+  var doneRequests: ClosedRange<Int> {
+    let possible = values.filter { roots in parts.allSatisfy { $0.hasEndedRows(roots) } }
+    let certain = possible.filter { roots in parts.allSatisfy { $0.hasFinishedAll(roots) } }
+    // A row that requests share is open work for one of them.
+    let all = values.joined().count
+    return certain.joined().count...(all - (values.count - possible.count))
+  }
+
+  /// The most requests that can be `parked`.
+  var requestsWithDeadLetters: Int {
+    roots.count { root in
+      tables.contains { table in works(of: root).contains { table[$0].records.values.contains(.parked) } }
+    }
+  }
+
+  private func hasEndedRows(_ roots: [UInt64]) -> Bool {
+    graph.expectations.ends.allSatisfy { holds(.row($0.row, $0.states + [.missing]), roots) }
+      && graph.expectations.implies.allSatisfy {
+        $0.isNegated || !holds($0.condition, roots) || holds($0.consequence, roots)
+      }
+  }
+
+  private func hasFinishedAll(_ roots: [UInt64]) -> Bool {
+    let works = roots.flatMap(works).map { table[$0] }.filter { $0.hasArrived || !$0.records.isEmpty }
+    let sends = graph.stepIDs.filter { graph[$0].verb.isUnconfirmed }
+    let hasSentAll = roots.allSatisfy { root in
+      sends.allSatisfy { step in table.effects.contains { $0.step == step && $0.unit.root == root } }
+    }
+    return hasSentAll && works.allSatisfy(\.isFinished) && roots.allSatisfy(isAccepted)
+      && graph.expectations.once.allSatisfy { holds(.effect($0), roots) }
+  }
+
   /// It does not ask whether an expired record leads to the missing state.
   private func excuse(ofUnfinished roots: [UInt64]) -> Excuse? {
     let keys = roots.flatMap(works)

@@ -1,10 +1,12 @@
 import LabTesting
+import ProgressGraph
 import Properties
 import Results
 import Testing
 
 /// Method: random designs with declared rows run under random faults. The product must break what the reference
-/// breaks without an excuse, and nothing in which the reference finds no violation.
+/// breaks without an excuse, and nothing in which the reference finds no violation. The reference also bounds the
+/// results.
 @Suite struct RowAgreementTests {
   @Test(arguments: [false, true])
   func `both judges agree on the states of rows`(hasItems: Bool) {
@@ -24,6 +26,12 @@ import Testing
         if expectation.isBroken { broken.insert(kind) } else { held.insert(kind) }
         if !expectation.isBroken, !violations.isEmpty, kind == "ends" { excused += 1 }
       }
+      func count(_ result: RequestResult) -> Int {
+        verdicts.requests.filter { $0.result == result }.map(\.count).reduce(0, +)
+      }
+      let (done, mostParked) = (verdicts.reference.doneRequests, verdicts.reference.requestsWithDeadLetters)
+      #expect(done.contains(count(.done)), "seed \(seed)\n\(run.reproduction)")
+      #expect(count(.parked) <= mostParked, "seed \(seed)\n\(run.reproduction)")
       return .checked
     }
     #expect(held == ["once", "ends", "implies", "range"])

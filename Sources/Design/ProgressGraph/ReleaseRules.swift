@@ -14,6 +14,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// A record that was processed but not committed outlives its retention. A replay forgets the compensations inside
   /// a finished fan-out. A recovery never redrives one by one, nor waits for a `rate`. A reader that pulls
   /// takes a record while other triggers have all its slots.
+  /// An external without steps does not recognise a key from another branch.
   case release5
   case current
 }

@@ -116,7 +116,7 @@ public final class Deployment: Sendable {
     placements = Self.place(graph, logs: logs, from: next)
     placementsByOwner = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0) })
     consumers = graph.channelIDs.map(index.consumingNodes)
-    rows = DesignRows(graph, consumers: consumers, impliedEffects: implied)
+    rows = DesignRows(index, consumers: consumers, impliedEffects: implied)
     subscribers = graph.channelIDs.map(index.subscribers)
     catchesByName = graph.steps.contains { step in
       guard case .call(let call) = step.verb else { return false }

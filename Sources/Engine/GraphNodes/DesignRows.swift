@@ -8,6 +8,8 @@ public struct DesignRows: Sendable {
   /// Indexed by `StepID`.
   public let steps: [StepRow]
   let retries: [RetryRow]
+  /// As `externalOperations` gives them.
+  let operations: [StepID]
   /// Indexed by `HandlerID`.
   let handlers: [HandlerRow]
   /// Indexed by `NodeID`.
@@ -22,7 +24,9 @@ public struct DesignRows: Sendable {
   /// Indexed by `NameID`: true for a key that differs on every attempt.
   let isFresh: [Bool]
 
-  init(_ graph: Graph, consumers: [[NodeID]], impliedEffects: [HandlerID: NameID]) {
+  init(_ index: GraphIndex, consumers: [[NodeID]], impliedEffects: [HandlerID: NameID]) {
+    let graph = index.graph
+    operations = index.externalOperations()
     let locked = Set(graph.stepIDs.compactMap { RowStep.lockedRow(at: $0, in: graph) })
     steps = graph.stepIDs.map { StepRow($0, in: graph, locked: locked) }
     let scanning = Set(graph.steps.filter(\.isScan).map(\.handler))
@@ -278,5 +282,29 @@ extension Deployment {
   @inline(never)
   private func compile(_ node: NodeID, of channel: ChannelID) -> ConsumerRow {
     ConsumerRow(node, of: channel, in: graph)
+  }
+}
+
+extension GraphIndex {
+  /// Indexed by step: the step that stands for its operation at an external without steps, which scopes keys by that.
+  ///
+  /// Two calls in a row are two operations, such as a charge and a refund. Calls that exclude each other are one.
+  fileprivate func externalOperations() -> [StepID] {
+    struct Route: Hashable {
+      let caller: HandlerID
+      let callee: HandlerID?
+      let isCompensation: Bool
+    }
+    var operations = Array(graph.stepIDs)
+    let calls = operations.filter { step in graph[step].verb.callee.map { graph[$0].steps.isEmpty } ?? false }
+    let byRoute = calls.grouped {
+      Route(caller: graph[$0].handler, callee: graph[$0].verb.callee, isCompensation: self[$0].role == .compensating)
+    }
+    for steps in byRoute {
+      for alternatives in Array(zip(steps, occurrences(of: steps))).grouped(by: \.1) {
+        for (step, _) in alternatives { operations[step.index] = alternatives[0].0 }
+      }
+    }
+    return operations
   }
 }

@@ -82,6 +82,7 @@ import Tracing
     ("{effect: voucher, key: a}", "{effect: voucher, key: a}, {effect: voucher, key: b}", []),
     ("{each: 2, do: [{call: post, key: a}]}", "{call: post, key: b}", ["letter"]),
     ("{call: psp, key: id}", "{call: psp, key: id}", []),
+    ("{call: forgetful, key: id}", "{call: forgetful, key: id}", ["forgetful"]),
     ("{effect: voucher}", "{effect: apology}", []),
     ("{publish: news, event: late}", "{publish: news, event: declined}", []),
   ])
@@ -96,6 +97,7 @@ import Tracing
         mailer: {do: [{effect: mail}]}
         post: {kind: external, idempotency: true, do: [{effect: letter}]}
         psp: {kind: external, idempotency: true}
+        forgetful: {kind: external, idempotency: true, dedup_window: 10ms}
       expect: {at_most_once: [\(first.contains("single") ? "single" : "")]}
       """
     #expect(try Run(design, faults: ["{drop: shop -> pay}"]).duplicates == doubled)

@@ -84,7 +84,9 @@ extension NodeMachine {
     guard let key = request.key else { return request.id }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(request.handler)
-    if graph[request.handler].steps.isEmpty { fingerprinter.feed(request.step) }
+    if graph[request.handler].steps.isEmpty {
+      fingerprinter.feed(deployment.rules > .release5 ? deployment.rows.operations[request.step.index] : request.step)
+    }
     fingerprinter.feed(key)
     return fingerprinter.value
   }

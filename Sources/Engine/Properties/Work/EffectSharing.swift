@@ -65,7 +65,7 @@ extension EffectCatalogue {
       var isFannedOut: Bool { names[first.index].contains { fannedOut.contains($0) } }
       let changesStrand = names[first.index].contains(where: forkedInOneBranch.contains) && !isFannedOut
       let isOneRecord = hasOneKey && hasOneOrdinal && byHandler.count == group.count && !changesStrand
-      if isOneRecord || hasOneKey && hasProviderKey(first) { continue }
+      if isOneRecord { continue }
       if sharing.isEmpty { sharing = Array(repeating: nil, count: graph.steps.count) }
       let isPerStrand = !changesStrand && (hasOneKey || isCompensating[first.index] || isFannedOut)
       for alternatives in byHandler {
@@ -94,7 +94,7 @@ extension EffectCatalogue {
     }
   }
 
-  /// A provider drops the second call with such a key, although a run scopes the key by its step and makes both.
+  /// True for a call whose key the provider recognises.
   func hasProviderKey(_ step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb, let key = call.key else { return false }
     return graph[call.target].acceptsKeys && !freshKeys.contains(key)

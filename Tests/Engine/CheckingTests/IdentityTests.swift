@@ -202,11 +202,12 @@ import Tracing
     #expect(try Self.run(design, "{drop: tool -> agent}").scenarios[0].requests.map(\.result) == [result])
   }
 
-  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
-  func `a refusal that the caller ignores is a skip`(field: String, found: [AnomalyCode]) throws {
+  @Test(arguments: ["part_id", "order_id"], ["ignore", "[{write: audit, key: part_id}]"])
+  func `a refusal that the caller catches loses the work`(field: String, fallback: String) throws {
+    let found: [AnomalyCode] = field == "part_id" ? [] : [.lost]
     let claim = "{write: seen, from: [missing], to: taken, else: [{fail: Taken}]}"
     let design = Self.workflow(
-      Self.parts("{call: pay, on_error: {Taken: ignore}}"),
+      Self.parts("{call: pay, on_error: {Taken: \(fallback)}}"),
       nodes: "pay: {do: [{tx: [\(claim), {write: charge, key: part_id}]}]}",
       rest: "rows: {seen: {by: \(field), states: [taken]}}\nworkflow: {unique: [order_id]}")
     #expect(try Self.codes(design) == Set(found))
@@ -279,6 +280,21 @@ import Tracing
       expect: {once: [{plan: class_id}], all_or_none: []}
       """
     #expect(try Self.codes(design) == Set(found))
+  }
+
+  @Test func `only the row that refuses a call counts`() throws {
+    let stock = """
+      store: {do: [{write: shelf, from: [missing], to: listed, else: []}, \
+      {write: stock, add: -1, from: [1], else: [{fail: SoldOut}]}]}
+      """
+    let steps = "{call: store, on_error: {SoldOut: [{effect: apology}, {stop: sold}]}}, {effect: parcel}"
+    let rest = """
+      rows: {stock: {by: sku, range: [0, 1], initial: 1}, shelf: {by: sku, states: [listed]}}
+      workflow: {unique: [order_id]}
+      expect: {once: [{parcel: order_id}]}
+      scenarios: {last: {load: {count: 2, same: [sku]}, effects: {parcel: 1, apology: 1}}}
+      """
+    #expect(try Self.check(Self.workflow(steps, nodes: stock, rest: rest)).scenarios[0].violated == [])
   }
 
   @Test func `a row that another kind of request has closed skips no work of its own`() throws {

@@ -244,7 +244,7 @@ final class Excuses {
       return catalogue.tolerance(of: anomaly, after: channels, under: conditions) { _ in true } != nil
     }
     // Work that a caller goes on without is also lost work of the node that has the effect.
-    let owners = [.handled, .ignored].contains(gap.state) ? graph.handlerIDs.filter { catalogue.does($0, name) } : []
+    let owners = gap.state.isCaught ? graph.handlerIDs.filter { catalogue.does($0, name) } : []
     return codes.contains { accepts($0, in: gap.handler) }
       || !owners.isEmpty && owners.allSatisfy { accepts(.lost, in: $0) }
   }

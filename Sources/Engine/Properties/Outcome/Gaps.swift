@@ -10,6 +10,9 @@ struct Gap {
     /// A dead letter whose consumer takes the work over.
     case forwarded
 
+    /// True if an `on_error` let a caller go on without the work.
+    var isCaught: Bool { self == .handled || self == .ignored }
+
     /// Of the gaps before one effect, only those of the highest rank need an excuse.
     var rank: Int {
       switch self {
@@ -276,7 +279,7 @@ struct Gaps {
         && catalogue.names[step.index].contains { evidence.isApplied($0, for: work.unit.lineage) }
       if !isRepeat { splitOffConfused(.keyShared, from: &gap, at: step, in: position) }
       if evidence.isKnown(step, in: work) { return }
-    } else if gap.state == (work.isFinished ? .skipped : .ignored) {
+    } else if work.isFinished && gap.state == .skipped || !work.isFinished && gap.state.isCaught {
       splitOffConfused(.skipped, from: &gap, at: step, in: position)
     }
     if !gap.effects.isEmpty { add(gap, .step(step, work: position), gap.effects, to: work.unit.root) }
@@ -290,7 +293,7 @@ struct Gaps {
     let lineage = Lineage(root: ledger.works[work].unit.root, items: gap.items)
     let confused = gap.effects.elements.filter { name in
       guard !evidence.isApplied(name, for: lineage) else { return false }
-      if gap.state == .ignored { return evidence.isRefusalIgnored(of: work, for: name, by: gap.work) }
+      if gap.state.isCaught { return evidence.isRefusedByCoarseRow(of: work, for: name, by: gap.work) }
       if reason == .skipped { return evidence.isRowTooCoarse(before: step, for: name, in: work, item: gap.items) }
       return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
     }

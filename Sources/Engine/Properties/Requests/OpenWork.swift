@@ -135,7 +135,7 @@ struct OpenWork {
     let effects = all.filter { !catalogue.requests.carriers.contains($0) }
     return (effects.isEmpty ? all : effects).filter { name in
       // An optional effect is not so where it is all that the request was for.
-      if graph.expectations.optional.contains(name), hasRequiredEffect || [.ignored, .handled].contains(gap.state) {
+      if graph.expectations.optional.contains(name), hasRequiredEffect || gap.state.isCaught {
         return false
       }
       if gap.state != .skipped, catalogue.copied.contains(name) || lacksOwnEffect(named: name, at: gap) { return true }

@@ -38,22 +38,24 @@ extension Evidence {
   /// True if the work would have done the step, but for a row that was written for another value of the effect.
   func isRowTooCoarse(before step: StepID, for name: NameID, in work: Int, item: ItemPath) -> Bool {
     guard isRequired(name) else { return false }
-    func misleads(_ test: StepID) -> Bool {
-      let rows = rowsOfOtherValues(of: name, at: test, in: work, item: item)
-      guard !rows.isEmpty else { return false }
-      let isNamed = catalogue.values.stated.contains(name) || graph.itemField(catalogue.values.fields[name]) != nil
-      let isStrict = isNamed && !rows.allSatisfy(isCounter)
-      return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
-    }
+    func misleads(_ test: StepID) -> Bool { isMisled(at: test, about: name, in: work, item: item) }
     if ledger.works[work].rare.outdated.contains(step), misleads(step) { return true }
     return !isOffPath(step, in: work, item: item, unless: misleads) && isOffPath(step, in: work, item: item)
   }
 
-  /// True if such a row made the work fail, in a call of `holder` that ignores the error.
-  func isRefusalIgnored(of work: Int, for name: NameID, by holder: Int?) -> Bool {
+  /// True if such a row made the work fail, in a call of `holder` that handles the error.
+  func isRefusedByCoarseRow(of work: Int, for name: NameID, by holder: Int?) -> Bool {
     let calls = callers(of: work).compactMap { ledger.works[$0].parentCall }.map { ledger.calls[$0] }
     guard isRequired(name), let call = calls.first(where: { $0.work == holder }) else { return false }
-    return !rowsOfOtherValues(of: name, at: call.step, in: call.work, item: call.items).isEmpty
+    return isMisled(at: call.step, about: name, in: call.work, item: call.items)
+  }
+
+  private func isMisled(at test: StepID, about name: NameID, in work: Int, item: ItemPath) -> Bool {
+    let rows = rowsOfOtherValues(of: name, at: test, in: work, item: item)
+    guard !rows.isEmpty else { return false }
+    let isNamed = catalogue.values.stated.contains(name) || graph.itemField(catalogue.values.fields[name]) != nil
+    let isStrict = isNamed && !rows.allSatisfy(isCounter)
+    return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
   }
 
   private func isRequired(_ name: NameID) -> Bool {
@@ -69,10 +71,17 @@ extension Evidence {
     let calls = calls(of: record(of: work, item: item)).map { ledger.calls[$0] }
     let refused = calls.filter { $0.step == test && $0.outcome == .failed(.terminal) }
     return refused.flatMap(\.callees).filter { $0 > work }.flatMap { callee in
-      let unit = ledger.works[callee].unit
-      return catalogue.index.steps(of: unit.handler).flatMap {
-        rowsOfOtherValues(of: name, at: $0, in: callee, item: unit.items.positions)
+      causesOfFailure(in: ledger.works[callee]).flatMap {
+        rowsOfOtherValues(of: name, at: $0, in: callee, item: ledger.works[callee].unit.items.positions)
       }
+    }
+  }
+
+  /// The steps around a `fail` that ran, and those that never ended, such as a call whose error was passed on.
+  private func causesOfFailure(in work: WorkRecord) -> [StepID] {
+    work.begun.elements.flatMap { step -> [StepID] in
+      if case .fail = graph[step].verb { return catalogue.nestings[step.index] }
+      return work.ended.contains(step) || work.rare.outdated.contains(step) ? [] : [step]
     }
   }
 
@@ -87,7 +96,8 @@ extension Evidence {
     let value = catalogue.countedValue(of: name, for: own)
     // Before the items, only the key that starts their handler tells which requests have the same ones.
     let isBeforeItems = graph.itemField(field) != nil && value.items == .none
-    if isBeforeItems, graph.requestField(of: field) ?? access.field == access.field { return false }
+    let hasOtherStartKey = graph.requestField(of: field).map { $0 != access.field } ?? false
+    if isBeforeItems, !hasOtherStartKey { return false }
     guard catalogue.countedValue(of: name, for: writer) != value else { return false }
     guard catalogue.values.stated.contains(name) else { return !isCounter(access) && isApplied(name, for: writer) }
     let entries = ledger.root(writer.root).map(entryHandlers) ?? []

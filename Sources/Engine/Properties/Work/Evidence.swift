@@ -34,6 +34,7 @@ final class Evidence {
   private(set) lazy var countedEffects = findCountedEffects()
   private(set) lazy var enteredItems = findEnteredItems()
   private(set) lazy var recordsBySend = findRecordsBySend()
+  /// `isUndone` is made from these, so they must not depend on it.
   private(set) lazy var gaps = Gaps(self)
   /// `deadLetters`, which several predicates read.
   private(set) lazy var deadLetterAnomalies = deadLetters(self)

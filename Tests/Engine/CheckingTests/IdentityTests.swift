@@ -188,10 +188,10 @@ import Tracing
   }
 
   @Test(arguments: [
-    (parts("{call: tool}"), RequestResult.done),
+    (parts("{call: tool}"), RequestResult.done), (parts("{call: tool}, {compute: render}"), .parked),
     ("{loop: 2, by: part_id, recorded: true, choose: {a: [{call: tool}], b: []}, weights: {a: 1000, b: 1}}", .parked),
   ])
-  func `a dead letter is spare only if no turn can follow`(step: String, result: RequestResult) throws {
+  func `a dead letter is spare only if no branch or turn has work left`(step: String, result: RequestResult) throws {
     let design = """
       channels: {jobs: {kind: queue, dlq: true, max_deliveries: 1}}
       nodes:

@@ -244,13 +244,19 @@ struct OpenWork {
     let unfinished = works.filter { ledger.works[$0].unit.handler == handler && !ledger.works[$0].isFinished }
     guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }
     return !steps.isEmpty
-      && unfinished.allSatisfy { work in
-        let event = evidence.gaps.event(of: work)
-        return steps.filter { ledger.works[work].begun.contains($0) || catalogue.index.runs($0, for: event) }.allSatisfy
-        {
-          ledger.works[work].ended.contains($0) || evidence.isOffPath($0, in: work) || addsNothing($0)
-        }
-      }
+      && unfinished.allSatisfy { work in steps.filter { isLeft($0, in: work) }.allSatisfy(addsNothing) }
+  }
+
+  private func isLeft(_ step: StepID, in position: Int) -> Bool {
+    let work = ledger.works[position]
+    guard work.begun.contains(step) || catalogue.index.runs(step, for: evidence.gaps.event(of: position)) else {
+      return false
+    }
+    // The record of the work does not tell the branches of an `each` apart.
+    let isInOpenEach = catalogue.nestings[step.index].dropFirst().contains {
+      graph[$0].verb.iterations != nil && work.begun.contains($0) && !work.ended.contains($0)
+    }
+    return isInOpenEach || !work.ended.contains(step) && !evidence.isOffPath(step, in: position)
   }
 
   /// The work that waits for a signal has gaps of its own. Any other step without an effect is undescribed work.

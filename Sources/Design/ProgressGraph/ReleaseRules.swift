@@ -15,6 +15,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// a finished fan-out. A recovery never redrives one by one, nor waits for a `rate`. A reader that pulls
   /// takes a record while other triggers have all its slots.
   /// An external without steps does not recognise a key from another branch.
+  /// A request with a key forgets its `recorded` decisions when it ends.
   case release5
   case current
 }

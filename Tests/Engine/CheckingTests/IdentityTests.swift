@@ -219,6 +219,12 @@ import Tracing
     #expect(run.scenarios[0].anomalies.first { $0.code == .state }?.key == "part-1.2")
   }
 
+  @Test func `a recorded turn outlives a request with a key`() throws {
+    let loop = "{loop: 2, by: call_id, recorded: true, choose: {pay: [{effect: payment, key: call_id}], done: []}}"
+    let design = Self.workflow("{call: bot, key: order_id}", nodes: "bot: {kind: agent, do: [\(loop)]}")
+    #expect(try Self.codes(design) == [])
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

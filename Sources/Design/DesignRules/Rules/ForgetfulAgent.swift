@@ -7,8 +7,9 @@ enum ForgetfulAgent: Rule {
   static let guide = RuleGuide(
     code: "HW504", title: "agent acts without durable steps", grade: .error,
     what: """
-      An agent that is not durable has an effect or call inside a `choose`, or any agent makes an unkeyed call to a \
-      node that does not deduplicate. It is a warning if a decision leads back to itself through a message or one-way \
+      An agent that is not durable has an effect or call inside a `choose` that is not `recorded`, or any agent \
+      makes an unkeyed call to a node that does not deduplicate. \
+      It is a warning if a decision leads back to itself through a message or one-way \
       call, because no `loop` or timeout limits the iterations. A plain `choose` runs once.
       """,
     why: """
@@ -52,6 +53,8 @@ enum ForgetfulAgent: Rule {
       guard node.kind == .agent else { return nil }
       if case .call(let call) = graph[step].verb { return toolCall(step, call, design) }
       guard case .choose(let choose) = graph[step].verb, node.work != .durable else { return nil }
+      // A transaction that rolls back takes its decision with it.
+      if choose.isRecorded == true, !graph.isInTransaction(step) { return nil }
       return decision(step, choose, design)
     } + uncountedRounds(in: design)
   }

@@ -58,7 +58,10 @@ extension NodeMachine {
   /// that was sent twice is about the same order.
   func decisionsKey(of unit: UnitHandle) -> UInt64 {
     let work = units[unit].work
-    guard deployment.rules >= .release5, units[unit].identity == work.trigger else { return progressKey(of: unit) }
+    guard deployment.rules >= .release5, units[unit].identity == work.trigger else {
+      // Not in the row of the checkpoints, which is deleted when the work ends.
+      return deployment.rules > .release5 ? progressKey(of: unit).fingerprint : progressKey(of: unit)
+    }
     return (work.root.fingerprint ^ work.path).fingerprint ^ work.handler.fingerprint
   }
 

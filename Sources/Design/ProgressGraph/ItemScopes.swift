@@ -2,14 +2,20 @@ public import Primitives
 
 /// Where each item field has a value: in its steps, and in the work that only they start.
 ///
-/// Cost: two walks of the flow for each field.
+/// Cost: two walks of the flow for each field, and for each event in a chain that carries it.
 public struct ItemScopes: Sendable {
   private struct Scope: Sendable {
-    /// The steps that are nested in a step with this `by`.
+    /// The steps that are nested in a step with this `by`, or run only for an event from there.
     let nested: Set<StepID>
     /// The vertices of `GraphIndex.flow` that work can reach with a value, and without one.
     let withValue: Set<Int>
     let withoutValue: Set<Int>
+
+    func includes(_ handler: HandlerID) -> Bool {
+      withValue.contains(handler.index) && !withoutValue.contains(handler.index)
+    }
+
+    func includes(_ step: StepID, in graph: Graph) -> Bool { nested.contains(step) || includes(graph[step].handler) }
   }
 
   private let index: GraphIndex
@@ -24,11 +30,11 @@ public struct ItemScopes: Sendable {
 
   /// True if the field has a value whenever the step runs. A field of the request always has.
   public func has(_ field: NameID, at step: StepID) -> Bool {
-    scopes[field]?.nested.contains(step) == true || has(field, in: graph[step].handler)
+    scopes[field]?.includes(step, in: graph) ?? true
   }
 
   public func has(_ field: NameID, in handler: HandlerID) -> Bool {
-    scopes[field].map { $0.withValue.contains(handler.index) && !$0.withoutValue.contains(handler.index) } ?? true
+    scopes[field]?.includes(handler) ?? true
   }
 
   /// True if the item field has a value on some way to the step.
@@ -43,7 +49,26 @@ public struct ItemScopes: Sendable {
   }
 
   private func scope(of field: NameID) -> Scope {
-    let nested = Set(graph.stepIDs.filter { graph.itemSteps(around: $0).contains { graph[$0].itemField == field } })
+    var nested = Set(graph.stepIDs.filter { graph.itemSteps(around: $0).contains { graph[$0].itemField == field } })
+    while true {
+      let scope = scope(of: field, nested: nested)
+      let added = graph.stepIDs.filter { !scope.includes($0, in: graph) && isOnlyForEvent(from: scope, $0) }
+      if added.isEmpty { return scope }
+      nested.formUnion(added)
+    }
+  }
+
+  /// True if the step has a `when`, and only steps with a value publish that event.
+  private func isOnlyForEvent(from scope: Scope, _ step: StepID) -> Bool {
+    guard let event = index[step].event, scope.withValue.contains(graph[step].handler.index) else { return false }
+    let comesFromOutside = graph.workflow.entryPoints.contains {
+      if case .channel(_, event) = $0.source { true } else { false }
+    }
+    let senders = graph.stepIDs.filter { graph[$0].verb.event == event }
+    return !comesFromOutside && !senders.isEmpty && senders.allSatisfy { scope.includes($0, in: graph) }
+  }
+
+  private func scope(of field: NameID, nested: Set<StepID>) -> Scope {
     let flow = index.flow { !nested.contains($0) && !graph[$0].isScan }
     var targets = (0..<flow.count).map { Array(flow[$0]) }
     for channel in graph.channelIDs {

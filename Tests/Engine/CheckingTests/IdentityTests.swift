@@ -225,6 +225,15 @@ import Tracing
     #expect(try Self.codes(design) == [])
   }
 
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
+  func `an event of an item shares its topic with one of the request`(key: String, found: [AnomalyCode]) throws {
+    let design = Self.workflow(
+      Self.parts("{publish: news, event: added}") + ", {publish: news, event: closed}",
+      nodes: "store: {trigger: news, do: [{effect: label, key: \(key), when: added}, {compute: log, when: closed}]}",
+      rest: "channels: {news: {kind: topic, dlq: true, redrive: ops}}\nexpect: {once: [label]}")
+    #expect(try Self.codes(design) == Set(found))
+  }
+
   @Test func `the items of two fields are different items`() throws {
     let steps = Self.parts("{call: pay, key: part_id}") + ", {each: 1, by: fee_id, do: [{call: pay, key: fee_id}]}"
     let provider = "pay: {kind: external, idempotency: true, do: [{effect: charge}]}"

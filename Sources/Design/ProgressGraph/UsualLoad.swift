@@ -22,7 +22,15 @@ extension Graph {
 
   /// Where the usual load shares several fields, a search also shares each of these alone. Two orders for one product
   /// meet at its row, although a lock by the order keeps two triggers of one order apart.
-  public var fieldsSharedAlone: [NameID] { meetingFields.count > 1 ? contendedFields : [] }
+  public var fieldsSharedAlone: [NameID] {
+    meetingFields.count > 1 ? (contendedFields + orderedFields.filter(mayBeCoarseKey)).withoutRepeats : []
+  }
+
+  /// True if work is deduplicated by this field, although the file counts an effect by another.
+  private func mayBeCoarseKey(_ field: NameID) -> Bool {
+    expectations.oncePerValue.contains { $0.isStated && $0.field != field && itemField($0.field) == nil }
+      && steps.contains { $0.verb.output == nil && $0.verb.identity == field }
+  }
 
   /// The further loads of a search, as `usualLoad(sharing:)` takes them. The first is a single trigger, because a
   /// second one for the same row can make up for work that the first loses. Several entry points have no such load.

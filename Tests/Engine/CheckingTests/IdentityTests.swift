@@ -312,6 +312,17 @@ import Tracing
     #expect(try Self.check(Self.workflow(steps, nodes: stock, rest: rest)).scenarios[0].violated == [])
   }
 
+  @Test(arguments: [("customer_id", [AnomalyCode.lost]), ("order_id", [])])
+  func `the field of a lock is too coarse to start a run`(key: String, found: [AnomalyCode]) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: order, key: \(key), retry: 3}]}
+        order: {work: durable, serial: customer_id, do: [{reply: started}, {effect: pay, key: order_id}]}
+      expect: {once: [{pay: order_id}]}
+      """
+    #expect(try Self.codes(design) == Set(found))
+  }
+
   @Test func `a row that another kind of request has closed skips no work of its own`() throws {
     let design = """
       rows: {account: {by: account_id, states: [open, closed], initial: open}}

@@ -90,7 +90,7 @@ struct AccountWording {
       )
     case .skipped:
       (
-        "\(subject) finished without an error\(about), but skipped an effect that must eventually happen",
+        "\(subject) finished without an error\(about), but skipped an effect that must happen",
         "\(request) ends without an effect that must happen"
       )
     case .swallowed:

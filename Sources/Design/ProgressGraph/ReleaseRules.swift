@@ -16,6 +16,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// takes a record while other triggers have all its slots.
   /// An external without steps does not recognise a key from another branch.
   /// A request with a key forgets its `recorded` decisions when it ends.
+  /// A slow stream job commits a record that was parked meanwhile.
   case release5
   case current
 }

@@ -26,6 +26,7 @@ public enum NodeMessage: Equatable, Sendable {
   /// The acknowledgement is in the log.
   case acknowledged(channel: ChannelID, lease: UInt64)
   /// The broker to a consumer that asked for an acknowledgement before its work: the record is not its own any more.
+  /// A stream job also gets it when its record is parked.
   case leaseOver(channel: ChannelID, lease: UInt64)
   /// The attempt is over without success; the lease runs on. `wasRefused`: the consumer never took it.
   case gaveUp(channel: ChannelID, lease: UInt64, wasRefused: Bool)

@@ -158,6 +158,7 @@ extension NodeMachine {
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
   func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout LabOutbox) {
     let lost = Unit.Lease(channel: channel, number: lease)
+    if isStream, node.acknowledgement != .before { return endSession(holding: lost, into: &out) }
     guard let unit = units.first(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
     out.disarm(.resend(units[unit].serial))
     if storesLock { unlock(holder: lockHolder(unit), .released, into: &out) }

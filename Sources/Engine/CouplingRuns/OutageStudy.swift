@@ -27,6 +27,7 @@ package struct OutageStudy {
     if let experiments {
       var search = LimitSearch(experiments, traffic, runs: runs)
       for place in places { search.add(place, to: &limits) }
+      limits.shortenBacklogs(in: graph)
     } else {
       limits.omitted = places.map(graph.name(of:))
     }
@@ -48,5 +49,28 @@ extension OutageLimits {
     let traffic = OutageTraffic(in: experiments.graph, runs: runs, canOweWork: experiments.canOweWork)
     var search = LimitSearch(experiments, traffic, runs: runs)
     for place in places { search.add(place, to: &self) }
+    shortenBacklogs(in: experiments.graph)
+  }
+
+  /// A stored record waits for its broker as it does for its consumer, while a timeout may run for its request.
+  fileprivate mutating func shortenBacklogs(in graph: Graph) {
+    let index = GraphIndex(graph)
+    for limit in measured where !limit.isChannel && limit.bound == .result && limit.run.load == nil {
+      guard limit.request.isAccepted, let channel = index.node(named: limit.place).flatMap(graph.soleSource(of:)),
+        let row = measured.firstIndex(where: { $0.isChannel && $0.place == graph[channel].name })
+      else { continue }
+      // One that is nearly as long has the same cause.
+      let known = min(measured[row].length, measured[row].backlog ?? .forever)
+      if limit.length + .microseconds(limit.length.microseconds / 10) < known { measured[row].backlog = limit.length }
+    }
+  }
+}
+
+extension Graph {
+  /// The node's only trigger, if that is a channel whose records just wait while the node is down.
+  fileprivate func soleSource(of node: NodeID) -> ChannelID? {
+    let triggers = self[node].handlers.flatMap { self[$0].triggers }
+    guard triggers.count == 1, case .channel(let channel) = triggers[0] else { return nil }
+    return self[channel].counts != .calls && reader(node, of: channel).resume == .stored ? channel : nil
   }
 }

@@ -16,8 +16,9 @@ public struct OutageLimit: Equatable, Codable, Sendable {
 
   public let place: String
   public let isChannel: Bool
-  /// Of a channel. It limits an outage only under a backlog, which the one request of these runs does not make.
-  public let retention: SimDuration?
+  /// How long a record can wait in a channel: its retention, or a shorter limit of its consumer. It limits an outage
+  /// only under a backlog, which the one request of these runs does not make.
+  public package(set) var backlog: SimDuration?
   /// The longest outage that was run, and after which every request was done, or declined as usual.
   public let length: SimDuration
   public let bound: Bound
@@ -37,7 +38,7 @@ public struct OutageLimit: Equatable, Codable, Sendable {
   ) {
     self.place = graph.name(of: place)
     isChannel = if case .channel = place { true } else { false }
-    retention = if case .channel(let channel) = place { graph[channel].retention?.finite } else { nil }
+    backlog = if case .channel(let channel) = place { graph[channel].retention?.finite } else { nil }
     self.length = length
     self.bound = bound
     self.run = run

@@ -141,7 +141,7 @@ struct ReportChallenge {
       let place = graph.outagePlaces.first(where: { graph.name(of: $0) == limit.place })
     else { return }
     let length = SimDuration.milliseconds(
-      min(printed, limit.retention ?? .forever, .hours(1)).microseconds / 1_000 * 4 / 5)
+      min(printed, limit.backlog ?? .forever, .hours(1)).microseconds / 1_000 * 4 / 5)
     let fault = try outage(of: place, as: "down", within: span, for: pick([length, moment(within: length)]))
     let run = adding(fault, to: calm)
     guard let result = try judge(run) else { return }

@@ -36,7 +36,7 @@ package struct LimitTable {
       let isUniform = group.allSatisfy { $0.consequence == first.consequence }
       return Row(
         places: group.map(\.label).joined(separator: ", "), length: lengths.joined(separator: "-"),
-        backlog: group.filter { $0.bound == .none }.compactMap(\.retention).min().map { "backlog: \($0.roundedDown)" },
+        backlog: group.compactMap(\.shorterBacklog).min().map { "backlog: \($0.roundedDown)" },
         consequence: isUniform ? first.consequence : group.map(\.request).generalWords, run: first.run,
         ink: first.bound == .result && first.request.result != .refused ? .warning : .plain)
     }
@@ -125,5 +125,6 @@ package struct LimitTable {
 
 extension OutageLimit {
   fileprivate var label: String { clipped(place, to: 30) + (occasion.map { " (\($0))" } ?? "") }
+  fileprivate var shorterBacklog: SimDuration? { backlog.flatMap { bound == .none || $0 < length ? $0 : nil } }
   fileprivate var sortKey: SimDuration { bound != .result ? .forever : isNegligible ? .zero : length }
 }

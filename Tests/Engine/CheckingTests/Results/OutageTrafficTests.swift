@@ -116,4 +116,25 @@ import Testing
     #expect(!search.violations.contains { $0.breaksRidesOut })
     #expect(search.outageGaps?.contains { $0.contains(gap) } == true, "\(search.outageGaps ?? [])")
   }
+
+  @Test func `a backlog lasts no longer than its requests wait`() throws {
+    let design = try ResultDesign(
+      """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: flow, key: id}]}
+        flow:
+          work: durable
+          do:
+            - {reply: accepted}
+            - {send: jobs, reply_to: result}
+            - {wait: result, timeout: 10m, else: [{fail: late}]}
+            - {effect: mail, key: id}
+        worker: {trigger: jobs, do: [{compute: work, takes: 4s}]}
+      """)
+    let backlog = try #require(design.check().search?.limits?.measured.first { $0.place == "jobs" }?.backlog)
+    #expect((.seconds(500)...SimDuration.seconds(600)).contains(backlog))
+    let late = try design.run(["{crash: jobs/broker, at: 1s, restart: 11m}"], load: "3")
+    #expect(late.requests.contains { $0.result != .done })
+  }
 }

@@ -93,7 +93,7 @@ struct LimitSearch {
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
     addMidRequestLimit(of: place, besides: shortest, uses: uses, to: &limits)
-    if traffic.hasSharedLimits { addLimitUnderLoad(at: first, to: &limits) }
+    addLimitUnderLoad(at: first, to: &limits)
   }
 
   /// Replaces the limits of the place, which were added last, if accepted work suffers sooner under a load.
@@ -103,7 +103,7 @@ struct LimitSearch {
     let known = limits.all.filter { isOwn($0) && $0.bound == .result && $0.request.isAccepted }
     var length = known.map(\.length.lessATenth).min() ?? ladder[ladder.count - 1]
     var shortest: Limit?
-    for moment in traffic.moments(at: first.place) + traffic.lastingMoments(at: first.place) where length > .zero {
+    for moment in traffic.momentsForLimit(at: first.place) where length > .zero {
       let use = Use(
         place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment)
       if trial(use, for: length)?.isHarmless == true { continue }

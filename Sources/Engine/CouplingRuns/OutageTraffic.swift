@@ -29,6 +29,8 @@ final class OutageTraffic {
   private var cutLoads: [Load] = []
   private var gapsOfRidesOut: [String] = []
   private let canOweWork: Bool
+  /// True if a backlog can reach some node faster than it has slots, so that calls time out in its queue.
+  private let canCrowd: Bool
   /// The largest `max_waiting` that prolonged traffic is to fill.
   private let roomToFill: Int
   private var stepsLeft = 5_000_000
@@ -43,25 +45,33 @@ final class OutageTraffic {
   /// - Parameter canOweWork: false if no work is accepted before it is done, so that no load needs to go on.
   init(in graph: Graph, runs: JudgedRuns, canOweWork: Bool) {
     self.canOweWork = canOweWork
+    canCrowd = canOweWork && runs.deployment.parallelCalls.contains { $0.callers > $0.slots }
     self.runs = runs
     self.graph = graph
     sharedLimits = SharedLimit.all(in: graph)
     let bounds = graph.channels.compactMap(\.maxWaiting) + graph.nodes.compactMap(\.admission.maxWaiting)
     roomToFill = bounds.filter { $0 <= Self.mostRoomToFill }.max() ?? 0
-    guard hasSharedLimits || !graph.expectations.ridesOut.isEmpty else { return }
+    let needsBursts = hasSharedLimits || !graph.expectations.ridesOut.isEmpty
+    guard needsBursts || canCrowd else { return }
     let enough = Self.mostRequests + (bounds.max() ?? 0)
     // The search has the races of two requests.
     let stated = graph.scenarios.map(\.load).filter { $0.count > (hasSharedLimits ? 1 : 2) }
+      .filter { needsBursts || !$0.isBurst }
     shortenedLoads = stated.filter { $0.shortened(toAbout: enough) != $0 }.withoutRepeats
     let fitting = stated.map { $0.shortened(toAbout: enough) }.withoutRepeats
     let share = Self.mostProlongedSteps / max(1, fitting.count { !$0.isBurst })
     for load in fitting { add(load, prolongedSteps: share) }
   }
 
-  var hasSharedLimits: Bool { !sharedLimits.isEmpty }
+  private var hasSharedLimits: Bool { !sharedLimits.isEmpty }
+
+  /// Empty unless many requests can have a shorter limit than one.
+  func momentsForLimit(at place: Edge.End) -> [Moment] {
+    (hasSharedLimits ? moments(at: place) : []) + (hasSharedLimits || canCrowd ? lastingMoments(at: place) : [])
+  }
 
   /// Just before the first requests use the place, and in the middle of each load, when work is under way.
-  func moments(at place: Edge.End) -> [Moment] {
+  private func moments(at place: Edge.End) -> [Moment] {
     loads.flatMap { load, uses, _ -> [Moment] in
       guard let times = uses[place], let first = times.first else { return [] }
       let starts = times.prefix(Self.mostUses) + load.laterPhases.map { first + $0 }
@@ -70,7 +80,7 @@ final class OutageTraffic {
   }
 
   /// The peak of each load that can go on.
-  func lastingMoments(at place: Edge.End) -> [Moment] {
+  private func lastingMoments(at place: Edge.End) -> [Moment] {
     loads.compactMap { load, uses, lasting in
       guard let lasting, let first = uses[place]?.first else { return nil }
       return Moment(load: load, start: (first + load.timeUntilPeak).millisecondBefore, lasting: lasting)
@@ -122,7 +132,10 @@ final class OutageTraffic {
       let advice = "add a scenario with a `load` of several seconds"
       gaps.append("outages with traffic that goes on after the burst \(enumerated(bursts, limit: 3)) (\(advice))")
     }
-    return gaps + gapsOfRidesOut + takeLastingGaps(of: "limits")
+    if canOweWork, runs.deployment.parallelCalls.contains(where: \.hasBreaker) {
+      gaps.append("a last attempt that by chance meets the probe of a half-open `breaker`")
+    }
+    return gaps + gapsOfRidesOut + (hasSharedLimits ? takeLastingGaps(of: "limits") : [])
   }
 
   private func takeLastingGaps(of subject: String) -> [String] {
@@ -168,6 +181,19 @@ final class OutageTraffic {
       FaultKind.partition(target, FaultTarget($0), oneWay: false, for: length)
     }
     return refusal + [crash, .pause(target, for: length)] + cuts
+  }
+}
+
+extension Deployment {
+  /// The calls of which a node other than a client can make several at once, with the slots on both sides.
+  fileprivate var parallelCalls: [(callers: Int, slots: Int, hasBreaker: Bool)] {
+    graph.steps.compactMap { step in
+      let caller = graph[step.handler].node
+      guard case .call(let call) = step.verb, graph[caller].kind != .client else { return nil }
+      // A durable run holds no slot while it waits for a reply.
+      let callers = graph[caller].work == .durable ? Int.max : places(of: caller) ?? .max
+      return callers > 1 ? (callers, places(of: call.target) ?? .max, call.policy.breaker != nil) : nil
+    }
   }
 }
 

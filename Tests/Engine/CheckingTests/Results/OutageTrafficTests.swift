@@ -137,4 +137,18 @@ import Testing
     let late = try design.run(["{crash: jobs/broker, at: 1s, restart: 11m}"], load: "3")
     #expect(late.requests.contains { $0.result != .done })
   }
+
+  @Test func `a backlog that crowds a slow callee shortens the limit`() throws {
+    let text = ResultDesign.queued(
+      "work: durable, do: [{call: slow, key: id, timeout: 1s, retry: 0, exhausted: pause}]",
+      nodes: "slow: {latency: 100ms, do: [{call: pay, key: id}]}", rest: "scenarios: {usual: {load: 1/s for 5s}}")
+    let worker = try #require(try ResultDesign(text).check().search?.limits?.measured.first { $0.place == "worker" })
+    #expect(worker.length < .seconds(600) && worker.run.load != nil && worker.request.result == .parked)
+  }
+
+  @Test(arguments: [1, 4])
+  func `the probe of a breaker is named if another call can meet it`(slots: Int) throws {
+    let text = ResultDesign.queued("concurrency: \(slots), do: [{call: pay, key: id, breaker: 5s}]")
+    #expect(try ResultDesign(text).check().search?.outageGaps?.contains { $0.contains("half-open") } == (slots > 1))
+  }
 }

@@ -30,7 +30,7 @@ public struct RandomTraffic {
   private mutating func stage(_ number: Int) -> String {
     let isDurable = random.one(in: 4)
     addQueue("jobs\(number)")
-    let service = random.sometimes("concurrency: 4", "instances: 2") + random.slip("managed: true")
+    let service = random.sometimes("concurrency: 4", "instances: 2") + random.slip("managed: true", "max_waiting: 2")
     let work = random.slip("{compute: work, takes: 100ms}") + [effect("charge\(number)")]
     random.nodes.append("  api\(number): \(random.map(service + ["do: [\(work.joined(separator: ", "))]"]))")
 

@@ -38,13 +38,13 @@ struct ReportChallenge {
   private var generator: SeededGenerator
   private var graph: Graph { deployment.graph }
 
-  /// Nil unless the design passes with every expectation, which one that declares its failures does not.
+  /// Nil unless the design passes. One that declares its failures is held only to the expectations that remain.
   init?(_ loaded: LoadedGraph, seed: UInt64) {
     guard let graph = loaded.graph else { return nil }
     var options = CheckOptions(run: Self.options)
     options.isTraced = false
     var report = Lab.check(loaded, options)
-    var passes: Bool { report.verdict(failOn: .error) == .pass && !report.expectations.contains(where: \.isBroken) }
+    var passes: Bool { report.verdict(failOn: .error) == .pass }
     if passes { report.measureLimits(of: loaded, Self.options) { .goOn } }
     guard passes else { return nil }
     self.loaded = loaded
@@ -96,6 +96,18 @@ struct ReportChallenge {
     return Load(count: pick([3, 4]), every: max(gap, .milliseconds(1)), same: pick([[], graph.usualLoad.same]))
   }
 
+  /// The run with a steady load of the file going on for that much longer, if the report claims to cover that.
+  private func prolonging(_ run: Run, by outage: SimDuration) -> Run {
+    let load = run.plan.load
+    let isSteady = statedLoads.contains(load) && load.shape == nil && load.end - .start > .seconds(1)
+    let gaps = report.search?.outageGaps ?? []
+    let isExcluded = gaps.contains { $0.contains("fails without a fault") || $0.contains("too many steps") }
+    guard isSteady, !isExcluded else { return run }
+    var run = run
+    run.plan.load.count += min(Self.mostRequests, Int(outage.microseconds / load.every.microseconds))
+    return run
+  }
+
   /// The time until the last effect of a run without faults.
   private func length(of load: Load) -> SimDuration {
     var run = Execution(deployment, load: load, faults: [], seed: 1)
@@ -124,14 +136,16 @@ struct ReportChallenge {
   /// `answers` and `drains` are claimed only for the scenarios of the file.
   private func broken(in result: ScenarioReport) -> [String] {
     let unclaimed = ["answers", "drains", "never OVERLOAD"] + (coversTraffic ? [] : ["rides_out"])
-    return result.violated.filter { !unclaimed.contains(where: $0.hasPrefix) }
+    let declared = report.expectations.filter(\.isBroken).map(\.name)
+    return result.violated.filter { !unclaimed.contains(where: $0.hasPrefix) && !declared.contains($0) }
   }
 
   private mutating func challenge(_ place: Edge.End?, for length: SimDuration, _ calm: Run, span: SimDuration) throws {
     let fault = try outage(
       of: place ?? pick(graph.outagePlaces), as: pick(["down", "crash", "pause"]), within: span,
       for: pick([length, moment(within: length)]))
-    if try judge(adding(fault, to: calm)) != nil, coversTraffic { tested[.ridesOut, default: 0] += 1 }
+    let run = adding(fault, to: pick([calm, prolonging(calm, by: length)]))
+    if try judge(run) != nil, coversTraffic { tested[.ridesOut, default: 0] += 1 }
   }
 
   /// Tries up to 80% of a limit, which was measured at other moments. One of under 10 ms is printed as no outage.
@@ -143,12 +157,41 @@ struct ReportChallenge {
     let length = SimDuration.milliseconds(
       min(printed, limit.backlog ?? .forever, .hours(1)).microseconds / 1_000 * 4 / 5)
     let fault = try outage(of: place, as: "down", within: span, for: pick([length, moment(within: length)]))
-    let run = adding(fault, to: calm)
+    let run = adding(fault, to: pick([calm, prolonging(calm, by: length)]))
     guard let result = try judge(run) else { return }
     tested[.limit, default: 0] += 1
-    if !result.requests.allSatisfy(isServed) {
+    let harmed = result.requests.filter { !isServed($0) && !isReportedLoss($0) }
+    if !harmed.isEmpty, !isReportedChance(run) {
       contradict("\(limit.place) rides out \(printed.written), but: \(result.requests.headline ?? "")", run)
     }
+  }
+
+  /// True if the report lists this very loss under "can also happen", after one short fault.
+  private func isReportedLoss(_ request: RequestReport) -> Bool {
+    let listed = (report.search?.incidents ?? []).filter { $0.because != nil && $0.run.faults.cause == .shortFault }
+    return request.result == .lost && request.count == 1 && listed.contains { $0.request?.words == request.words }
+  }
+
+  /// True if the report excludes a chance meeting with a breaker's probe, and the run is one: a breaker refuses a
+  /// call after its open time, and other seeds do no harm.
+  private func isReportedChance(_ run: Run) -> Bool {
+    guard report.search?.outageGaps?.contains(where: { $0.contains("half-open") }) == true else { return false }
+    var execution = Execution(deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
+    execution.recoveryMode = .never
+    var openUntil: [StepID: SimInstant] = [:]
+    var meetsProbe = false
+    while !meetsProbe, execution.advance(pace: { .goOn }) != nil {
+      let now = execution.simulator.now
+      for case .observed(_, .load(let observation)) in execution.simulator.events {
+        if case .breakerOpened(let step) = observation, case .call(let call) = graph[step].verb {
+          openUntil[step] = call.policy.breaker.map { now + $0.length }
+        } else if case .shortCircuited(let step) = observation, let end = openUntil[step], now > end {
+          meetsProbe = true
+        }
+      }
+    }
+    let others = [1, 2].map { Run(plan: run.plan, seed: run.seed + $0) }
+    return meetsProbe && others.allSatisfy { execute($0)?.requests.allSatisfy(isServed) == true }
   }
 
   private func isServed(_ request: RequestReport) -> Bool { request.result == .done || request.isDeclined }
@@ -175,18 +218,32 @@ struct ReportChallenge {
     // A redrive restarts nothing.
     let staysDown = run.plan.faults.contains { !$0.kind.heals && !$0.kind.isPoison }
     guard !asking.isEmpty, !staysDown, let before = execute(run) else { return }
-    var redriven = run
-    let moment = momentOfRedrive(after: run).written
-    for channel in Set(asking.compactMap(\.channel)).sorted() {
-      redriven = adding(try fault("{redrive: \(channel), at: \(moment)}"), to: redriven)
-    }
-    guard let after = execute(redriven) else { return }
-    tested[.redrive, default: 0] += 1
     func unfinished(_ requests: [RequestReport]) -> Int {
       requests.filter { !isServed($0) && $0.result != .undone }.map(\.count).reduce(0, +)
     }
-    if !broken(in: after).isEmpty || unfinished(after.requests) > unfinished(before.requests) - unfinished(asking) {
-      contradict("the redrive breaks \(broken(in: after)), and leaves \(after.requests.headline ?? "")", redriven)
+    func letters(_ requests: [RequestReport]) -> Int {
+      requests.filter { $0.result == .parked || $0.circumstance == .strayDeadLetter }.map(\.count).reduce(0, +)
+    }
+    var redriven = run
+    var left = before.requests
+    var channels = asking.compactMap(\.channel)
+    // A `redrive` returns all letters at once. Where that exceeds a shared limit, it is repeated while it helps.
+    for round in 0... {
+      let moment = momentOfRedrive(after: redriven).written
+      for channel in Set(channels).sorted() {
+        redriven = adding(try fault("{redrive: \(channel), at: \(moment)}"), to: redriven)
+      }
+      guard let after = execute(redriven) else { return }
+      if round == 0 { tested[.redrive, default: 0] += 1 }
+      let isFinished = unfinished(after.requests) <= unfinished(before.requests) - unfinished(asking)
+      let hasHelped = sharesLimits && letters(after.requests) < letters(left)
+      guard broken(in: after).isEmpty, isFinished || hasHelped else {
+        let words = "the redrive breaks \(broken(in: after)), and leaves \(after.requests.headline ?? "")"
+        return contradict(words, redriven)
+      }
+      if isFinished { return }
+      left = after.requests
+      channels = left.filter { $0.words.contains("must redrive") }.compactMap(\.channel)
     }
   }
 

@@ -8,12 +8,9 @@ import Testing
 /// Method: `ReportChallenge` injects faults at random moments among overlapping requests, with other seeds than the
 /// check.
 @Suite struct ReportChallengeTests {
-  /// With `HEADWAY_DESIGNS`, the whole library runs, of which most designs show a failure.
-  private static let examples = (0..<4).map { Files.library[$0 * Files.library.count / 4 + $0] }
-
   @Test func `no run contradicts the report of a random design`() {
     var tested: [ReportChallenge.Claim: Int] = [:]
-    Law.check(Sweep.designs(Sweep.isComplete ? 40 : 8, small: 8), minimumPercent: 50) { seed in
+    Law.check(Sweep.designs(500, small: 8), minimumPercent: 95) { seed in
       for text in Self.candidates(seed: seed) {
         guard var challenge = ReportChallenge(try graph(text).loaded, seed: seed) else { continue }
         try challenge.run(rounds: 3)
@@ -28,8 +25,8 @@ import Testing
   }
 
   @Test func `no run contradicts the report of an example`() {
-    let names = Sweep.askedDesigns == nil ? Self.examples : Files.library
-    Law.check(names, minimumPercent: 25) { name in
+    let names = Sweep.askedDesigns == nil ? Sweep.sample(Files.library, small: 4) : Files.library
+    Law.check(names, minimumPercent: 70) { name in
       guard var challenge = ReportChallenge(try Files.load(name), seed: 1) else {
         return .skipped("it shows a failure")
       }
@@ -41,7 +38,9 @@ import Testing
 
   /// The first that passes is challenged. One that promises too much still has its limits.
   private static func candidates(seed: UInt64) -> [String] {
-    let traffic = [true, false].map { RandomTraffic.text(seed: seed, ridesOut: $0) }
+    let traffic = (0..<8 as Range<UInt64>).flatMap { draw in
+      [true, false].map { RandomTraffic.text(seed: seed + draw << 40, ridesOut: $0) }
+    }
     return (seed % 4 == 3 ? [RandomWorkflow.text(seed: seed)] : []) + traffic
   }
 

@@ -8,6 +8,8 @@ import Searching
 
 /// Lets one load of the file go on during an outage, as real traffic does (docs/pass.md#traffic-that-goes-on).
 final class LastingTraffic {
+  /// Without a fault.
+  let stepsPerRequest: Int
   private let stated: Load
   private let rate: Rate
   private let runs: JudgedRuns
@@ -22,11 +24,12 @@ final class LastingTraffic {
 
   /// Nil for a burst.
   ///
-  /// - Parameter requests: how many the load makes without a fault.
-  init?(_ stated: Load, requests: Int, runs: JudgedRuns, mostSteps: Int) {
+  /// - Parameter requests: how many the load makes without a fault, in that many `steps`.
+  init?(_ stated: Load, requests: Int, steps: Int, runs: JudgedRuns, mostSteps: Int) {
     guard !stated.isBurst else { return nil }
     self.stated = stated
     self.runs = runs
+    stepsPerRequest = max(1, steps / max(1, requests))
     rate = stated.lastingRate(requests: requests)
     sustainedLength = stated.length
     stepsLeft = mostSteps

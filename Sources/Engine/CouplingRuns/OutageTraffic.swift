@@ -40,6 +40,8 @@ final class OutageTraffic {
   private static let mostAddedForLimit = 200
   private static let mostRoomToFill = 10_000
   private static let mostProlongedSteps = 5_000_000
+  private static let stepsWithoutSharedLimit = 250_000
+  private static let fewestAdded = 100
   private static let mostUses = 4
 
   /// - Parameter canOweWork: false if no work is accepted before it is done, so that no load needs to go on.
@@ -109,7 +111,7 @@ final class OutageTraffic {
       guard let length = graph.expectations.outageToRideOut(at: place) else { continue }
       for moment in lastingMoments(at: place) where !broken.contains(place) && runs.pace() == .goOn {
         let fault = Fault(kind: kind, point: .at(moment.start), text: "")
-        let added = max(0, Self.mostRequests + roomToFill - (moment.load.isClosed ? 0 : moment.load.count))
+        let added = mostAddedRequests(at: moment, outages: all.count)
         if moment.lasting?.run(fault, lasting: length, addingAtMost: added)?.owesWork == true { broken.insert(place) }
       }
     }
@@ -138,6 +140,13 @@ final class OutageTraffic {
     return gaps + gapsOfRidesOut + (hasSharedLimits ? takeLastingGaps(of: "limits") : [])
   }
 
+  /// Without a shared limit there is nothing to fill, so a large design gets fewer requests and stays quick to check.
+  private func mostAddedRequests(at moment: Moment, outages: Int) -> Int {
+    let most = max(0, Self.mostRequests + roomToFill - (moment.load.isClosed ? 0 : moment.load.count))
+    guard !hasSharedLimits, let lasting = moment.lasting else { return most }
+    return min(most, max(Self.fewestAdded, Self.stepsWithoutSharedLimit / (lasting.stepsPerRequest * outages)))
+  }
+
   private func takeLastingGaps(of subject: String) -> [String] {
     loads.flatMap { $0.lasting?.takeGaps(of: subject) ?? [] }.withoutRepeats
   }
@@ -158,8 +167,8 @@ final class OutageTraffic {
     guard let calm = judge(run) else { return }
     guard !calm.owesWork else { return overloads.append(load) }
     let requests = load.isClosed ? calm.requestCount : load.count
-    let lasting = canOweWork ? LastingTraffic(load, requests: requests, runs: runs, mostSteps: prolongedSteps) : nil
-    loads.append((load, WorkResults(run, GraphIndex(runs.deployment.graph)).uses, lasting))
+    let lasting = LastingTraffic(load, requests: requests, steps: run.steps, runs: runs, mostSteps: prolongedSteps)
+    loads.append((load, WorkResults(run, GraphIndex(runs.deployment.graph)).uses, canOweWork ? lasting : nil))
   }
 
   private func judge(_ run: ObservedRun) -> JudgedRuns.Run? {

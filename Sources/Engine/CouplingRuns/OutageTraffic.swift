@@ -40,7 +40,7 @@ final class OutageTraffic {
   private static let mostAddedForLimit = 200
   private static let mostRoomToFill = 10_000
   private static let mostProlongedSteps = 5_000_000
-  private static let stepsWithoutSharedLimit = 250_000
+  private static let stepsWithoutSharedLimit = 150_000
   private static let fewestAdded = 100
   private static let mostUses = 4
 
@@ -92,7 +92,8 @@ final class OutageTraffic {
   /// Runs one trial for a limit. Nil if the run was cut.
   func run(_ fault: Fault, lasting length: SimDuration, at moment: Moment) -> JudgedRuns.Run? {
     guard let lasting = moment.lasting else { return run(fault, under: moment.load) }
-    return lasting.run(fault, lasting: length, addingAtMost: Self.mostAddedForLimit + roomToFill)
+    let added = hasSharedLimits ? Self.mostAddedForLimit + roomToFill : Self.fewestAdded
+    return lasting.run(fault, lasting: length, addingAtMost: added)
   }
 
   /// Runs each kind of outage that `rides_out` covers. Every place gets one kind before any gets the next.

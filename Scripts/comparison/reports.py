@@ -119,7 +119,8 @@ def shows(report: Json, violation: Json) -> bool:
     # An error that a caller is truthfully told is reported as LOST if the work must complete, but is no anomaly.
     # So is a durable run that gives up, which only the expectation that it breaks shows in a report.
     has_given_up = run["failed"] > 0 or any(name.startswith(COMPLETION) for name in run["violated"])
-    is_clean_failure = violation["code"] == "LOST" and has_given_up and bool(violation["expectations"])
+    has_no_anomaly = has_given_up or "LOST" in run.get("unexplained", [])
+    is_clean_failure = violation["code"] == "LOST" and has_no_anomaly and bool(violation["expectations"])
     # The expectations are those of all runs with this violation, so one run may break only some.
     breaks = not violation["expectations"] or any(name in run["violated"] for name in violation["expectations"])
     # A missed `rides_out` is named after the result of a request, which need not be an anomaly.

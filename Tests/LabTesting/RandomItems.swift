@@ -8,10 +8,13 @@ public struct RandomItems {
   /// The item fields around each effect, outermost first, in the order of `random.effects`.
   private var fieldsOfEffects: [[String]] = []
   private var hasInnerItems = false
+  /// Whether a called node refuses a repeat with an error that its caller catches.
+  private let hasRefusals: Bool
 
   /// Its one scenario, `random`, has no faults.
-  public static func text(seed: UInt64) -> String {
-    var design = RandomItems(random: RandomWorkflow(generator: SeededGenerator(seed: seed).fork(label: "items")))
+  public static func text(seed: UInt64, hasRefusals: Bool = false) -> String {
+    let random = RandomWorkflow(generator: SeededGenerator(seed: seed).fork(label: "items"))
+    var design = RandomItems(random: random, hasRefusals: hasRefusals)
     return design.text()
   }
 
@@ -62,6 +65,7 @@ public struct RandomItems {
     switch random.generator.next(below: 10) {
     case 0, 1, 2:
       random.stages += 1
+      if hasRefusals { return refusableCall(in: fields) }
       let claim = random.one(in: 4) ? [claim(in: fields)] : []
       return link(to: claim + steps(in: fields), in: fields)
     case 3:
@@ -74,9 +78,16 @@ public struct RandomItems {
     }
   }
 
-  private mutating func claim(in fields: [String]) -> String {
+  private mutating func claim(in fields: [String], found: String = "{stop: seen}") -> String {
     let row = "\(newEffect(in: fields)), row: \(field(in: fields))"
-    return "{read: \(row), found: [{stop: seen}]}, {write: \(row)}"
+    return "{read: \(row), found: [\(found)]}, {write: \(row)}"
+  }
+
+  private mutating func refusableCall(in fields: [String]) -> String {
+    let steps = [claim(in: fields, found: "{fail: taken}"), effect(in: fields)]
+    let name = "n\(random.nodes.count + 1)"
+    random.nodes.append("  \(name): {do: \(list(steps))}")
+    return "{call: \(name), on_error: \(random.pick(["ignore", "[{write: audit-\(name)}]"]))}"
   }
 
   /// Adds a node with these steps, and returns the step that starts it.

@@ -67,6 +67,20 @@ import Testing
     #expect(min(held, broken) * 5 >= held + broken, "\(held) held, \(broken) broken")
   }
 
+  @Test func `both judges agree on refusals that a caller catches`() {
+    var lost = 0
+    Law.check(Sweep.designs(2_000, small: 150), minimumPercent: 20) { seed in
+      let design = RandomItems.text(seed: seed, hasRefusals: true)
+      guard design.contains("fail:") else { return .skipped("no node refuses") }
+      let run = try RandomRun(seed: seed, design: design)
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
+      if verdicts.anomalies.contains(where: { $0.account?.reason == .skipped }) { lost += 1 }
+      return .checked
+    }
+    #expect(lost > 0)
+  }
+
   @Test func `both judges agree on what a consumer of dead letters has done`() {
     var results: Set<RequestResult> = []
     Law.check(Sweep.designs(1_000, small: Array(0..<60) + Self.hardDeadLetters), minimumPercent: 90) { seed in

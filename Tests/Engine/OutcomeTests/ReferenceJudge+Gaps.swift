@@ -16,10 +16,14 @@ extension ReferenceJudge {
     var isSpare = false
   }
 
-  /// The gaps before an effect. What a row skipped for another value's sake is lost.
+  /// The gaps before an effect. What a row skipped or refused for another value's sake is lost.
   func gaps(ofEffect step: StepID, _ root: UInt64) -> [Gap] {
-    let isTaken = isTakenForAnother(step, root)
-    return gaps(before: step, root).map { isTaken && $0.state == .skipped ? Gap(state: .lost, holder: $0.holder) : $0 }
+    let isTaken = isTakenForAnother(step, root) && !isOffPath(step, root)
+    return gaps(before: step, root).map { gap in
+      let isRefused = lineage(step).contains(where: table[gap.holder].refusedCalls.contains)
+      let isPassedOver = gap.state == .skipped || isRefused && [.handled, .ignored].contains(gap.state)
+      return isTaken && isPassedOver ? Gap(state: .lost, holder: gap.holder) : gap
+    }
   }
 
   /// Walks back from a step to the entry point, along every way that leads to it.
@@ -60,7 +64,9 @@ extension ReferenceJudge {
       work.results[step] == .callFailed || isPoisoned && work.results[step] == nil
     {
       let hasFallback = work.begun.contains { graph[$0].parent == step && !graph[$0].verb.isStop }
-      return gap(isOutside(key) ? .told : hasFallback ? .handled : .ignored)
+      if isOutside(key) { return gap(.told) }
+      guard table[Key(root: key.root, handler: call.handler)].ownClaims.isEmpty else { return gap(.lost) }
+      return gap(hasFallback ? .handled : .ignored)
     }
     let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil
     let isBypassed = isOptional && !work.finishedPath.contains(step)

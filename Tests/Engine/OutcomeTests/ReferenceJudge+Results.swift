@@ -104,6 +104,10 @@ extension ReferenceJudge {
       if gap.isSpare || isOptional(name, at: gap) { return nil }
       // A key has skipped the step, whatever a later attempt decided.
       if gap.state == .lost, table[gap.holder].results[step] == .deduplicated { return gap }
+      // So has a call that failed in a turn.
+      let holder = table[gap.holder]
+      let isCaught = holder.isFinished && lineage(step).contains { holder.results[$0] == .callFailed }
+      if isCaught, gap.state != .skipped, loop(above: step) != nil { return gap }
       guard gap.state == .skipped || isOffPath(step, root) || hasFailedAtStop(before: step, root) else { return gap }
       return isSkippedByFallback(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
     }
@@ -122,7 +126,7 @@ extension ReferenceJudge {
   /// An effect under `at_most_once` may be missing after a handled error, or beside another effect.
   private func isOptional(_ name: NameID, at gap: Gap) -> Bool {
     let optional = graph.expectations.optional
-    let hasOther = table.effects.contains {
+    let hasOther = table.allEffects.contains {
       $0.unit.root == gap.holder.root && !optional.contains($0.name) && !isCarrier($0.step)
     }
     return optional.contains(name) && (hasOther || gap.state == .handled || gap.state == .ignored)

@@ -23,13 +23,15 @@ extension Graph {
   /// Where the usual load shares several fields, a search also shares each of these alone. Two orders for one product
   /// meet at its row, although a lock by the order keeps two triggers of one order apart.
   public var fieldsSharedAlone: [NameID] {
-    meetingFields.count > 1 ? (contendedFields + orderedFields.filter(mayBeCoarseKey)).withoutRepeats : []
+    ((meetingFields.count > 1 ? contendedFields : []) + coarseKeys).withoutRepeats
   }
 
-  /// True if work is deduplicated by this field, although the file counts an effect by another.
-  private func mayBeCoarseKey(_ field: NameID) -> Bool {
-    expectations.oncePerValue.contains { $0.isStated && $0.field != field && itemField($0.field) == nil }
-      && steps.contains { $0.verb.output == nil && $0.verb.identity == field }
+  /// The fields that order work and are also keys, although the file counts every `once` effect by another field.
+  private var coarseKeys: [NameID] {
+    let stated = expectations.oncePerValue.filter { $0.isStated && itemField($0.field) == nil }
+    guard !expectations.once.isEmpty, expectations.once.allSatisfy(stated.map(\.effect).contains) else { return [] }
+    let known = meetingFields
+    return orderingFields.filter { !known.contains($0) }
   }
 
   /// The further loads of a search, as `usualLoad(sharing:)` takes them. The first is a single trigger, because a
@@ -49,6 +51,8 @@ extension Graph {
     } else if starts.count > 1, meetingFields.contains(where: workflow.unique.contains) {
       // Requests of different entry points share a unique field too.
       load = Load(count: 2, every: .milliseconds(1), same: same ?? meetingFields)
+    } else if let same, load.count == 1, same.allSatisfy(coarseKeys.contains) {
+      load = Load(count: 2, every: .milliseconds(1), same: same)
     } else {
       load.same = same ?? load.same
     }
@@ -76,15 +80,20 @@ extension Graph {
     return places.filter { $0 <= 3 }.min()
   }
 
-  /// The fields of `ordered`, of `serial`, of FIFO queues and of topics with `fifo: key`. A field by which a receiver
-  /// recognises work is left out: it names one piece of work, and two triggers that shared it would be one.
+  /// A field by which a receiver recognises work is left out: it names one piece of work, and two triggers that shared
+  /// it would be one.
   private var orderedFields: [NameID] {
+    let identities = Set(steps.compactMap(\.verb.identity))
+    return orderingFields.filter { !identities.contains($0) }
+  }
+
+  /// The fields of `ordered`, of `serial`, of FIFO queues and of topics with `fifo: key`.
+  private var orderingFields: [NameID] {
     var fields = expectations.ordered.map(\.field) + nodes.compactMap(\.serial)
     for channel in channelIDs where self[channel].isFifo || self[channel].order == .key {
       if let key = self[channel].key { fields.append(key) }
       fields += steps.compactMap { $0.verb.output == channel ? $0.verb.key : nil }
     }
-    let identities = Set(steps.compactMap(\.verb.identity))
-    return fields.filter { !isFresh($0) && !identities.contains($0) && itemField($0) == nil }.withoutRepeats
+    return fields.filter { !isFresh($0) && itemField($0) == nil }.withoutRepeats
   }
 }

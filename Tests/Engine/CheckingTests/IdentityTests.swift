@@ -312,12 +312,14 @@ import Tracing
     #expect(try Self.check(Self.workflow(steps, nodes: stock, rest: rest)).scenarios[0].violated == [])
   }
 
-  @Test(arguments: [("customer_id", [AnomalyCode.lost]), ("order_id", [])])
-  func `the field of a lock is too coarse to start a run`(key: String, found: [AnomalyCode]) throws {
+  @Test(arguments: ["customer_id", "order_id"], ["", "order_id"])
+  func `the field of a lock is too coarse to start a run`(key: String, unique: String) throws {
+    let found: [AnomalyCode] = key == "order_id" ? [] : [.lost]
     let design = """
       nodes:
         web: {kind: client, do: [{call: order, key: \(key), retry: 3}]}
         order: {work: durable, serial: customer_id, do: [{reply: started}, {effect: pay, key: order_id}]}
+      workflow: {unique: [\(unique)]}
       expect: {once: [{pay: order_id}]}
       """
     #expect(try Self.codes(design) == Set(found))

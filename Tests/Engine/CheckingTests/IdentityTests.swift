@@ -170,7 +170,7 @@ import Tracing
     #expect(try Self.codes(Self.workflow(steps, nodes: "ship: {do: [{compute: plan}]}")).contains(.saga) == isLeft)
   }
 
-  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost, .partial])])
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
   func `a guard in an item comes before its inner items`(field: String, found: [AnomalyCode]) throws {
     let worker = """
       pack: {do: [{read: seen, row: \(field), found: [{stop: done}]}, \
@@ -209,7 +209,7 @@ import Tracing
     let design = Self.workflow(
       Self.parts("{call: pay, on_error: {Taken: \(fallback)}}"),
       nodes: "pay: {do: [{tx: [\(claim), {write: charge, key: part_id}]}]}",
-      rest: "rows: {seen: {by: \(field), states: [taken]}}\nworkflow: {unique: [order_id]}")
+      rest: "rows: {seen: {by: \(field), states: [taken]}}\nworkflow: {unique: [order_id]}\nexpect: {once: [charge]}")
     #expect(try Self.codes(design) == Set(found))
   }
 
@@ -274,14 +274,14 @@ import Tracing
         app: {kind: client, do: [{send: classes}]}
         planner: {trigger: classes, do: [\(steps)]}
         store: {do: [{write: plan, key: class_id}]}
-        marks: {do: [{read: seen, found: [{fail: Taken}]}]}
+        marks: {do: [{read: seen, missing: [{stop: free}]}, {fail: Taken}]}
       expect: {once: [{plan: class_id}]}
       """
     #expect(try Self.codes(design.replacing("FIELD", with: "school_id")) == [.lost])
     #expect(try Self.codes(design.replacing("FIELD", with: "class_id")) == [])
   }
 
-  @Test(arguments: [("school_id", [AnomalyCode.lost]), ("class_id", [])])
+  @Test(arguments: [("school_id", [AnomalyCode.lost, .dup]), ("class_id", [])])
   func `a key is too coarse although its field also guards other work`(key: String, found: [AnomalyCode]) throws {
     let design = """
       channels: {classes: {kind: queue, dlq: true, redrive: office}}

@@ -12,7 +12,9 @@ func confusedValues(_ evidence: Evidence) -> [Anomaly] {
       let subject: AnomalySubject = reason == .keyShared ? .effect(name) : .node(evidence.graph[gap.handler].node)
       var anomaly = Anomaly(.lost, about: subject, in: evidence.ledger.works[work].unit, step: gap.step)
       anomaly.handler = gap.handler
-      if let field = evidence.graph.itemField(evidence.catalogue.values.fields[name]) {
+      // The effect's own items may never have begun.
+      let entered = evidence.catalogue.countedValue(of: name, for: Lineage(root: root.root, items: gap.items)).items
+      if let field = evidence.graph.itemFields(in: entered).max(by: { $0.level < $1.level }) {
         anomaly.key = evidence.catalogue.value(of: field.name, for: Lineage(root: root.root, items: gap.items))
       }
       return anomaly.because(reason)
@@ -77,9 +79,11 @@ extension Evidence {
     }
   }
 
-  /// The steps around a `fail` that ran, and those that never ended, such as a call whose error was passed on.
+  /// The steps around a `fail` that ran or a `stop` that did not, and those that never ended, such as a call whose
+  /// error was passed on.
   private func causesOfFailure(in work: WorkRecord) -> [StepID] {
-    work.begun.elements.flatMap { step -> [StepID] in
+    catalogue.index.steps(of: work.unit.handler).flatMap { step -> [StepID] in
+      guard work.begun.contains(step) else { return graph[step].verb.isStop ? catalogue.nestings[step.index] : [] }
       if case .fail = graph[step].verb { return catalogue.nestings[step.index] }
       return work.ended.contains(step) || work.rare.outdated.contains(step) ? [] : [step]
     }

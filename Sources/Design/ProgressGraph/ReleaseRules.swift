@@ -10,13 +10,15 @@ public enum ReleaseRules: Comparable, Sendable {
   /// The semantics of 0.3.0 and 0.4.0: a step that gets a terminal error is not undone, and a `recorded` decision is
   /// forgotten when its work ends.
   case release4
-  /// The semantics of 0.5.0 and earlier: any text in the place of a field, such as `none`, names a stable one.
-  /// A record that was processed but not committed outlives its retention. A replay forgets the compensations inside
-  /// a finished fan-out. A recovery never redrives one by one, nor waits for a `rate`. A reader that pulls
-  /// takes a record while other triggers have all its slots.
-  /// An external without steps does not recognise a key from another branch.
-  /// A request with a key forgets its `recorded` decisions when it ends.
-  /// A slow stream job commits a record that was parked meanwhile.
+  /// The semantics of 0.5.0 and earlier:
+  /// - Any text in the place of a field, such as `none`, names a stable one.
+  /// - A record that was processed but not committed outlives its retention.
+  /// - A replay forgets the compensations inside a finished fan-out.
+  /// - A recovery never redrives one by one, nor waits for a `rate`.
+  /// - A reader that pulls takes a record while other triggers have all its slots.
+  /// - An external without steps does not recognise a key from another branch.
+  /// - A request with a key forgets its `recorded` decisions when it ends.
+  /// - A slow stream job commits a record that was parked meanwhile.
   case release5
   case current
 }

@@ -20,6 +20,9 @@ struct ReportChallenge {
   /// What was put to the test, so that a law can tell if it has become vacuous.
   enum Claim: CaseIterable { case expectation, ridesOut, limit, redrive }
 
+  /// Harm within a limit that the report names elsewhere. A law allows each only for the design that is known for it.
+  enum Caveat { case toleratedLoss, breakerProbe }
+
   private struct Run {
     var plan: RunPlan
     var seed: UInt64
@@ -29,6 +32,7 @@ struct ReportChallenge {
   /// The largest load of a file that is cheap enough to repeat.
   private static let mostRequests = 100
 
+  var caveat: Caveat?
   /// Each has the options that repeat its run.
   private(set) var contradictions: [String] = []
   private(set) var tested: [Claim: Int] = [:]
@@ -168,6 +172,7 @@ struct ReportChallenge {
 
   /// True if the report lists this very loss under "can also happen", after one short fault.
   private func isReportedLoss(_ request: RequestReport) -> Bool {
+    guard caveat == .toleratedLoss else { return false }
     let listed = (report.search?.incidents ?? []).filter { $0.because != nil && $0.run.faults.cause == .shortFault }
     return request.result == .lost && request.count == 1 && listed.contains { $0.request?.words == request.words }
   }
@@ -175,7 +180,8 @@ struct ReportChallenge {
   /// True if the report excludes a chance meeting with a breaker's probe, and the run is one: a breaker refuses a
   /// call after its open time, and other seeds do no harm.
   private func isReportedChance(_ run: Run) -> Bool {
-    guard report.search?.outageGaps?.contains(where: { $0.contains("half-open") }) == true else { return false }
+    guard caveat == .breakerProbe, report.search?.outageGaps?.contains(where: { $0.contains("half-open") }) == true
+    else { return false }
     var execution = Execution(deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
     execution.recoveryMode = .never
     var openUntil: [StepID: SimInstant] = [:]

@@ -23,7 +23,7 @@ import Testing
     "hash(body)", "a+b", "uuid.uuid5(ns, id)", "UUID(order_id)", "event['uuid']", "workflow.uuid4()",
     "$.uuid", "params[:uuid]", "items[0].uuid", "order?.uuid", "getOrder().uuid", "order.uuid()", "event.timestamp()",
     "order uuid", "payment.attempt", "uuid.UUID(id)", "ctx.rand.uuidv4()", "context.NewGuid()", "guid", "timestamp",
-    "context.aws_request_id", "receipt_handle", "order_id_attempt", "order_id-timestamp", "random_key", "TODO",
+    "context.aws_request_id", "receipt_handle", "order_id_attempt", "order_id-timestamp", "random_key", "TBD",
   ])
   func `another expression is one field, with a warning`(text: String) throws {
     let decoded = OneReader(steps: "{effect: charge, key: \"\(text)\"}").decoded

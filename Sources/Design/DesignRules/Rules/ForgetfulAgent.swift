@@ -8,9 +8,8 @@ enum ForgetfulAgent: Rule {
     code: "HW504", title: "agent acts without durable steps", grade: .error,
     what: """
       An agent that is not durable has an effect or call inside a `choose` that is not `recorded`, or any agent \
-      makes an unkeyed call to a node that does not deduplicate. \
-      It is a warning if a decision leads back to itself through a message or one-way \
-      call, because no `loop` or timeout limits the iterations. A plain `choose` runs once.
+      makes an unkeyed call to a node that does not deduplicate. It is a warning if a decision leads back to itself \
+      through a message or one-way call, because no `loop` or timeout limits the iterations. A plain `choose` runs once.
       """,
     why: """
       A model can give different answers to the same question. A restarted run makes a new plan and calls other tools, \

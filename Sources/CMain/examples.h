@@ -569,6 +569,21 @@
 #embed "../../Graphs/poisoned-partition/skip.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/refund-approval/README.md")
+{"Graphs/refund-approval/README.md", (const unsigned char[]){
+#embed "../../Graphs/refund-approval/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/refund-approval/one-graph-node.yaml")
+{"Graphs/refund-approval/one-graph-node.yaml", (const unsigned char[]){
+#embed "../../Graphs/refund-approval/one-graph-node.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/refund-approval/separate-graph-nodes.yaml")
+{"Graphs/refund-approval/separate-graph-nodes.yaml", (const unsigned char[]){
+#embed "../../Graphs/refund-approval/separate-graph-nodes.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/report-export/README.md")
 {"Graphs/report-export/README.md", (const unsigned char[]){
 #embed "../../Graphs/report-export/README.md" suffix(,)
@@ -1214,9 +1229,49 @@
 #embed "../../Tutorials/25-take-the-log-apart/lesson.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Tutorials/26-ask-first/key-of-the-call.yaml")
+{"Tutorials/26-ask-first/key-of-the-call.yaml", (const unsigned char[]){
+#embed "../../Tutorials/26-ask-first/key-of-the-call.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/26-ask-first/key-of-the-ticket.yaml")
+{"Tutorials/26-ask-first/key-of-the-ticket.yaml", (const unsigned char[]){
+#embed "../../Tutorials/26-ask-first/key-of-the-ticket.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/26-ask-first/lesson.yaml")
+{"Tutorials/26-ask-first/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/26-ask-first/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/26-ask-first/refunds.yaml")
+{"Tutorials/26-ask-first/refunds.yaml", (const unsigned char[]){
+#embed "../../Tutorials/26-ask-first/refunds.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/26-ask-first/silence-stops.yaml")
+{"Tutorials/26-ask-first/silence-stops.yaml", (const unsigned char[]){
+#embed "../../Tutorials/26-ask-first/silence-stops.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Tutorials/always-available/lesson.yaml")
 {"Tutorials/always-available/lesson.yaml", (const unsigned char[]){
 #embed "../../Tutorials/always-available/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/approved-once/approved-once.yaml")
+{"Tutorials/approved-once/approved-once.yaml", (const unsigned char[]){
+#embed "../../Tutorials/approved-once/approved-once.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/approved-once/lesson.yaml")
+{"Tutorials/approved-once/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/approved-once/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/approved-once/solved.yaml")
+{"Tutorials/approved-once/solved.yaml", (const unsigned char[]){
+#embed "../../Tutorials/approved-once/solved.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Tutorials/calm-the-storm/calm-the-storm.yaml")

@@ -13,8 +13,8 @@ import Testing
     instructions = try folder.text(Self.skill + "SKILL.md")
   }
 
-  private func block(_ language: String) throws -> String {
-    let rest = try #require(instructions.components(separatedBy: "```\(language)\n").dropFirst().first)
+  private func block(_ language: String, number: Int = 1) throws -> String {
+    let rest = try #require(instructions.components(separatedBy: "```\(language)\n").dropFirst(number).first)
     return rest.components(separatedBy: "```")[0]
   }
 
@@ -32,6 +32,16 @@ import Testing
     }
     #expect(runs.map(\.status) == [1, 0, 0, 1, 0])
     #expect(runs[3].output.contains("HW202") && runs[3].output.contains("HW201"))
+  }
+
+  @Test func `the agent passes, but not if it acts on a rejection`() throws {
+    let agent = try block("yaml", number: 2)
+    _ = try folder.write("sound.yaml", agent)
+    _ = try folder.write(
+      "broken.yaml", agent.replacing("rejected: []", with: "rejected: [{effect: refund, key: call_id}]"))
+    #expect(try Program.run(["check", "sound.yaml"], in: folder.url).status == 0)
+    let broken = try Program.run(["check", "broken.yaml"], in: folder.url)
+    #expect(broken.status == 1 && broken.output.contains("error[STATE]"))
   }
 
   @Test func `the reference has every key of a node, and every product`() throws {

@@ -19,18 +19,23 @@ public struct RandomNesting {
   public private(set) var mostMails = 0
   private var generator: SeededGenerator
   private var keys = 0
+  private let hasBlocks: Bool
 
-  /// - Parameter isRetried: makes the client time out, so that `shop` gets each request twice.
-  public init(seed: UInt64, isRetried: Bool) {
+  /// - Parameters:
+  ///   - isRetried: makes the client time out, so that `shop` gets each request twice.
+  ///   - hasBlocks: adds `do` steps and named answers.
+  public init(seed: UInt64, isRetried: Bool, hasBlocks: Bool = false) {
+    self.hasBlocks = hasBlocks
     generator = SeededGenerator(seed: seed).fork(label: "nesting")
     var body = block(depth: 3, effect: "mail")
     while body.most == 0 { body = block(depth: 3, effect: "mail") }
     mostMails = body.most
+    let paid = hasBlocks ? "[{choose: {full: [], part: [{reply: partly}]}}]" : "[]"
     text = """
       nodes:
         web: {kind: client, do: [{call: shop, \(isRetried ? "timeout: 5ms, retry: 1" : "timeout: 1h")}]}
         shop: {latency: 10ms, do: [\(body.text)]}
-        pay: {do: [{choose: {paid: [], declined: [{fail: Declined}], expired: [{fail: Expired}]}}]}
+        pay: {do: [{choose: {paid: \(paid), declined: [{fail: Declined}], expired: [{fail: Expired}]}}]}
       expect: {at_most_once: [mail]}
 
       """
@@ -69,6 +74,7 @@ public struct RandomNesting {
     let first = list(depth: depth - 1, effect: effect)
     let second = list(depth: depth - 1, effect: effect)
     let skipped = Piece(text: "")
+    if hasBlocks, one(in: 2) { return blockOrAnswer(first, second) }
     switch generator.next(below: 10) {
     case 0: return anyOf([first], "{tx: \(first.text), dedup: false}")
     case 1: return anyOf([first, second], "{choose: {a: \(first.text), b: \(second.text)}}")
@@ -79,13 +85,41 @@ public struct RandomNesting {
     case 6: return allOf([first], "{each: 1, do: \(first.text)}")
     case 7:
       let undo = step(depth: depth - 1, effect: "refund").text
-      // An `undo` is one step, and a conditional write comes with its read.
-      let single = undo.hasPrefix(Self.read) ? "{tx: [\(undo)]}" : undo
+      // An `undo` is one step, and no plain block. A conditional write comes with its read.
+      let single = undo.hasPrefix(Self.read) || undo.hasPrefix("{do:") ? "{tx: [\(undo)]}" : undo
       return Piece(text: "{effect: charge, key: id, undo: \(single)}")
     default:
       return anyOf(
         [first, second, skipped], "{call: pay, on_error: {Declined: \(first.text), Expired: \(second.text)}}")
     }
+  }
+
+  /// No block is repeated, since the model describes one attempt at it.
+  private mutating func blockOrAnswer(_ first: Piece, _ second: Piece) -> Piece {
+    let skipped = Piece(text: "")
+    keys += 1
+    switch generator.next(below: 8) {
+    case 0: return anyOf([first], "{do: \(first.text)\(one(in: 2) ? "" : ", retry: 0")}")
+    case 1: return anyOf([first, second], "{call: pay, is: {ok: \(first.text), partly: \(second.text)}}")
+    case 2: return anyOf([first, second, skipped], "{call: pay, is: {ok: \(first.text)}, on_error: \(second.text)}")
+    case 3:
+      let arms = "{yes\(keys): \(first.text), no\(keys): \(second.text)}"
+      return anyOf([first, second], "{wait: \(arms), from: outside}")
+    case 4:
+      let wait = "wait: {yes\(keys): \(first.text)}, from: outside, timeout: 2s"
+      return anyOf([first, second], "{\(wait), else: \(second.text)}")
+    case 5: return catching(first, with: skipped, "{do: \(first.text), on_error: ignore}")
+    case 6: return catching(first, with: second, "{do: \(first.text), within: 5ms, on_error: \(second.text)}")
+    default: return catching(first, with: second, "{do: \(first.text), on_error: \(second.text)}")
+    }
+  }
+
+  /// The error can come after any mail of the body.
+  private func catching(_ body: Piece, with fallback: Piece, _ text: String) -> Piece {
+    let caught = Piece(
+      text: "", continuing: fallback.continuing.map { body.most + $0 },
+      stopping: fallback.stopping.map { body.most + $0 }, failing: fallback.failing.map { body.most + $0 })
+    return anyOf([body, caught], text)
   }
 
   private func anyOf(_ pieces: [Piece], _ text: String) -> Piece {

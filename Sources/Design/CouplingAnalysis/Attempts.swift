@@ -3,10 +3,39 @@ public import ProgressGraph
 
 /// Retry analysis: the number and duration of a step's attempts, and their consequences.
 extension Graph {
-  /// The maximum number of attempts of a call in a normal run; nil if unlimited.
+  /// The maximum number of attempts that a call or a block makes by its own `retry` in a normal run; nil if unlimited.
   ///
   /// A workflow engine's default retries exist for outages, so they count as one attempt.
   func ordinaryAttempts(of step: StepID) -> Int? {
+    let limit = attemptLimit(of: step)
+    guard let deadline = shortestDeadline(of: step).finite else { return limit }
+    // Attempts that fail at once are the most that fit before the deadline.
+    let waits = backoff(of: step)
+    var elapsed = SimDuration.zero
+    for attempts in 1..<min(limit ?? .max, Self.mostCountedAttempts) {
+      elapsed = elapsed + waits.wait(afterRetries: attempts - 1)
+      if elapsed >= deadline { return attempts }
+    }
+    return limit ?? Self.mostCountedAttempts
+  }
+
+  /// Bounds the time to count the attempts before a deadline.
+  private static let mostCountedAttempts = 10_000
+
+  /// The step's `ordinaryAttempts`, multiplied by those of the blocks around it.
+  func totalAttempts(of step: StepID) -> Int? {
+    bodies(around: step).reduce(ordinaryAttempts(of: step)) { product, block in
+      guard let product, let attempts = ordinaryAttempts(of: block) else { return nil }
+      return Int(min(Double(product) * Double(attempts), 1e12))
+    }
+  }
+
+  /// The step itself if it has retries, or else the innermost block around it that has some.
+  public func retryOwner(of step: StepID) -> StepID? {
+    ([step] + bodies(around: step)).first { retry(of: $0) != .times(0) }
+  }
+
+  private func attemptLimit(of step: StepID) -> Int? {
     let node = self[self[self[step].handler].node]
     switch policy(of: step).retry {
     case nil: return 1
@@ -21,21 +50,6 @@ extension Graph {
     (each * Int64(attempts) + backoff(of: step).upperBound(ofRetries: attempts - 1)).bounded
   }
 
-  /// True if some kind of error can exhaust the step's attempts.
-  public func canExhaustAttempts(at step: StepID) -> Bool {
-    ErrorKind.allCases.contains { retry(of: step, after: $0) != .forever }
-  }
-
-  /// True if the step can exhaust its attempts and then fails, instead of pausing for an operator.
-  public func canGiveUp(at step: StepID) -> Bool { canExhaustAttempts(at: step) && policy(of: step).exhausted == .fail }
-
-  /// True if a timeout of this call can fail its handler while the request is still in flight.
-  public func canAbandonCall(at step: StepID) -> Bool {
-    guard case .call(let call) = self[step].verb, call.isAwaited, call.timeout != .forever else { return false }
-    return retry(of: step, after: .timeout) != .forever && policy(of: step).exhausted == .fail
-      && call.failsHandler(after: [.timeout])
-  }
-
   /// True if the channel that the step sends to can store a repeated send as a second record with a new id.
   public func canStoreTwice(_ step: StepID) -> Bool {
     guard let channel = self[step].verb.output else { return false }
@@ -46,16 +60,6 @@ extension Graph {
     // A channel that deduplicates per sender session forgets a send only if the sender restarts; clients never do.
     case .session: return sender.kind != .client
     case .none, .window: return true
-    }
-  }
-}
-
-extension Call {
-  /// True if the call's `on_error` lets an error of one of these kinds fail the calling handler.
-  public func failsHandler(after kinds: [ErrorKind] = ErrorKind.allCases) -> Bool {
-    guard !catches.isEmpty else { return onError == .fail }
-    return kinds.contains { kind in
-      (kind != .timeout || timeout != .forever) && !catches.contains { $0.error == .kind(kind) }
     }
   }
 }

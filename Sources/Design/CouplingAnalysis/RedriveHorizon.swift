@@ -74,7 +74,10 @@ public struct RedriveHorizon: Sendable {
   }
 
   private mutating func extend(_ place: Int, to first: SimDuration?, and second: SimDuration?) {
-    guard let known = horizons[place], let first, let second else { return horizons[place] = nil }
+    guard let known = horizons[place], let first, let second else {
+      horizons[place] = nil
+      return
+    }
     horizons[place] = max(known, first + second).bounded
   }
 }
@@ -96,11 +99,19 @@ extension Wiring {
 extension Graph {
   /// For how long a caller asks again; nil for ever.
   fileprivate func patience(of call: WiredCall) -> SimDuration? {
-    guard case .call(let verb) = self[call.step].verb else { return .zero }
-    switch retry(of: call.step) {
-    case .times(0): return .zero
-    case .times(let extra): return duration(of: call.step, attempts: 1 + extra, each: verb.timeout)
-    case .forever: return nil
+    let longest = ([call.step] + bodies(around: call.step)).reduce(SimDuration.zero) { inner, owner in
+      min(max(inner, retryTime(of: owner) ?? .forever), self[owner].within ?? .forever)
     }
+    return longest.finite
+  }
+
+  /// For how long a call or a block repeats itself by its own `retry`; nil for ever.
+  private func retryTime(of step: StepID) -> SimDuration? {
+    guard case .times(let extra) = retry(of: step) else { return nil }
+    guard extra > 0 else { return .zero }
+    if case .call(let call) = self[step].verb { return duration(of: step, attempts: 1 + extra, each: call.timeout) }
+    guard case .block(let block) = self[step].verb else { return .zero }
+    // A clock that has measured no callee lets every call run into its timeout.
+    return HandlerClock(self).time(of: block.steps).flatMap { duration(of: step, attempts: 1 + extra, each: $0) }
   }
 }

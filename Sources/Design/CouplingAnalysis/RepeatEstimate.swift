@@ -91,7 +91,8 @@ package struct RepeatEstimate: Sendable {
       found.append(vertex(external.index, .rerun))
     }
     if graph.canStoreTwice(step) { return [vertex(handler.index, .rerun)] }
-    guard graph[graph[handler].node].kind != .client, !protection.survivesNewID else { return found }
+    let canRunAgain = graph[graph[handler].node].kind != .client || !graph.blocks(repeating: step).isEmpty
+    guard canRunAgain, !protection.survivesNewID else { return found }
     return found + [vertex(handler.index, protection.isEmpty ? .rerun : .newID)]
   }
 

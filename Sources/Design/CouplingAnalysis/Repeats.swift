@@ -36,7 +36,9 @@ package struct Repeats: Sendable {
       !measured.isWhole || wiring.index[$0].role == .forward || measured.steps.contains($0)
     }
     let unsafe = Set(estimate.nodes(repeating: likely))
-    let retried = Set(boundary.repeated(from: boundary.owners + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
+    let retryingBlocks = graph.stepIDs.filter { graph[$0].verb.isActivity && graph.retry(of: $0) != .times(0) }
+    let starts = boundary.owners + wiring.index.nodes(of: retryingBlocks)
+    let retried = Set(boundary.repeated(from: starts + wiring.calls.filter { $0.attempts != 1 }.map(\.to)))
     let refuted = measured.hasAllRaces == true ? measured.reached.subtracting(measured.withoutRetry) : []
     let unshown = estimate.steps.filter { !measured.steps.contains($0) && !refuted.contains($0) }
     let withoutRetry = graph.stepIDs.filter { measured.withoutRetry.contains($0) && !measured.steps.contains($0) }

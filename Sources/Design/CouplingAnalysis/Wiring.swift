@@ -14,11 +14,12 @@ public struct WiredCall: Equatable, Sendable {
   public var isSynchronous: Bool
   /// An engine has stored the invocation, and repeats it until it is done.
   public var isStored: Bool
-  /// False where the caller goes on without an answer, or makes the call only after another failure.
+  /// False where the caller goes on without an answer, or makes the call only after another failure. Also false
+  /// where an engine's server answers, which it does without its worker.
   public var isMandatory: Bool
   /// The caller has answered its own caller before it makes this call.
   public var isAfterReply: Bool
-  /// At least 1; nil for ever.
+  /// At least 1, with the retries of the blocks around the call; nil for ever.
   public var attempts: Int?
   /// The caller replies only after this call returns. A durable caller counts only if its own caller awaits the reply.
   public var isBeforeAnswer: Bool
@@ -141,7 +142,7 @@ public struct Wiring: Sendable {
         step: id, caller: graph[id].handler, callee: call.handler, from: from, to: call.target,
         isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
         isMandatory: isMandatory(call, at: id, in: index), isAfterReply: index[id].isAfterReply,
-        attempts: graph.ordinaryAttempts(of: id),
+        attempts: graph.totalAttempts(of: id),
         isBeforeAnswer: call.isAwaited && !index[id].isAfterReply && (!isDurable || isAwaited[graph[id].handler.index]))
     }
   }
@@ -149,22 +150,10 @@ public struct Wiring: Sendable {
   private static func isMandatory(_ call: Call, at step: StepID, in index: GraphIndex) -> Bool {
     let graph = index.graph
     guard call.isAwaited, index[step].role == .forward, !graph.isLeftBehind(step) else { return false }
+    guard graph.serverReply(of: call.handler) == nil else { return false }
     // A call that never gives up does not reach its `on_error`.
-    return call.failsHandler(after: [.refused, .timeout]) || !graph.givesUpDuringOutage(at: step)
+    return graph.lacksFallback(at: step, for: [.refused, .timeout]) || !graph.givesUpDuringOutage(at: step)
       || graph.fallsBackToFailure(at: step)
-  }
-}
-
-extension Graph {
-  /// True for a call whose every `on_error` ends in a `fail`.
-  func fallsBackToFailure(at step: StepID) -> Bool {
-    let fallbacks = inlineBlocks(of: step)
-    guard self[step].verb.callee != nil, !fallbacks.isEmpty else { return false }
-    return fallbacks.allSatisfy { $0.steps.contains { self[$0].verb.endsHandler && !self[$0].verb.isStop } }
-  }
-
-  func givesUpDuringOutage(at step: StepID) -> Bool {
-    retry(of: step, after: .refused) != .forever && policy(of: step).exhausted == .fail
   }
 }
 

@@ -8,11 +8,17 @@ extension GraphIndex {
   /// Nil for a final step, which is journaled together with the end of its run.
   func deploy(changing step: StepID) -> String? {
     // Change the enclosing decision or transaction: not every run takes a branch, and a transaction is journaled whole.
-    let changed = graph.nesting(of: step).first { self[$0].isCertain && self[$0].transaction == nil } ?? step
+    let changed = graph.nesting(of: step).first(where: isOwnEntry) ?? step
     let node = graph[graph[graph[step].handler].node].name
     return point(after: changed, in: node).map {
       "{deploy: \(scalar(node)), \($0), changes: \(scalar(path(of: changed)))}"
     }
+  }
+
+  /// True if every run journals the step by itself.
+  private func isOwnEntry(_ step: StepID) -> Bool {
+    let isInUnit = self[step].transaction != nil || graph.activity(around: step) != nil
+    return self[step].isCertain && !isInUnit && !graph[step].isPlainBlock
   }
 
   /// When to inject the deploy. A waiting workflow restarts at once; a busy one needs `grace: 0s`, or it finishes
@@ -22,7 +28,7 @@ extension GraphIndex {
     func site(_ step: StepID) -> String { scalar(path(of: step) == "work" ? "\(node)/work" : path(of: step)) }
     func waits(_ step: StepID) -> Bool { if case .wait = graph[step].verb { true } else { false } }
     let later = steps(of: graph[changed].handler).filter { step in
-      step > changed && self[step].isCertain && self[step].transaction == nil
+      step > changed && isOwnEntry(step)
         && (self[step].event == nil || self[step].event == self[changed].event)
         && (graph[step].parent == nil || precedes(changed, step))
     }

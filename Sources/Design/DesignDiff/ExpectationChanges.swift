@@ -74,7 +74,8 @@ private struct Demand {
     case ordered(by: String)
     case oncePerValue(of: String)
     case ends(in: [String])
-    case implies(String)
+    /// With the text that it has without `always`.
+    case implies(String, atTheEnd: String)
 
     /// What may happen when nobody demands it.
     var leave: String {
@@ -88,7 +89,7 @@ private struct Demand {
       case .ordered(let field): "no longer has to be in order for each `\(field)`"
       case .oncePerValue(let field): "may happen twice for one `\(field)` now"
       case .ends(let states): "no longer has to end in \(states.joined(separator: " or "))"
-      case .implies(let text): "no longer have to satisfy `\(text)`"
+      case .implies(let text, _): "no longer have to satisfy `\(text)`"
       }
     }
 
@@ -103,7 +104,7 @@ private struct Demand {
       case .ordered(let field): "must be in order for each `\(field)` now"
       case .oncePerValue(let field): "must happen only once for each `\(field)` now"
       case .ends(let states): "must end in \(states.joined(separator: " or ")) now"
-      case .implies(let text): "must satisfy `\(text)` now"
+      case .implies(let text, _): "must satisfy `\(text)` now"
       }
     }
 
@@ -119,6 +120,8 @@ private struct Demand {
     /// True where whoever keeps the other one keeps this one too.
     func follows(from other: Kind) -> Bool {
       if case .ends(let wide) = self, case .ends(let narrow) = other { return narrow.allSatisfy(wide.contains) }
+      if case .implies(let text, _) = self, case .implies(_, atTheEnd: text) = other { return true }
+      if other == .never, self == .atMostOnce { return true }
       return self == other || other == .once && (self == .atMostOnce || self == .eventually)
     }
   }
@@ -174,6 +177,9 @@ private struct Demand {
     add(.allOrNone, expected.allOrNone.map { $0.map { graph[$0] } }, "all_or_none")
     add(.exclusive, expected.exclusive.map { $0.map { graph[$0] } }, "exclusive")
     add(.never, expected.never.map { [$0.rawValue] }, "never")
+    demands += expected.forbidden.map {
+      Demand(kind: .never, subjects: [graph[$0]], place: .path(["expect", "never"]))
+    }
     for (index, ordering) in expected.ordered.enumerated() {
       demands.append(
         Demand(
@@ -187,10 +193,10 @@ private struct Demand {
     }
     for (index, implication) in expected.implies.enumerated() {
       let names = implication.terms.map { graph[graph.name(in: $0)] }.withoutRepeats
-      demands.append(
-        Demand(
-          kind: .implies(graph.text(of: implication)), subjects: names, place: .path(["expect", "implies", "\(index)"]))
-      )
+      var atTheEnd = implication
+      atTheEnd.isAlways = false
+      let kind = Kind.implies(graph.text(of: implication), atTheEnd: graph.text(of: atTheEnd))
+      demands.append(Demand(kind: kind, subjects: names, place: .path(["expect", "implies", "\(index)"])))
     }
     return demands
   }
@@ -202,6 +208,7 @@ private struct Demand {
     for step in graph.steps {
       if let name = step.verb.ownEffect ?? step.verb.event { names.insert(graph[name]) }
       if case .choose(let choose) = step.verb { names.formUnion(choose.branches.map(\.name)) }
+      names.formUnion((step.verb.awaitedSignals + step.verb.arms.map(\.name)).map { graph[$0] })
     }
     return names
   }

@@ -27,17 +27,44 @@ extension DesignDiff {
 
   /// The first place where the two ways part; nil where the new one is the old one, or goes on behind it.
   private func fork(_ before: [StepID], _ after: [StepID], in parent: StepID?) -> Fork? {
-    let (before, after) = (before.filter { old[$0].isRecorded }, after.filter { new[$0].isRecorded })
+    let (before, after) = (old.journaled(before), new.journaled(after))
     for (index, step) in before.enumerated() {
-      guard after.indices.contains(index), old.phrase(of: step) == new.phrase(of: after[index]) else {
+      guard after.indices.contains(index), canReplay(step, as: after[index]) else {
         return (step, after.indices.contains(index) ? after[index] : nil, false)
       }
       let blocks = new.blocks(of: after[index])
       for block in old.blocks(of: step) {
-        guard let same = blocks.first(where: { $0.path == block.path }) else { return (step, after[index], false) }
-        if let fork = fork(block.steps, same.steps, in: step) { return fork }
+        let same = blocks.first { $0.path == block.path }
+        // A reply needs no arm to be replayed.
+        let isReply = block.kind == .alternative && old[step].verb.callee != nil
+        guard same != nil || isReply else { return (step, after[index], false) }
+        if let fork = fork(block.steps, same?.steps ?? [], in: step) { return fork }
+      }
+      // A run that took such an answer has gone on without these steps.
+      let known = old.blocks(of: step).map(\.path)
+      for arm in blocks where arm.kind == .alternative && !known.contains(arm.path) {
+        guard old[step].verb.callee != nil || old.signalNames(at: step).contains(arm.name) else { continue }
+        if let fork = fork([], arm.steps, in: step) { return fork }
       }
     }
     return before.count == after.count ? nil : parent.map { ($0, after[before.count], true) }
+  }
+
+  private func canReplay(_ step: StepID, as other: StepID) -> Bool {
+    let signals = old.signalNames(at: step)
+    guard signals.isEmpty else { return signals.allSatisfy(new.signalNames(at: other).contains) }
+    return old.phrase(of: step) == new.phrase(of: other) && old[step].verb.isActivity == new[other].verb.isActivity
+  }
+}
+
+extension Graph {
+  /// The steps that a journal refers to. In an activity, those are waits for signals, undos and what is `recorded`.
+  fileprivate func journaled(_ steps: [StepID]) -> [StepID] {
+    inlined(steps).filter { self[$0].isRecorded }.flatMap { id -> [StepID] in
+      let hasEntry = self[id].isTask || self[id].undo != nil || !self[id].verb.awaitedSignals.isEmpty
+      if hasEntry || activity(around: id) == nil { return [id] }
+      if case .choose(let choose) = self[id].verb, choose.isRecorded == true { return [id] }
+      return inlineBlocks(of: id).flatMap { journaled($0.steps) }
+    }
   }
 }

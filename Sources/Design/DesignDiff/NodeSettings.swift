@@ -34,6 +34,7 @@ extension DesignDiff {
     execution(before, after) + health(before, after) + capacity(before, after) + [
       "serial": serialRemark(before.serial.map { old[$0] }, after.serial.map { new[$0] }),
       "serial": leaseRemark(before, after),
+      "serial": busyRemark(before, after),
       "skip_poison": poisonRemark(before.poisonPolicy, after.poisonPolicy),
       "idempotency": .flip(
         from: before.acceptsKeys, to: after.acceptsKeys,
@@ -98,6 +99,19 @@ extension DesignDiff {
     let change = "has `serial: \(after ?? "none")` instead of `serial: \(before ?? "none")`"
     guard let before else { return .safe(change, because: "triggers with one `\(after ?? "")` stay in order") }
     return .risky(change, because: "triggers with one `\(before)` can overtake each other", by: "HW501")
+  }
+
+  private func busyRemark(_ before: Node, _ after: Node) -> Remark? {
+    guard after.serial != nil, before.busy != after.busy else { return nil }
+    let change = "has `busy: \(after.busy.rawValue)` instead of `busy: \(before.busy.rawValue)`"
+    return switch (before.busy, after.busy) {
+    case (_, .join): .risky(change, because: "the work of a second start is not done")
+    case (_, .refuse): .risky(change, because: "a second start fails unless it is retried after the open run")
+    case (_, .replace): .risky(change, because: "a second start can end a run halfway")
+    case (.replace, .wait): .risky(change, because: "an open run can no longer be cancelled")
+    case (.join, .wait): .risky(change, because: "a second start does the work again")
+    case (.refuse, .wait), (.wait, .wait): .safe(change, because: "a second start is no longer turned away")
+    }
   }
 
   private func poisonRemark(_ before: PoisonPolicy?, _ after: PoisonPolicy?) -> Remark? {

@@ -28,13 +28,15 @@ extension DesignDiff {
         ? .safe(change, because: "a message starts that work now")
         : .risky(change, because: "`\(new[target].name)` no longer does that work for it")
     case .signal(let name, _): return .risky(change, because: "a `wait` for `\(old[name])` no longer gets this signal")
-    case .wait: return .risky(change, because: "it continues without waiting")
+    case .wait(let wait):
+      return .risky(change, because: "it continues without \(wait.isFromOutside ? "asking anybody" : "waiting")")
     case .checkpoint: return .risky(change, because: "a crashed run repeats more work")
     case .fail, .stop: return .risky(change, because: "work that ended there now continues")
     case .reply: return .risky(change, because: "it replies only at the end, when its caller may have timed out")
     case .read where old[step].readsRow:
       return .risky(change, because: "what follows no longer depends on whether that row has been written")
     case .compute, .read: return .safe(change, because: "no other node is affected")
+    case .block: return removedBlock(step)
     // What stood in them is told.
     case .transaction, .choose, .parallel, .each: return nil
     }
@@ -57,6 +59,8 @@ extension DesignDiff {
       // Whom else it waits for is the question of M1.
       let isTold = call.isAwaited && new[new[new[step].handler].node].work != .durable && !wasCalled
       return isTold ? nil : .unused(change)
+    case .block: return addedBlock(step)
+    case .fail(_, isRetryable: true): return .risky(change, because: "an attempt that continued there now fails")
     case .fail: return .risky(change, because: "work that continued there now fails and is undone")
     case .stop: return .risky(change, because: "the later steps are skipped")
     case .reply: return .safe(change, because: "its caller need not wait for the rest")

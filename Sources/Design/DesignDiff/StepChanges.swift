@@ -24,6 +24,7 @@ extension DesignDiff {
     }
     changes += earlyReply(pairing.pairs, name)
     changes += changedPlaces(pairing.pairs, name)
+    changes += movesBetweenBlocks(pairing.pairs, name) + replyChanges(of: handler, to: same)
     changes += pairing.gone.compactMap { step in
       farewell(to: step, from: same).map { DesignChange(name, $0, at: .step(step), inOld: true) }
     }
@@ -37,10 +38,15 @@ extension DesignDiff {
     let graph = index.graph
     let phrase = graph.phrase(of: step)
     let target = graph.settings(of: step).first { $0.key == "to" }?.value
-    let said = [phrase, graph[step].verb.event.map { graph[$0] } ?? target]
+    // A block has no name, so it is known by its first step.
+    let opening = graph[step].verb.isBlock ? graph.inlineBlocks(of: step)[0].steps.first.map(graph.phrase) : nil
+    let said = [phrase, graph[step].verb.event.map { graph[$0] } ?? target ?? opening]
+    // A wait that has gained or lost an answer is still the same wait.
+    let signals = graph[step].verb.awaitedSignals
+    let partly: [[String?]] = [signals.first, signals.last].map { [$0.map { "wait: \(graph[$0])" } ?? phrase] }
     let heard = said + [index[step].event.map { graph[$0] }]
     let placed = heard + graph.conditions(of: step)
-    return [placed + [graph[step].verb.key.map { graph[$0] }], placed, heard, said, [phrase]]
+    return [placed + [graph[step].verb.key.map { graph[$0] }], placed, heard, said, [phrase]] + partly
   }
 
   // MARK: Around the step
@@ -52,11 +58,18 @@ extension DesignDiff {
       "by": itemRemark(old[one].itemField.map { old[$0] }, new[other].itemField.map { new[$0] }, label),
       "undo": undoRemark(old[one].undo, new[other].undo, label),
       "cancels": cancelsRemark(old[one].cancels.map { old[$0] }, new[other].cancels.map { new[$0] }, label),
-      nil: hasConsequence(other) || new[other].readsRow ? surroundings(of: one, other, label) : nil,
+      nil: hasConsequence(other) || new[other].readsRow || new[other].verb.waitsForOutside
+        ? surroundings(of: one, other, label) : nil,
       "recorded": .flip(
         from: old[one].isRecorded, to: new[other].isRecorded,
         on: .safe("records `\(label)` in its journal", because: "a replay skips it", by: "HW510"),
         off: .risky("no longer journals `\(label)`", because: "every replay repeats it", by: "HW510")),
+      "recorded": new.activity(around: other) == nil
+        ? nil
+        : .flip(
+          from: old[one].isTask, to: new[other].isTask,
+          on: .safe("records `\(label)` in its block", because: "later attempts skip it"),
+          off: .risky("no longer records `\(label)` in its block", because: "each attempt repeats it")),
     ] + modifiers(of: one, other) + rowSettings(of: one, other)
   }
 
@@ -141,26 +154,18 @@ extension DesignDiff {
       if case .wait = new[pair.new].verb { return true }
       return hasConsequence(pair.new) || new[pair.new].readsRow
     }.sorted { $0.new < $1.new }
-    // The branches of a row stand between it and its neighbour.
-    let outer = acting.filter { pair in new.nesting(of: pair.new).dropFirst().allSatisfy { new[$0].row == nil } }
-    let neighbours = [acting, outer].prefix(outer.count == acting.count ? 1 : 2).flatMap { zip($0, $0.dropFirst()) }
-    return neighbours.compactMap { one, next in
-      let parent = new[one.new].parent
-      guard next.old < one.old, parent == new[next.new].parent, parent.map({ isRow($0) }) ?? true,
-        newIndex[one.new].branch == newIndex[next.new].branch,
-        new.phrase(of: one.new) != new.phrase(of: next.new)
-      else { return nil }
+    // The body of a `do` continues the list around it.
+    let lists = acting.grouped { pair in
+      new.nesting(of: pair.new).compactMap(newIndex.block(around:)).first { $0.kind != .body }?.steps.first
+    }
+    return lists.flatMap { zip($0, $0.dropFirst()) }.compactMap { one, next in
+      guard next.old < one.old, new.phrase(of: one.new) != new.phrase(of: next.new) else { return nil }
       return DesignChange(
         name,
         .risky(
           "performs `\(new[next.new].label)` after `\(new[one.new].label)` now",
           because: "a failure in between leaves different effects"), at: .step(next.new))
     }
-  }
-
-  /// True where the steps inside come one after the other.
-  private func isRow(_ step: StepID) -> Bool {
-    new[step].verb.isTransaction || new[step].row != nil || new[step].verb.forks && new[step].verb.iterations != nil
   }
 
   // MARK: Keys

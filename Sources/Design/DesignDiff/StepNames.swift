@@ -14,10 +14,18 @@ extension Graph {
       case .send(let send): self[send.channel].name
       case .publish(let publish): self[publish.channel].name
       case .write(let name, _, _), .read(let name, _, _), .effect(let name, _), .signal(let name, _): self[name]
-      case .wait(let wait): if case .signal(let name) = wait.subject { self[name] } else { nil }
-      case .transaction, .checkpoint, .choose, .parallel, .each, .reply, .fail, .stop: nil
+      case .wait(let wait): wait.isTimer ? nil : signalNames(at: step).joined(separator: " or ")
+      case .transaction, .block, .checkpoint, .choose, .parallel, .each, .reply, .fail, .stop: nil
       }
     return self[step].keyword + (object.map { ": \($0)" } ?? "")
+  }
+
+  /// The signals of a wait, sorted.
+  func signalNames(at step: StepID) -> [String] { self[step].verb.awaitedSignals.map { self[$0] }.sorted() }
+
+  /// The steps with each plain block replaced by its body, as a run sees them.
+  func inlined(_ steps: [StepID]) -> [StepID] {
+    steps.flatMap { self[$0].isPlainBlock ? inlined(inlineBlocks(of: $0)[0].steps) : [$0] }
   }
 
   /// The name of a write or an effect; nil for every other step.
@@ -28,7 +36,7 @@ extension Graph {
     blocks(around: step).reversed().compactMap { block in
       let owner = self[block.owner]
       switch block.kind {
-      case .transaction: return nil
+      case .transaction, .body: return nil
       case .strand: return owner.verb.iterations == nil ? nil : owner.keyword
       case .fallback, .compensation: return block.name
       case .alternative:

@@ -7,16 +7,30 @@ import ProgressGraph
 extension DesignDiff {
   func modifiers(of one: StepID, _ other: StepID) -> Settings {
     let label = new[other].label
-    switch (old[one].verb, new[other].verb) {
-    case (.call(let before), .call(let after)):
-      let retry: Settings = ["retry": retryRemark(before, after, on: one, other)]
+    // Steps of two verbs are never the same one.
+    let verb = new[other].verb
+    switch old[one].verb {
+    case .call(let before):
+      guard case .call(let after) = verb else { return [:] }
+      let retry: Settings = ["retry": retryRemark(before.policy, after.policy, on: one, other)]
       let isDurable = new[new[new[other].handler].node].work == .durable
       let waits = retryWaits(before.policy, after.policy, at: "`\(label)`", isDurable: isDurable)
       return retry + patience(before, after, label) + waits + bonds(before, after, label)
-    case (.send(let before), .send(let after)): return delivery(before, after, label)
-    case (.write(_, _, let before), .write(_, _, let after)):
+        + errorHandling(of: one, other) + ["is": replyRemark(one, other)]
+    case .block(let before):
+      guard case .block(let after) = verb else { return [:] }
+      return attempts(before, after, of: one, other) + errorHandling(of: one, other)
+    case .fail(_, let before):
+      guard case .fail(_, let after) = verb else { return [:] }
+      return ["retry": failureRemark(wasRetryable: before, isRetryable: after, label)]
+    case .send(let before):
+      guard case .send(let after) = verb else { return [:] }
+      return delivery(before, after, label)
+    case .write(_, _, let before):
+      guard case .write(_, _, let after) = verb else { return [:] }
       return ["version": versionRemark(before.map { old[$0] }, after.map { new[$0] }, label)]
-    case (.read(_, _, let before), .read(_, _, let after)):
+    case .read(_, _, let before):
+      guard case .read(_, _, let after) = verb else { return [:] }
       let change = "accepts \(before ?? .forever < after ?? .forever ? "older" : "fresher") data at `\(label)`"
       return [
         "max_age": .shift(
@@ -24,7 +38,8 @@ extension DesignDiff {
           up: .risky(change, because: "it may act on stale data"),
           down: .safe(change, because: "it acts on less stale data"))
       ]
-    case (.transaction(_, let before), .transaction(_, let after)):
+    case .transaction(_, let before):
+      guard case .transaction(_, let after) = verb else { return [:] }
       return [
         "dedup": .flip(
           from: before, to: after,
@@ -33,26 +48,27 @@ extension DesignDiff {
             "no longer deduplicates its `\(label)`", because: "a second delivery repeats it", by: "HW202"
           ))
       ]
-    case (.wait(let before), .wait(let after)): return waiting(before, after, label)
-    case (.choose(let before), .choose(let after)): return decisions(before, after, label, of: one, other)
-    case (.parallel(_, let before), .parallel(_, let after)), (.each(_, _, let before), .each(_, _, let after)):
+    case .wait(let before):
+      guard case .wait(let after) = verb else { return [:] }
+      return waiting(before, after, label) + answering(before, after, of: one, other)
+    case .choose(let before):
+      guard case .choose(let after) = verb else { return [:] }
+      return decisions(before, after, label, of: one, other)
+    case .parallel(_, let before), .each(_, _, let before):
       return [
-        "join": before == after
+        "join": before == verb.join
           ? nil
           : .risky("has a different `join` at `\(label)`", because: "unfinished branches may fail unnoticed")
       ]
-    case (.compute(let before), .compute(let after)):
+    case .compute(let before):
+      guard case .compute(let after) = verb else { return [:] }
       return [
         "takes": .shift(
           from: before.typical, to: after.typical,
           up: .risky("takes longer for `\(label)`", because: "its callers may time out", by: "M8"),
           down: .safe("takes less time for `\(label)`", because: "its callers get their reply sooner", by: "M8"))
       ]
-    // Steps of two verbs are never the same one; the others have no modifiers of their own.
-    case (.call, _), (.send, _), (.write, _), (.read, _), (.transaction, _), (.wait, _), (.choose, _), (.parallel, _),
-      (.each, _), (.compute, _), (.publish, _), (.effect, _), (.checkpoint, _), (.signal, _), (.reply, _), (.fail, _),
-      (.stop, _):
-      return [:]
+    case .publish, .effect, .checkpoint, .signal, .reply, .stop: return [:]
     }
   }
 
@@ -66,6 +82,13 @@ extension DesignDiff {
     ]
   }
 
+  private func failureRemark(wasRetryable: Bool, isRetryable: Bool, _ label: String) -> Remark? {
+    .flip(
+      from: wasRetryable, to: isRetryable,
+      on: .risky("fails only its attempt at `\(label)`", because: "a retry repeats the steps before it"),
+      off: .risky("fails for good at `\(label)`", because: "the work is no longer retried"))
+  }
+
   private func versionRemark(_ before: String?, _ after: String?, _ label: String) -> Remark? {
     guard before != after else { return nil }
     let change = "has the version \(after ?? "none") at `\(label)` instead of \(before ?? "none")"
@@ -76,10 +99,10 @@ extension DesignDiff {
 
   // MARK: Calls
 
-  private func retryRemark(_ before: Call, _ after: Call, on one: StepID, _ other: StepID) -> Remark? {
+  func retryRemark(_ before: RetryPolicy, _ after: RetryPolicy, on one: StepID, _ other: StepID) -> Remark? {
     let caller = new[new[new[other].handler].node]
     // Where the file is silent the node's `work` decides, and its change is told.
-    if before.retry == after.retry, before.policy.byKind == after.policy.byKind { return nil }
+    if before.retry == after.retry, before.byKind == after.byKind { return nil }
     let change = Self.decisiveAttempts(from: { old.retry(of: one, after: $0) }, to: { new.retry(of: other, after: $0) })
     guard let attempts = change else { return nil }
     let label = new[other].label
@@ -104,25 +127,19 @@ extension DesignDiff {
           : .safe("has a longer timeout for `\(label)`", because: "slower replies are now accepted", by: "M8"),
         down: .risky(
           "has a shorter timeout for `\(label)`", because: "it gives up on work that still completes", by: "HW303")),
-      "backoff": .shift(
-        from: before.backoff, to: after.backoff,
-        up: .safe("retries `\(label)` later", because: "the callee has time to recover"),
-        down: .risky("retries `\(label)` sooner", because: "a shorter outage uses up its attempts")),
+      "backoff": backoffRemark(before.backoff, after.backoff, label),
     ]
+  }
+
+  func backoffRemark(_ before: SimDuration, _ after: SimDuration, _ label: String) -> Remark? {
+    .shift(
+      from: before, to: after, up: .safe("retries `\(label)` later", because: "the callee has time to recover"),
+      down: .risky("retries `\(label)` sooner", because: "a shorter outage uses up its attempts"))
   }
 
   /// How the fate of the called node is the caller's.
   private func bonds(_ before: Call, _ after: Call, _ label: String) -> Settings {
-    func outcome(_ call: Call, in graph: Graph) -> String {
-      let errors = call.catches.map { "`\(graph.word(for: $0.error))`" }.sorted()
-      return switch call.onError {
-      case .fail: "it fails as a whole"
-      case .ignore: "it ignores the error"
-      case .steps: errors.isEmpty ? "it runs fallback steps" : "it handles only \(errors.joined(separator: ", "))"
-      }
-    }
-    let outcomes = (outcome(before, in: old), outcome(after, in: new))
-    return [
+    [
       "await": .flip(
         from: before.isAwaited, to: after.isAwaited,
         on: .safe("waits for the reply from `\(label)`", because: "it sees whether the call succeeded"),
@@ -131,8 +148,6 @@ extension DesignDiff {
         from: before.isReliable, to: after.isReliable,
         on: .safe("calls `\(label)` through the engine", because: "the call survives a crash of its caller"),
         off: .risky("calls `\(label)` directly", because: "the call is lost if its caller crashes", by: "M11")),
-      "on_error": outcomes.0 == outcomes.1
-        ? nil : .risky("handles a failure of `\(label)` differently", because: "\(outcomes.1) when that call fails"),
     ]
   }
 
@@ -146,7 +161,6 @@ extension DesignDiff {
           ? .risky("waits forever at `\(label)`", because: "a lost signal blocks it forever", by: "HW407")
           : .safe("waits longer at `\(label)`", because: "a late signal still counts"),
         down: .risky("waits a shorter time at `\(label)`", because: "a slow signal now comes too late")),
-      "wait": nil,
       "early": .flip(
         from: before.early == .dropped, to: after.early == .dropped,
         on: .risky("drops a signal that comes before `\(label)`", because: "the wait does not see it"),
@@ -158,7 +172,8 @@ extension DesignDiff {
     -> Settings
   {
     func isRecorded(_ choose: Choose, _ step: StepID, _ graph: Graph) -> Bool {
-      choose.isRecorded ?? (graph[graph[graph[step].handler].node].work == .durable)
+      choose.isRecorded
+        ?? (graph[graph[graph[step].handler].node].work == .durable && graph.activity(around: step) == nil)
     }
     func weights(_ choose: Choose) -> [String] { choose.branches.map { "\($0.name) \($0.weight)" }.sorted() }
     return [

@@ -52,6 +52,8 @@ extension Design {
 
   /// True if the step can refuse the work, hide a failure, or send a second attempt down another path.
   private func canLeaveWorkUndone(_ step: StepID) -> Bool {
+    if graph[step].verb.isBlock { return graph[step].verb.onError != .fail || graph[step].undo != nil }
+    if !graph[step].verb.arms.isEmpty || [.join, .replace].contains(node(of: step).busy) { return true }
     if node(of: step).work == .durable, graph.canGiveUp(at: step) { return true }
     if graph[step].undo != nil { return true }
     if let access = graph[step].row, access.isGuarded || !access.branches.allSatisfy(\.isEmpty) { return true }

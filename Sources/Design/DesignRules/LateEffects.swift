@@ -28,7 +28,7 @@ extension Design {
     guard let callee = graph[step].verb.callee else { return [] }
     guard !graph[callee].steps.isEmpty else { return [step] }
     let asked = index.forwardSteps(of: callee).prefix { id in
-      if case .wait(let wait) = graph[id].verb, case .signal = wait.subject { false } else { true }
+      graph[id].verb.awaitedSignals.isEmpty || graph[id].verb.waitsForOutside
     }
     return asked.filter { graph[$0].effect != nil }
   }
@@ -54,13 +54,14 @@ extension Design {
       ? "give `\(receiver)` `handlers` with steps, and the compensating effect `cancels`"
       : "add `cancels: \(name)` to the step of `\(receiver)` that compensates it"
     let hasUndo = graph[call].undo != nil
+    let end = graph.outcome(of: .timeout, at: call) == .failsHandler ? "time out" : "be interrupted"
     return Finding(
       receiver,
       hasUndo
         ? "`\(name)` can happen after its own undo, and is then never compensated"
         : "`\(name)` can happen after `\(saga)` has given up, and is never compensated",
       at: .step(effect), names: [name, saga],
-      related: effect == call ? [] : [.init(.step(call), "this call can time out and still succeed")], grade: .warning,
+      related: effect == call ? [] : [.init(.step(call), "this call can \(end) and still succeed")], grade: .warning,
       fix: hasUndo
         ? cancels : "give the call an `undo`" + (graph[effect].cancelledBy.isEmpty ? ", and \(cancels)" : ""))
   }

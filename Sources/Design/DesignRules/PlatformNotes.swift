@@ -81,7 +81,7 @@ extension ImportedDesign {
   /// The timeout of a step, and the node that it waits for.
   private func awaited(at step: StepID) -> (SimDuration, Node)? {
     if case .call(let call) = graph[step].verb, call.isAwaited { return (call.timeout, graph[call.target]) }
-    guard case .wait(let wait) = graph[step].verb, case .signal(let name) = wait.subject, let timeout = wait.timeout
+    guard case .wait(let wait) = graph[step].verb, let name = wait.signals.first, let timeout = wait.timeout
     else { return nil }
     let signal = graph.steps.first { if case .signal(name, _) = $0.verb { true } else { false } }
     return signal.map { (timeout, design.node(of: $0.handler)) }

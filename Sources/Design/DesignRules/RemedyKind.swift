@@ -92,6 +92,9 @@ public struct RemedyKind: Hashable, Sendable {
     needs: "an existing row to lock, since PostgreSQL locks no missing one, or an advisory lock before the first read")
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
+  public static let busy = Self("busy", "`busy: wait`", to: "let new work wait for the open run", .design)
+  public static let precondition = Self(
+    "precondition", "a later position", to: "move the step after the effect that it requires", .design)
   /// For what users change by hand, and no search proposes.
   public static let structure = Self("structure", "an edit", to: "change the design", .structure)
   public static let setting = Self("setting", "a setting", to: "change a setting")

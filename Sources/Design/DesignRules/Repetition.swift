@@ -14,6 +14,8 @@ enum Repetition: Equatable, Sendable {
   case timerInEachInstance
   /// A scan selects a row for as long as it matches.
   case scan(StepID)
+  /// A block runs from its top again, after an error or a wait at one of its steps.
+  case block(StepID, after: StepID)
 }
 
 extension Design {
@@ -45,14 +47,16 @@ extension Design {
     if node.instances > 1, node.work != .durable, graph[handler].triggers.contains(where: \.isInMemory) {
       return .timerInEachInstance
     }
-    return callers.first { isRetried($0) }.map { .retry($0) } ?? callers.first(where: isRecovered).map { .rerun($0) }
+    return callers.first { isRetried($0) }.map { .retry($0) }
+      ?? callers.lazy.compactMap(repetitionByBlock).first ?? callers.first(where: isRecovered).map { .rerun($0) }
   }
 
   /// True for a call that a durable run makes again after a crash, whatever its `retry` says.
   private func isRecovered(_ step: StepID) -> Bool {
     let caller = node(of: step)
     guard case .call(let call) = graph[step].verb, caller.work == .durable, !caller.isManaged else { return false }
-    return call.lateResult != .joins && graph.serverTimeout(of: step) == nil && !graph.isOnPlatform
+    let isCountedByServer = ([step] + graph.bodies(around: step)).contains { graph.serverTimeout(of: $0) != nil }
+    return call.lateResult != .joins && !isCountedByServer && !isMarked(step) && !graph.isOnPlatform
   }
 
   /// True for a call that is made again although it may have done something. One that was refused has not.
@@ -83,6 +87,10 @@ extension Design {
       return Finding.Related(.step(step), "`\(node(of: step).name)` can run again and repeat this call")
     case .scan(let step):
       return Finding.Related(.step(step), "the next scan selects the row again, unless its state has changed")
+    case .block(let block, let cause):
+      let event = graph[cause].verb.category == .wait ? "the wait for" : "an error at"
+      return Finding.Related(
+        .step(block, key: "retry"), "this block starts again after \(event) `\(graph[cause].label)`")
     case .timerInEachInstance:
       let node = graph[handler].node
       return Finding.Related(.node(node, key: "instances"), "the timer fires in each instance of `\(graph[node].name)`")
@@ -103,6 +111,7 @@ extension Design {
   private func isLeftToOtherChecks(_ step: StepID) -> Bool {
     let node = node(of: step)
     if graph[step].verb.identity != nil { return true }
+    if repetitionByBlock(of: step) != nil { return false }
     if isWrite(step) { return node.work != .none }
     // Behind a mapping each delivery starts a new execution of a durable function, with an empty journal.
     let startsWithEmptyJournal = graph.isOnPlatform && node.kind == .function && node.startMemory == .none

@@ -25,9 +25,14 @@ extension Graph {
     guard let table = StepTables.steps.table(self[step].keyword) else {
       preconditionFailure("each verb has a table")
     }
-    let common = table.settings(of: self[step], in: self)
+    var written = self[step]
+    if activity(around: step) != nil { written.isRecorded = written.isTask }
+    let common = table.settings(of: written, in: self)
     switch self[step].verb {
     case .call(let call): return table.settings(of: call, in: self) + table.settings(of: call.policy, in: self) + common
+    case .block(let block):
+      let retries = block.policy.map { table.settings(of: $0, in: self) } ?? []
+      return table.settings(of: block, in: self) + retries + common
     case .send(let send): return table.settings(of: send, in: self) + common
     case .wait(let wait): return table.settings(of: wait, in: self) + common
     case .choose(let choose): return table.settings(of: choose, in: self) + common
@@ -50,6 +55,7 @@ extension Step {
     case .read: isScan ? "scan" : "read"
     case .effect: "effect"
     case .transaction: "tx"
+    case .block: "do"
     case .checkpoint: "checkpoint"
     case .wait: "wait"
     case .choose: "choose"

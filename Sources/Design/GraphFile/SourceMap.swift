@@ -44,7 +44,7 @@ public struct SourceMap: Sendable {
   /// The step's verb with its object: `write: order`; the verb alone where the object is a collection.
   public func span(of step: StepID) -> SourceSpan {
     let item = steps[step.index]
-    guard let pair = item.pairs?.first(where: { StepTables.steps.table($0.name) != nil }) else {
+    guard let pair = StepTables.steps.verbs(among: item.pairs ?? []).first else {
       return source.span(of: item)
     }
     let key = source.span(of: pair.key)

@@ -76,7 +76,9 @@ private struct Links {
     var parties: [NameID: NodeID] = [:]
     for step in steps {
       let node = graph[step.handler].node
-      if let name = step.signalName, let other = parties.updateValue(node, forKey: name) { join([node, other]) }
+      for name in step.signalNames {
+        if let other = parties.updateValue(node, forKey: name) { join([node, other]) }
+      }
       guard case .call(let call) = step.verb else { continue }
       if withCallers {
         join([node, call.target])
@@ -112,19 +114,17 @@ private struct Links {
 }
 
 extension Step {
-  /// The signal that the step sends or waits for.
-  var signalName: NameID? {
-    if case .signal(let name, _) = verb { return name }
-    guard case .wait(let wait) = verb, case .signal(let name) = wait.subject else { return nil }
-    return name
-  }
+  /// The signals that the step sends or waits for.
+  var signalNames: [NameID] { if case .signal(let name, _) = verb { [name] } else { verb.awaitedSignals } }
 }
 
 extension Graph {
   /// The names by which an expectation can refer to this step.
   fileprivate func names(producedBy step: Step) -> [String] {
     if case .choose(let choose) = step.verb { return choose.branches.map(\.name) }
-    if case .call(let call) = step.verb { return self[call.handler].steps.isEmpty ? [self[call.target].name] : [] }
+    let answers = step.verb.arms.map { self[$0.name] }
+    if case .call(let call) = step.verb, self[call.handler].steps.isEmpty { return [self[call.target].name] + answers }
+    guard answers.isEmpty else { return answers }
     let channel = step.verb.output.map { self[$0].name }
     return [step.verb.ownEffect, step.verb.event].compactMap { $0.map { self[$0] } } + [channel].compactMap(\.self)
   }

@@ -24,10 +24,10 @@ public struct DesignSections: Sendable {
   public private(set) var targets: [Set<String>] = []
 
   /// Fails for a design that was not read from infrastructure files, or whose parts interact in ways that sections do
-  /// not reproduce: through rows, items or tables, or through a client that an overlay has defined.
+  /// not reproduce: through rows, items, tables or `implies`, or through a client that an overlay has defined.
   public init?(_ decoded: Decoded, extent: Extent) {
     guard decoded.platform != nil, let graph = decoded.graph, !graph.hasRows, graph.itemFields.isEmpty,
-      !graph.channels.contains(where: { $0.kind == .table }),
+      !graph.channels.contains(where: { $0.kind == .table }), graph.expectations.implies.isEmpty,
       graph.workflow.start.map({ graph[$0].name }) == Dependencies.client,
       decoded.sources.span(inOverlay: "nodes", Dependencies.client) == nil
     else { return nil }
@@ -89,11 +89,11 @@ public struct DesignSections: Sendable {
 
   /// The client's own steps that lead into the section, and a message for each channel whose senders are left out.
   private func waysIn(to handlers: [HandlerID], _ channels: [ChannelID]) -> [Item] {
-    let signals = handlers.flatMap(index.steps).compactMap { graph[$0].signalName }
+    let signals = handlers.flatMap(index.steps).flatMap { graph[$0].signalNames }
     let direct = graph.workflow.start.map { graph[$0].handlers.flatMap(index.steps) }?.filter { id in
       let step = graph[id]
       return step.verb.callee.map(handlers.contains) ?? step.verb.output.map(channels.contains)
-        ?? step.signalName.map(signals.contains) ?? false
+        ?? step.signalNames.contains(where: signals.contains)
     }
     let written = handlers.flatMap(index.outputs) + (direct ?? []).compactMap { graph[$0].verb.output }
     let inputs = handlers.flatMap { graph[$0].channels }.map { graph[$0].subscriptions + [$0] }
@@ -123,6 +123,7 @@ extension Graph {
       .init(own($0.effect), by: own($0.field), isStated: $0.isStated)
     }
     kept.atMostOnce = all.atMostOnce.filter(concerns).map(own)
+    kept.forbidden = all.forbidden.filter(concerns).map(own)
     kept.eventually = all.eventually.filter(concerns).map(own)
     kept.allOrNone = all.allOrNone.filter { $0.contains(where: concerns) }.map { $0.map(own) }
     kept.exclusive = all.exclusive.filter { $0.contains(where: concerns) }.map { $0.map(own) }

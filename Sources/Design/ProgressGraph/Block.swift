@@ -5,7 +5,10 @@ public struct Block: Sendable {
   public enum Kind: Sendable {
     /// The steps of a `tx`.
     case transaction
-    /// A branch of a `choose`, or of the read or write of a row. At most one of the owner's alternatives runs.
+    /// The steps of a `do`. An error in them leads to the owner's retry or fallback.
+    case body
+    /// A branch of a `choose`, of the read or write of a row, or for an answer. At most one of the owner's alternatives
+    /// and fallbacks runs.
     case alternative
     /// A branch of `parallel`, or the steps of `each`. A `stop` in it ends only the strand.
     case strand
@@ -13,6 +16,8 @@ public struct Block: Sendable {
     case fallback
     /// An `undo`. It runs after the handler has failed.
     case compensation
+
+    var isExclusive: Bool { self == .alternative || self == .fallback }
   }
 
   public let kind: Kind
@@ -41,6 +46,9 @@ extension Graph {
       lists.enumerated().map { Block(kind: kind, owner: id, position: $0, path: $1.path, steps: $1.steps) }
     }
     let step = self[id]
+    func arms(under key: String) -> [Block] {
+      blocks(.alternative, step.verb.arms.map { ([key, self[$0.name]], $0.steps) })
+    }
     let undo = step.undo.map { blocks(.compensation, [(["undo"], [$0])]) } ?? []
     let own: [Block] =
       switch step.verb {
@@ -50,8 +58,9 @@ extension Graph {
       case .write: blocks(.alternative, step.row?.otherwise.map { [(["else"], $0)] } ?? [])
       case .parallel(let branches, _): blocks(.strand, branches.enumerated().map { (["parallel", "\($0)"], $1) })
       case .each(_, let steps, _): blocks(.strand, [(["do"], steps)])
-      case .call(let call): blocks(.fallback, entries(ofOnError: call))
-      case .wait(let wait): blocks(.fallback, [(["else"], wait.otherwise)])
+      case .block(let block): blocks(.body, [(["do"], block.steps)]) + blocks(.fallback, entries(ofOnError: step.verb))
+      case .call: arms(under: "is") + blocks(.fallback, entries(ofOnError: step.verb))
+      case .wait(let wait): arms(under: "wait") + blocks(.fallback, [(["else"], wait.otherwise)])
       case .compute, .send, .publish, .effect, .checkpoint, .signal, .reply, .fail, .stop: []
       }
     return undo + own
@@ -101,9 +110,9 @@ extension Graph {
     return plain + access.cases.map { (["is", rows[row].name(of: $0.state)], $0.steps) }
   }
 
-  private func entries(ofOnError call: Call) -> [([String], [StepID])] {
-    guard case .steps(let steps) = call.onError else { return [] }
-    if call.catches.isEmpty { return [(["on_error"], steps)] }
-    return call.catches.map { (["on_error", word(for: $0.error)], Array(steps[$0.steps])) }
+  private func entries(ofOnError verb: Verb) -> [([String], [StepID])] {
+    guard case .steps(let steps) = verb.onError else { return [] }
+    if verb.catches.isEmpty { return [(["on_error"], steps)] }
+    return verb.catches.map { (["on_error", word(for: $0.error)], Array(steps[$0.steps])) }
   }
 }

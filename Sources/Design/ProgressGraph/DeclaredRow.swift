@@ -104,11 +104,13 @@ extension Expectations {
     public init(row: Int, states: [RowState]) { (self.row, self.states) = (row, states) }
   }
 
-  /// What is true or not at the end of a run, for one value of a field.
+  /// What is true or not at one moment of a run, for one value of a field.
   public enum Term: Equatable, Sendable {
     case row(Int, [RowState])
     /// It happened, and was not compensated.
     case effect(NameID)
+    /// A wait has taken it.
+    case signal(NameID)
 
     public var row: Int? { if case .row(let row, _) = self { row } else { nil } }
   }
@@ -118,10 +120,13 @@ extension Expectations {
     public var consequence: Term
     /// True with `not`, false with `then`.
     public var isNegated: Bool
+    /// True if it must hold at every moment, and not only at the end.
+    public var isAlways: Bool
     /// The field of the row that its effects follow, if there is one.
     public var rowField: NameID?
 
-    public init(if condition: Term, then consequence: Term, isNegated: Bool) {
+    public init(if condition: Term, then consequence: Term, isNegated: Bool, isAlways: Bool = false) {
+      self.isAlways = isAlways
       (self.condition, self.consequence, self.isNegated) = (condition, consequence, isNegated)
     }
 
@@ -130,11 +135,11 @@ extension Expectations {
 }
 
 extension Graph {
-  /// The name of the term's row or effect.
+  /// The name of the term's row, effect or signal.
   public func name(in term: Expectations.Term) -> NameID {
     switch term {
     case .row(let row, _): rows[row].name
-    case .effect(let name): name
+    case .effect(let name), .signal(let name): name
     }
   }
 
@@ -147,7 +152,7 @@ extension Graph {
   /// `if voucher not map=done`.
   public func text(of implication: Expectations.Implication) -> String {
     "if \(text(of: implication.condition)) \(implication.isNegated ? "not" : "then") "
-      + text(of: implication.consequence)
+      + text(of: implication.consequence) + (implication.isAlways ? " always" : "")
   }
 
   /// The field for each value of which the implication is judged; nil for each trigger.

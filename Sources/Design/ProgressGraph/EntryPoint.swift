@@ -32,6 +32,12 @@ extension Graph {
       ?? self[node].handlers.first { !self[$0].isRepair }
   }
 
+  /// The position of the entry point that takes a load without `starts`.
+  public var defaultEntryPoint: Int? {
+    guard let start = workflow.start, isStartedByLoad(start), let handler = startHandler(of: start) else { return nil }
+    return workflow.entryPoints.firstIndex { $0.source == .handler(handler) }
+  }
+
   /// Nil for a timer's firing, and for a trigger of a load without `starts`.
   public func entryPoint(ofRoot root: UInt64) -> EntryPoint? {
     guard case .entry(let position, _) = RootNumber(root), position < workflow.entryPoints.count else { return nil }

@@ -43,6 +43,8 @@ public struct Expectations: Equatable, Sendable {
   public var drains: [Drains] = []
   public var ridesOut: [RidesOut] = []
   public var never: [AnomalyCode] = []
+  /// The effects under `never`.
+  public var forbidden: [NameID] = []
   public var tolerate: [Tolerance] = []
   /// True when the file has an `expect` key.
   public var isDeclared = false
@@ -142,6 +144,13 @@ public struct Expectations: Equatable, Sendable {
 }
 
 extension Graph {
+  /// The branches of a `choose`, a call or a wait, as `exclusive` names them. The last one of a wait is its `else`.
+  public func exclusiveBranches(of step: StepID) -> [Block] {
+    guard self[step].row == nil else { return [] }
+    let isWaitWithArms = !self[step].verb.arms.isEmpty && self[step].verb.callee == nil
+    return inlineBlocks(of: step).filter { $0.kind == .alternative || isWaitWithArms }
+  }
+
   /// The entries of `compensated_by` that follow from `cancels`, in the order of the steps.
   public var cancellations: [Expectations.Compensation] {
     steps.compactMap { step in

@@ -31,6 +31,9 @@ extension Graph {
     itemFields.filter { $0.numbers.contains(path[$0.level].number) }
   }
 
+  /// The deepest field that has a value in the path.
+  public func innermostField(in path: ItemPath) -> ItemField? { itemFields(in: path).max { $0.level < $1.level } }
+
   /// True if the paths have different values of some field.
   public func areSiblings(_ one: ItemPath, _ other: ItemPath) -> Bool {
     itemFields(in: one).contains { $0.numbers.contains(other[$0.level].number) && one[$0.level] != other[$0.level] }

@@ -81,6 +81,7 @@ public struct Node: Hashable, Sendable {
   public var dedupWindow: SimDuration?
   /// The field by which work units are serialised.
   public var serial: NameID?
+  public var busy = BusyPolicy.wait
   /// How long the lock of `serial` lasts at most, whatever becomes of its holder; may be `forever`. Nil where a crash
   /// releases it.
   public var lockLease: SimDuration?

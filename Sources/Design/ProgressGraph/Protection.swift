@@ -53,8 +53,9 @@ public struct Protections: Sendable {
       } else {
         []
       }
-    // A durable run resumes behind the guard.
-    if node.work != .durable, guards.preventsRepeat(of: step) { protection.insert(.rowGuard) }
+    // A durable run resumes behind the guard, unless an activity has both.
+    let testsGuardAgain = node.work != .durable || graph.activity(around: step) != nil
+    if testsGuardAgain, guards.preventsRepeat(of: step) { protection.insert(.rowGuard) }
     return protection
   }
 
@@ -90,7 +91,9 @@ public struct Protections: Sendable {
       protection.formUnion(byKey(step, at: node))
     }
     // A journal keeps what its run has read, so the condition refuses that run's second write.
-    let isJournaled = node.work == .durable && index[step].transaction == nil && !graph.isOutsideJournal(step)
+    let isJournaled =
+      node.work == .durable && index[step].transaction == nil && !graph.isOutsideJournal(step)
+      && graph.activity(around: step) == nil
     if isJournaled, graph[step].row?.isConditional == true { protection.insert(.requestID) }
     return protection
   }
@@ -135,7 +138,8 @@ extension Graph {
     (itemField(field)?.steps ?? []).flatMap { [$0] + itemSteps(around: $0) }.filter { step in
       guard case .choose(let choose) = self[step].verb else { return false }
       if self[self[self[step].handler].node].work == .durable {
-        return choose.isRecorded == false || isOutsideJournal(step)
+        let isRecorded = choose.isRecorded ?? (activity(around: step) == nil)
+        return !isRecorded || isOutsideJournal(step)
       }
       return choose.isRecorded != true || transaction(around: step) != nil
     }

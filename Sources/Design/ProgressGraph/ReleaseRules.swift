@@ -19,6 +19,11 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - An external without steps does not recognise a key from another branch.
   /// - A request with a key forgets its `recorded` decisions when it ends.
   /// - A slow stream job commits a record that was parked meanwhile.
+  /// - An engine's server takes nothing while its worker is down, and forgets callers and queued starts in a crash.
+  /// - Only its timeout repeats a `reliable` call, and nothing repeats one that a durable node does not await.
+  /// - The engine of reliable calls forgets the text of an error in a restart.
+  /// - A crash restarts the timer of a durable wait in any turn of a loop but the first.
+  /// - A handler that is named like a wait completes it only for its own request.
   case release5
   case current
 }

@@ -112,9 +112,17 @@ public struct RetryPolicy: Hashable, Sendable {
 }
 
 extension Graph {
-  /// The retry policy of a call, including inherited settings; for any other step, that of its node.
+  /// The retry policy of a call or a block, including inherited settings. Any other step has that of its node, unless an
+  /// activity repeats it.
   public func policy(of step: StepID) -> RetryPolicy {
-    if case .call(let call) = self[step].verb { call.policy } else { self[self[self[step].handler].node].policy }
+    if case .call(let call) = self[step].verb { return call.policy }
+    if case .block(let block) = self[step].verb { return block.policy ?? RetryPolicy() }
+    return inheritsRetries(step) ? self[self[self[step].handler].node].policy : RetryPolicy()
+  }
+
+  private func inheritsRetries(_ step: StepID) -> Bool {
+    if case .fail(_, isRetryable: true) = self[step].verb { return false }
+    return !self[step].verb.isBlock && activity(around: step) == nil
   }
 
   /// The retry limit of a step for one error kind, or in total if `kind` is nil.
@@ -122,7 +130,7 @@ extension Graph {
     let policy = policy(of: step)
     if let retry = kind.flatMap({ policy.byKind?[$0] }) ?? policy.retry { return retry }
     if case .call(let call) = self[step].verb, call.isReliable { return .forever }
-    return isInDurableNode(step) ? .forever : .times(0)
+    return isInDurableNode(step) && inheritsRetries(step) ? .forever : .times(0)
   }
 
   /// The step's total retry limit if finite, else the largest finite limit of an error kind; nil if there is none.

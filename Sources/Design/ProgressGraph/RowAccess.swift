@@ -109,19 +109,34 @@ extension Step {
 
 extension GraphIndex {
   /// The steps whose execution depends on whether `read` finds its row: those in its branches, and all later ones if a
-  /// branch ends the handler.
+  /// branch ends the handler. A `fail` that a block catches skips only the rest of that block.
   public func steps(guardedBy read: StepID) -> [StepID] {
     guard graph[read].readsRow, graph[read].row?.branches.isEmpty == false else { return [] }
     let later = steps(of: graph[read].handler).filter { $0 > read }
     let nested = later.filter { graph.nesting(of: $0).contains(read) }
-    return nested.contains { graph[$0].verb.endsHandler && !isFallbackOfWrite($0) } ? later : nested
+    let exits = nested.filter { graph[$0].verb.endsHandler && !isFallbackOfWrite($0) }
+    let scopes = exits.map(scope(ofExit:))
+    if scopes.contains(nil) { return later }
+    return later.filter { graph.nesting(of: $0).contains { $0 == read || scopes.contains($0) } }
+  }
+
+  /// The block after which the handler goes on, although this `stop` or `fail` has run; nil if the handler may end.
+  private func scope(ofExit exit: StepID) -> StepID? {
+    guard let catcher = graph.block(catchingFail: exit) else { return nil }
+    let fallbackExits = steps(of: graph[exit].handler).filter { step in
+      step > exit && graph[step].verb.endsHandler
+        && graph.blocks(around: step).contains { $0.owner == catcher && $0.kind == .fallback }
+    }
+    let outer = fallbackExits.map(scope(ofExit:))
+    // An outer block has a lower id.
+    return outer.contains(nil) ? nil : outer.compactMap(\.self).reduce(catcher, min)
   }
 
   /// The steps that are skipped as already done when `read` finds its row. Empty unless the handler writes that row
   /// whenever it is missing.
   public func steps(deduplicatedBy read: StepID) -> [StepID] {
     guard self[read].isCertain, let access = graph[read].row, access.cases.isEmpty else { return [] }
-    let stopsIfFound = access.found.contains { graph[$0].verb.isStop }
+    let stopsIfFound = graph.inliningPlainBlocks(access.found).contains { graph[$0].verb.isStop }
     let skipped = steps(guardedBy: read).filter { step in
       let around = graph.nesting(of: step)
       return !isFallbackOfWrite(step) && !around.contains(where: access.found.contains)
@@ -129,7 +144,7 @@ extension GraphIndex {
     }
     let writesMark = skipped.contains { step in
       graph[step].writesRow && graph[step].effect == graph[read].rowName
-        && (self[step].isCertain || access.missing.contains(self[step].transaction ?? step))
+        && (self[step].isCertain || graph.inliningPlainBlocks(access.missing).contains(self[step].transaction ?? step))
     }
     return writesMark ? skipped : []
   }

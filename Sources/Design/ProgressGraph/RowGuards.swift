@@ -149,7 +149,7 @@ public struct RowGuards: Sendable {
   }
 
   private func protection(of step: StepID, byClaim claim: StepID) -> Marking? {
-    guard !isSkippedByInbox(claim, before: step) else { return nil }
+    guard !isBypassed(claim, before: step) else { return nil }
     let isGated = isGated(step, by: claim)
     if step == claim || commitTogether(step, claim) {
       return isGated || graph[claim].row?.otherwise == nil ? .atomic : nil
@@ -160,10 +160,12 @@ public struct RowGuards: Sendable {
 
   private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Marking? {
     let isBehindGuard = isGuarded(step, by: read) || isGuarded(step, by: read, after: mark)
-    guard let field = graph[read].row?.field, isBehindGuard, !isSkippedByInbox(read, before: step) else { return nil }
-    let isAlone =
-      isExclusive(field, in: graph[graph[step].handler].node) || isIsolated(read, mark) && commitTogether(step, mark)
-    let isGated = isGated(step, by: mark) && !isSkippedByInbox(mark, before: step)
+    guard let field = graph[read].row?.field, isBehindGuard, !isBypassed(read, before: step) else { return nil }
+    // An attempt that the engine's server has timed out runs on beside the next, under the same lock.
+    let canOverlapItself = graph.bodies(around: step).contains { graph.serverTimeout(of: $0)?.finite != nil }
+    let isSerialized = isExclusive(field, in: graph[graph[step].handler].node) && !canOverlapItself
+    let isAlone = isSerialized || isIsolated(read, mark) && commitTogether(step, mark)
+    let isGated = isGated(step, by: mark) && !isBypassed(mark, before: step)
     let (follows, precedes) = (index.precedes(mark, step), index.precedes(step, mark))
     if step == mark || commitTogether(step, mark) && (follows || precedes) {
       // If a conditional write is rejected and has no `else`, its whole transaction is rolled back.
@@ -173,6 +175,12 @@ public struct RowGuards: Sendable {
     let isOpen = index[mark].transaction.map { $0 == index[step].transaction } ?? isOneTransaction(graph[mark].handler)
     if follows, isAlone || isGated { return isOpen ? .markedLater : .markedEarlier }
     return precedes && isAlone ? .markedLater : nil
+  }
+
+  /// True if a repeat can come to `step` without making `access` again.
+  private func isBypassed(_ access: StepID, before step: StepID) -> Bool {
+    let restartsBehindAccess = graph.blocks(repeating: step).contains { !graph.bodies(around: access).contains($0) }
+    return restartsBehindAccess || graph[access].isTask || isSkippedByInbox(access, before: step)
   }
 
   /// True if `access` is in a deduplicating (inbox) transaction and `step` is not, so a duplicate skips only `access`.

@@ -14,10 +14,11 @@ public struct SignalRoutes: Sendable {
 
   public init(_ graph: Graph) {
     for step in graph.steps {
-      guard case .wait(let wait) = step.verb, case .signal(let name) = wait.subject else { continue }
       let node = graph[step.handler].node
-      places.insert(Place(name: name, node: node))
-      if first[name] == nil { first[name] = node }
+      for name in step.verb.awaitedSignals {
+        places.insert(Place(name: name, node: node))
+        if first[name] == nil { first[name] = node }
+      }
     }
   }
 

@@ -20,12 +20,16 @@ public struct Step: Equatable, Sendable {
   /// False for a step of a durable node that is not in the journal: it runs again at every replay, and after each wait.
   /// A `choose` has a flag of its own.
   public var isRecorded = true
+  /// True with `recorded: true` in an activity: later attempts skip the step, like a task of LangGraph.
+  public var isTask = false
   /// Of a `read` or a `write` with `row`.
   public var row: RowAccess?
   /// Of a `tx` that states it.
   public var isolation: Isolation?
   /// The `by` of an `each` or a loop: the field that has another value in each item or turn.
   public var itemField: NameID?
+  /// Of a block or a call: the limit for all attempts together.
+  public var within: SimDuration?
 
   public init(
     handler: HandlerID, parent: StepID?, label: String, verb: Verb, when: NameID? = nil, undo: StepID? = nil
@@ -53,6 +57,7 @@ public enum Verb: Hashable, Sendable {
   /// An irreversible effect outside, without naming a node.
   case effect(effect: NameID, key: NameID?)
   case transaction(steps: [StepID], dedup: Bool)
+  indirect case block(BlockStep)
   case checkpoint
   indirect case wait(Wait)
   indirect case choose(Choose)
@@ -60,8 +65,8 @@ public enum Verb: Hashable, Sendable {
   case each(count: Int, steps: [StepID], join: Join)
   case signal(name: NameID, key: NameID?)
   case reply(value: NameID)
-  /// A terminal error: no retry, and the registered compensations run.
-  case fail(reason: NameID)
+  /// A terminal error: no retry, and the registered compensations run. A retryable one fails only the attempt.
+  case fail(reason: NameID, isRetryable: Bool = false)
   /// Ends the handler successfully; in a fan-out, its branch. An open transaction commits.
   case stop(reason: NameID)
 }
@@ -82,6 +87,8 @@ public struct Call: Hashable, Sendable {
   /// Which of the steps of `onError` are for which error; empty where all of them are for any.
   public var catches: [Catch] = []
   public var cache: Cache?
+  /// The branches of `is`, by the text of the callee's `reply`.
+  public var answers: [NamedAnswer] = []
 
   public var retry: Retry? { policy.retry }
   public var backoff: SimDuration { policy.backoff }
@@ -100,13 +107,13 @@ public struct Catch: Hashable, Sendable {
     case named(NameID)
   }
   public var error: Error
-  /// Positions in the steps of `Call.onError`; may be empty.
+  /// Positions in the steps of `onError`; may be empty.
   public var steps: Range<Int>
 
   public init(_ error: Error, steps: Range<Int>) { (self.error, self.steps) = (error, steps) }
 }
 
-/// What a failed call does to its handler.
+/// What a failed call or block does to its handler.
 public enum ErrorPolicy: Hashable, Sendable {
   case fail, ignore
   case steps([StepID])
@@ -143,43 +150,6 @@ public struct Publish: Hashable, Sendable {
     self.channel = channel
     self.key = key
     self.event = event
-  }
-}
-
-/// A durable timer, a signal, or a correlated reply.
-public struct Wait: Hashable, Sendable {
-  public enum Subject: Hashable, Sendable {
-    case duration(SimDuration)
-    case signal(NameID)
-  }
-  /// What becomes of a signal that arrives before the wait has begun.
-  public enum EarlySignal: String, CaseIterable, Sendable {
-    case kept, dropped
-  }
-  public var subject: Subject
-  public var early = EarlySignal.kept
-  public var timeout: SimDuration?
-  public var otherwise: [StepID]
-  public init(subject: Subject, timeout: SimDuration?, otherwise: [StepID]) {
-    self.subject = subject
-    self.timeout = timeout
-    self.otherwise = otherwise
-  }
-
-  /// How long it can last; nil for ever.
-  public var limit: SimDuration? {
-    switch subject {
-    case .duration(let length): timeout.map { min($0, length) } ?? length
-    case .signal: timeout
-    }
-  }
-
-  /// True where the limit ends the wait before what it is for has come.
-  public var limitIsTimeout: Bool {
-    switch subject {
-    case .duration(let length): timeout.map { $0 < length } ?? false
-    case .signal: true
-    }
   }
 }
 

@@ -21,7 +21,7 @@ public struct StepContext: Sendable {
   public private(set) var branch: Int?
   /// True if the step needs no failure or decision to run: it is on the normal path and in no branch.
   public private(set) var isCertain = true
-  /// True if the step follows its handler's top-level `reply`.
+  /// True if the step follows a `reply` that is nested in nothing but `do` blocks.
   public private(set) var isAfterReply = false
   /// True if a database row's state can skip the step: it is in a branch of a row access, or follows a `stop`.
   public private(set) var isSkippable = false
@@ -34,9 +34,12 @@ public struct StepContext: Sendable {
     var hasReplied = Array(repeating: false, count: graph.handlers.count)
     var hasStop = hasReplied
     for (id, step) in zip(graph.stepIDs, graph.steps) {
-      var context = step.parent.map { all[$0.index] } ?? StepContext(isAfterReply: hasReplied[step.handler.index])
+      var context = step.parent.map { all[$0.index] } ?? StepContext()
+      context.isAfterReply = hasReplied[step.handler.index]
       if let block = blocks[id.index] { context.enter(block, in: graph) }
-      if step.parent == nil, case .reply = step.verb { hasReplied[step.handler.index] = true }
+      if case .reply = step.verb, graph.bodies(around: id).count == graph.nesting(of: id).count - 1 {
+        hasReplied[step.handler.index] = true
+      }
       context.transaction = graph.transaction(around: id)
       context.event = step.when ?? context.event
       if hasStop[step.handler.index] { context.isSkippable = true }
@@ -52,7 +55,7 @@ public struct StepContext: Sendable {
     case .alternative: branch = block.position
     case .fallback: role = .fallback
     case .compensation: role = .compensating
-    case .transaction, .strand: break
+    case .transaction, .body, .strand: break
     }
     if branch != nil || role != .forward { isCertain = false }
     if graph[block.owner].row != nil { isSkippable = true }

@@ -28,9 +28,22 @@ extension Graph {
   public func serverTimeout(of id: StepID) -> SimDuration? {
     let node = self[self[id].handler].node
     guard nodes[node.index].attemptKeeper == .server, self[id].isRecorded, !isInTransaction(id) else { return nil }
+    guard activity(around: id) == nil else { return nil }
+    if case .block(let block) = self[id].verb { return block.policy == nil ? nil : block.timeout }
     if case .call(let call) = self[id].verb { return call.lateResult == .joins ? nil : call.timeout }
     if case .compute(let takes) = self[id].verb, takes != .immediately { return nodes[node.index].stepTimeout }
     return self[id].verb.isEffectOrMessage ? nodes[node.index].stepTimeout : nil
+  }
+
+  /// True for an activity whose attempt runs on after a deadline or a replacement. One that waits for a signal is
+  /// workflow code, which the engine can stop.
+  public func outlivesInterruption(_ id: StepID) -> Bool {
+    self[id].verb.isActivity && serverTimeout(of: id) != nil
+      && !inlineBlocks(of: id).contains { $0.kind == .body && $0.steps.contains(where: waitsForSignal) }
+  }
+
+  private func waitsForSignal(_ id: StepID) -> Bool {
+    !self[id].verb.awaitedSignals.isEmpty || inlineBlocks(of: id).contains { $0.steps.contains(where: waitsForSignal) }
   }
 
   /// How long an attempt works before its effect happens, for a step with a `serverTimeout`. This is the step's
@@ -45,9 +58,17 @@ extension Graph {
   /// If there is none, the workflow run incurs the latency before its first step.
   public func stepsWithLatency(in handler: HandlerID) -> [StepID] { firstTimed(in: self[handler].steps) }
 
+  /// The handler's leading `reply`, if the engine's server gives that answer without a worker.
+  public func serverReply(of handler: HandlerID) -> NameID? {
+    guard self[self[handler].node].attemptKeeper == .server, let first = self[handler].steps.first,
+      self[first].when == nil, case .reply(let name) = self[first].verb
+    else { return nil }
+    return name
+  }
+
   private func firstTimed(in steps: [StepID]) -> [StepID] {
     for id in steps where self[id].when == nil {
-      if self[id].verb.hasSideEffect, serverTimeout(of: id) != nil { return [id] }
+      if self[id].verb.hasSideEffect || self[id].verb.isActivity, serverTimeout(of: id) != nil { return [id] }
       guard self[id].verb.isGroup else { continue }
       let found = inlineBlocks(of: id).flatMap { firstTimed(in: $0.steps) }
       if !found.isEmpty { return found }

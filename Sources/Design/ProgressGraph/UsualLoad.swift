@@ -18,27 +18,49 @@ extension Graph {
   }
 
   /// The fields by which two requests can meet.
-  private var meetingFields: [NameID] { (orderedFields + contendedFields).withoutRepeats }
+  private var meetingFields: [NameID] { (orderedFields + racedFields).withoutRepeats }
+
+  /// The fields by which one request can do, or undo, the work of another.
+  public var racedFields: [NameID] { (contendedFields + busyFields).withoutRepeats }
+
+  /// The fields of `serial` by which new work joins or replaces a run, or is refused.
+  public var busyFields: [NameID] {
+    nodes.compactMap { $0.busy == .wait ? nil : $0.serial }.filter { !isFresh($0) }.compactMap(requestField(of:))
+  }
 
   /// Where the usual load shares several fields, a search also shares each of these alone. Two orders for one product
   /// meet at its row, although a lock by the order keeps two triggers of one order apart.
   public var fieldsSharedAlone: [NameID] {
-    ((meetingFields.count > 1 ? contendedFields : []) + coarseKeys).withoutRepeats
+    ((meetingFields.count > 1 ? racedFields : []) + coarseKeys).withoutRepeats
   }
 
-  /// The fields that order work and are also keys, although the file counts every `once` effect by another field.
+  /// The fields that order work and are also keys, although the file identifies every `once` effect by another field:
+  /// the one that `once` states, or else the effect's own key. Without any stated field, the file cannot tell.
   private var coarseKeys: [NameID] {
-    let stated = expectations.oncePerValue.filter { $0.isStated && itemField($0.field) == nil }
-    guard !expectations.once.isEmpty, expectations.once.allSatisfy(stated.map(\.effect).contains) else { return [] }
+    let stated = expectations.oncePerValue.filter { $0.isStated && itemField($0.field) == nil }.map(\.effect)
+    guard expectations.once.contains(where: stated.contains) else { return [] }
     let known = meetingFields
-    return orderingFields.filter { !known.contains($0) }
+    let others = expectations.once.filter { !stated.contains($0) }
+    return orderingFields.filter { field in
+      !known.contains(field) && others.allSatisfy { hasKey($0, otherThan: field) }
+    }
+  }
+
+  private func hasKey(_ effect: NameID, otherThan field: NameID) -> Bool {
+    let keys = steps.filter { $0.effect == effect }.map(\.verb.identity)
+    return !keys.isEmpty
+      && keys.allSatisfy { key in key.map { $0 != field && !isFresh($0) && itemField($0) == nil } ?? false }
   }
 
   /// The further loads of a search, as `usualLoad(sharing:)` takes them. The first is a single trigger, because a
   /// second one for the same row can make up for work that the first loses. Several entry points have no such load.
   public func furtherSharings(starts: [Int] = []) -> [[NameID]] {
     let alone = fieldsSharedAlone.map { [$0] }
-    guard starts.count < 2, !contendedFields.isEmpty else { return alone }
+    if case let keys = signalKeys(connecting: starts), !keys.isEmpty {
+      let all = eachOnce(meetingFields + keys)
+      return alone.map { eachOnce($0 + keys) }.filter { $0 != all }.withoutRepeats
+    }
+    guard starts.count < 2, !racedFields.isEmpty else { return alone }
     let usual = usualLoad
     return (usual.count > 1 ? [[]] : []) + alone.filter { $0 != usual.same && !workflow.unique.contains($0[0]) }
   }
@@ -48,6 +70,8 @@ extension Graph {
     var load = usualLoad
     if same?.isEmpty == true {
       load = Load(count: 1, every: .zero, same: meetingFields)
+    } else if case let keys = signalKeys(connecting: starts), !keys.isEmpty {
+      load = Load(count: 2, every: .milliseconds(1), same: same ?? (meetingFields + keys).withoutRepeats)
     } else if starts.count > 1, meetingFields.contains(where: workflow.unique.contains) {
       // Requests of different entry points share a unique field too.
       load = Load(count: 2, every: .milliseconds(1), same: same ?? meetingFields)
@@ -88,7 +112,7 @@ extension Graph {
   }
 
   /// The fields of `ordered`, of `serial`, of FIFO queues and of topics with `fifo: key`.
-  private var orderingFields: [NameID] {
+  public var orderingFields: [NameID] {
     var fields = expectations.ordered.map(\.field) + nodes.compactMap(\.serial)
     for channel in channelIDs where self[channel].isFifo || self[channel].order == .key {
       if let key = self[channel].key { fields.append(key) }

@@ -25,7 +25,7 @@ extension Verb {
     case .checkpoint: .checkpoint
     case .reply: .reply
     case .fail, .stop: .exit
-    case .transaction, .choose, .parallel, .each: .group
+    case .transaction, .block, .choose, .parallel, .each: .group
     }
   }
 
@@ -59,5 +59,5 @@ extension Verb {
   }
 
   /// True for a group that is done only when all of its blocks are.
-  public var runsAllBlocks: Bool { isTransaction || join == .all }
+  public var runsAllBlocks: Bool { isTransaction || join == .all || isBlock && onError == .fail }
 }

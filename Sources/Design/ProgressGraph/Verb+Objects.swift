@@ -16,7 +16,8 @@ extension Verb {
     switch self {
     case .send(let send): send.channel
     case .publish(let publish): publish.channel
-    case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
+    case .compute, .call, .write, .read, .effect, .transaction, .block, .checkpoint, .wait, .choose, .parallel, .each,
+      .signal,
       .reply, .fail, .stop:
       nil
     }
@@ -37,7 +38,8 @@ extension Verb {
   public var ownEffect: NameID? {
     switch self {
     case .write(let name, _, _), .effect(let name, _): name
-    case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
+    case .compute, .call, .send, .publish, .read, .transaction, .block, .checkpoint, .wait, .choose, .parallel, .each,
+      .signal,
       .reply, .fail, .stop:
       nil
     }
@@ -50,7 +52,7 @@ extension Verb {
     case .send(let send): send.key
     case .publish(let publish): publish.key
     case .write(_, let key, _), .effect(_, let key), .signal(_, let key): key
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail, .stop: nil
+    case .compute, .read, .transaction, .block, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail, .stop: nil
     }
   }
 

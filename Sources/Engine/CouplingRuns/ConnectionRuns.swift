@@ -84,7 +84,7 @@ package struct ConnectionRuns {
         if case .call(let call) = graph[step].verb { !call.isAwaited } else { graph[step].verb.output != nil }
       }
       let isAtWork = connection.calledHandlers(experiments.index).contains { handler in
-        entries.contains { graph[handler].steps.contains(where: $0.begins) }
+        entries.contains { experiments.index.steps(of: handler).contains(where: $0.begins) }
           && !entries.contains { $0.root(finishing: handler) != nil }
           && baseline.entries.contains { $0.root(finishing: handler) != nil }
       }

@@ -7,7 +7,7 @@ import Text
 /// Finds the entries of `rides_out` that hold for any length, because it covers only accepted work.
 extension Experiments {
   /// False if every caller waits for all its work, and hears of every error.
-  var canOweWork: Bool { !callsThatHideErrors.isEmpty || baselines.contains { earliestAcceptance(in: $0) != nil } }
+  var canOweWork: Bool { !stepsThatHideErrors.isEmpty || baselines.contains { earliestAcceptance(in: $0) != nil } }
 
   var emptyPromises: [String] {
     guard !graph.expectations.ridesOut.isEmpty else { return [] }
@@ -25,11 +25,14 @@ extension Experiments {
   }
 
   /// After an error of these, the caller can be told ok although work is missing, or work is stored for later.
-  private var callsThatHideErrors: [StepID] {
+  private var stepsThatHideErrors: [StepID] {
     let graph = index.graph
     return graph.stepIDs.filter { id in
-      guard case .call(let call) = graph[id].verb else { return false }
-      return call.onError == .ignore || graph.inlineBlocks(of: id).contains { !passesErrorOn($0) }
+      guard graph[id].verb.callee != nil || graph[id].verb.isBlock else { return false }
+      return graph.catchers(of: id).contains { catcher in
+        graph[catcher].verb.onError == .ignore
+          || graph.inlineBlocks(of: catcher).contains { $0.kind == .fallback && !passesErrorOn($0) }
+      }
     }
   }
 
@@ -42,11 +45,11 @@ extension Experiments {
     return staysLocal && graph.alwaysFails(fallback.steps)
   }
 
-  /// Those whose outage can make one of `callsThatHideErrors` fail.
+  /// Those whose outage can make one of `stepsThatHideErrors` fail.
   private var nodesWithHiddenErrors: [NodeID] {
-    let calls = callsThatHideErrors
-    let callees = index.handlers(below: calls.compactMap(index.vertex(after:)))
-    return index.nodes(of: calls) + callees.map { index.graph[$0].node }
+    let steps = stepsThatHideErrors
+    let callees = index.handlers(below: steps.compactMap(index.vertex(after:)))
+    return index.nodes(of: steps) + callees.map { index.graph[$0].node }
   }
 
   /// The first action from which the design may owe work; nil if its caller waits for all of it.

@@ -13,9 +13,9 @@ final class LastingTraffic {
   private let stated: Load
   private let rate: Rate
   private let runs: JudgedRuns
-  /// Up to this length, the design bears the load without a fault.
+  /// Up to this length, the design sustains the load without a fault.
   private var sustainedLength: SimDuration
-  /// The shortest prolonged load that it does not bear.
+  /// The shortest prolonged load that it does not sustain.
   private var overload: Load?
   /// The shortest load that ended before an outage that did no harm.
   private var outlasted: Load?
@@ -63,7 +63,7 @@ final class LastingTraffic {
     return reasons.compactMap(\.self).map { "\(subject) with traffic that goes on after \($0)" }
   }
 
-  /// The file does not state the prolonged load, so a design that cannot bear it has broken no expectation.
+  /// The file does not state the prolonged load, so a design that cannot sustain it has broken no expectation.
   private func isSustained(_ load: Load) -> Bool {
     if load.length <= sustainedLength { return true }
     guard load.length < overload?.length ?? .forever, let calm = execute([], under: load) else { return false }

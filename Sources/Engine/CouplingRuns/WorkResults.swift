@@ -18,7 +18,7 @@ struct WorkResults {
     var failure: ObservedRun.Entry?
     var error: (step: StepID?, reason: FailureReason)?
     var hasCompensated = false
-    /// The calls and waits of its latest attempt whose last try failed, and the same when it first finished.
+    /// The calls, waits and blocks of its latest attempt whose last try failed, and the same when it first finished.
     var failing: Set<StepID> = []
     var unanswered: Set<StepID> = []
     /// Of all its attempts, in order.
@@ -138,6 +138,8 @@ struct WorkResults {
     } else if case .callFailed(let unit, let step, _, _) = entry.observation {
       update(unit) { $0.failing.insert(step) }
     } else if case .timedOut(let unit, let step) = entry.observation, case .wait = graph[step].verb {
+      update(unit) { $0.failing.insert(step) }
+    } else if case .control(let unit, let step, .caught) = entry.observation {
       update(unit) { $0.failing.insert(step) }
     } else if case .answered(let unit, let step, _) = entry.observation {
       update(unit) { $0.failing.remove(step) }

@@ -39,6 +39,10 @@ struct AnomalyEvents {
     case .diverge:
       let decides = event.isOne(of: .chose) && (isMember || event.node == anomaly.subject)
       return (decides || event.isEffect && isMember) && rival(of: position) != nil
+    case .state where anomaly.account?.reason == .forbiddenEffect: return event.isEffect && isMember
+    case .state where anomaly.account?.reason == .preconditionMissing:
+      guard event.changesState, event.object == anomaly.account?.other else { return false }
+      return event.step == anomaly.step || !trace[..<position].contains { meetsPrecondition($0, of: event) }
     case .state:
       return event.isOne(of: .movedRow) && isMember && anomaly.account?.state.map { .state($0) } == event.detail
     case .parked:
@@ -46,6 +50,11 @@ struct AnomalyEvents {
         && [nil, event.links.work].contains(anomaly.origin?.work)
     case .lost, .orphan, .overload, .partial, .saga, .stuck: return false
     }
+  }
+
+  private func meetsPrecondition(_ earlier: TraceEvent, of event: TraceEvent) -> Bool {
+    let isFact = earlier.changesState || earlier.isOne(of: .tookSignal)
+    return isFact && earlier.root == event.root && earlier.object != event.object && members.contains(earlier.object)
   }
 
   private func rival(of position: Int) -> Int? {
@@ -79,7 +88,7 @@ struct AnomalyEvents {
       let keys = Set([anomaly.key] + own.map { trace[$0] }.filter { $0.attempt != nil }.compactMap { $0.key })
       return (0..<(last ?? trace.count)).filter { position in
         let event = trace[position]
-        return event.changesState && members.contains(event.object)
+        return (event.changesState || event.isOne(of: .tookSignal)) && members.contains(event.object)
           && (event.root == anomaly.origin?.root || event.key.map(keys.contains) == true)
       }
     }

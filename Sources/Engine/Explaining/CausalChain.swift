@@ -24,6 +24,10 @@ public struct CausalChain: Equatable, Sendable {
       case blocker
       /// A message in a cycle of work.
       case loop
+      /// A decision or an answer, with the positions of what the request then does.
+      case turn(actions: [Int])
+      /// A person's answer that arrives after its wait has ended.
+      case lateAnswer
       /// In a chain that leads to no anomaly.
       case survival(SurvivalRole)
     }
@@ -93,14 +97,15 @@ public struct CausalChain: Equatable, Sendable {
   /// How one request gets through the faults of a run.
   ///
   /// - Parameter subject: the effect or node whose protection matters most.
-  public init(through run: [TraceEvent], about subject: String?) {
+  public init(through run: [TraceEvent], about subject: String?, request: UInt64? = nil) {
     trace = run
-    let events = SurvivalEvents(in: run, about: subject)
+    let events = SurvivalEvents(in: run, about: subject, request: request)
     root = events.root
     var faults = faultLinks()
     // A long list of faults must leave room for what the work did about them.
     for position in faults.indices.dropFirst(2) { faults[position].rank = .context }
     keep(faults + events.links)
+    links = Turns(of: root, in: run).merged(into: links)
   }
 
   /// No one request leads to an overload, so the first that fails at its subject stands for all.
@@ -178,6 +183,6 @@ extension CausalGraph {
     let event = trace[position]
     guard event.isOne(of: .called, .waiting, .sleeping, .retrying), !event.links.isEarly else { return false }
     if case .duration(let length) = event.detail, trace[trace.count - 1].time - event.time >= length { return false }
-    return !trace[(position + 1)...].contains { $0.owner == event.owner }
+    return !trace[(position + 1)...].contains { $0.owner == event.owner && !$0.isIntention }
   }
 }

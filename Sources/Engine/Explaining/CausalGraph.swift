@@ -48,6 +48,7 @@ struct CausalGraph {
     var redrive: [UInt64: Int] = [:]
     var crash: [TraceEvent.Lane: Int] = [:]
     var rewind: [Edge.End?: Int] = [:]
+    var replacement: [Edge.End?: Int] = [:]
     var write: [Row: Int] = [:]
     var effect: [TraceEvent.Subject?: Int] = [:]
     var lockExpiry: [TraceEvent.Subject?: Int] = [:]
@@ -137,6 +138,7 @@ struct CausalGraph {
     if event.isOne(of: .began), let earlier = event.links.work.flatMap({ latest.ofWork[$0] }) {
       return latest.rewind[event.place].flatMap { $0 > earlier ? $0 : nil }
     }
+    if event.isOne(of: .failed), event.detail == .failure(.replaced) { return latest.replacement[event.place] }
     if event.attempt != nil { return latest.write[Latest.Row(event)] }
     if event.isOne(of: .deduplicated, .skipped) { return latest.effect[event.subject] }
     return event.isOne(of: .locked) ? latest.lockExpiry[event.subject] : nil
@@ -145,6 +147,7 @@ struct CausalGraph {
   private mutating func note(_ event: TraceEvent, at position: Int) {
     if event.isOne(of: .crashed, .wiped) { latest.crash[event.lane] = position }
     if event.isOne(of: .rewound) { latest.rewind[event.place] = position }
+    if event.isOne(of: .replacedRun) { latest.replacement[event.place] = position }
     if event.isOne(of: .lockExpired) { latest.lockExpiry[event.subject] = position }
     if event.isOne(of: .restarted), let crash = latest.crash[event.lane] {
       for work in trace[crash].links.interrupted { latest.start[work] = position }
@@ -155,10 +158,12 @@ struct CausalGraph {
       if event.isOne(of: .called, .sent, .published, .storedAgain, .storedInvocation) {
         latest.sending[message] = position
       }
-      if event.isOne(of: .began, .journaled, .attached) { latest.receiver[message] = event.links.work }
+      if event.isOne(of: .began, .journaled, .attached, .refusedAsBusy, .serverStoredStart) {
+        latest.receiver[message] = event.links.work
+      }
     }
     guard let work = event.links.work else { return }
-    if event.isOne(of: .delivered) { latest.start[work] = position }
+    if event.isOne(of: .delivered, .serverStoredStart) { latest.start[work] = position }
     if event.isOne(of: .redriven) { latest.redrive[work] = position }
     if event.isAboutRecord {
       latest.ofRecord[[work, event.links.message]] = position

@@ -26,7 +26,7 @@ struct DecidingEvents {
     self.hasFault = hasFault
     self.graph = graph
     let roots = Set(([anomaly.origin?.root] + events.standing.map { graph.trace[$0].root }).compactMap { $0 })
-    let lacksWork = events.last == nil && anomaly.account?.reason != .contradiction
+    let lacksWork = events.last == nil && ![.contradiction, .preconditionMissing].contains(anomaly.account?.reason)
     unfinished = lacksWork ? UnfinishedWork(behind: anomaly, of: roots, in: graph) : nil
     let ends = [events.last, events.rival].compactMap { $0 } + events.standing + (unfinished?.ends ?? [])
     ancestors = graph.ancestors(of: ends).filter { $0 != events.last }
@@ -39,7 +39,7 @@ struct DecidingEvents {
     let troubles = troubles.filter {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
-    return (effects + handover + rowAccesses + decisions + troubles + endings + loop + blocker)
+    return (effects + handover + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -134,11 +134,25 @@ struct DecidingEvents {
       + links(Array(choices), rank: .context) + slowAttempt
   }
 
+  /// The last turns of an agent, and the last answers, on the way to the anomaly.
+  private var turns: [Link] {
+    let isWrongPath = reason == .forbiddenEffect || reason == .preconditionMissing
+    let all = ancestors.filter { position in
+      let event = trace[position]
+      return event.takesAnswer || event.isOne(of: .chose) && (event.count > 0 || isWrongPath)
+    }
+    let distinct = all.grouped { "\(trace[$0].object) \(trace[$0].count)" }.map { $0[0] }
+    let late = ancestors.filter { trace[$0].isOne(of: .willBeAnsweredLate) }.suffix(1)
+    return (late + distinct.suffix(3).reversed()).map { Link(position: $0, rank: .context) }
+  }
+
   private func decides(_ position: Int) -> Bool {
     let event = trace[position]
-    if event.isOne(of: .lockExpired, .storedAgain, .redriven, .resumedRun, .rerun) { return true }
+    if event.isOne(of: .lockExpired, .storedAgain, .redriven, .resumedRun, .rerun, .caught, .deadlinePassed) {
+      return true
+    }
     guard let unfinished, anomaly.code != .orphan else { return false }
-    if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed) { return true }
+    if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed, .joinedRun, .serverStoredStart) { return true }
     if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
     if event.isOne(of: .called) {
       return event.links.isEarly && graph.receiver(of: event).map(unfinished.ids.contains) != false
@@ -212,7 +226,7 @@ struct DecidingEvents {
   private func repeatsWork(_ position: Int) -> Bool {
     let event = trace[position]
     guard event.isOne(of: .restarted) else {
-      return event.isOne(of: .retrying, .rewound) || event.isOne(of: .delivered) && event.count > 1
+      return event.isOne(of: .retrying, .rewound, .blockRestarted) || event.isOne(of: .delivered) && event.count > 1
     }
     // A restart also makes a channel redeliver, which has a link of its own.
     return (ancestors + [events.last].compactMap { $0 }).contains {
@@ -224,10 +238,15 @@ struct DecidingEvents {
   private func isEndless(_ last: Int) -> Bool {
     let event = trace[last]
     guard unfinished != nil, !trace[last...].contains(where: { $0.isOne(of: .recoveryBegan) }) else { return false }
+    let earlier = trace[..<last].reversed().filter { $0.links.work == event.links.work }
+    let isActivity = earlier.first?.verb == .blockFailed
+    let activitySteps = isActivity ? earlier.dropFirst().prefix { $0.site != event.site } : []
     return !trace[last...].contains { later in
       guard later.links.work == event.links.work else { return false }
       if event.isOne(of: .delivered) { return later.isOne(of: .acknowledged, .parked, .discarded, .expired) }
-      return later.site != event.site || later.isOne(of: .receivedReply, .suspended, .failed)
+      // The steps of an activity have sites of their own, and run in each of its attempts.
+      if activitySteps.contains(where: { $0.site == later.site }) { return false }
+      return later.site != event.site || later.isOne(of: .receivedReply, .suspended, .failed, .caught)
     }
   }
 
@@ -236,10 +255,12 @@ struct DecidingEvents {
     let event = trace[position]
     let parents = graph.parents[position]
     if event.isOne(of: .gaveUp) {
-      return parents.trigger.map { !trace[$0].isOne(of: .repliedError, .failed, .shed) } ?? true
+      if graph.next(after: position)?.verb == .interrupted { return false }
+      return parents.trigger.map { !trace[$0].isOne(of: .repliedError, .failed, .shed, .refusedAsBusy) } ?? true
     }
-    guard event.isOne(of: .failed, .branchFailed) else {
-      return event.isOne(of: .shed, .timedOut, .unserializable, .deadlocked)
+    if event.isOne(of: .failed), event.detail == .failure(.replaced) { return true }
+    guard event.isOne(of: .failed, .branchFailed, .blockFailed) else {
+      return event.isOne(of: .shed, .timedOut, .unserializable, .deadlocked, .refusedAsBusy)
     }
     return !trace[..<position].reversed().prefix { $0.step == event.step }.contains {
       $0.kind == .failure && $0.links.work == event.links.work && !$0.isOne(of: .writeRefused, .repliedError)
@@ -249,7 +270,7 @@ struct DecidingEvents {
   /// The errors that were ignored, and the last caller that could have tried again.
   private var endings: [Link] {
     let final = ancestors.filter {
-      trace[$0].isOne(of: .gaveUp) && isUnfinished($0) && graph.next(after: $0)?.verb != .retrying
+      trace[$0].isOne(of: .gaveUp) && isUnfinished($0) && !isHandledLater($0)
     }
     let ignored = final.filter { position in
       !graph.rest(after: position).contains {
@@ -268,6 +289,11 @@ struct DecidingEvents {
       found.append(Link(position: last, role: .lastAttempt(call?.count ?? 1), rank: .cause))
     }
     return found
+  }
+
+  /// True for a failed call that is retried, or whose error goes to a block or comes from an interruption.
+  private func isHandledLater(_ failure: Int) -> Bool {
+    graph.next(after: failure)?.isOne(of: .retrying, .blockFailed, .interrupted) == true
   }
 
   // MARK: Work that never ends, or never starts

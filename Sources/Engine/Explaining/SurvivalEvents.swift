@@ -35,7 +35,7 @@ struct SurvivalEvents {
   private static let shortestWait = SimDuration.milliseconds(500)
 
   /// - Parameter subject: the effect or node whose protection matters most.
-  init(in trace: [TraceEvent], about subject: String?) {
+  init(in trace: [TraceEvent], about subject: String?, request: UInt64?) {
     self.trace = trace
     self.subject = subject
     faults = trace.indices.filter { trace[$0].kind == .fault }
@@ -44,7 +44,7 @@ struct SurvivalEvents {
     let hit =
       trace.first { $0.links.work.map(interrupted.contains) == true }
       ?? trace.dropFirst(faults.first ?? 0).first { $0.root != nil && $0.isDetour }
-    let root = guarded?.root ?? hit?.root ?? Self.slowest(in: trace)
+    let root = request ?? guarded?.root ?? hit?.root ?? Self.slowest(in: trace)
     self.root = root
     own = trace.indices.filter { root != nil && trace[$0].root == root }
   }
@@ -58,7 +58,7 @@ struct SurvivalEvents {
   var links: [Link] {
     // Where a sweep has started the work again, the redelivery before it has achieved nothing.
     let sweep = sweep
-    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + outbox
+    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + server + outbox
     let guards = guards
     let turns = (restarts + guards + setbacks).reduce(into: [Link]()) { kept, link in
       if !kept.contains(where: { $0.position == link.position && $0.role == link.role }) { kept.append(link) }
@@ -108,7 +108,8 @@ struct SurvivalEvents {
     own.filter { trace[$0].isOne(of: .retrying) }.grouped { trace[$0].site }.suffix(2).map { series in
       let last = series[series.count - 1]
       let failsAgain = own.contains {
-        $0 > last && trace[$0].isOne(of: .gaveUp, .failed, .suspended) && trace[$0].site == trace[last].site
+        $0 > last && trace[$0].isOne(of: .gaveUp, .failed, .suspended, .blockFailed)
+          && trace[$0].site == trace[last].site
       }
       return link(series[0], .retry(isInVain: failsAgain), count: series.count, rank: .cause)
     }
@@ -130,6 +131,18 @@ struct SurvivalEvents {
       }
     }
     return []
+  }
+
+  /// The first start, signal and timer that an engine's server has kept for its worker.
+  private var server: [Link] {
+    let stored = own.filter { position in
+      let event = trace[position]
+      return event.isOne(of: .serverStoredStart) || event.isOne(of: .receivedSignal) && event.detail == .byServer
+    }
+    let timers = trace.indices.filter {
+      trace[$0].isOne(of: .serverStoredTimer) && trace[$0].cause.map(own.contains) == true
+    }
+    return (stored + timers).grouped { trace[$0].verb.tag }.map { link($0[0], .kept) }
   }
 
   /// A message that leaves long after the attempt that wrote it has ended.
@@ -180,13 +193,16 @@ struct SurvivalEvents {
 
   private var setbacks: [Link] {
     // The link of a poison stands for its failures.
-    let failure = own.first { trace[$0].isOne(of: .gaveUp, .failed, .branchFailed, .timedOut, .shed) }
-      .flatMap { trace[$0].detail == .failure(.poisoned) ? nil : $0 }
+    let failure = own.first {
+      trace[$0].isOne(of: .gaveUp, .failed, .branchFailed, .timedOut, .shed, .blockFailed, .deadlinePassed)
+    }
+    .flatMap { trace[$0].detail == .failure(.poisoned) ? nil : $0 }
     let others = own.filter {
       trace[$0].isRepeat && (subject == nil || trace[$0].object == subject)
         || trace[$0].isOne(
           of: .compensating, .parked, .discarded, .expired, .suspended, .redriven, .resumedRun, .rerun, .stopped,
-          .shortCircuited, .timerMissed)
+          .shortCircuited, .timerMissed, .caught, .blockRestarted, .joinedRun, .refusedAsBusy,
+          .replacedRun)
     }
     let rollback = trace.firstIndex { $0.isOne(of: .rewound) }
     let election = faults.first.flatMap { fault in

@@ -95,10 +95,10 @@ struct UnfinishedWork {
 
   private func leavesWorkOut(at position: Int) -> Bool {
     let event = trace[position]
-    if event.isOne(of: .gaveUp) { return graph.next(after: position)?.verb != .retrying }
+    if event.isOne(of: .gaveUp) { return graph.next(after: position)?.isOne(of: .retrying, .blockFailed) != true }
     if event.isOne(of: .called) { return event.links.isEarly && graph.receiver(of: event) == nil }
     if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
-    return event.isOne(of: .failed, .branchFailed, .stopped, .suspended, .timedOut, .writeRefused, .skipped)
+    return event.isOne(of: .failed, .branchFailed, .stopped, .suspended, .timedOut, .writeRefused, .skipped, .caught)
   }
 }
 

@@ -91,14 +91,14 @@ public final class Deployment: Sendable {
     var graph = source
     graph.adopt(rules)
     let implied = Self.nameImpliedEffects(in: &graph)
-    let engine = Self.addEngine(to: &graph)
+    let engine = Self.addEngine(to: &graph, rules: rules)
     let tableJobs = Self.addTableJobs(to: &graph)
     channelNames = graph.intern(graph.channels.map(\.name))
     self.logs = logs
     self.engine = engine
     self.tableJobs = tableJobs
     let index = GraphIndex(graph)
-    waits = WaitIndex(index)
+    waits = WaitIndex(index, rules: rules)
     programs = Deque(graph.handlerIDs.map { Program(handler: $0, in: graph) })
     var next = graph.nodes.count
     brokers = graph.channelIDs.map { channel in
@@ -119,8 +119,7 @@ public final class Deployment: Sendable {
     rows = DesignRows(index, consumers: consumers, impliedEffects: implied)
     subscribers = graph.channelIDs.map(index.subscribers)
     catchesByName = graph.steps.contains { step in
-      guard case .call(let call) = step.verb else { return false }
-      return call.catches.contains { if case .named = $0.error { true } else { false } }
+      step.verb.catches.contains { if case .named = $0.error { true } else { false } }
     }
     hasRows = graph.hasRows
     hasRepairs = rows.nodes.contains(where: \.repairsWork)
@@ -293,10 +292,10 @@ extension Deployment {
     return implied
   }
 
-  private static func addEngine(to graph: inout Graph) -> ChannelID? {
+  private static func addEngine(to graph: inout Graph, rules: ReleaseRules) -> ChannelID? {
     let isUsed = graph.steps.contains { step in
       guard case .call(let call) = step.verb else { return false }
-      return call.isReliable && graph[graph[step.handler].node].work != .durable
+      return CallRow(call).goesThroughEngine(isCallerDurable: graph[graph[step.handler].node].work == .durable, rules)
     }
     guard isUsed else { return nil }
     var name = "engine"

@@ -35,9 +35,12 @@ public struct DesignRows: Sendable {
       let isTimed = graph[graph[handler].node].attemptKeeper == .server && !graph.stepsWithLatency(in: handler).isEmpty
       return HandlerRow(
         impliedEffect: impliedEffects[handler], hasLatencyInSteps: isTimed,
-        leavesLockToVisits: scanning.contains(handler) || graph[handler].triggers.contains(.boot))
+        leavesLockToVisits: scanning.contains(handler) || graph[handler].triggers.contains(.boot),
+        hasNamedAnswer: index.callers(of: handler).contains { !graph[$0].verb.arms.isEmpty })
     }
-    nodes = graph.nodeIDs.map { NodeRow($0, in: graph) }
+    let untimed = zip(graph.steps, steps).filter { $1.call?.isUntimedReliable == true }
+    let untimedCallers = Set(untimed.map { step, _ in graph[step.handler].node })
+    nodes = graph.nodeIDs.map { NodeRow($0, in: graph, hasUntimedReliableCalls: untimedCallers.contains($0)) }
     let rereading = graph.handlers.flatMap(\.readers).filter(\.rereadsAll)
     channels = zip(graph.channelIDs, graph.channels).map { id, channel in
       ChannelRow(
@@ -67,6 +70,13 @@ public struct StepRow: Sendable {
   let undo: StepID?
   let isRecorded: Bool
   let isWait: Bool
+  let isInActivity: Bool
+  let isTask: Bool
+  /// True with a `within`.
+  let hasDeadline: Bool
+  let hasArms: Bool
+  /// True unless `on_error` is `fail`.
+  let catchesErrors: Bool
   let isUnconfirmed: Bool
   /// The database row that the step reads or writes.
   public let row: RowStep?
@@ -80,6 +90,11 @@ public struct StepRow: Sendable {
     waitLimit = if case .wait(let wait) = step.verb { wait.limit } else { nil }
     mostExecutions = waitLimit != nil || sendDelay > .zero ? graph.mostExecutions(of: id, countsStrands: false) : 1
     isUnconfirmed = step.verb.isUnconfirmed
+    isInActivity = graph.activity(around: id) != nil
+    isTask = step.isTask
+    hasDeadline = step.within != nil
+    hasArms = !step.verb.arms.isEmpty
+    catchesErrors = step.verb.onError != .fail
     undo = step.undo
     row = RowStep(step, in: graph, locked: locked)
     isRecorded = step.isRecorded
@@ -124,18 +139,22 @@ public struct CallRow: Sendable {
   /// True for a call with a retry budget, a circuit breaker or a cache.
   public let isGuarded: Bool
   let hasBreaker: Bool
-  /// True unless `on_error` is `fail`.
-  let hasFallback: Bool
   let joinsEarlierAttempt: Bool
   let acceptsLateResult: Bool
   let handler: HandlerID
   let key: NameID?
   let timeout: SimDuration
 
+  var isUntimedReliable: Bool { isReliable && timeout.finite == nil }
+
+  /// A durable caller repeats a reliable call itself, but only for as long as it waits for the reply.
+  func goesThroughEngine(isCallerDurable: Bool, _ rules: ReleaseRules) -> Bool {
+    isReliable && (!isCallerDurable || !isAwaited && rules > .release5)
+  }
+
   init(_ call: Call) {
     target = call.target
     isAwaited = call.isAwaited
-    hasFallback = call.onError != .fail
     isReliable = call.isReliable
     hasBreaker = call.policy.breaker != nil
     isGuarded = hasBreaker || call.policy.budget != nil || call.cache != nil
@@ -174,6 +193,8 @@ struct HandlerRow: Sendable {
   let hasLatencyInSteps: Bool
   /// True for a handler that scans or runs at boot. Under the lock of `serial`, a snapshot could never be stale.
   let leavesLockToVisits: Bool
+  /// True if a caller branches on its reply.
+  let hasNamedAnswer: Bool
 }
 
 public struct NodeRow: Sendable {
@@ -193,9 +214,11 @@ public struct NodeRow: Sendable {
   let acknowledgement: Acknowledgement
   /// True for a single instance that pulls records, and whose slots other triggers use too.
   let pullsBesideOtherWork: Bool
+  let hasUntimedReliableCalls: Bool
   let rate: Rate?
 
-  init(_ id: NodeID, in graph: Graph) {
+  init(_ id: NodeID, in graph: Graph, hasUntimedReliableCalls: Bool) {
+    self.hasUntimedReliableCalls = hasUntimedReliableCalls
     (kind, acknowledgement, rate) = (graph[id].kind, graph[id].acknowledgement, graph[id].admission.rate)
     hasAdmissionLimit = graph[id].admission.maxWaiting != nil || graph[id].admission.maxWait != nil || rate != nil
     latency = graph[id].latency.typical
@@ -244,7 +267,9 @@ public final class ConsumerRow: Sendable {
     handler = node.handlers.first { graph[$0].triggers.contains(.channel(channel)) }
     let isUnlimited = node.holdsNoThread && reader.concurrency == nil
     places = isUnlimited ? .max : (reader.concurrency ?? node.concurrency) * node.instances
-    capacity = isUnlimited ? .max : places + reader.prefetch * node.instances
+    // A consumer can only join, refuse or replace if it looks at the next record while it works.
+    let lookahead = max(reader.prefetch, node.busy == .wait ? 0 : 1)
+    capacity = isUnlimited ? .max : places + lookahead * node.instances
   }
 }
 

@@ -59,6 +59,14 @@ extension LabMachine {
     }
   }
 
+  public mutating func notice(_ loss: Loss<LabMachine>, into out: inout LabOutbox) {
+    dispatch(into: &out, node: { $0.notice(loss, into: &$1) }, broker: { $0.notice(loss, into: &$1) })
+  }
+
+  public mutating func tellServer(_ process: ProcessState, into out: inout LabOutbox) {
+    dispatch(into: &out, node: { $0.noteWorker(process, into: &$1) })
+  }
+
   @inline(__always)
   private mutating func dispatch(
     into out: inout LabOutbox, node: (NodeMachine, inout LabOutbox) -> Void = { _, _ in misrouted() },

@@ -148,6 +148,12 @@ extension LabMachine: Machine {
     node?.closingNotices().map { (.node($0.message), $0.receiver) } ?? []
   }
 
+  public var noticesLosses: Bool { node?.noticesLosses ?? broker?.noticesLosses ?? false }
+
+  public var hasServer: Bool { node?.keepsStateOutsideJournal ?? false }
+
+  public func serverTakes(_ input: Input<LabMachine>) -> Bool { node?.serverTakes(input) ?? false }
+
   public static func routing(of message: LabMessage) -> Routing {
     if case .node(let message) = message { NodeMachine.routing(of: message) } else { .direct }
   }

@@ -136,13 +136,13 @@ public struct Request: Equatable, Sendable {
 public struct Reply: Equatable, Sendable {
   public var request: UInt64
   public var failure: FailureReason?
-  /// The text of the `fail` that led to a terminal error, where a caller may go by it.
-  public var error: NameID?
+  /// The text of the `fail` that led to a terminal error, or of the `reply`, where a caller may go by it.
+  public var text: NameID?
   /// That of its request.
   var retry: UInt32 = 0
 
-  public init(request: UInt64, failure: FailureReason?, error: NameID? = nil) {
-    self.error = error
+  public init(request: UInt64, failure: FailureReason?, text: NameID? = nil) {
+    self.text = text
     self.request = request
     self.failure = failure
   }
@@ -201,7 +201,7 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(2 | UInt64(reply.retry) << 8)
       fingerprinter.feed(reply.request)
       fingerprinter.feed(reply.failure.map { UInt64($0.rawValue) })
-      if let error = reply.error { fingerprinter.feed(error) }
+      if let text = reply.text { fingerprinter.feed(text) }
     case .put(let message):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(message)

@@ -11,7 +11,7 @@ extension NodeMachine {
       fingerprinter.feed(numbers: arrival.work.handler.index, arrival.waiters.count)
       fingerprinter.feed(arrival.work.root ^ arrival.work.path)
     }
-    fingerprinter.feed(numbers: inbox.count, units.count, stragglers.count, uncommitted.count)
+    fingerprinter.feed(numbers: inbox.count + server.starts.count, units.count, stragglers.count, uncommitted.count)
     fingerprinter.feed(numbers: database.outbox.count, relayRepeats)
     for position in inbox.arrivals.indices { feed(inbox.arrivals[position]) }
     for unit in units.all {

@@ -10,7 +10,7 @@ public enum Record: LogPayload {
   indirect case repeated(ChannelMessage)
   /// Acknowledged by a consumer: a queue's ack, a topic's offset commit, an engine's completed invocation. `failure` is
   /// the invocation's result, nil for success.
-  case acknowledged(message: UInt64, consumer: NodeID, failure: FailureReason? = nil)
+  case acknowledged(message: UInt64, consumer: NodeID, failure: FailureReason? = nil, text: NameID? = nil)
   /// A delivery has begun or come back, in a channel that `remembers`.
   indirect case delivery(DeliveryNote)
   /// Given up for this consumer.
@@ -160,11 +160,12 @@ extension Record: Fingerprintable {
     case .repeated(let message):
       fingerprinter.feed(8 as UInt64)
       fingerprinter.feed(message)
-    case .acknowledged(let message, let consumer, let failure):
+    case .acknowledged(let message, let consumer, let failure, let text):
       fingerprinter.feed(2 as UInt64)
       fingerprinter.feed(message)
       fingerprinter.feed(consumer)
       fingerprinter.feed(failure.map { UInt64($0.rawValue) })
+      if let text { fingerprinter.feed(text) }
     case .delivery(let note):
       fingerprinter.feed(20 as UInt64)
       fingerprinter.feed(note)

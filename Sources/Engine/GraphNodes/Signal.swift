@@ -30,9 +30,9 @@ public struct Signal: Equatable, Sendable {
     self.init(id: id, name: name, key: KeyValue(field: nil, root: root).packed, root: root)
   }
 
-  /// True for a wait of this name in this work. A wait outside the items takes the signal of any.
-  func completes(_ name: NameID, for lineage: Lineage, in deployment: Deployment) -> Bool {
-    guard self.name == name, let key, !deployment.graph.areSiblings(items, lineage.items) else { return false }
+  /// True for a wait for one of these names in this work. A wait outside the items takes the signal of any.
+  func completes(_ names: [NameID], for lineage: Lineage, in deployment: Deployment) -> Bool {
+    guard names.contains(name), let key, !deployment.graph.areSiblings(items, lineage.items) else { return false }
     return deployment.value(of: KeyValue(packed: key).field, for: Lineage(root: lineage.root)).packed == key
   }
 }
@@ -70,6 +70,8 @@ struct SignalBox: Equatable, Sendable {
   /// On their way into the journal.
   private var pending: [Pending] = []
 
+  var unrecorded: [Signal] { pending.map(\.signal) }
+
   func isKnown(_ id: UInt64) -> Bool { known.contains(id) }
 
   /// Adds whoever wants to be told; false for a signal that is not on its way into the journal yet.
@@ -100,8 +102,10 @@ struct SignalBox: Equatable, Sendable {
   mutating func discard(_ signal: Signal) { _ = known.insert(signal.id) }
 
   /// The oldest signal for a wait, which nothing takes again.
-  mutating func take(_ name: NameID, for lineage: Lineage, in deployment: Deployment) -> Signal? {
-    let position = unread.firstIndex { $0.completes(name, for: lineage, in: deployment) }
+  mutating func take(
+    _ names: [NameID], for lineage: Lineage, in deployment: Deployment, where fits: (Signal) -> Bool = { _ in true }
+  ) -> Signal? {
+    let position = unread.firstIndex { $0.completes(names, for: lineage, in: deployment) && fits($0) }
     guard let position else { return nil }
     return unread.remove(at: position)
   }

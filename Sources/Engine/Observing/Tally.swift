@@ -33,6 +33,12 @@ package enum Deviation: Hashable {
   case lateTimeout(StepID)
   case earlyTimeout(StepID)
   case changedKey(StepID)
+  /// The step began, or was still awaited, after the `within` of this call or block.
+  case pastDeadline(StepID, of: StepID)
+  /// One attempt ran steps of two arms.
+  case twoAnswers(StepID, and: StepID)
+  /// An effect under `never` happened at this step.
+  case forbidden(NameID, StepID)
   case heldTooLong(NodeID, ChannelID)
   case ranTooLong(NodeID)
   case tooConcurrent(NodeID)
@@ -44,6 +50,8 @@ package enum Deviation: Hashable {
   case inBatch(StepID)
   case outsideDelivery(StepID)
   case hiddenWork
+  /// An attempt lacks steps, and may have joined another run or been replaced by one.
+  case secondStart(NodeID)
   case unknownStatement(NodeID, Obstacle)
   /// A send that names no destination, and fits no single step.
   case unnamedSend(NodeID)

@@ -31,6 +31,14 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Work
     case started, began, journaled, attached, replayed, skipped, chose, leftLoop, failed, branchFailed, aborted
     case retrying, compensating, checkpointed, rewound, readTable, suspended, outputAborted
+    // Blocks and named replies
+    case blockFailed, caught, deadlinePassed, interrupted, blockRestarted, branched, unbranched
+    // What the person at a wait is going to do
+    case willBeAnswered, willBeIgnored, willBeAnsweredLate
+    // What an engine's server does without a worker
+    case serverStoredStart, serverStoredTimer
+    // A second start
+    case joinedRun, refusedAsBusy, replacedRun
     // Effects
     case wrote, sent, published, did, deduplicated, outdated
     // Rows and locks
@@ -79,7 +87,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   }
 
   public enum Detail: Hashable, Codable, Sendable {
-    /// An attempt, a delivery, a term, a position, or a count of writes.
+    /// An attempt, a delivery, a turn, a term, a position, or a count of writes.
     case number(UInt64)
     case duration(SimDuration)
     case failure(FailureReason)
@@ -88,6 +96,10 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case compensation
     /// The state of a declared row.
     case state(String)
+    /// Of a reply or a signal that is one of several possible answers.
+    case namedAnswer
+    /// Of a reply or a signal that an engine's server has handled without a worker.
+    case byServer
   }
 
   /// The attempt that an event belongs to, as the run's record of attempts has it.
@@ -171,16 +183,18 @@ public struct TraceEvent: Equatable, Codable, Sendable {
       .recovery
     case .failed, .branchFailed, .aborted, .rewound, .gaveUp, .repliedError, .timedOut, .timerMissed, .lost,
       .undeliverable, .storedAgain, .shed, .breakerOpened, .writeRefused, .lockExpired, .unserializable,
-      .deadlocked:
+      .deadlocked, .blockFailed, .deadlinePassed, .interrupted, .refusedAsBusy:
       .failure
     case .began, .journaled, .checkpointed, .readTable, .called, .receivedReply, .replied, .receivedSignal,
-      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow, .scanned, .sentUnconfirmed:
+      .storedInvocation, .delivered, .acknowledged, .foundRow, .missedRow, .scanned, .sentUnconfirmed,
+      .serverStoredStart:
       .message
-    case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired: .timer
+    case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired, .serverStoredTimer: .timer
     case .becameLeader, .truncated: .log
     case .started, .attached, .replayed, .skipped, .chose, .leftLoop, .compensating, .deduplicated, .outdated,
       .ignoredReply, .declined, .tookSignal, .breakerClosed, .shortCircuited, .cacheHit, .blockedOnRow, .stopped,
-      .locked, .unlocked, .held, .released, .rowAged:
+      .locked, .unlocked, .held, .released, .rowAged, .caught, .blockRestarted, .branched, .unbranched, .willBeAnswered,
+      .willBeIgnored, .willBeAnsweredLate, .joinedRun, .replacedRun:
       .note
     }
   }

@@ -21,15 +21,19 @@ struct FaultSearch {
   private let setups: [RunSetup]
   private let options: SearchOptions
   private let crew: any Crew
+  private let hasRaces: Bool
 
   /// The runs of the last three rounds for each order with up to two holds. It can be off by a factor of four.
   private static let deepRunsPerOrder = 5
+  /// The same for each path of a second arrival, which gets all later faults.
+  private static let deepRunsPerArrival = 200
 
   /// - Parameter setups: one for each load, all of one design.
   init(_ setups: [RunSetup], _ options: SearchOptions, crew: any Crew) {
     self.setups = setups
     self.options = options
     self.crew = crew
+    hasRaces = setups[0].deployment.hasRows || setups.contains { !$0.meetingNodes.isEmpty }
     tally = SearchTally(setups[0].deployment.graph)
   }
 
@@ -46,15 +50,17 @@ struct FaultSearch {
     ownLoads = loads.sorted { $0.size < $1.size }
     run([.simpleRaces])
     if !options.share.hasRest { control.tally.forgetCounts() }
-    let deepRuns = Self.deepRunsPerOrder * loads.reduce(0) { $0 + $1.knownOrders }
+    let deepRuns = loads.reduce(0) {
+      $0 + Self.deepRunsPerOrder * $1.knownOrders + Self.deepRunsPerArrival * $1.arrivalPaths
+    }
     let obstacle = obstacle(toDeepRuns: deepRuns)
-    if hasRows, obstacle == nil { divideByLoads() }
+    if hasRaces, obstacle == nil { divideByLoads() }
     run([.shortFaults, .longFaults])
     if let obstacle {
       control.round = .deepRaces
       control.stop(because: obstacle)
       control.leave(.bound, count: options.share.hasRest ? loads.reduce(0) { $0 + $1.waitingOrders } : 0)
-    } else if hasRows {
+    } else if hasRaces {
       runDeepRounds(ofAbout: deepRuns, control)
     }
     tally = control.tally
@@ -62,20 +68,18 @@ struct FaultSearch {
     if let obstacle { rounds.leave(.deepRaces, because: obstacle) }
   }
 
-  /// Nil for a design without rows.
+  /// Nil for a design without races.
   var raceReport: RaceReport? {
-    guard hasRows else { return nil }
+    guard hasRaces else { return nil }
     return ownLoads.filter(\.faults.share.hasRest).reduce(into: RaceReport()) { $0.merge($1.raceReport) }
   }
-
-  private var hasRows: Bool { setups[0].deployment.hasRows }
 
   private func needs(_ round: SearchRound) -> Bool {
     switch round {
     case .noFault: true
-    case .simpleRaces, .deepRaces: hasRows
+    case .simpleRaces, .deepRaces: hasRaces
     case .shortFaults, .longFaults: options.faults > 0
-    case .faultsAfterRaces, .racesAfterFaults: hasRows && options.faults > 0
+    case .faultsAfterRaces, .racesAfterFaults: hasRaces && options.faults > 0
     }
   }
 

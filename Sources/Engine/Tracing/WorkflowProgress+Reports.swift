@@ -31,7 +31,7 @@ extension StepProgress {
       case nil: nil
       case .node(let node): graph[node].name
       case .channel(let channel): graph[channel].name
-      case .signal(let name): graph[name]
+      case .signal: graph[step].verb.awaitedSignals.map { graph[$0] }.joined(separator: " or ")
       case .timer: "its timer"
       }
     return StepReport(

@@ -60,7 +60,10 @@ extension Story {
     {
       title = "The fault comes after the work is done"
     }
-    if !hasFault, !ending.hasUnstruckFault { title = "What happens without a fault?" }
+    if !hasFault, !ending.hasUnstruckFault {
+      let hasTurns = chain.links.map { chain.trace[$0.position] }.contains { $0.verb == .chose && $0.count > 0 }
+      title = hasTurns ? "What happens, turn by turn?" : "What happens without a fault?"
+    }
     if let words = load?.recoveryWords { lines.append(Line(text: words, step: ending.step, kind: .recovery)) }
     let kind: TraceEvent.Kind = ending.isClean ? .recovery : ending.failures.isEmpty ? .failure : .anomaly
     lines.append(Line(text: ending.words, step: ending.step, place: lines.last { $0.place != nil }?.place, kind: kind))

@@ -21,7 +21,7 @@ extension Problem {
     if let run = scenario, run.mismatches.isEmpty, run.unstruck.isEmpty, let failure = run.failures.first {
       return failure.plainWords
     }
-    guard let violation else { return headline }
+    guard let violation, violation.momentHeadline == nil else { return headline }
     return violation.failure.plainWords + (violation.ending?.label ?? "")
   }
 }

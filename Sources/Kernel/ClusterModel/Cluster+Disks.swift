@@ -115,6 +115,8 @@ extension Cluster {
     record.note(.crashed(machine, fate, lostWrites: fate == .keepPending ? 0 : pending.count))
     record.cues.append(.crashed(machine))
     record.crashed = machine
+    tellServer(of: machine, record)
+    reportCrash(of: machine, record)
     if let successor = instances(of: machine).first(where: { isAvailable($0, to: machine) }),
       let timer = self[successor].machine.catchUp(afterCrash: true)
     {
@@ -136,6 +138,7 @@ extension Cluster {
     record.note(.restarted(machine))
     record.cues.append(.recovered(machine))
     step(machine, .start(incarnation: slots[machine.index].incarnation), .work, record)
+    tellServer(of: machine, record)
     return true
   }
 }

@@ -11,7 +11,7 @@ extension Cluster {
   }
 
   mutating func deliver(_ id: EnvelopeID, _ record: ActionRecord<M>) -> Bool {
-    guard let header = envelopes.header(of: id), !self[header.to].isPaused else { return false }
+    guard let header = envelopes.header(of: id), !waitsForResume(.deliver(id), of: header.to) else { return false }
     let mayFail = !severedLinks.isEmpty || self[header.to].status == .crashed || self[header.to].isRefusing
     if mayFail, failToDeliver(id, record) { return true }
     if record.options.isTraced, let envelope = self[id] { record.note(.delivered(envelope)) }
@@ -32,9 +32,11 @@ extension Cluster {
   private mutating func failToDeliver(_ id: EnvelopeID, _ record: ActionRecord<M>) -> Bool {
     guard let envelope = self[id] else { return false }
     let isSevered = isSevered(from: envelope.from, to: envelope.to)
+    if !isSevered, serverTakes(.message(envelope.message, from: envelope.from), at: envelope.to) { return false }
     if isSevered || self[envelope.to].status == .crashed {
       discard(envelope, as: .lost(envelope, isSevered ? .linkSevered : .receiverCrashed), record)
       bounce(envelope.message, from: envelope.from, to: envelope.to, record)
+      reportLoss(of: envelope, record)
       return true
     }
     guard self[envelope.to].isRefusing, let refusal = M.refusal(of: envelope.message) else { return false }
@@ -75,6 +77,7 @@ extension Cluster {
   mutating func drop(_ id: EnvelopeID, _ record: ActionRecord<M>) -> Bool {
     guard let envelope = self[id] else { return false }
     discard(envelope, as: .lost(envelope, .dropped), record)
+    reportLoss(of: envelope, record)
     return true
   }
 

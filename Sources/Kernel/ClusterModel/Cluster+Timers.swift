@@ -5,7 +5,7 @@ import Primitives
 extension Cluster {
   // MARK: Firing
 
-  /// Does the action `.fire` without a lookup of the timer.
+  /// Does the action `.fire` without a lookup of the timer. False unless the machine is running.
   @inline(__always)
   public mutating func fire(_ id: TimerID, into scratch: inout Scratch) -> Bool {
     guard isArmed(id), self[id.machine].isRunning else { return false }
@@ -15,7 +15,7 @@ extension Cluster {
   }
 
   mutating func fire(_ timer: M.Timer, of machine: MachineID, _ record: ActionRecord<M>) -> Bool {
-    guard self[machine].isRunning, let slot = self[machine].timerTable.slot(of: timer) else { return false }
+    guard canTake(.timer(timer), at: machine), let slot = self[machine].timerTable.slot(of: timer) else { return false }
     fire(slot: slot, of: machine, record)
     return true
   }

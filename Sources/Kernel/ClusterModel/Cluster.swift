@@ -125,13 +125,15 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   public func enabledActions() -> [Action<M>] {
     var actions: [Action<M>] = []
     envelopes.visit { id in
-      if let receiver = receiver(of: id), !self[receiver].isPaused { actions.append(.deliver(id)) }
+      if let receiver = receiver(of: id), !waitsForResume(.deliver(id), of: receiver) { actions.append(.deliver(id)) }
     }
     for machine in machineIDs {
       let slot = self[machine]
       if slot.status == .crashed { actions.append(.restart(machine)) }
+      for armed in slot.timers where canTake(.timer(armed.timer), at: machine) {
+        actions.append(.fire(machine, armed.timer))
+      }
       guard slot.isRunning else { continue }
-      for timer in slot.timers { actions.append(.fire(machine, timer.timer)) }
       for choice in slot.choices {
         for option in choice.options { actions.append(.choose(machine, choice.token, option: option)) }
       }
@@ -156,8 +158,9 @@ extension Cluster {
   }
 
   private mutating func invoke(_ operation: M.Operation, at machine: MachineID, _ record: ActionRecord<M>) -> Bool {
-    if self[machine].status == .crashed { return miss(operation, at: machine, record) }
-    guard self[machine].isRunning else { return false }
+    guard canTake(.invoke(operation), at: machine) else {
+      return self[machine].status == .crashed && miss(operation, at: machine, record)
+    }
     if record.options.keepsCause, let root = M.root(of: operation) { record.cause = (machine, .trigger(root: root)) }
     if self[machine].isRefusing, miss(operation, at: machine, record) { return true }
     step(machine, .invoke(operation), .work, endsAction: true, record)
@@ -195,6 +198,7 @@ extension Cluster {
     slots[machine.index].isPaused = isPaused
     record.note(isPaused ? .paused(machine) : .resumed(machine))
     record.cues.append(isPaused ? .disturbed(machine) : .recovered(machine))
+    tellServer(of: machine, record)
     return true
   }
 
@@ -202,6 +206,7 @@ extension Cluster {
     guard slots[machine.index].isRefusing != isRefusing else { return false }
     slots[machine.index].isRefusing = isRefusing
     record.note(isRefusing ? .refusing(machine) : .accepting(machine))
+    tellServer(of: machine, record)
     return true
   }
 

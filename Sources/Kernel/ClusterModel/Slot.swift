@@ -115,7 +115,7 @@ extension Slot: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(status.rawValue) | (isPaused ? 2 : 0) | (isRefusing ? 4 : 0))
     fingerprinter.feed(store)
-    if status == .up {
+    if status == .up || machine.hasServer {
       fingerprinter.feed(machine)
     }
     fingerprinter.feed(pending.count)

@@ -179,10 +179,10 @@ extension PatientClock.Entry {
     }
   }
 
-  /// What is due at a machine that is down waits until it is up.
+  /// What is due at a machine that is down waits until it is up, unless its server takes it.
   fileprivate func canHappen(in cluster: Cluster<M>, _ operations: [M.Operation]) -> Bool {
     switch kind {
-    case .timer, .expiry: cluster[machine].isRunning
+    case .timer(let timer), .expiry(let timer): cluster.canTake(.timer(timer), at: machine)
     case .restart: true
     case .arrival(let number): cluster[machine].isRunning || M.miss(operations[number]) != nil
     }

@@ -30,7 +30,7 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// The machine as it comes up again from its disk. Its next input is `.start`.
   ///
   /// - Parameter previous: what it was when it crashed, for configuration only (its name, its peers); using any
-  ///   volatile part of it would be a bug that the mutant tests look for.
+  ///   volatile part of it would be a bug that the mutant tests look for. What its server knows is not volatile.
   static func restart(from store: Store, previous: Self) -> Self
 
   /// The store of a machine whose disk was replaced by an empty one.
@@ -67,6 +67,24 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// The instant messages by which others learn that its process was killed: the operating system closes its
   /// connections. A power failure sends none.
   func closingNotices() -> [(message: Message, receiver: MachineID)]
+
+  /// Whether it sends over a reliable transport, which `notice` stands for. It never changes.
+  var noticesLosses: Bool { get }
+
+  /// Learns what a transport would find out by acknowledgements and heartbeats. As messages, those would keep a run busy
+  /// for as long as anything waits. The machine may be paused, so it only arms timers.
+  mutating func notice(_ loss: Loss<Self>, into out: inout Outbox<Self>)
+
+  // MARK: A server that outlives the process
+
+  /// Whether a part of its state belongs to a server, such as that of a workflow engine. It never changes.
+  var hasServer: Bool { get }
+
+  /// Whether its server takes this input, in a usual `step`, while the process is not `serving`. It never changes.
+  func serverTakes(_ input: Input<Self>) -> Bool
+
+  /// Tells a machine with a server what has become of its process.
+  mutating func tellServer(_ process: ProcessState, into out: inout Outbox<Self>)
 
   // MARK: Instances
 
@@ -123,6 +141,11 @@ extension Machine {
   public static func isInstant(_ message: Message) -> Bool { false }
   public static func bounce(_ message: Message, hasCrashed: Bool) -> Message? { nil }
   public func closingNotices() -> [(message: Message, receiver: MachineID)] { [] }
+  public var noticesLosses: Bool { false }
+  public mutating func notice(_ loss: Loss<Self>, into out: inout Outbox<Self>) {}
+  public var hasServer: Bool { false }
+  public func serverTakes(_ input: Input<Self>) -> Bool { false }
+  public mutating func tellServer(_ process: ProcessState, into out: inout Outbox<Self>) {}
   public static func routing(of message: Message) -> Routing { .direct }
   public func claim(on message: Message?) -> Claim { .load(0, capacity: .max) }
   public static func isShared(_ write: Write) -> Bool { false }
@@ -151,6 +174,23 @@ public struct MissedOperation<M: Machine>: Sendable {
     self.write = write
     self.observation = observation
   }
+}
+
+/// Why an answer may never come.
+public enum Loss<M: Machine>: Sendable {
+  /// A message from or to the machine will not arrive.
+  case message(M.Message)
+  /// Another machine has crashed.
+  case memory(of: MachineID)
+}
+
+/// A machine's process, as its server sees it.
+public enum ProcessState: UInt8, Sendable {
+  case serving
+  /// It goes on with its work, and takes no more.
+  case refusing
+  /// Crashed or paused.
+  case stopped
 }
 
 /// What can happen to a machine.

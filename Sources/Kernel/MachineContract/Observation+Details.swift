@@ -5,12 +5,13 @@ extension WorkObservation {
   public var isDetail: Bool {
     switch self {
     case .started, .due, .missed, .arrived, .finished, .failed, .called, .answered, .callFailed, .retrying,
-      .acknowledged:
+      .acknowledged, .secondStart:
       false
     case .accepted, .began, .performed, .ended, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted,
       .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating, .waiting, .timedOut, .signalled,
       .signalTaken, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .storedAgain,
-      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock, .recovery:
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock, .recovery,
+      .control:
       true
     }
   }
@@ -24,7 +25,7 @@ extension WorkObservation {
       .checkpointStored, .outputAborted, .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating,
       .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .replyIgnored, .stored,
       .storedAgain, .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock,
-      .recovery:
+      .recovery, .control, .secondStart:
       false
     }
   }

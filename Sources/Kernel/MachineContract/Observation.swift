@@ -95,9 +95,13 @@ public enum FailureReason: UInt8, Equatable, Sendable, CaseIterable {
   case cancelled
   /// A conditional write was refused: another attempt has written a row that this one had read.
   case conflict
+  /// A run with the same value of `serial` is open, and the node has `busy: refuse`.
+  case busy
+  /// Newer work has ended the run, in a node with `busy: replace`: no retry.
+  case replaced
 
   /// True for an error that is an answer: another attempt would get the same.
-  public var isTerminal: Bool { self == .terminal || self == .cancelled }
+  public var isTerminal: Bool { self == .terminal || self == .cancelled || self == .replaced }
 }
 
 /// What happens to work (docs/semantics.md#terms): the events from which every anomaly is judged.
@@ -119,7 +123,7 @@ public enum WorkObservation: Equatable, Sendable {
   /// A recorded step that a replay skipped.
   case replayed(WorkUnit, StepID)
   /// A `choose` was decided. An option beyond the branches ends a loop without another turn. `turn` counts the turns of
-  /// a loop from 1; it is 0 outside of one.
+  /// a loop from 1; it is 0 outside of one. At a wait `from: outside`, it is what the person is going to do.
   case chose(WorkUnit, StepID, option: Int, turn: Int)
   /// Every step is done; nothing acknowledged or answered yet (`after: work`).
   case finished(WorkUnit)
@@ -145,6 +149,9 @@ public enum WorkObservation: Equatable, Sendable {
   case attached(WorkUnit)
   /// Compensations run from here on.
   case compensating(WorkUnit)
+  case control(WorkUnit, StepID, ControlEvent)
+  /// New work has met the open run of `openRoot`. The node's `busy` says whether it joins, is refused or replaces it.
+  case secondStart(WorkUnit, openRoot: UInt64)
 
   // MARK: Waiting
   /// The unit waits: for a timer, or for a signal or reply. Told again when a durable run comes up and waits on.
@@ -211,6 +218,22 @@ public enum WorkObservation: Equatable, Sendable {
 
   // MARK: Recovery
   case recovery(RecoveryEvent)
+}
+
+/// How control enters or leaves the nested steps of a call, a wait or a block.
+public enum ControlEvent: Equatable, Sendable {
+  /// A call with `is`, or a wait with arms, goes on in the alternative at this position; nil if none has the answer.
+  case branched(Int?)
+  /// An attempt at a block has ended with an error of this step. That is the block itself if it has timed out.
+  case blockFailed(at: StepID, FailureReason)
+  /// The `on_error` of a block has caught its last error.
+  case caught(FailureReason)
+  /// The `within` of a block or a call is over.
+  case deadlinePassed
+  /// The step was in progress when a deadline or newer work ended it. What it has sent can still take effect.
+  case interrupted
+  /// A block runs from its top again, because a wait in it has ended (`resume: checkpoint`).
+  case restarted
 }
 
 /// What an operator does once the faults are over (docs/pass.md#the-recovery).

@@ -54,11 +54,11 @@ extension Simulator {
   private func actions(for content: Content) -> [(Content, Action<M>)] {
     switch content {
     case .deliver(let id):
-      guard let envelope = cluster[id], !cluster[envelope.to].isPaused else { return [] }
+      guard let envelope = cluster[id], !cluster.waitsForResume(.deliver(id), of: envelope.to) else { return [] }
       return [(content, .deliver(id))]
     case .fire(let id):
       let armed = cluster[id]
-      guard let armed, cluster[id.machine].isRunning else { return [] }
+      guard let armed, cluster.canTake(.timer(armed.timer), at: id.machine) else { return [] }
       return [(content, .fire(id.machine, armed.timer))]
     case .completeWrite(let machine, let incarnation):
       guard cluster[machine].incarnation == incarnation, cluster[machine].isRunning else { return [] }
@@ -73,8 +73,9 @@ extension Simulator {
     // The load and the disks keep their own time.
     case .arrival, .sync, .wake: return []
     case .act(let position):
-      if case .invoke(let machine, _) = planned(position), cluster[machine].isPaused { return [] }
-      return [(content, planned(position))]
+      let action = planned(position)
+      if case .invoke(let machine, _) = action, cluster.waitsForResume(action, of: machine) { return [] }
+      return [(content, action)]
     case .inject(let fault, let position):
       guard case .act(let action) = injector.operation(of: fault, at: position) else { return [] }
       return [(content, action)]

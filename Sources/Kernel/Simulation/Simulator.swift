@@ -358,8 +358,8 @@ extension Simulator {
       guard let armed = cluster[id] else { return nil }
       let machine = id.machine
       // Only a durable timer is still armed where its machine is down.
-      if cluster[machine].status == .crashed { return putOff(content, until: machine) }
-      return unlessPaused(machine, content, .fire(machine, armed.timer))
+      guard cluster.canTake(.timer(armed.timer), at: machine) else { return putOff(content, until: machine) }
+      return .fire(machine, armed.timer)
     case .completeWrite(let machine, let incarnation):
       guard cluster[machine].incarnation == incarnation, cluster[machine].status == .up else { return nil }
       return unlessPaused(machine, content, .completeWrite(machine))
@@ -391,7 +391,7 @@ extension Simulator {
   private mutating func unlessPaused(
     _ machine: MachineID, _ content: Content, _ action: Action<M>
   ) -> Action<M>? {
-    cluster[machine].isPaused ? putOff(content, until: machine) : action
+    cluster.waitsForResume(action, of: machine) ? putOff(content, until: machine) : action
   }
 
   /// Keeps for later what its machine cannot take now. Never an action.

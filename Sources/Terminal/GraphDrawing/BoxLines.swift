@@ -63,7 +63,7 @@ extension Detail {
     var lines: [BoxLine] = []
     if let effect = step.effect {
       lines.append(BoxLine(text: effect, role: .step, step: position, effect: effect))
-    } else if step.kind != .handler, step.id != nil, step.condition != "undo",
+    } else if step.kind != .handler, step.kind != .block, step.id != nil, step.condition != "undo",
       step.kind != .other || ["read", "scan", "wait", "signal"].contains(step.verb)
         || box.showsKeys && step.verb == "with outbox"
     {
@@ -79,7 +79,7 @@ extension Detail {
 
   private func lines(of step: Diagram.Step, at position: Int, in box: Diagram.Box) -> [BoxLine] {
     guard zoom == 3 || step.kind != .handler else { return [] }
-    let indent = String(repeating: " ", count: min(2, step.depth))
+    let indent = String(repeating: " ", count: min(4, step.depth))
     var lines = [BoxLine(text: indent + text(of: step), role: .step, step: position, effect: step.effect)]
     if step.kind == .handler { lines[0].role = .note }
     func note(_ text: String, _ role: BoxLine.Role = .note) {
@@ -92,7 +92,7 @@ extension Detail {
         lines[0].text += " " + step.policy
       } else if !isBrief || !step.retries.isEmpty {
         note(step.policy)
-        if step.kind == .call { lines[1].policy = step.policy }
+        if step.kind == .call || step.kind == .block { lines[1].policy = step.policy }
       }
     }
     if step.lacksKey { note("no key", .warning) }
@@ -106,7 +106,7 @@ extension Detail {
       case .call where zoom < 3: glyphs.pick("→", ">") as String
       case .message where zoom < 3: glyphs.pick("»", ">>") as String
       case .effect where zoom < 3: ""
-      case .call, .message, .effect, .handler, .other: step.verb
+      case .call, .message, .effect, .block, .handler, .other: step.verb
       }
     return [step.condition, verb, step.object].filter { !$0.isEmpty }.joined(separator: " ")
   }

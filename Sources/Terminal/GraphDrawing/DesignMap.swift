@@ -5,7 +5,7 @@ extension Diagram {
   /// One step of a node, as its box shows it.
   public struct Step: Hashable, Sendable {
     public enum Kind: Sendable {
-      case call, message, effect, other
+      case call, message, effect, block, other
       /// The name of the handler whose steps follow.
       case handler
     }
@@ -103,6 +103,7 @@ private struct StepReader {
       }
       for id in index.steps(of: handler) {
         steps.append((step(id), graph.edge(of: graph[id], routes)))
+        steps += emptyArms(of: id).map { ($0, nil) }
       }
     }
     return steps
@@ -133,15 +134,17 @@ private struct StepReader {
     guard let block = index.block(around: id) else { return "" }
     let (owner, isFirst) = (graph[block.owner].verb, block.steps.first == id)
     switch block.kind {
-    case .transaction, .strand: return ""
+    case .transaction, .body, .strand: return ""
     case .compensation: return "undo"
     case .alternative:
-      guard case .choose(let choose) = owner else { return isFirst ? "\(block.name):" : "" }
+      // The branches of an agent are its tools, and are known by their names.
+      let isAgent = graph[graph[graph[id].handler].node].kind == .agent
+      guard case .choose(let choose) = owner, !isAgent else { return isFirst ? "\(block.name):" : "" }
       guard isFirst else { return " then" }
       return choose.branches.prefix(block.position).allSatisfy(\.steps.isEmpty) ? "either" : "or"
     case .fallback:
-      guard case .call(let call) = owner else { return "else:" }
-      return isFirst ? "on \(call.catches.isEmpty ? "error" : block.name):" : ""
+      if case .wait = owner { return "else:" }
+      return isFirst ? "on \(owner.catches.isEmpty ? "error" : block.name):" : ""
     }
   }
 
@@ -160,7 +163,8 @@ private struct StepReader {
     let transition = graph.transition(of: id).map { " \($0)" } ?? ""
     let by = graph[id].itemField.map { " by \(graph[$0])" } ?? ""
     return switch graph[id].verb {
-    case .call(let call): wording(of: call, retry: graph.retry(of: id))
+    case .call(let call): wording(of: call, at: id)
+    case .block(let block): wording(of: block, at: id)
     case .send(let send): message("send", to: send.channel)
     case .publish(let publish): message("publish", to: publish.channel)
     case .effect(let name, _): Diagram.Step(kind: .effect, verb: "effect", object: graph[name])
@@ -169,14 +173,14 @@ private struct StepReader {
     case .compute: other("compute")
     case .transaction(_, let dedup): transaction(id, skipsRepeats: dedup)
     case .checkpoint: other("checkpoint")
-    case .wait(let wait): other("wait", subject(of: wait))
+    case .wait(let wait): wording(of: wait)
     case .choose(let choose):
       other("choose", (choose.branches.contains(where: \.steps.isEmpty) ? "or skip" : "one") + by)
     case .parallel: other("parallel")
     case .each(let count, _, _): other("each", "of \(count)" + by)
     case .signal(let name, _): other("signal", graph[name])
     case .reply(let value): other("reply", graph[value])
-    case .fail(let reason): other("fail", graph[reason])
+    case .fail(let reason, let isRetryable): other(isRetryable ? "fail attempt" : "fail", graph[reason])
     case .stop(let reason): other("stop", graph[reason])
     }
   }
@@ -190,25 +194,47 @@ private struct StepReader {
     return step
   }
 
-  private func subject(of wait: Wait) -> String {
-    switch wait.subject {
-    case .duration(let length): length.rounded
-    case .signal(let name): graph[name]
+  private func wording(of wait: Wait) -> Diagram.Step {
+    if case .duration(let length) = wait.subject {
+      return Diagram.Step(kind: .other, verb: "wait", object: length.rounded)
+    }
+    let object = wait.isFromOutside ? "for a person" : wait.arms.isEmpty ? graph[wait.signals[0]] : "for a signal"
+    return Diagram.Step(kind: .other, verb: "wait", object: object)
+  }
+
+  private func wording(of block: BlockStep, at id: StepID) -> Diagram.Step {
+    let verb = block.policy != nil ? "activity" : block.onError == .fail ? "do" : "try"
+    var step = Diagram.Step(kind: .block, verb: verb, object: graph[id].when.map { "when \(graph[$0])" } ?? "")
+    step.retries = retries(of: id)
+    step.policy = [step.retries, deadline(of: id)].filter { !$0.isEmpty }.joined(separator: ", ")
+    step.isUsual = step.policy.isEmpty
+    return step
+  }
+
+  private func retries(of id: StepID) -> String {
+    switch graph.retry(of: id) {
+    case .times(let count): count == 0 ? "" : "retry \(count)"
+    case .forever: "retry forever"
     }
   }
 
-  private func wording(of call: Call, retry: Retry) -> Diagram.Step {
-    var step = Diagram.Step(kind: .call, verb: "call", object: graph[call.target].name)
-    if call.isAwaited || call.isReliable {
-      step.retries =
-        switch retry {
-        case .times(let count): count == 0 ? "" : "retry \(count)"
-        case .forever: "retry forever"
-        }
+  private func deadline(of id: StepID) -> String { graph[id].within.map { "within \($0.rounded)" } ?? "" }
+
+  /// An answer without steps would otherwise be missing from the box.
+  private func emptyArms(of id: StepID) -> [Diagram.Step] {
+    graph[id].verb.arms.filter(\.steps.isEmpty).map { arm in
+      Diagram.Step(
+        kind: .other, verb: "go on", object: "", condition: "\(graph[arm.name]):", depth: graph.nesting(of: id).count)
     }
+  }
+
+  private func wording(of call: Call, at id: StepID) -> Diagram.Step {
+    var step = Diagram.Step(kind: .call, verb: "call", object: graph[call.target].name)
+    if call.isAwaited || call.isReliable { step.retries = retries(of: id) }
     let timeout = call.isAwaited ? call.timeout.finite?.rounded ?? "no timeout" : ""
-    step.policy = [timeout, step.retries].filter { !$0.isEmpty }.joined(separator: ", ")
-    step.isUsual = step.retries.isEmpty && call.timeout == Call(target: call.target, handler: call.handler).timeout
+    step.policy = [timeout, step.retries, deadline(of: id)].filter { !$0.isEmpty }.joined(separator: ", ")
+    let hasUsualTimeout = call.timeout == Call(target: call.target, handler: call.handler).timeout
+    step.isUsual = step.retries.isEmpty && hasUsualTimeout && graph[id].within == nil
     return step
   }
 

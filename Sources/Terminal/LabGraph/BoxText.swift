@@ -100,7 +100,12 @@ struct BoxText {
   private mutating func markSteps(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
     guard let marks = state.request?.marks else { return }
     for (row, line) in lines.enumerated() {
-      guard var piece = rows[row], let step = box.steps[line.step].id else { continue }
+      guard var piece = rows[row] else { continue }
+      guard let step = box.steps[line.step].id else {
+        // An arm without steps has no mark, but lines up with the other arms.
+        if piece.text.hasPrefix(" "), fits(Self.gutter + piece.text) { rows[row]?.text = Self.gutter + piece.text }
+        continue
+      }
       let isStep = line.role == .step
       // A warning or a key may need all of its row.
       guard isStep && !isKept[row] || fits(Self.gutter + piece.text) else { continue }

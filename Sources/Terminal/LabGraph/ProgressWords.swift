@@ -85,7 +85,7 @@ package struct ProgressWords {
 
   private func activity(of work: RequestProgress.Work) -> String {
     let positions = work.held.positions.filter { $0.wait != .branches }
-    let waits = positions.compactMap { $0.wait.map(name) }.withoutRepeats
+    let waits = positions.compactMap(awaited).withoutRepeats
     guard waits.isEmpty else { return "waits for \(enumerated(waits, limit: 3))" }
     guard let position = positions.first, let step = position.step else {
       return work.held.isFinished || graph[work.handler].steps.last.map { request.marks[$0] } == .done
@@ -94,11 +94,20 @@ package struct ProgressWords {
     return "\(position.hasActed ? "has yet to record" : "is at its step") \(graph[step].label)"
   }
 
+  private func awaited(at position: HeldWork.Position) -> String? {
+    guard case .signals(let names)? = position.wait, let step = position.step, graph[step].verb.waitsForOutside else {
+      return position.wait.map(name)
+    }
+    return "a person (\(either(names)))"
+  }
+
+  private func either(_ names: [NameID]) -> String { names.map { graph[$0] }.joined(separator: " or ") }
+
   private func name(of wait: HeldWork.Wait) -> String {
     switch wait {
     case .node(let node): graph[node].name
     case .channel(let channel): name(of: channel)
-    case .signal(let name): "the signal \(graph[name])"
+    case .signals(let names): "the signal \(either(names))"
     case .timer: "its timer"
     case .backoff: "its next retry"
     case .journal: "its journal"

@@ -42,11 +42,19 @@ struct WorkLines {
     switch mark {
     case .current, .waiting, .failed, .undone: return step.isGuarded ? 2 : 3
     case .saved, .done, .uncommitted: return step.isGuarded ? 2 : step.lacksKey ? 4 : step.effect != nil ? 5 : 7
-    case .notReached: return isConditional(id) ? nil : step.effect != nil || step.lacksKey ? 6 : 8
+    case .notReached where isConditional(id): return isUndecided(id) ? 9 : nil
+    case .notReached: return step.effect != nil || step.lacksKey ? 6 : 8
     }
   }
 
+  /// True in a branch that a model or a person may yet pick. Without those, the box of an agent would be empty.
+  private func isUndecided(_ step: StepID) -> Bool {
+    guard let decision = state.graph.nesting(of: step).dropFirst().last(where: { state.graph[$0].verb.isDecision })
+    else { return false }
+    return [nil, .notReached, .current, .waiting].contains(state.request?.marks[decision])
+  }
+
   private func isConditional(_ step: StepID) -> Bool {
-    state.graph.blocks(around: step).contains { $0.kind != .transaction && $0.kind != .strand }
+    state.graph.blocks(around: step).contains { ![.transaction, .body, .strand].contains($0.kind) }
   }
 }

@@ -44,6 +44,8 @@ public indirect enum AppEvent: Sendable {
   /// The result of `Command.fixProblem`.
   case fixed(Problem, ProblemFix?)
   case rewoundToBreak
+  /// The run in which the user has picked this option is on the screen.
+  case answered(String)
   case tried(TriedFix)
   /// The check of the design with the previewed fix has finished.
   case fixChecked(GraphReport)
@@ -90,6 +92,7 @@ public indirect enum Command: Equatable, Sendable {
   /// Goes to an earlier step, and opens the menu of faults there.
   case rewindToBreak(Int)
   case intervene(Intervention)
+  case answer(RunDecision, with: RunDecision.Option)
   /// Plans a fault that is written as in a graph file.
   case plan(String)
   /// Runs the last fault of the branch without the earlier ones.

@@ -56,6 +56,7 @@ extension AppState {
     case .remedied(let plan): add(plan)
     case .fixed(let problem, let fix): offer(fix, for: problem)
     case .rewoundToBreak: open(.menu(faultMenu()))
+    case .answered(let name): showWhatFollows(name)
     case .tried(let fix): preview(fix)
     case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
     case .checking(let status, let found):
@@ -248,6 +249,7 @@ extension AppState {
     case .viewBack: return show(views.back(from: currentView))
     case .viewForward: return show(views.forward(from: currentView))
     case .lastBranch: return views.lastBranch.map { [.switchBranch($0)] } ?? []
+    case .decide: return history.decisions(near: moment.step).first.map { offer($0) } ?? []
     case .nextMessage: selectNextMessage()
     case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink, .restoreRule, .redraw, .suspend, .quitNow:
       return Self.requests[action].map { [$0] } ?? []

@@ -89,6 +89,7 @@ extension AppState {
     case .intervene(let intervention):
       notice = "a new run from step \(moment.step); \(keys.keyName(of: .undo)) goes back"
       return [.intervene(intervention)]
+    case .decision(let decision): return offer(decision)
     case .command(let command): return [command]
     case .pick(let draft): return pick(draft)
     case .prompt(let prompt):

@@ -54,13 +54,13 @@ public struct Expression: Equatable, Sendable {
 /// What an expression can ask of the lab, under the name that it is written with.
 enum Measure: String, CaseIterable, Sendable {
   case step, tip, ended, branches, checked, lost, chain
-  case seen, times, struck, selected, viewed, found, lint, metric, trigger, kind, committed, copies, log, bench
+  case seen, times, struck, selected, viewed, found, lint, metric, trigger, kind, committed, copies, log, bench, decided
 
   /// How many arguments it takes.
   var arguments: ClosedRange<Int> {
     switch self {
     case .step, .tip, .ended, .branches, .checked, .lost, .chain: 0...0
-    case .times, .selected, .viewed, .trigger, .kind, .committed, .copies, .bench: 1...1
+    case .times, .selected, .viewed, .trigger, .kind, .committed, .copies, .bench, .decided: 1...1
     case .seen, .struck, .found, .lint, .metric: 1...2
     case .log: 2...2
     }
@@ -74,7 +74,7 @@ enum Measure: String, CaseIterable, Sendable {
     case .kind: nil
     // Subjects are effects as well.
     case .step, .tip, .ended, .branches, .checked, .seen, .times, .struck, .viewed, .found, .lint, .bench, .lost,
-      .chain:
+      .chain, .decided:
       nil
     case .metric: 1
     }

@@ -241,7 +241,8 @@ public struct LessonPlay: Sendable {
       if judge?.excess(of: practice.design) == nil { try practice.carryOut(move, crew: crew, pace: pace) }
       take(judge?.verdict(on: practice.design, crew: crew, pace: pace))
     case .answer: throw LessonMistake(line: 1, "there is no question here")
-    case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .run, .branch, .undo, .redo,
+    case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .decide, .run, .branch, .undo,
+      .redo,
       .select, .show, .check, .why, .finding:
       try practice.carryOut(move, crew: crew, pace: pace)
     }

@@ -20,6 +20,8 @@ public enum Move: Equatable, Sendable {
   /// By a part of the line that offers it.
   case input(String)
   case choose(String)
+  /// An option of a `choose`, or of a wait `from: outside`.
+  case decide(String)
   /// A scenario, or the calm run.
   case run(String)
   case branch(String)
@@ -46,7 +48,7 @@ public enum View: String, CaseIterable, Sendable {
 /// The words of moves, for readers, help texts and what typed words could have meant.
 public enum MoveWord: String, CaseIterable, Sendable {
   case step, back, go, next, previous, until, fault, heal, quiet, input, choose, run, branch, undo, redo, select, show
-  case check, why, finding, design, apply, bench, answer
+  case check, why, finding, design, apply, bench, answer, decide
 
   /// What stands behind the word; in brackets where it may be left out.
   public var argument: String {
@@ -59,7 +61,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     case .input: "[TEXT]"
     case .choose, .answer: "TEXT"
     case .run: "SCENARIO|calm"
-    case .branch: "NAME"
+    case .branch, .decide: "NAME"
     case .select: "PLACE"
     case .show: "VIEW"
     case .finding: "CODE"
@@ -82,6 +84,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     case .quiet: "Heal all faults, and cancel the planned ones"
     case .input: "Send an external trigger, timer or signal"
     case .choose: "Run the matching enabled action next"
+    case .decide: "Pick the answer of the person or the model"
     case .run: "Run the design from its start"
     case .branch: "Show another run"
     case .undo: "Undo the last action"
@@ -135,6 +138,7 @@ extension Move {
     case .quiet: return .quiet
     case .input: return .input(rest)
     case .choose: return .choose(rest)
+    case .decide: return .decide(rest)
     case .run: return .run(rest)
     case .branch: return .branch(rest)
     case .undo: return .undo
@@ -193,6 +197,7 @@ extension Move {
     case .quiet: "quiet"
     case .input(let text): text.isEmpty ? "input" : "input \(text)"
     case .choose(let text): "choose \(text)"
+    case .decide(let name): "decide \(name)"
     case .run(let name): "run \(name)"
     case .branch(let name): "branch \(name)"
     case .undo: "undo"

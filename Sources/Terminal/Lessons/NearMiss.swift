@@ -63,6 +63,7 @@ extension Practice {
     case .seen where isTooMuch: return "this run still has a \(problem)"
     case .seen where count == 0: return "this run shows no \(problem), which the task is looking for"
     case .times: return "the count of `\(first)` is \(count) in this run, and the task needs \(wanted)"
+    case .decided: return "the count of the answer `\(first)` is \(count) in this run, and the task needs \(wanted)"
     case .lint where isTooMuch: return "the design still has the finding \(problem)"
     case .found where isTooMuch: return "the check still finds a \(problem)"
     case .lost: return "this run loses no acknowledged entry"

@@ -8,6 +8,7 @@ import Reporting
 import Results
 import SessionText
 import Stepping
+import Tracing
 
 /// What an expression comes to.
 enum Value: Equatable, Sendable {
@@ -117,6 +118,8 @@ extension Practice {
     case .chain: return .text((session.moment.logs.first?.picture.segments ?? []).map(\.name).joined(separator: " "))
     case .seen: return .count(session.anomalies.count { Self.fits($0.code, $0.subject, first, second) })
     case .times: return .count(session.applications(of: first))
+    case .decided:
+      return .count(session.history.decisions.count { $0.step < session.moment.step && $0.taken.name == first })
     case .struck: return .count(session.injectedFaults.count { fits($0, first, second) })
     case .selected: return .flag(selection != nil && selection == place(named: first))
     case .viewed: return .flag(View(rawValue: first).map { viewed.contains($0) } ?? false)

@@ -106,6 +106,7 @@ extension Practice {
     case .quiet: try intervene(.quiet)
     case .input(let text): try take(text, from: .inputs)
     case .choose(let text): try take(text, from: .next)
+    case .decide(let name): try decide(name)
     case .run(let name): try run(name)
     case .branch(let name): try showBranch(name)
     case .undo: session.undo()
@@ -196,6 +197,16 @@ extension Practice {
       throw LessonMistake(line: 1, known.isEmpty ? "nothing can be done here" : "no `\(text)` here; there is: \(known)")
     }
     try intervene(intervention)
+  }
+
+  private mutating func decide(_ name: String) throws(LessonMistake) {
+    let decisions = session.history.decisions(near: session.moment.step)
+    for decision in decisions {
+      if let option = decision.options.first(where: { $0.name == name }), session.take(option, at: decision) { return }
+    }
+    let known = decisions.flatMap(\.options).map(\.name).withoutRepeats.joined(separator: ", ")
+    throw LessonMistake(
+      line: 1, known.isEmpty ? "this run comes to no decision" : "this run has no answer `\(name)`; it has \(known)")
   }
 
   mutating func run(_ name: String) throws(LessonMistake) {

@@ -216,6 +216,7 @@ final class LabLoop {
     case .go(let step): session.go(to: step)
     case .rewindToBreak(let step): return rewindToBreak(at: step)
     case .intervene(let intervention): return intervene(intervention)
+    case .answer(let decision, let option): return answer(decision, with: option)
     case .plan(let text): return inject(written: text)
     case .keepLastFault: return keepLastFault()
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
@@ -335,6 +336,17 @@ final class LabLoop {
     }
   }
 
+  private func answer(_ decision: RunDecision, with option: RunDecision.Option) {
+    let activity = "continuing with \(option.name)"
+    begin(activity) { [session] work in
+      var copy = session
+      guard copy.take(option, at: decision, work.following(activity)) else {
+        return .event(.failed("this run no longer has that decision"))
+      }
+      return .session(copy, then: .answered(option.name))
+    }
+  }
+
   private func keepLastFault() {
     begin("running the fault alone") { [session] _ in
       var copy = session
@@ -404,7 +416,7 @@ final class LabLoop {
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
       .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell,
-      .toggleRule, .findFix, .rewindToBreak:
+      .toggleRule, .findFix, .rewindToBreak, .answer:
       preconditionFailure("this is done at once")
     }
   }

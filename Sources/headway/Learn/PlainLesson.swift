@@ -99,7 +99,7 @@ struct PlainLesson {
     .down: "select", .compare: "show compare", .focusGraph: "places", .focusInspector: "show inspector",
     .focusTime: "branch", .focusLog: "show log", .focusEvents: "show events", .focusLanes: "show lanes",
     .focusProperties: "show properties", .focusProgress: "show progress", .whatIf: "edit",
-    .boundaries: "show boundaries",
+    .boundaries: "show boundaries", .decide: "decide",
     .nextView: "show anatomy",
   ]
 
@@ -239,7 +239,8 @@ struct PlainLesson {
     case .select(let name):
       let facts = room.practice.selection.map { session.moment[$0].facts } ?? []
       say("\(name): " + facts.map { "\($0.label) \($0.value)" }.joined(separator: "; "))
-    case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .run, .branch, .undo, .redo,
+    case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .decide, .run, .branch, .undo,
+      .redo,
       .finding, .design, .apply, .answer:
       tellEvents(since: before)
     }

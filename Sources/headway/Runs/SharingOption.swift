@@ -19,8 +19,9 @@ extension RunPlan {
   /// This run plan with the options `--same` and `--start`.
   func sharing(_ fields: [String], startingAt entries: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     var plan = try sharing(fields, in: graph).starting(at: entries, in: graph)
-    // As in a check, requests of different entry points share a unique field.
-    if load == graph.usualLoad, entries.count > 1, !graph.workflow.unique.isEmpty {
+    // As in a check, requests of different entry points share a unique field, and the key of a signal.
+    let sharesMore = !graph.workflow.unique.isEmpty || !graph.signalKeys(connecting: plan.load.starts).isEmpty
+    if load == graph.usualLoad, entries.count > 1, sharesMore {
       plan.load = graph.usualLoad(sharingNamed: fields.isEmpty ? nil : fields, starts: entries)
     }
     return plan

@@ -39,6 +39,9 @@ import Testing
           - {parallel: [[], []]}
           - {each: 3, do: []}
           - {signal: approval}
+          - {wait: consent, from: outside}
+          - {do: [{compute: total}], retry: 3}
+          - {fail: declined}
       counter: {kind: stream, trigger: news, transaction_timeout: 1m, do: [{write: sum}]}
       clerk: {trigger: every 1m, do: [{write: job, to: one}, {write: seats, add: 1}, {scan: job, do: []}]}
       teller: {trigger: every 1m, work: transactional, do: [{read: job}, {write: job, to: other}]}

@@ -82,9 +82,7 @@ import Testing
     throws
   {
     let graph = try #require(decode("{wait: 90m}", as: "{signal: \(name)}, {wait: \(name)}").graph)
-    let awaited = graph.steps.compactMap { step -> String? in
-      if case .wait(let wait) = step.verb, case .signal(let signal) = wait.subject { graph[signal] } else { nil }
-    }
+    let awaited = graph.steps.flatMap(\.verb.awaitedSignals).map { graph[$0] }
     #expect(awaited == [name])
   }
 

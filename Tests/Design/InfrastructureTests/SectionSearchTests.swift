@@ -75,6 +75,20 @@ struct SectionSearchTests {
     #expect(try compare(shop.load(expecting: "once: [], eventually: [charged]")).contains("LOST AQ"))
   }
 
+  @Test func `a section keeps a forbidden effect`() throws {
+    var shop = Shop()
+    shop.add("A", node: "do: [{call: bank, on_error: [{effect: alarm, key: id}]}]")
+    #expect(try compare(shop.load(expecting: "once: [], never: [alarm]")).contains("STATE alarm"))
+  }
+
+  @Test func `a large template is judged by its implications`() throws {
+    var shop = Shop()
+    shop.add("A", node: "do: [{choose: {pay: [{effect: refund, key: id}], swap: [{effect: parcel, key: id}]}}]")
+    let loaded = try shop.load(expecting: "once: [], exclusive: [], implies: [{if: refund, not: parcel}]")
+    let violations = Lab.check(loaded, CheckOptions(rules: RuleOptions())).search?.violations ?? []
+    #expect(violations.map(\.code.rawValue).contains("STATE"))
+  }
+
   @Test func `a group joins functions that exchange no message`() throws {
     var shop = Shop()
     shop.add("A", node: "ack: before, do: [{effect: held, key: id}]")

@@ -29,6 +29,10 @@ import Testing
     ("{each: 2, do: [{choose: {x: [A, {fail: no}], y: []}}]}, B", true),
     ("{each: 2, join: any, do: [{choose: {x: [A, {fail: no}], y: []}}]}, B", false),
     ("{call: pay, on_error: [A, {fail: no}], undo: B}", false),
+    ("{call: pay, is: {ok: [A]}, on_error: [B]}", true),
+    ("{wait: {go: [A]}, from: outside, timeout: 1h, else: [B]}", true),
+    ("{do: [{choose: {x: [A, {fail: no}], y: []}}]}, B", true),
+    ("{do: [{choose: {x: [A, {fail: no}], y: []}}], on_error: ignore}, B", false),
   ])
   func `steps exclude each other only if no attempt runs both`(steps: String, excludes: Bool) throws {
     let (index, a, b) = try handler(steps)
@@ -42,10 +46,20 @@ import Testing
     ("{choose: {x: [A], y: []}}, B", false, true),
     ("{choose: {x: [A, B], y: []}, loop: 2}", true, false),
     ("{parallel: [[A], [B]]}", false, false),
+    ("{do: [A], within: 1s}, B", true, true),
+    ("{do: [A], on_error: ignore}, B", false, true),
+    ("{do: [A], on_error: [B]}", false, true),
+    ("{do: [A, B], retry: 1}", true, false),
   ])
   func `a step can come first without being certain`(steps: String, precedes: Bool, neverFollows: Bool) throws {
     let (index, a, b) = try handler(steps)
     #expect(index.precedes(a, b) == precedes && index.neverFollows(a, b) == neverFollows)
+  }
+
+  @Test(arguments: [("work: durable, ", true), ("engine: temporal, ", false)])
+  func `an attempt that a server times can outlast its activity`(node: String, neverFollows: Bool) throws {
+    let (index, a, b) = try handler("{do: [A], retry: 1}, B", node: node)
+    #expect(index.neverFollows(a, b) == neverFollows)
   }
 
   @Test func `alternatives for different events are different effects`() throws {

@@ -32,7 +32,8 @@ struct TraceClaim {
       graph.nodes.contains { $0.name == subject }
     case .parkedAgain: (graph.channels.map(\.name) + graph.nodes.map(\.name)).contains(subject)
     case .rowStuck, .rowCycles, .outOfRange: graph.rows.contains { graph[$0.name] == account.row }
-    case .consequenceMissing, .contradiction: !graph.expectations.implies.isEmpty
+    case .forbiddenEffect: graph.expectations.forbidden.contains { graph[$0] == subject }
+    case .consequenceMissing, .preconditionMissing, .contradiction: !graph.expectations.implies.isEmpty
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
     }
   }
@@ -87,7 +88,8 @@ struct TraceClaim {
     case .endless, .overloaded: !trace.isEmpty
     case .unconfirmed: !applications.contains { $0.root == root }
     case .rowStuck, .rowCycles, .outOfRange: account.state.map(wasReached) == true
-    case .consequenceMissing, .contradiction:
+    case .forbiddenEffect: !applications.isEmpty
+    case .consequenceMissing, .preconditionMissing, .contradiction:
       account.history?.last(where: { !$0.hasPrefix("(") }).map(wasReached) != false
     }
   }

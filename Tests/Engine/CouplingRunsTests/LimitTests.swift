@@ -58,7 +58,27 @@ import Tracing
   }
 
   @Test func `an outage in the middle of a request has a limit of its own`() throws {
-    let limits = try limits(try #require(TextFile.read(Repository.path("Graphs/loan-application/durable-wait.yaml"))))
+    let limits = try limits(
+      """
+      horizon: 7d
+      nodes:
+        customer: {kind: client, do: [{call: loan.apply, key: loan_id, timeout: 2s, retry: 3}]}
+        loan:
+          work: durable
+          handlers:
+            apply:
+              - {write: credit_held, key: loan_id, undo: {write: credit_released, key: loan_id}}
+              - reply: accepted
+              - {call: officer, key: loan_id}
+              - {wait: approval, timeout: 3d, else: [{fail: expired}]}
+              - {effect: money_paid, key: loan_id}
+            approve: [{signal: approval, key: loan_id}]
+        officer:
+          work: durable
+          do: [{reply: received}, {compute: read_it, takes: 26h}, {call: loan.approve, key: loan_id}]
+      workflow: {start: customer, core: [loan, officer], must_complete: true}
+      expect: {once: [money_paid], all_or_none: [[credit_held, money_paid]], rides_out: 5m}
+      """)
     #expect(limits.measured.map(\.request.result) == [.refused, .done])
     #expect(limits.midRequest.map { "\($0.place) \($0.request.result)" } == ["loan undone", "officer undone"])
   }

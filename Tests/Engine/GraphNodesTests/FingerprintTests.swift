@@ -114,6 +114,12 @@ import Testing
       ("undos", Self.unit { $0.compensation.undos = [Undo(step: StepID(1))] }),
       ("isRunning", Self.unit { $0.compensation.isRunning = true }),
       ("cause", Self.unit { $0.compensation.cause = .terminal }),
+      ("isStored", Self.unit { $0.trigger.markAsStored() }), ("answer", Self.unit { $0.answer = NameID(1) }),
+      ("response", Self.unit { $0.response = 0 }),
+      (
+        "strand, block",
+        Self.unit { $0.strand = Unit.Strand(parent: 1, top: 1, path: [1], isDetached: false, block: StepID(1)) }
+      ),
       ("hasReplied", Self.unit { $0.hasReplied = true }),
       ("replyTo", Self.unit { $0.trigger.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
       ("openWaits", Self.unit { $0.replay.openWaits = [[]] }),
@@ -144,6 +150,7 @@ import Testing
       ("rows", { $0.rows = [RowVersion(row: 1, version: 1)] }),
       ("messages", { $0.messages = [Self.message()] }), ("answersAtCommit", { $0.answersAtCommit = true }),
       ("isStopped", { $0.isStopped = true }), ("snapshot", { $0.snapshot = [row] }),
+      ("answer", { $0.answer = NameID(2) }),
       ("readRows", { ($0.snapshot, $0.readRows) = ([row], [1]) }),
     ] as [(String, (inout Unit.Buffer) -> Void)] {
       var buffer = Unit.Buffer(step: nil)
@@ -202,7 +209,7 @@ import Testing
         "signals, read",
         changed {
           _ = $0.signals.insert(Self.signal())
-          _ = $0.signals.take(NameID(1), for: Lineage(root: 1), in: deployment)
+          _ = $0.signals.take([NameID(1)], for: Lineage(root: 1), in: deployment)
         }
       ),
       ("signals, on their way", changed { $0.signals.record(Self.signal(), for: .unit(1)) }),
@@ -223,6 +230,15 @@ import Testing
       ("epoch, effects", changed { $0.job.epoch.effects = [Self.effect] }),
       ("stragglers", changed { $0.stragglers = [Self.unit()] }), ("isOwnerAway", changed { $0.isOwnerAway = true }),
       ("invokedRuns", changed { $0.history.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
+      ("server", changed { $0.server.worker = .stopped }),
+      ("server, starts", changed { $0.server.starts = [Self.unit().trigger] }),
+      ("server, stored", changed { $0.server.starts = [Self.unit { $0.trigger.markAsStored() }.trigger] }),
+      ("server, signals", changed { $0.server.signals = [Self.signal()] }),
+      ("server, promised", changed { $0.server.promisedRuns.insert(1) }),
+      ("server, orphans", changed { $0.server.orphans = [Self.unit()] }),
+      ("server, alarms", changed { $0.server.heldAlarms = [.log] }),
+      ("server, inputs", changed { $0.server.delayedInputs = [1] }),
+      ("server, order", changed { $0.server.order.append(1) }),
       ("closedChannels", changed { $0.closedChannels = [ChannelID(0)] }),
       ("peersWithLine", changed { $0.peersWithLine = 2 }),
       ("bucket", changed { _ = $0.bucket.take(at: Rate(perHour: 1)) }),
@@ -262,7 +278,7 @@ import Testing
       ("lanes, offset", changed { $0.lanes[0].entries = [Self.entry(offset: 1)] }),
       ("lanes, next", changed { $0.lanes[0].nextOffset = 1 }),
       ("recent", changed { $0.recent.insert(1) }), ("absent", changed { $0.absent = [NodeID(2)] }),
-      ("errors", changed { $0.errors.set(RowVersion(row: 1, version: 1)) }),
+      ("texts", changed { $0.texts.set(RowVersion(row: 1, version: 1)) }),
       ("forwarding", changed { $0.forwarding = [Self.message()] }),
       ("forwardingRepeats", changed { ($0.forwarding, $0.forwardingRepeats) = ([Self.message()], 1) }),
       ("lanes, failed", changed { $0.lanes[0].entries = [Self.entry { $0.lease.end = .failed }] }),
@@ -383,6 +399,7 @@ import Testing
       ("by another", .acknowledged(message: 1, consumer: NodeID(2))),
       ("another", .acknowledged(message: 2, consumer: NodeID(1))),
       ("failed", .acknowledged(message: 1, consumer: NodeID(1), failure: .terminal)),
+      ("named", .acknowledged(message: 1, consumer: NodeID(1), text: NameID(1))),
       ("parked", .retired(message: 1, consumer: NodeID(1), as: .parked)),
       ("expired", .retired(message: 1, consumer: NodeID(1), as: .expired)),
       ("dropped", .retired(message: 1, consumer: NodeID(1), as: .dropped)), ("started", .runStarted(start)),

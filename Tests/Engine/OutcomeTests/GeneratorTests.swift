@@ -1,4 +1,5 @@
 import Glibc
+import GraphFile
 import LabEngine
 import LabTesting
 import ProgressGraph
@@ -15,12 +16,26 @@ import Testing
       var keys = SchemaKeys()
       // Parsing is slow, and few designs have one of the last keys.
       let names = unused.compactMap { $0.split(separator: " ").last }
-      for text in [RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed)] {
+      let texts = [
+        RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed),
+        RandomBlocks.text(seed: seed),
+      ]
+      for text in texts {
         if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }
       }
       for fault in faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
       unused.subtract(keys.found)
     }
     #expect(unused.sorted() == [])
+  }
+
+  @Test func `random designs have blocks and answers in every kind of step and node`() throws {
+    var written = BlockCoverage()
+    for seed in 0..<UInt64(5_000) {
+      let text = RandomBlocks.text(seed: seed)
+      written.add(try #require(GraphReader.decode(text, file: "design.yaml").graph, "\(text)"))
+      if seed.isMultiple(of: 100), written.missingPlaces.isEmpty { break }
+    }
+    #expect(written.missingPlaces == [])
   }
 }

@@ -30,7 +30,7 @@ import Testing
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       judged += 1
       if verdicts.hasRecovery { recovered += 1 }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts), of: run)
+      run.record(verdicts.disagreements + verdicts.resultDisagreements + Self.silentLosses(in: verdicts))
       for expectation in verdicts.expectations {
         let kind = expectation.name.prefix { $0 != " " }
         if expectation.holds { held.insert(kind) }
@@ -58,13 +58,35 @@ import Testing
     Law.check(Sweep.designs(5_000, small: Array(0..<150) + Self.hardItems), minimumPercent: 98) { seed in
       let run = try RandomRun(seed: seed, design: RandomItems.text(seed: seed))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
+      run.record(verdicts.disagreements + verdicts.resultDisagreements)
       results.formUnion(verdicts.requests.map(\.result))
       if verdicts.expectations.contains(where: \.isBroken) { broken += 1 } else { held += 1 }
       return .checked
     }
     #expect(results.isSuperset(of: [.done, .refused, .parked, .partial, .lost]))
     #expect(min(held, broken) * 5 >= held + broken, "\(held) held, \(broken) broken")
+  }
+
+  @Test func `both judges agree on blocks, answers and second starts`() {
+    let seeds = Sweep.designs(5_000, small: 200)
+    var used = BlockCoverage()
+    var held: Set<Substring> = []
+    var broken: Set<Substring> = []
+    Law.check(seeds, minimumPercent: 95) { seed in
+      let run = try RandomRun(blocks: seed)
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      run.record(verdicts.disagreements + verdicts.resultDisagreements)
+      used.add(verdicts.trace)
+      for expectation in verdicts.expectations {
+        let kind = expectation.name.prefix { $0 != " " }
+        if expectation.holds { held.insert(kind) }
+        if expectation.isBroken { broken.insert(kind) }
+      }
+      return .checked
+    }
+    #expect(held.intersection(broken).isSuperset(of: ["once", "eventually", "all_or_none", "implies", "never"]))
+    #expect(used.missingFeatures == [])
+    if seeds.count >= 5_000 { #expect(used.missingPlaces == []) }
   }
 
   @Test func `both judges agree on refusals that a caller catches`() {
@@ -74,7 +96,7 @@ import Testing
       guard design.contains("fail:") else { return .skipped("no node refuses") }
       let run = try RandomRun(seed: seed, design: design)
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
+      run.record(verdicts.disagreements + verdicts.resultDisagreements)
       if verdicts.anomalies.contains(where: { $0.account?.reason == .skipped }) { lost += 1 }
       return .checked
     }
@@ -86,7 +108,7 @@ import Testing
     Law.check(Sweep.designs(1_000, small: Array(0..<60) + Self.hardDeadLetters), minimumPercent: 90) { seed in
       let run = try RandomRun(seed: seed, design: RandomDeadLetters.text(seed: seed))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
-      Self.record(verdicts.disagreements + verdicts.resultDisagreements, of: run)
+      run.record(verdicts.disagreements + verdicts.resultDisagreements)
       results.formUnion(verdicts.requests.map(\.result))
       return .checked
     }
@@ -138,10 +160,6 @@ import Testing
       return .checked
     }
     #expect(silenced.isSuperset(of: [.lost, .stuck, .partial, .saga, .dup, .diverge, .parked]))
-  }
-
-  private static func record(_ problems: [String], of run: RandomRun) {
-    if !problems.isEmpty { Issue.record("seed \(run.seed)\n\(run.reproduction)\n\(problems.joined(separator: "\n"))") }
   }
 
   private static func isOnEffects(_ expectation: Properties.Expectation) -> Bool {

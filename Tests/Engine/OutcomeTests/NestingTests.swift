@@ -15,11 +15,11 @@ import Tracing
 /// Method: designs with nested blocks run, and what their steps did is compared with the model of their control flow.
 @Suite struct NestingTests {
   private static let designs = 3_000
-  private static let seeds = Sweep.seeds(designs, small: 150)
+  private static let seeds = Sweep.designs(designs, small: 150)
 
-  @Test func `an attempt keeps to what the model says of its steps`() {
-    Law.check(Self.seeds, minimumPercent: 50) { seed in
-      let run = try Run(RandomNesting(seed: seed, isRetried: false).text, seed: seed)
+  @Test(arguments: [false, true]) func `an attempt keeps to what the model says of its steps`(hasBlocks: Bool) {
+    Law.check(Self.seeds, minimumPercent: 50, label: hasBlocks ? "with blocks" : nil) { seed in
+      let run = try Run(RandomNesting(seed: seed, isRetried: false, hasBlocks: hasBlocks).text, seed: seed)
       let (index, note) = (run.index, Comment(rawValue: run.text))
       // A transaction announces only its commit.
       let steps = index.steps(of: index.graph.nodes[1].handlers[0]).filter { !index.graph[$0].verb.isGroup }
@@ -31,14 +31,14 @@ import Tracing
         #expect(before.filter { index.excludes($0, step) || index.neverFollows(step, $0) } == [], note)
         #expect(steps.filter { index.precedes($0, step) && !before.contains($0) } == [], note)
       }
-      #expect(run.duplicates == [], note)
+      if !run.hasStandIn { #expect(run.duplicates == [], note) }
       return .checked
     }
   }
 
-  @Test func `more mails than one attempt can send are a duplicate`() {
-    Law.check(Self.seeds, minimumPercent: 10) { seed in
-      let design = RandomNesting(seed: seed, isRetried: true)
+  @Test(arguments: [false, true]) func `more mails than one attempt can send are a duplicate`(hasBlocks: Bool) {
+    Law.check(Self.seeds, minimumPercent: 10, label: hasBlocks ? "with blocks" : nil) { seed in
+      let design = RandomNesting(seed: seed, isRetried: true, hasBlocks: hasBlocks)
       let run = try Run(design.text, seed: seed)
       guard run.effects.count(where: { $0 == "mail" }) > design.mostMails else { return .skipped("too few mails") }
       #expect(run.duplicates.contains("mail"), "\(run.text)")
@@ -46,9 +46,9 @@ import Tracing
     }
   }
 
-  @Test func `one key in all branches ends every duplicate`() {
-    Law.check(Self.seeds, minimumPercent: 10) { seed in
-      let design = RandomNesting(seed: seed, isRetried: true).text
+  @Test(arguments: [false, true]) func `one key in all branches ends every duplicate`(hasBlocks: Bool) {
+    Law.check(Self.seeds, minimumPercent: 10, label: hasBlocks ? "with blocks" : nil) { seed in
+      let design = RandomNesting(seed: seed, isRetried: true, hasBlocks: hasBlocks).text
       guard try Run(design, seed: seed).duplicates.contains("mail") else { return .skipped("no duplicate") }
       let keyed = try Run(design.replacing(/effect: mail[^}]*/, with: "effect: mail, key: id"), seed: seed)
       #expect(!keyed.duplicates.contains("mail"), "\(keyed.text)")
@@ -58,11 +58,11 @@ import Tracing
 
   @Test func `the random designs nest every kind of block in every other`() throws {
     var pairs: Set<[Block.Kind]> = []
-    for seed in 0..<Self.designs where pairs.count < 5 * 5 {
-      let graph = try Run.graph(RandomNesting(seed: UInt64(seed), isRetried: false).text)
+    for seed in 0..<Self.designs where pairs.count < 6 * 6 {
+      let graph = try Run.graph(RandomNesting(seed: UInt64(seed), isRetried: false, hasBlocks: true).text)
       pairs.formUnion(graph.stepIDs.map { graph.blocks(around: $0).prefix(2).map(\.kind) }.filter { $0.count == 2 })
     }
-    #expect(pairs.count == 5 * 5)
+    #expect(pairs.count == 6 * 6)
   }
 
   @Test(arguments: [
@@ -78,6 +78,7 @@ import Tracing
     ("{call: psp, key: order}", "{call: psp, key: payment}", ["psp"]),
     ("{parallel: [[{call: mailer}], [{compute: log}]]}", "{call: mailer}", ["mail"]),
     ("{read: r, row: id, found: [{effect: gift, key: a}]}, {effect: gift, key: c}", "{effect: gift, key: b}", ["gift"]),
+    ("{read: r, row: id, found: [{call: psp, key: a}]}, {call: psp, key: c}", "{call: psp, key: b}", ["psp"]),
     ("{each: 2, do: [{call: mailer}]}", "{call: mailer}", ["mail"]),
     ("{effect: voucher, key: a}", "{effect: voucher, key: a}, {effect: voucher, key: b}", []),
     ("{each: 2, do: [{call: post, key: a}]}", "{call: post, key: b}", ["letter"]),
@@ -148,6 +149,9 @@ private struct Run {
   private(set) var effects: [String] = []
   /// The subjects of the judge's DUP anomalies.
   let duplicates: [String]
+
+  /// True if an effect in a block and one in its `on_error` have both begun. Under one name, they are one effect.
+  var hasStandIn: Bool { begun.contains { step in begun.contains { index.standsIn(step, for: $0) } } }
 
   static func graph(_ text: String) throws -> Graph {
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")

@@ -47,6 +47,19 @@ struct OutcomeTable {
     /// By `WorkUnit.path`: a sender that decides again can send a second event.
     var arrivedEvents: Set<UInt64> = []
     var finishedEvents: Set<UInt64> = []
+    /// The blocks whose last execution ended with an error that they caught.
+    var caughtBlocks: Set<StepID> = []
+    /// The steps whose last error went on to a block around them, or that were interrupted by one.
+    var uncaught: Set<StepID> = []
+    /// True if `busy` has replaced or joined it, and it has not begun again.
+    var isDisplaced = false
+    /// The waits from outside at which the person last chose silence or a late answer.
+    var silences: Set<StepID> = []
+
+    mutating func decide(_ step: StepID, option: Int, path: UInt64) {
+      let first = choices[path, default: [:]].updateValue(option, forKey: step)
+      if first != nil, first != option { changedChoices.insert(step) }
+    }
 
     var hasUnfinishedEvent: Bool { hasArrived && !isFinished || arrivedEvents != finishedEvents }
   }
@@ -72,6 +85,7 @@ struct OutcomeTable {
   /// Those of other items too.
   private(set) var allEffects: [AppliedEffect] = []
   private(set) var allWrites: [RowEvent] = []
+  private(set) var moments = Moments()
   private(set) var staleWrites: [RowEvent] = []
   private(set) var retries: [Retries] = []
   /// The triggers of which a channel or the engine has stored something.
@@ -112,9 +126,11 @@ struct OutcomeTable {
     }
     if case .stored(let record) = event { storedRoots.insert(record.root) }
     readRetries(event, at: time)
+    moments.read(event, at: time, in: graph)
     guard isOwn else { return }
     readWork(event, from: machine)
     readSteps(event)
+    readControl(event)
     readRecords(event)
   }
 
@@ -161,8 +177,10 @@ struct OutcomeTable {
     case .began(let unit, let step), .replayed(let unit, let step):
       self[unit].begun.insert(step)
       self[unit].path.insert(step)
-      guard isRecovering, case .fail = graph[step].verb, design[step].role == .forward else { break }
-      if graph.nesting(of: step).contains(where: { if case .choose = graph[$0].verb { true } else { false } }) {
+      guard isRecovering, case .fail(_, isRetryable: false) = graph[step].verb, design[step].role == .forward else {
+        break
+      }
+      if graph.nesting(of: step).contains(where: { graph[$0].verb.isDecision || !graph[$0].verb.arms.isEmpty }) {
         self[unit].isRejected = true
       }
     case .ended(let unit, let step): self[unit].ended.insert(step)
@@ -170,9 +188,6 @@ struct OutcomeTable {
     case .outdated(let unit, let step): self[unit].results[step] = .outdated
     case .deduplicated(let unit, let step) where graph[step].verb.ownEffect != nil:
       self[unit].results[step] = .deduplicated
-    case .chose(let unit, let step, let option, _):
-      let first = self[unit].choices[unit.path, default: [:]].updateValue(option, forKey: step)
-      if first != nil, first != option { self[unit].changedChoices.insert(step) }
     case .called(let unit, let step, _, _) where self[unit].results[step] == nil: self[unit].results[step] = .called
     case .answered(let unit, let step, _): self[unit].results[step] = .answered
     case .callFailed(let unit, let step, _, let reason):
@@ -189,6 +204,33 @@ struct OutcomeTable {
       if effects.contains(where: { $0.unit.root == access.unit.root && $0.name == step.rowName }) {
         self[access.unit].ownClaims.insert(access.step)
       }
+    default: break
+    }
+  }
+
+  /// The `else` of a wait, and a reply without an arm, are the option after the last arm.
+  private mutating func readControl(_ event: WorkObservation) {
+    let graph = graph
+    switch event {
+    case .chose(let unit, let step, let option, _) where graph[step].verb.waitsForOutside:
+      self[unit].silences.remove(step)
+      if option >= graph[step].verb.awaitedSignals.count { self[unit].silences.insert(step) }
+    case .chose(let unit, let step, let option, _): self[unit].decide(step, option: option, path: unit.path)
+    case .control(let unit, let step, .branched(let position)):
+      self[unit].decide(step, option: position ?? graph[step].verb.arms.count, path: unit.path)
+    case .timedOut(let unit, let step) where !graph[step].verb.arms.isEmpty:
+      self[unit].decide(step, option: graph[step].verb.arms.count, path: unit.path)
+    case .began(let unit, let step):
+      self[unit].caughtBlocks = self[unit].caughtBlocks.filter { !graph.nesting(of: $0).contains(step) }
+      self[unit].uncaught.remove(step)
+    case .ended(let unit, let step): self[unit].uncaught.remove(step)
+    case .control(let unit, let step, .caught): self[unit].caughtBlocks.insert(step)
+    case .control(let unit, _, .blockFailed(let step, _)), .control(let unit, let step, .interrupted):
+      self[unit].uncaught.insert(step)
+    case .secondStart(let unit, _) where graph[unit.node].busy == .join, .failed(let unit, _, .replaced):
+      self[unit].isDisplaced = true
+    case .arrived(let unit, _) where graph[unit.node].work != .durable, .accepted(let unit):
+      self[unit].isDisplaced = false
     default: break
     }
   }
@@ -246,7 +288,9 @@ struct OutcomeTable {
       let steps = design.consumers(of: record.channel).flatMap { self[Key(root: record.root, handler: $0)].begun }
       if steps.contains(where: { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }) { break }
       update(~record.message, root: record.root) { $0.patience = max($0.last - ($0.first ?? $0.last), .seconds(1)) }
-    case .timedOut(let unit, _): update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
+    case .timedOut(let unit, let step) where self[unit].silences.contains(step): break
+    case .timedOut(let unit, _), .control(let unit, _, .deadlinePassed):
+      update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
     default: break
     }
   }

@@ -22,7 +22,10 @@ struct RandomRun {
   /// - Parameters:
   ///   - given: replaces the random workflow.
   ///   - tolerance: more entries of `tolerate`. They change neither the faults nor the trace.
-  init(seed: UInt64, design given: String? = nil, tolerating tolerance: String? = nil) throws {
+  ///   - stated: replaces the random faults.
+  init(seed: UInt64, design given: String? = nil, tolerating tolerance: String? = nil, faults stated: [String]? = nil)
+    throws
+  {
     var generator = Self.generator(seed: seed)
     let (design, log) = given.map { ($0, nil) } ?? Self.design(seed: seed, using: &generator)
     let text = design.replacing("tolerate: [", with: "tolerate: [" + (tolerance.map { "\($0), " } ?? ""))
@@ -41,12 +44,21 @@ struct RandomRun {
       faults[0].shortensBackoffs = true
       faults[0].text = FaultText(graph: deployment.graph).text(of: faults[0])
     }
+    if let stated { faults = try stated.map { try GraphReader.decodeFault($0, in: graph).get() } }
     self.seed = seed
     self.text = text
     self.loaded = loaded
     self.graph = graph
     logs = log == nil ? .ideal : .replicated
     plan = try #require(Lab.plan(graph, scenario: "random", faults: faults))
+  }
+
+  /// A design with blocks. Arbitrary faults seldom hit a nested step, so every third run has a crash in mid-work.
+  init(blocks seed: UInt64) throws {
+    var generator = SeededGenerator(seed: seed).fork(label: "crash")
+    let instant = 10 + generator.next(below: 20 << generator.next(below: 7))
+    let crash = "{crash: flow, at: \(instant)ms, restart: \(generator.next(below: 2) == 0 ? "50ms" : "3s")}"
+    try self.init(seed: seed, design: RandomBlocks.text(seed: seed), faults: seed.isMultiple(of: 3) ? [crash] : nil)
   }
 
   /// The design alone, which is much quicker to make.
@@ -68,6 +80,11 @@ struct RandomRun {
       $0.states < 5_000 ? .goOn : .stop
     }
     return report.scenarios[0].isComplete ? report : nil
+  }
+
+  /// Fails the test if there are problems.
+  func record(_ problems: [String]) {
+    if !problems.isEmpty { Issue.record("seed \(seed)\n\(reproduction)\n\(problems.joined(separator: "\n"))") }
   }
 
   /// The design, and the command that repeats the run.

@@ -58,15 +58,8 @@ extension ReferenceJudge {
       return gap(isShared(step) ? .superseded : .lost)
     }
     guard work.isFinished else { return unfinished(key) }
-    // A poisoned call fails before it is made.
-    let isPoisoned = faults.contains { $0.kind == .poison(step) } && work.begun.contains(step)
-    if case .call(let call) = graph[step].verb, call.onError != .fail,
-      work.results[step] == .callFailed || isPoisoned && work.results[step] == nil
-    {
-      let hasFallback = work.begun.contains { graph[$0].parent == step && !graph[$0].verb.isStop }
-      if isOutside(key) { return gap(.told) }
-      guard table[Key(root: key.root, handler: call.handler)].ownClaims.isEmpty else { return gap(.lost) }
-      return gap(hasFallback ? .handled : .ignored)
+    if let catcher = hasCaughtError(ofCall: step, in: work) ? step : catcher(cuttingOff: step, in: key) {
+      return gap(state(afterErrorCaughtBy: catcher, in: key))
     }
     let isOptional = !design[step].isCertain || design[step].isSkippable || design[step].event != nil
     let isBypassed = isOptional && !work.finishedPath.contains(step)
@@ -81,10 +74,11 @@ extension ReferenceJudge {
 
   /// True if the work's last decision was for another branch than that of the step.
   func isDeclined(_ step: StepID, by work: OutcomeTable.Work) -> Bool {
-    graph.nesting(of: step).contains { inner in
-      work.choices.values.contains { taken in
-        graph[inner].parent.flatMap { taken[$0] }.map { $0 != design[inner].branch } == true
-      }
+    graph.blocks(around: step).contains { block in
+      let owner = graph[block.owner].verb
+      guard block.kind == .alternative || block.kind == .fallback && owner.category == .wait else { return false }
+      let option = block.kind == .alternative ? block.position : owner.arms.count
+      return work.choices.values.contains { $0[block.owner].map { $0 != option } == true }
     }
   }
 
@@ -93,6 +87,7 @@ extension ReferenceJudge {
     let handler = graph[key.handler]
     func gap(_ state: Gap.State) -> Gap { Gap(state: state, holder: key) }
     if work.failure == .cancelled { return gap(.compensated) }
+    if let state = state(ofDisplaced: key) { return gap(state) }
     if work.isJournaled {
       if work.isPaused || work.isAborted { return gap(work.isPaused ? .parked : .gaveUp) }
       return gap(work.triggers.isSubset(of: table.lostByLogs) ? .lost : .stuck)

@@ -77,7 +77,7 @@ extension ReferenceJudge {
 
   /// Steps that handle a failure count once they have begun, whatever an expectation lists.
   private func isDue(_ step: StepID, _ root: UInt64) -> Bool {
-    !isInUndecidedTurn(step, root) && !awaitsDeadLetter(step, root)
+    !isForbidden(step) && !isInUndecidedTurn(step, root) && !awaitsDeadLetter(step, root)
       && lineage(step).allSatisfy {
         design[$0].role == .forward || table[Key(root: root, handler: graph[$0].handler)].begun.contains($0)
       }

@@ -28,6 +28,7 @@ extension ReferenceJudge {
     switch term {
     case .row(let row, let listed): states(of: row, roots).last.map(listed.contains) == true
     case .effect(let name): roots.contains { happened(name, $0) }
+    case .signal(let name): table.moments.all.joined().contains { $0.name == name && roots.contains($0.unit.root) }
     }
   }
 

@@ -181,8 +181,7 @@ struct ReferenceJudge {
 
   private func diverged(_ group: [NameID], _ root: UInt64) -> Violation? {
     let hasChanged = works(of: root).flatMap { table[$0].changedChoices }.contains { step in
-      guard case .choose(let choose) = graph[step].verb else { return false }
-      return choose.branches.map(\.name) == group.map { graph[$0] }
+      Set(graph.blocks(of: step).map(\.name)).isSuperset(of: group.map { graph[$0] })
     }
     guard hasChanged || !graph.expectations.impliesExclusive else { return nil }
     let effects = remaining(root).filter { tolerance([.diverge], $0.name, nil) == nil }
@@ -197,13 +196,13 @@ struct ReferenceJudge {
       excuse: rests.compactMap { tolerance([.diverge], nil, second.unit.handler, leadingTo: $0) }.first)
   }
 
-  /// The branches of `choose` that a step is in, or that called it.
+  /// The branches and arms that a step is in, or that called it.
   private func branches(of step: StepID) -> [String] {
     let callers = sequence(first: step) { design.callers(of: graph[$0].handler).first }
-    return callers.flatMap(graph.nesting).compactMap { inner in
-      guard let parent = graph[inner].parent, case .choose(let choose) = graph[parent].verb else { return nil }
-      return choose.branches.first { $0.steps.contains(inner) }?.name
-    }
+    return callers.flatMap(graph.blocks(around:)).filter { block in
+      let owner = graph[block.owner]
+      return block.kind == .alternative ? owner.row == nil : owner.verb.awaitedSignals.count > 1
+    }.map(\.name)
   }
 
   // MARK: Facts
@@ -242,7 +241,7 @@ struct ReferenceJudge {
   func remaining(_ root: UInt64) -> [AppliedEffect] {
     table.effects.filter { effect in
       effect.unit.root == root && !isUndone(effect)
-        && lineage(effect.step).allSatisfy { design[$0].role != .compensating }
+        && lineage(effect.step).allSatisfy { !graph.isCompensation($0) }
     }
   }
 
@@ -260,7 +259,7 @@ struct ReferenceJudge {
       || undoneKeys.count >= Set(own.filter { $0.name == effect.name }.map(\.key)).count
   }
 
-  private func compensation(of name: NameID) -> NameID? {
+  func compensation(of name: NameID) -> NameID? {
     graph.expectations.compensatedBy.first { $0.effect == name }?.undoneBy
       ?? step(of: name).flatMap { graph[$0].undo }.flatMap { undo in
         // The effect of an undo that calls or sends is the last step of its receiver.
@@ -271,9 +270,13 @@ struct ReferenceJudge {
   /// Steps that handle a failure are owed once they have begun, or if the file lists them under `eventually`.
   func isOwed(_ step: StepID, _ root: UInt64) -> Bool {
     let listed = graph.expectations.impliesEventually ? [] : graph.expectations.eventually
-    if isInUndecidedTurn(step, root) || awaitsDeadLetter(step, root) { return false }
+    if isForbidden(step) || isInUndecidedTurn(step, root) || awaitsDeadLetter(step, root) { return false }
     return design[step].role == .forward || listed.contains { $0 == graph[step].verb.ownEffect }
       || table[Key(root: root, handler: graph[step].handler)].begun.contains(step)
+  }
+
+  func isForbidden(_ step: StepID) -> Bool {
+    graph.expectations.forbidden.contains { $0 == graph[step].verb.ownEffect }
   }
 
   /// True if a row that the triggers share decides whether the step runs.

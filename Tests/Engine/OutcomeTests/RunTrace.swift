@@ -1,6 +1,12 @@
+import ClusterModel
+import GraphNodes
 import MachineContract
 import Primitives
 import ProgressGraph
+import Results
+import Simulation
+
+@testable import LabEngine
 
 /// The observations and crashes of a run, from which the reference judge reads its tables.
 struct RunTrace {
@@ -48,7 +54,8 @@ struct RunTrace {
       .suspended(let unit, _), .replied(let unit, _), .attached(let unit), .recovery(.resumed(let unit, _)):
       return Array(unit.item.prefix(design.itemOwners(above: design.graph[unit.handler].steps[0]).count))
     case .began(let unit, _), .ended(let unit, _), .replayed(let unit, _), .chose(let unit, _, _, _),
-      .deduplicated(let unit, _),
+      .deduplicated(let unit, _), .control(let unit, _, _), .timedOut(let unit, _), .signalTaken(let unit, _, _),
+      .retrying(let unit, _, _),
       .outdated(let unit, _), .called(let unit, _, _, _), .answered(let unit, _, _), .callFailed(let unit, _, _, _):
       return unit.item
     case .effect(let effect): return effect.unit.item
@@ -58,6 +65,29 @@ struct RunTrace {
       return itemsOfRecords[record.message] ?? []
     default: return []
     }
+  }
+}
+
+extension RunTrace {
+  /// The trace until the first rest. Nil for a run that is too long.
+  init?(_ run: RandomRun) {
+    self.init(design: GraphIndex(run.deployment.graph))
+    var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
+    execution.recoveryMode = .never
+    while advance(&execution) {
+      if entries.count > 5_000 { return nil }
+    }
+  }
+
+  /// Records one action. Returns false if the run is at rest.
+  mutating func advance(_ execution: inout Execution) -> Bool {
+    guard execution.advance(pace: { .goOn }) != nil else { return false }
+    for event in execution.simulator.events {
+      if case .crashed(let machine, _, _) = event { entries.append(.crashed(machine)) }
+      guard case .observed(let machine, let observation) = event else { continue }
+      entries.append(.observed(observation, machine, execution.simulator.now))
+    }
+    return true
   }
 }
 

@@ -13,6 +13,8 @@ import Simulation
 struct Verdicts {
   typealias Violations = [String: [ReferenceJudge.Violation]]
 
+  /// Until the first rest.
+  let trace: RunTrace
   /// The reference at the first rest.
   let reference: ReferenceJudge
   /// The product's verdicts.
@@ -31,17 +33,12 @@ struct Verdicts {
     var execution = Execution(run.deployment, load: run.plan.load, faults: run.plan.faults, seed: run.seed)
     var trace = RunTrace(design: GraphIndex(run.deployment.graph))
     func finish() {
-      while execution.advance(pace: { .goOn }) != nil {
-        for event in execution.simulator.events {
-          if case .crashed(let machine, _, _) = event { trace.entries.append(.crashed(machine)) }
-          guard case .observed(let machine, let observation) = event else { continue }
-          trace.entries.append(.observed(observation, machine, execution.simulator.now))
-        }
-      }
+      while trace.advance(&execution) {}
       trace.lostByLogs = execution.facts.missing
     }
     execution.recoveryMode = .never
     finish()
+    self.trace = trace
     let injected = run.plan.faults.filter { !execution.unstruck.contains($0) }
     let judgement = execution.judgement
     var first = ReferenceJudge(tables: trace.tables, faults: injected, sharedFields: run.plan.load.same)
@@ -82,6 +79,7 @@ struct Verdicts {
       violations.merge(hasRows ? part.violationsOfRows() : part.violationsOfEffects(), uniquingKeysWith: +)
     }
     if hasRows { return violations }
+    violations.merge(judge.violationsOfMoments(), uniquingKeysWith: +)
     let anomalies = run.judge.presentVerdict(settled: true, facts: run.facts, waits: nil).anomalies
     let findings = anomalies.map { anomaly in
       let report = anomaly.report(in: judge.graph)

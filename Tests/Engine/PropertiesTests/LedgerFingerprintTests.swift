@@ -20,7 +20,7 @@ import Testing
         "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
-        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes",
+        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes", "control",
         "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare",
       ])
     #expect(

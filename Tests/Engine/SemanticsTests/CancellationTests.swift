@@ -99,9 +99,5 @@ import Testing
 }
 
 extension LabRun {
-  fileprivate var effects: [String] {
-    trace.compactMap { if [.did, .wrote].contains($0.verb), case .name(let name) = $0.subject { name } else { nil } }
-  }
-
   fileprivate var wasRefused: Bool { trace.contains { $0.verb == .failed && $0.detail == .failure(.cancelled) } }
 }

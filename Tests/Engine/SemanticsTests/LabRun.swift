@@ -28,5 +28,10 @@ struct LabRun {
     trace = run.trace
   }
 
+  /// The effects and writes, in order.
+  var effects: [String] {
+    trace.compactMap { if [.did, .wrote].contains($0.verb), case .name(let name) = $0.subject { name } else { nil } }
+  }
+
   var outcome: Expected { Expected(codes: codes, isFailure: isFailure) }
 }

@@ -78,6 +78,17 @@ import Testing
     #expect(text.contains(reason))
   }
 
+  @Test(arguments: 0..<3) func `the agent with an approval needs each of its three repairs`(omitted: Int) throws {
+    var repairs = [
+      ["kind: agent", "kind: agent\n    work: durable"], ["rejected: []", "rejected: [{stop: rejected}]"],
+      ["transfer, key: mail_id", "transfer, key: call_id"],
+    ]
+    repairs.remove(at: omitted)
+    guard case .failed? = try verdict("approved-once", repairs.flatMap(\.self)) else {
+      throw LessonMistake(line: 1, "it did not fail")
+    }
+  }
+
   @Test func `a forbidden word counts only as a whole word`() throws {
     let named = Self.keyed + ["{call: pay, retry: 2}", "{call: pay, retry: 2}\n      - {compute: cache}"]
     #expect(try verdict("charge-once", named) == .refused("this challenge is to be solved without `cache`"))

@@ -46,9 +46,8 @@ public struct BlastRadius: CouplingMetric {
     let callees = Arcs(vertices: graph.handlers.count, needed.map { ($0.caller.index, $0.callee.index) })
     let terminal = needed.filter { graph.givesUpDuringOutage(at: $0.step) && graph.fallsBackToFailure(at: $0.step) }
     return wiring.calls.filter { $0.isMandatory && !$0.isBeforeAnswer }.flatMap { call -> [(HandlerID, NodeID)] in
-      guard graph.retry(of: call.step, after: .refused) == .forever else { return [(call.callee, call.from)] }
-      guard case .call(let verb) = graph[call.step].verb,
-        verb.failsHandler(after: [.failed]) || graph.fallsBackToFailure(at: call.step)
+      guard case .retriedForever = graph.outcome(of: .refused, at: call.step) else { return [(call.callee, call.from)] }
+      guard graph.lacksFallback(at: call.step, for: [.failed]) || graph.fallsBackToFailure(at: call.step)
       else { return [] }
       lazy var below = Set(callees.reached(from: [call.callee.index]))
       return terminal.filter { below.contains($0.caller.index) }.map { ($0.callee, call.from) }

@@ -79,7 +79,7 @@ public struct SlowestAnswer: CouplingMetric {
 }
 
 /// Adds up the steps of handlers; those that they call have been measured before.
-private struct HandlerClock {
+struct HandlerClock {
   private let graph: Graph
   private(set) var work: [SimDuration?]
   private(set) var answer: [SimDuration?]
@@ -94,14 +94,48 @@ private struct HandlerClock {
     let latency = graph[graph[id].node].latency.typical
     let steps = graph[id].steps
     let total = sum(latency, time(of: steps))
-    let reply = steps.firstIndex { if case .reply = graph[$0].verb { true } else { false } }
     work[id.index] = total
-    answer[id.index] = reply.map { sum(latency, time(of: Array(steps[..<$0]))) } ?? total
+    answer[id.index] = steps.contains(where: replies) ? sum(latency, time(untilReplyIn: steps, then: .zero)) : total
+    if graph.serverReply(of: id) != nil { answer[id.index] = .zero }
+  }
+
+  /// True for a `reply`, and for a step that has one in a branch or a body. Loops and fan-outs count as a whole.
+  private func replies(_ step: StepID) -> Bool {
+    let verb = graph[step].verb
+    guard !verb.forks, verb.iterations == nil, !verb.isTransaction else { return false }
+    return verb.category == .reply || graph.inlineBlocks(of: step).contains { $0.steps.contains(where: replies) }
+  }
+
+  /// - Parameter last: the time from the end of the steps to the answer, for a path on which they give none.
+  private func time(untilReplyIn steps: [StepID], then last: SimDuration?) -> SimDuration? {
+    graph.inliningPlainBlocks(steps).reversed().reduce(last) { rest, step in
+      let verb = graph[step].verb
+      guard replies(step) else { return time(of: [step], then: rest) }
+      if verb.category == .reply { return .zero }
+      let blocks = graph.inlineBlocks(of: step)
+      let paths = blocks.filter { $0.kind != .body }.map {
+        time(untilReplyIn: $0.steps, then: graph.ends($0.steps) ? .zero : rest)
+      }
+      if case .block(let block) = verb {
+        let one = time(untilReplyIn: block.steps, then: .zero)
+        let alwaysReplies = graph.inliningPlainBlocks(block.steps).contains { graph[$0].verb.category == .reply }
+        if alwaysReplies, one == .zero { return .zero }
+        let canGoOn = !alwaysReplies || block.onError == .ignore
+        return sum(time(ofAttemptsAt: step, each: one), Self.slowest(paths + (canGoOn ? [rest] : [])))
+      }
+      let takesBranch = verb.isGroup || graph[step].readsRow || !verb.arms.isEmpty && verb.callee == nil
+      return sum(time(beforeBranchesOf: step), Self.slowest(paths + (takesBranch ? [] : [rest])))
+    }
+  }
+
+  private func time(beforeBranchesOf id: StepID) -> SimDuration? {
+    if case .call(let call) = graph[id].verb, call.isAwaited { return time(of: call, at: id) }
+    return if case .wait(let wait) = graph[id].verb { wait.limit } else { .zero }
   }
 
   /// A branch of a row that ends the handler takes the place of the steps behind it; any other is added to them.
-  private func time(of steps: [StepID]) -> SimDuration? {
-    steps.reversed().reduce(.zero) { rest, step in
+  func time(of steps: [StepID], then last: SimDuration? = .zero) -> SimDuration? {
+    graph.inliningPlainBlocks(steps).reversed().reduce(last) { rest, step in
       guard let access = graph[step].row else { return sum(time(of: step), rest) }
       let branches = access.branches.map { sum(time(of: $0), graph.ends($0) ? .zero : rest) }
       return Self.slowest(branches + [rest])
@@ -110,7 +144,11 @@ private struct HandlerClock {
 
   private func time(of id: StepID) -> SimDuration? {
     let verb = graph[id].verb
-    let nested = Self.slowest(graph.inlineBlocks(of: id).map { time(of: $0.steps) })
+    let nested = Self.slowest(graph.inlineBlocks(of: id).filter { $0.kind != .body }.map { time(of: $0.steps) })
+    if case .block(let block) = verb {
+      let one = min(time(of: block.steps) ?? .forever, graph.serverTimeout(of: id) ?? .forever)
+      return sum(time(ofAttemptsAt: id, each: one), nested)
+    }
     if case .compute(let takes) = verb { return takes.typical }
     if case .call(let call) = verb { return call.isAwaited ? sum(time(of: call, at: id), nested) : .zero }
     if case .wait(let wait) = verb { return sum(wait.limit, nested) }
@@ -119,9 +157,16 @@ private struct HandlerClock {
   }
 
   private func time(of call: Call, at step: StepID) -> SimDuration? {
-    guard let attempts = graph.ordinaryAttempts(of: step) else { return nil }
     let one = answer[call.handler.index].map { min(call.timeout, $0) } ?? call.timeout
-    return graph.duration(of: step, attempts: attempts, each: one)
+    return time(ofAttemptsAt: step, each: one)
+  }
+
+  /// All attempts at a call or a block, up to its `within`.
+  private func time(ofAttemptsAt step: StepID, each: SimDuration?) -> SimDuration? {
+    let all = graph.ordinaryAttempts(of: step).flatMap {
+      graph.duration(of: step, attempts: $0, each: each ?? .forever)
+    }
+    return min(all ?? .forever, graph[step].within ?? .forever).finite
   }
 
   static func slowest(_ times: [SimDuration?]) -> SimDuration? {

@@ -6,7 +6,7 @@ import ProgressGraph
 enum AwaitedBystander: Rule {
   static let guide = RuleGuide(
     code: "HW307", title: "indirect edge made synchronous", grade: .warning,
-    what: "A core node awaits a call to a node outside `workflow.core`, without `on_error: ignore`.",
+    what: "A core node awaits a call to a node outside `workflow.core`, and no `on_error` catches its errors.",
     why: """
       If the CRM is down, customers cannot buy, although the purchase does not need it. Each such call lowers the \
       workflow's availability and adds to its latency.
@@ -40,7 +40,8 @@ enum AwaitedBystander: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
-      guard case .call(let call) = graph[step].verb, call.isAwaited, call.failsHandler(after: [.refused, .timeout]),
+      guard case .call(let call) = graph[step].verb, call.isAwaited,
+        graph.lacksFallback(at: step, for: [.refused, .timeout]),
         design.index[step].role == .forward, design.index.isCore(graph[graph[step].handler].node),
         !design.index.isCore(call.target)
       else { return nil }
@@ -48,7 +49,8 @@ enum AwaitedBystander: Rule {
       let target = graph[call.target].name
       return Finding(
         target, "`\(target)` is not a core node, but `\(caller)` fails when it is down", at: .step(step),
-        names: [caller])
+        names: [caller]
+      ).exempt(if: graph.serverReply(of: call.handler) != nil)
     }
   }
 }

@@ -8,7 +8,8 @@ enum BlindRetry: Rule {
     what: """
       A call to an external node with `idempotency: false` can be repeated, by its `retry` or because its caller runs \
       again, without a status check. A status check is an earlier `read` named after the called node or its effect. It \
-      must run before every attempt, so it does not count if the call has `retry` or a journal replays the `read`.
+      must run before every attempt, so it does not count if the call has `retry` or a journal replays the `read`. \
+      A block with `retry` repeats the call too, and must contain the `read`.
       """,
     why: """
       After a timeout, the caller cannot know whether the request succeeded. Without an idempotency key the provider \
@@ -47,6 +48,8 @@ enum BlindRetry: Rule {
       let cause: Finding.Related
       if design.isRetried(step) {
         cause = .init(.step(step, key: "retry"), "retried after \(design.causeOfRetry(step)), outcome unknown")
+      } else if let repetition = design.repetitionByBlock(of: step), !isLookedUp(call, before: step, design) {
+        cause = design.explanation(of: repetition, of: handler)
       } else if let repetition = design.repetitions[handler.index], !design.isMarked(step),
         !isLookedUp(call, before: step, design)
       {
@@ -64,12 +67,14 @@ enum BlindRetry: Rule {
   private static func isLookedUp(_ call: Call, before step: StepID, _ design: Design) -> Bool {
     let graph = design.graph
     // A run that goes on from its journal is told once more what it read before the first attempt.
-    guard design.node(of: step).work != .durable else { return false }
+    let block = graph.blocks(repeating: step).first
+    guard design.node(of: step).work != .durable || block != nil else { return false }
     let subjects = [graph[call.target].name] + effects(of: call, design)
     return design.index.steps(of: graph[step].handler).prefix { $0 < step }.contains { earlier in
       // A row knows only what this node has written.
       guard case .read(let name, _, _) = graph[earlier].verb, graph[earlier].row == nil else { return false }
-      return subjects.contains(graph[name]) && design.canBothRun(earlier, step)
+      let isInEveryAttempt = block.map(graph.bodies(around: earlier).contains) ?? true
+      return isInEveryAttempt && subjects.contains(graph[name]) && design.canBothRun(earlier, step)
     }
   }
 

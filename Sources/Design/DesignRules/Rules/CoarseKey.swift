@@ -8,7 +8,8 @@ enum CoarseKey: Rule {
     what: """
       An `effect`, or a `write` without `version`, has a `key` that several triggers share: a field used in `ordered`, \
       `serial` or a scenario's `same`. A field by which `once` counts this effect, or whose row has `found` or \
-      `missing`, is exempt. So is the field of an item, and one in `unique` that no scenario shares.
+      `missing`, is exempt. So is the field of an item, and one in `unique` that no scenario shares. A `serial` \
+      counts only with `busy: wait`.
       """,
     why: """
       The receiver skips every key that it has seen. If the key is the customer's id, that customer's second order \
@@ -43,7 +44,8 @@ enum CoarseKey: Rule {
     let graph = design.graph
     var sharedBy: [NameID: String] = [:]
     for ordering in graph.expectations.ordered { sharedBy[ordering.field] = "`ordered` implies that triggers share it" }
-    for node in graph.nodes {
+    // The other policies take a second trigger with the value for a repeat, or for a cancellation.
+    for node in graph.nodes where node.busy == .wait {
       if let field = node.serial { sharedBy[field] = "`\(node.name)` serializes triggers that share it" }
     }
     for field in graph.workflow.unique + graph.itemFields.map(\.name) { sharedBy[field] = nil }

@@ -61,7 +61,7 @@ enum CopyOfACopy: Rule {
       let verb = design.graph[step].verb
       if case .read(_, let table?, _) = verb { found = found ?? (step, table) }
       if case .publish = verb { continue }
-      guard verb.category == .query || verb.isTransaction || verb.forks else { return nil }
+      guard verb.category == .query || verb.isTransaction || verb.forks || verb.isBlock else { return nil }
     }
     return found
   }

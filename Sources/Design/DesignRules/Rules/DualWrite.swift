@@ -81,7 +81,7 @@ enum DualWrite: Rule {
 
   /// True for the polling relay of an outbox: a durable timer repeats it until it has sent, and then marked, its row.
   private static func isRelay(_ handler: HandlerID, _ design: Design) -> Bool {
-    let steps = design.index.steps(of: handler)
+    let steps = design.index.steps(of: handler).filter { !design.graph[$0].isPlainBlock }
     return design.graph[handler].triggers.allSatisfy { if case .every = $0 { true } else { false } }
       && steps.drop { !design.graph[$0].isMessage }.drop { design.graph[$0].isMessage }.count == 1
       && !steps.dropLast().contains(where: design.isWrite)

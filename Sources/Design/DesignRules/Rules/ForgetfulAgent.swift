@@ -59,12 +59,21 @@ enum ForgetfulAgent: Rule {
   }
 
   private static func decision(_ step: StepID, _ choose: Choose, _ design: Design) -> Finding? {
-    let acts = design.graph.withRowBranches(choose.branches.flatMap(\.steps)).first { design.bearsWork($0) }
-    guard let acts else { return nil }
+    guard let acts = firstWork(in: choose.branches.flatMap(\.steps), design) else { return nil }
     let name = design.node(of: step).name
     return Finding(
       name, "`\(name)` does not store its decision: a second run can differ, and both take effect", at: .step(step),
       related: [.init(.step(acts), "already done when the second run picks another branch")])
+  }
+
+  private static func firstWork(in steps: [StepID], _ design: Design) -> StepID? {
+    let graph = design.graph
+    for step in graph.withRowBranches(steps) {
+      if design.bearsWork(step) { return step }
+      guard graph[step].verb.isBlock || !graph[step].verb.arms.isEmpty else { continue }
+      if let inner = firstWork(in: graph.inlineBlocks(of: step).flatMap(\.steps), design) { return inner }
+    }
+    return nil
   }
 
   private static func toolCall(_ step: StepID, _ call: Call, _ design: Design) -> Finding? {

@@ -43,7 +43,10 @@ enum IdempotentAndForgotten: Rule {
       else { return nil }
       for handler in node.handlers {
         let work = design.index.forwardSteps(of: handler).filter { design.bearsWork($0) }
-        guard work.count > 1 else { continue }
+        // The arms of one wait are alternatives, so each may be a single step.
+        let waits = work.map { step in graph.nesting(of: step).dropFirst().last { !graph[$0].verb.arms.isEmpty } }
+        let areAlternatives = !waits.contains(nil) && zip(work, work.dropFirst()).allSatisfy(design.index.excludes)
+        guard work.count > 1, !areAlternatives else { continue }
         return Finding(
           node.name, "`\(node.name)` is idempotent but never retried: a crash leaves its work half done",
           at: .node(id, key: "work"), related: [.init(.step(work[1]), "a crash can skip this step")])

@@ -11,7 +11,8 @@ enum ImpatientCaller: Rule {
       An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
       backoffs (M8). A retried call to a durable node is exempt if it joins the run that it started. A durable caller \
       is checked unless `late` accepts a late result, and with `attempts: server` so are its own steps. A `timeout` \
-      below a function's written `max_runtime` is a warning, because the function may finish sooner.
+      below a function's written `max_runtime` is a warning, because the function may finish sooner. So is a \
+      `within` that is shorter than the callee's time, unless an `on_error` catches it.
       """,
     onPlatform: .init(
       what: """
@@ -58,7 +59,12 @@ enum ImpatientCaller: Rule {
 
   private static func joinsItsRun(_ wired: WiredCall, _ design: Design) -> Bool {
     let target = design.graph[wired.to]
-    guard target.work == .durable, design.isRetried(wired.step, after: .timeout) else { return false }
+    let isRetried =
+      design.isRetried(wired.step, after: .timeout)
+      || design.graph.bodies(around: wired.step).contains { design.graph.retry(of: $0, after: .timeout) != .times(0) }
+    guard isRetried else { return false }
+    if target.busy == .join { return true }
+    guard target.work == .durable else { return false }
     let isByEngine =
       if case .call(let call) = design.graph[wired.step].verb { call.lateResult == .joins } else { false }
     switch target.startMemory {
@@ -68,7 +74,9 @@ enum ImpatientCaller: Rule {
     }
   }
 
-  static func findings(in design: Design) -> [Finding] { calls(in: design) + ownSteps(in: design) }
+  static func findings(in design: Design) -> [Finding] {
+    calls(in: design) + ownSteps(in: design) + deadlines(in: design)
+  }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] { slowRoutes(imported, isCeiling: false) }
 
@@ -122,11 +130,35 @@ enum ImpatientCaller: Rule {
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
       guard !graph[step].isCall, node.policy.late == .ignored, let timeout = graph.serverTimeout(of: step),
-        graph.workTime(ofAttemptAt: step).typical >= timeout
+        graph.workTime(ofAttemptAt: step).typical + computeTime(in: step, graph) >= timeout
       else { return nil }
       return Finding(
         node.name, "`\(node.name)` can time out before its own step `\(graph[step].label)` finishes",
         at: .step(step), fix: "give the node a `timeout` that is longer than its slowest step")
+    }
+  }
+
+  /// The time that every attempt at a block spends in its `compute` steps; zero for any other step.
+  private static func computeTime(in step: StepID, _ graph: Graph) -> SimDuration {
+    guard case .block(let block) = graph[step].verb else { return .zero }
+    return graph.inliningPlainBlocks(block.steps).reduce(.zero) { sum, inner in
+      if case .compute(let takes) = graph[inner].verb { sum + takes.typical } else { sum }
+    }
+  }
+
+  /// A deadline with a fallback, or one on work without a bound, is meant to pass at times.
+  private static func deadlines(in design: Design) -> [Finding] {
+    let graph = design.graph
+    return design.coupling.wiring.calls.compactMap { call in
+      guard call.isAwaited, let owner = graph.deadlineOwner(of: call.step),
+        let answer = design.coupling.slowest.answer[call.callee.index], answer > graph.shortestDeadline(of: call.step),
+        !graph.catchers(of: owner).contains(where: { graph.hasFallback(for: .timeout, at: $0) })
+      else { return nil }
+      let (caller, target) = (graph[call.from].name, graph[call.to].name)
+      return Finding(
+        caller, "the deadline of `\(caller)` can pass before `\(target)` responds", at: .step(owner, key: "within"),
+        names: [target], related: [.init(.node(call.to), "keeps working after the deadline")], grade: .warning,
+        fix: "make `within` longer than \(answer.words), or handle the timeout under `on_error`")
     }
   }
 

@@ -40,11 +40,13 @@ enum KeyPerAttempt: Rule {
       let node = design.node(of: handler)
       var computed: [String: StepID] = [:]
       return design.index.steps(of: handler).compactMap { step in
-        if case .compute = graph[step].verb, node.work != .durable || graph.isOutsideJournal(step) {
+        if case .compute = graph[step].verb,
+          node.work != .durable || graph.isOutsideJournal(step) || graph.activity(around: step) != nil
+        {
           computed[graph[step].label] = step
         }
         guard let key = graph[step].verb.key else { return nil }
-        let origin = computed[graph[key]]
+        let origin = computed[graph[key]].flatMap { isJournaled($0, before: step, design) ? nil : $0 }
         guard graph.isFresh(key) || origin != nil else { return renewedTurn(at: step, key: key, design) }
         return Finding(
           node.name, "`\(graph[key])` changes with every attempt, so the receiver cannot deduplicate a retry",
@@ -54,11 +56,19 @@ enum KeyPerAttempt: Rule {
     }
   }
 
+  /// True if a durable run has stored the result, because the activity that computes it has ended before `step`.
+  private static func isJournaled(_ compute: StepID, before step: StepID, _ design: Design) -> Bool {
+    let graph = design.graph
+    return design.node(of: step).work == .durable && !graph.isOutsideJournal(compute)
+      && !graph.blocks(repeating: compute).contains(where: graph.bodies(around: step).contains)
+  }
+
   /// Such a key still protects against the retry of a single call, so it is only a warning.
   private static func renewedTurn(at step: StepID, key: NameID, _ design: Design) -> Finding? {
     let graph = design.graph
     let loop = graph.loops(renewing: key).first {
       design.node(of: $0).work == .durable || design.repetitions[graph[$0].handler.index] != nil
+        || !graph.blocks(repeating: $0).isEmpty
     }
     guard let loop, [.effect, .call].contains(graph[step].verb.category),
       design.protection(of: step).isDisjoint(with: [.inbox, .rowGuard])

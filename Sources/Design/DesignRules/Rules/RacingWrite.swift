@@ -60,7 +60,7 @@ enum RacingWrite: Rule {
       }
       if verb.category == .effect { return verb.identity == race.field }
       // Two attempts can decide differently, and the key of a message only selects a partition.
-      return verb.isGroup ? verb.isTransaction || verb.forks : !verb.hasSideEffect
+      return verb.isGroup ? verb.isTransaction || verb.forks || verb.isBlock : !verb.hasSideEffect
     }
   }
 

@@ -9,7 +9,8 @@ enum RetryStorm: Rule {
   static let guide = RuleGuide(
     code: "HW304", title: "retry amplification", grade: .warning,
     what: """
-      Retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node (M9).
+      Retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node (M9). \
+      The `retry` of a block multiplies those of its calls.
       """,
     why: """
       Retries at each level multiply. The last service is already overloaded when it receives ten times its usual \
@@ -45,17 +46,16 @@ enum RetryStorm: Rule {
     let retries = design.coupling.retries
     // What never ends is the subject of HW305.
     guard let target = retries.target, retries.largest > most, retries.largest.isFinite else { return [] }
-    let calls = graph.stepIDs.filter { step in
-      guard design.isWaiting(step), design.isRetried(step), case .call(let call) = graph[step].verb else {
-        return false
-      }
-      return call.target == target
+    let waiting = graph.stepIDs.filter(design.isWaiting)
+    func retrying(_ call: StepID) -> [StepID] { (design.isRetried(call) ? [call] : []) + graph.blocks(repeating: call) }
+    let calls = waiting.filter { graph[$0].verb.callee.map { graph[$0].node } == target }.compactMap {
+      retrying($0).first
     }
-    let multipliers = graph.stepIDs.filter { design.isWaiting($0) && design.isRetried($0) && !calls.contains($0) }
+    let multipliers = eachOnce(waiting.flatMap(retrying)).filter { !calls.contains($0) }
     guard let last = calls.first ?? multipliers.last else { return [] }
     return [
       Finding(
-        graph[target].name, "one request can become \(Int(retries.largest)) at `\(graph[target].name)`",
+        graph[target].name, "one request can become \(decimal(retries.largest, places: 0)) at `\(graph[target].name)`",
         at: .step(last, key: "retry"),
         related: multipliers.filter { $0 != last }.prefix(3).map {
           .init(.step($0, key: "retry"), "multiplied by these retries")

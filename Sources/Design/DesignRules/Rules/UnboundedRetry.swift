@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -7,7 +8,8 @@ enum UnboundedRetry: Rule {
     code: "HW305", title: "unbounded retry on a synchronous path", grade: .error,
     what: """
       A node that is not durable awaits a call with `retry: forever`. A handler that only channels trigger is exempt: \
-      nobody waits for it, and its backlog stays in the channel.
+      nobody waits for it, and its backlog stays in the channel. The `retry` of a block around the call counts \
+      too, and a `within` is a limit.
       """,
     why: """
       While the callee is down, every request keeps its thread and its connection, and its own caller waits too. The \
@@ -40,15 +42,23 @@ enum UnboundedRetry: Rule {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
-      guard case .call(let call) = graph[step].verb, call.retry == .forever, call.isAwaited, !call.isReliable,
-        node.work != .durable
+      guard case .call(let call) = graph[step].verb, call.isAwaited, !call.isReliable,
+        node.work != .durable, let owner = endlessRetry(of: step, graph)
       else { return nil }
       let handler = graph[graph[step].handler]
       return Finding(
         node.name, "while `\(graph[call.target].name)` is down, `\(node.name)` blocks a thread for every request",
-        at: .step(step, key: "retry"), names: [graph[call.target].name]
+        at: .step(owner, key: "retry"), names: [graph[call.target].name]
       )
       .exempt(if: !handler.channels.isEmpty && handler.channels.count == handler.triggers.count)
     }
+  }
+
+  /// The call itself, or a block around it, if that retries the call's errors with no limit and no deadline.
+  private static func endlessRetry(of call: StepID, _ graph: Graph) -> StepID? {
+    for kind in ErrorKind.allCases {
+      if case .retriedForever(let owner) = graph.outcome(of: kind, at: call) { return owner }
+    }
+    return nil
   }
 }

@@ -11,7 +11,8 @@ enum UncompensatedSaga: Rule {
       later step can fail. A durable node that retries forever, or pauses, cannot fail. Nor can the consumer of a \
       channel with a `dlq` and a `redrive` owner, if nothing from there on can refuse, skip or drop the work, and the \
       message is sent from an outbox or by another such consumer. A warning is given where a \
-      durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect.
+      durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect. \
+      A `within` and `busy: replace` can end any run, and an error that `on_error` catches is no failure.
       """,
     why: """
       No transaction spans two services. When the third step fails, the first two have already happened: the card is \
@@ -78,8 +79,10 @@ enum UncompensatedSaga: Rule {
   }
 
   private static func isCompensated(_ step: StepID, _ compensated: Set<String>, _ design: Design) -> Bool {
-    design.names(of: step).contains { compensated.contains($0) } || design.graph[step].undo != nil
-      || design.index.callers(of: design.graph[step].handler).contains { design.graph[$0].undo != nil }
+    design.names(of: step).contains { compensated.contains($0) }
+      || ([step] + design.index.callers(of: design.graph[step].handler)).contains { owner in
+        ([owner] + design.graph.bodies(around: owner)).contains { design.graph[$0].undo != nil }
+      }
   }
 }
 
@@ -110,7 +113,8 @@ private struct SagaPaths {
       guard seen.insert(step).inserted else { continue }
       let handler = graph[step].handler
       let following = design.index.forwardSteps(of: handler).filter { other in
-        other > step && graph[other].parent != step && design.canBothRun(step, other)
+        let owner = graph.nesting(of: other).dropFirst().first { !graph[$0].isPlainBlock }
+        return other > step && owner != step && design.canBothRun(step, other)
       }
       let apart = following.filter { design.index[$0].transaction == nil || !isCommitted($0, with: step) }
       if !completes(handler), let failure = apart.first(where: canFail) { return failure }
@@ -133,12 +137,21 @@ private struct SagaPaths {
 
   private func canFail(_ step: StepID) -> Bool {
     let isDurable = design.node(of: step).work == .durable
-    if let access = graph[step].row, access.isGuarded, access.otherwise == nil { return true }
-    if case .fail = graph[step].verb { return true }
+    if let access = graph[step].row, access.isGuarded, access.otherwise == nil {
+      return graph.lacksFallback(at: step, for: [.failed])
+    }
+    if case .fail(_, let isRetryable) = graph[step].verb {
+      return isRetryable
+        ? graph.outcome(of: .failed, at: step) == .failsHandler : graph.block(catchingFail: step) == nil
+    }
+    if !graph[step].verb.awaitedSignals.isEmpty, let owner = graph.deadlineOwner(of: step) {
+      return graph.timeLimit(ofWait: step) == graph[owner].within && graph.lacksFallback(at: owner, for: [.timeout])
+    }
     // A process that dies before it leaves the group half done, unless its journal brings it back.
-    var canGiveUp: Bool { !isDurable || graph.canGiveUp(at: step) }
-    if case .call(let call) = graph[step].verb { return call.isAwaited && call.failsHandler() && canGiveUp }
+    var canGiveUp: Bool { !isDurable || graph.canGiveUp(at: step) || design.node(of: step).busy == .replace }
+    if case .call(let call) = graph[step].verb { return call.isAwaited && graph.lacksFallback(at: step) && canGiveUp }
     return graph[step].verb.isEffectOrMessage && members.contains(step) && canGiveUp
+      && (!isDurable || graph.lacksFallback(at: step))
   }
 
   /// Where the work goes on once this handler is through: behind the calls that wait for it, or behind the signals that
@@ -146,9 +159,10 @@ private struct SagaPaths {
   private func continuations(of step: StepID, in handler: HandlerID) -> [StepID] {
     let before = design.index.forwardSteps(of: handler).filter { $0 < step }
     for earlier in before.reversed() {
-      if case .wait(let wait) = graph[earlier].verb, case .signal(let name) = wait.subject {
-        return signals(name, to: graph[handler].node)
-      }
+      let verb = graph[earlier].verb
+      guard !verb.awaitedSignals.isEmpty, !verb.waitsForOutside else { continue }
+      let arm = verb.arms.first { $0.steps.contains(where: graph.nesting(of: step).contains) }
+      return (arm.map { [$0.name] } ?? verb.awaitedSignals).flatMap { signals($0, to: graph[handler].node) }
     }
     if before.contains(where: { graph[$0].isReply }) { return [] }
     // Whoever sent the record may not be through yet either.

@@ -57,7 +57,7 @@ enum UndoListInMemory: Rule {
     steps.contains { step in
       guard case .read(_, nil, _) = graph[step].verb else { return false }
       // A guard that only stops finishes nothing that a crash has left.
-      return graph[step].row.map { $0.found.contains { !graph[$0].verb.isStop } } ?? true
+      return graph[step].row.map { graph.inliningPlainBlocks($0.found).contains { !graph[$0].verb.isStop } } ?? true
     }
   }
 }

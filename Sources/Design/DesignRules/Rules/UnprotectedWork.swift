@@ -11,7 +11,8 @@ enum UnprotectedWork: Rule {
       `version`, `tx` inbox or `work`. This applies to consumers of queues and topics, to nodes called with `retry` or \
       by a durable node, to a `cron` trigger in several instances, and to everything they call. A `read` that skips \
       the step when it finds a row deduplicates too, if that row is written before or with the step and cannot race \
-      (HW212). A `write` that sets a row without reading it is exempt, unless `once` names it.
+      (HW212). A `write` that sets a row without reading it is exempt, unless `once` names it. A block with \
+      `retry` repeats its steps when a later one fails, also in a durable node.
       """,
     onPlatform: .init(
       what: """
@@ -57,7 +58,6 @@ enum UnprotectedWork: Rule {
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.handlerIDs.compactMap { handler in
-      guard let repetition = design.repetitions[handler.index] else { return nil }
       let node = design.node(of: handler)
       switch node.kind {
       // An overlay says what they do, and HW204 waits for its `expect`.
@@ -68,16 +68,20 @@ enum UnprotectedWork: Rule {
       case .service, .function, .agent: break
       }
       if isCompensation(handler, design) { return nil }
-      let steps = design.index.steps(of: handler)
+      let ofHandler = design.repetitions[handler.index]
+      let steps = design.index.steps(of: handler).filter { ofHandler != nil || design.repetitionByBlock(of: $0) != nil }
       let exposed = steps.filter { !design.isRecognised($0) && !design.index.isUnreachable($0) }
       // Earlier releases reported the effects behind `is`, so a design may have a waiver for them.
       let isExempt = exposed.isEmpty && steps.contains { design.graph[$0].row?.cases.isEmpty == false }
       let effects =
         isExempt ? steps.filter { design.graph[$0].verb.ownEffect != nil && design.guards[$0] != nil } : exposed
       guard let first = effects.first else { return nil }
+      let ofBlock = design.repetitionByBlock(of: first)
+      guard let repetition = ofBlock ?? ofHandler else { return nil }
+      let repeated = ofBlock == nil ? "`\(node.name)`" : "a block of `\(node.name)`"
       let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
       return Finding(
-        node.name, "\(listed(names)) can happen twice: `\(node.name)` can run again, and does not deduplicate",
+        node.name, "\(listed(names)) can happen twice: \(repeated) can run again, and does not deduplicate",
         at: .step(first), names: names,
         related: effects.dropFirst().prefix(3).map { .init(.step($0), "also this step") }
           + [design.explanation(of: repetition, of: handler)],

@@ -7,7 +7,8 @@ enum UnstoredWaiter: Rule {
     code: "HW407", title: "asynchronous reply without a stored waiter", grade: .error,
     what: """
       A node that is not durable waits for a signal or sends with `reply_to`, without first storing anything to match \
-      the reply to. Also reported: a `wait` for a signal with no `timeout`.
+      the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around it. A wait \
+      `from: outside` needs neither, because the design assumes that somebody answers.
       """,
     onPlatform: .init(
       what: """
@@ -67,7 +68,9 @@ enum UnstoredWaiter: Rule {
           )
         }
         guard timeout == .missing else { return nil }
-        return Finding(node.name, "`\(node.name)` waits forever if no reply comes", at: .step(step))
+        return Finding(
+          node.name, "`\(node.name)` waits forever if no reply comes", at: .step(step),
+          fix: "give the wait a `timeout`, with an `else` for what happens then")
       }
     }
   }
@@ -82,7 +85,8 @@ enum UnstoredWaiter: Rule {
   /// Nil for a step that waits for no answer.
   private static func question(_ step: StepID, _ graph: Graph) -> Timeout? {
     if case .send(let send) = graph[step].verb { return send.replyTo == nil ? nil : Timeout.none }
-    guard case .wait(let wait) = graph[step].verb, case .signal = wait.subject else { return nil }
-    return wait.timeout == nil ? .missing : .set
+    guard case .wait(let wait) = graph[step].verb, !wait.isTimer else { return nil }
+    if wait.isFromOutside { return Timeout.none }
+    return graph.timeLimit(ofWait: step) == nil ? .missing : .set
   }
 }

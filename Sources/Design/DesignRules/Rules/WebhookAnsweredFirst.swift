@@ -47,13 +47,20 @@ enum WebhookAnsweredFirst: Rule {
         !steps[..<reply].contains(where: { design.effectName(of: $0) != nil }),
         let late = steps[reply...].first(where: { design.bearsWork($0) })
       else { return nil }
+      // A branch that only answers, such as a rejection, leaves no work behind.
+      let hasWorkAfterReply = steps.filter { graph[$0].isReply }.contains { reply in
+        let path = steps.filter { design.canBothRun(reply, $0) }
+        return !path.contains { $0 < reply && design.effectName(of: $0) != nil }
+          && path.contains { $0 > reply && design.bearsWork($0) }
+      }
       return Finding(
         node.name, "`\(node.name)` replies before it has stored anything, so a crash loses the event",
         at: .step(steps[reply]), names: [design.node(of: sender).name],
         related: [
           .init(.step(late), "not done yet when the sender stops retrying"),
           .init(.step(sender), "the sender"),
-        ])
+        ]
+      ).exempt(if: !hasWorkAfterReply)
     }
   }
 }

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// Reads `rows`, the keys of steps that name their states, and `ends` and `implies`.
+/// Reads `rows`, the keys of steps that name their states, and `ends`.
 extension GraphAssembly {
   // MARK: Declarations
 
@@ -120,58 +120,10 @@ extension GraphAssembly {
 
   // MARK: Expectations
 
-  mutating func readRowExpectations(_ item: Item, _ known: Set<NameID>) {
+  mutating func readEndings(_ item: Item) {
     for pair in item["ends"]?.pairs ?? [] {
       guard let row = declaredRow(pair.key) else { continue }
       graph.expectations.ends.append(.init(row: row, states: states(pair.value, of: row)))
-    }
-    for entry in item["implies"]?.elements ?? [] where entry.pairs != nil {
-      let (then, not) = (entry.pair("then"), entry.pair("not"))
-      guard let second = then ?? not else {
-        let isMisspelt = entry.pairs?.contains { RowTables.implication.key($0.name) == nil } ?? false
-        if !isMisspelt { findings.error(.missingKey, at: entry, "an implication needs `then` or `not`") }
-        continue
-      }
-      if let then, let not {
-        findings.error(
-          .conflictingKeys, at: not.key, "an implication has `then` or `not`, not both", hint: "write two entries",
-          see: (then.key, "the other one"))
-      }
-      let (condition, consequence) = (entry["if"].flatMap { term($0, known) }, term(second.value, known))
-      guard let condition, let consequence else { continue }
-      if let one = condition.row, let other = consequence.row, graph.rows[one].field != graph.rows[other].field {
-        findings.error(
-          .conflictingKeys, at: second.value,
-          "the rows of an implication need the same `by`, and these have `\(shortened(graph[graph.rows[one].field]))` "
-            + "and `\(shortened(graph[graph.rows[other].field]))`")
-      }
-      let implication = Expectations.Implication(if: condition, then: consequence, isNegated: then == nil)
-      if !graph.expectations.implies.contains(implication) { graph.expectations.implies.append(implication) }
-    }
-  }
-
-  private mutating func term(_ item: Item, _ known: Set<NameID>) -> Expectations.Term? {
-    guard let pairs = item.pairs else { return name(item, known).map { .effect($0) } }
-    if pairs.count > 1 {
-      findings.error(.conflictingKeys, at: pairs[1].key, "a term names one row", hint: "terms cannot be combined")
-    }
-    guard let pair = pairs.first, let row = declaredRow(pair.key) else { return nil }
-    let states = states(pair.value, of: row)
-    return states.isEmpty ? nil : .row(row, states)
-  }
-
-  /// Effects that follow one row belong together, whichever triggers apply them.
-  mutating func judgeImplicationsByRow(_ design: GraphIndex) {
-    guard !graph.expectations.implies.isEmpty else { return }
-    let flow = RowFlow(design)
-    func field(of step: StepID) -> NameID? {
-      let guards = design.steps(of: graph[step].handler).filter { design.steps(guardedBy: $0).contains(step) }
-      return flow.rowField(of: step) ?? guards.first.flatMap { graph[$0].row?.field }
-    }
-    for (position, implication) in graph.expectations.implies.enumerated() {
-      let names = implication.terms.map(graph.name(in:))
-      let steps = graph.stepIDs.filter { graph[$0].effect.map(names.contains) == true }
-      graph.expectations.implies[position].rowField = steps.compactMap(field).first
     }
   }
 

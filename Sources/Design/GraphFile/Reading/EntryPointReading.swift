@@ -108,7 +108,7 @@ extension GraphAssembly {
   private func completesWait(_ handler: HandlerID, _ design: GraphIndex) -> Bool {
     guard let name = graph[handler].name.flatMap({ nameIDs[$0] }) else { return false }
     return graph[graph[handler].node].handlers.flatMap(design.steps(of:)).contains { step in
-      if case .wait(let wait) = graph[step].verb, case .signal(name) = wait.subject { true } else { false }
+      graph[step].verb.awaitedSignals.contains(name)
     }
   }
 

@@ -43,10 +43,11 @@ extension GraphAssembly {
     for group in item["exclusive"]?.elements ?? [] {
       graph.expectations.exclusive.append(names(group.elements, known, also: branches))
     }
-    readRowExpectations(item, known)
+    readEndings(item)
+    readImplications(item, known)
     readLoadExpectations(item)
     if let limits = item["rides_out"] { readRidesOut(limits) }
-    graph.expectations.never = (item["never"]?.elements ?? []).compactMap { $0.word(AnomalyCode.self) }
+    readNever(item, known)
     for element in item["tolerate"]?.elements ?? [] { readTolerance(element, known) }
   }
 
@@ -151,20 +152,19 @@ extension GraphAssembly {
         hint: "name its state under `ends` or `implies`: `{\(shortened(text)): STATE}`")
       return nil
     }
-    var candidates = graph.names.indices.filter { known.contains(NameID($0)) }.map { graph.names[$0] }
-    candidates += graph.channels.map(\.name)
+    var candidates = producedTexts(known)
     if alsoNodes { candidates += graph.nodes.map(\.name) }
     let what = alsoNodes ? "effect, event, channel or node" : "effect, event or channel"
     findings.unknown(.unknownName, at: item, what, named: text, among: candidates)
     return nil
   }
 
-  private func branchNames() -> Set<String> {
-    var names: Set<String> = []
-    for step in graph.steps {
-      if case .choose(let choose) = step.verb { for branch in choose.branches { names.insert(branch.name) } }
-    }
-    return names
+  func producedTexts(_ known: Set<NameID>) -> [String] {
+    graph.names.indices.filter { known.contains(NameID($0)) }.map { graph.names[$0] } + graph.channels.map(\.name)
+  }
+
+  func branchNames() -> Set<String> {
+    Set(graph.stepIDs.flatMap(graph.exclusiveBranches).map(\.name))
   }
 
   private func mentionedNames() -> Set<NameID> {
@@ -210,7 +210,7 @@ extension GraphAssembly {
     let main = Set(zip(effects, path.steps).compactMap { name, isMain in isMain ? name : nil })
       .union(forwardStepsInItems(design).compactMap { effects[$0.index] })
     graph.expectations.impliesOnce = true
-    let optional = Set(graph.expectations.atMostOnce)
+    let optional = Set(graph.expectations.atMostOnce + graph.expectations.forbidden)
     for name in effects.compactMap(\.self).withoutRepeats where !optional.contains(name) {
       if main.contains(name), !compensations.contains(name) {
         graph.expectations.once.append(name)
@@ -222,7 +222,7 @@ extension GraphAssembly {
 
   private mutating func completeEventually(_ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>) {
     let core = Set(graph.workflow.core)
-    var seen = compensations
+    var seen = compensations.union(graph.expectations.forbidden)
     graph.expectations.impliesEventually = true
     for (index, step) in graph.steps.enumerated() where path.steps[index] && core.contains(graph[step.handler].node) {
       let isOptional = design[StepID(index)].isSkippable || step.row?.otherwise != nil
@@ -231,12 +231,14 @@ extension GraphAssembly {
     }
   }
 
-  /// The branches of one `choose` exclude each other, by their names.
+  /// The branches of one `choose` exclude each other, by their names. So do the answers that have steps.
   private mutating func completeExclusive() {
-    for (index, step) in graph.steps.enumerated() {
-      guard case .choose(let choose) = step.verb, let item = sources.steps[index]["choose"] else { continue }
+    for step in graph.stepIDs {
+      let item = sources.steps[step.index]
+      let branches = graph.exclusiveBranches(of: step).filter { graph[step].verb.arms.isEmpty || !$0.steps.isEmpty }
+      guard !branches.isEmpty else { continue }
       graph.expectations.impliesExclusive = true
-      let group = choose.branches.map { intern($0.name, at: item) }
+      let group = branches.map { intern($0.name, at: item["choose"] ?? item) }
       if group.count > 1, !graph.expectations.exclusive.contains(group) { graph.expectations.exclusive.append(group) }
     }
   }
@@ -297,13 +299,13 @@ extension GraphAssembly {
       }
     }
     for (index, step) in graph.steps.enumerated() {
-      guard case .wait(let wait) = step.verb, case .signal(let name) = wait.subject,
-        !completed.contains(Awaited(node: graph[step.handler].node, name: graph[name])),
-        let item = sources.steps[index]["wait"]
-      else { continue }
-      findings.warning(
-        .unansweredWait, at: item, "nothing completes the wait for `\(shortened(graph[name]))`",
-        hint: "add a `signal`, or a `reply_to` on the request message")
+      guard !step.verb.waitsForOutside, let item = sources.steps[index]["wait"] else { continue }
+      for name in step.verb.awaitedSignals.map({ graph[$0] })
+      where !completed.contains(Awaited(node: graph[step.handler].node, name: name)) {
+        findings.warning(
+          .unansweredWait, at: item.pair(name)?.key ?? item, "nothing completes the wait for `\(shortened(name))`",
+          hint: "add a `signal`, a `reply_to` on the request message, or `from: outside` if a person answers")
+      }
     }
   }
 }

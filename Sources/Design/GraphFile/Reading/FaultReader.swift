@@ -192,7 +192,11 @@ struct FaultReader {
     _ outcome: StepIndex.Outcome, _ item: Item, _ text: String, own: NodeID?, _ findings: inout Findings
   ) -> StepID? {
     switch outcome {
-    case .found(let id): return id
+    case .found(let id):
+      guard graph[id].isPlainBlock else { return id }
+      findings.error(
+        .faultPoint, at: item, "the block `\(shortened(text))` only groups steps, so no fault can happen at it",
+        hint: "name a step in it")
     case .ambiguous(let names):
       findings.error(
         .ambiguousStep, at: item, "`\(shortened(text))` matches several steps",

@@ -34,8 +34,11 @@ struct GraphAssembly {
   var nodeSettings: [NodeID: Settings] = [:]
   /// The map form of each node's `trigger`, by the name of the channel.
   var readerItems: [NodeID: [String: Item]] = [:]
-  /// The text of every `fail` in the file.
+  /// The text of every terminal `fail` in the file, and of every one with `retry: true`.
   var failureTexts: Set<String> = []
+  var retryableTexts: Set<String> = []
+  /// True while the body of a block with `retry` is read. The graph cannot tell, as the block has no verb until then.
+  var isInActivity = false
   /// How many strands the steps in hand run in: the product of the `each` around them.
   var strands = 1
   /// Of the steps that could not be understood.
@@ -64,6 +67,7 @@ struct GraphAssembly {
     readAllSteps()
     readTriggers()
     readConsumers()
+    checkBusyPolicies()
     readChangeStreams()
     readWorkflow()
     readItemFields()

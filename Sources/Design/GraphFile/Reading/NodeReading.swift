@@ -63,7 +63,7 @@ extension GraphAssembly {
   private mutating func calledMethods() -> [String: [String]] {
     var methods: [String: [String]] = [:]
     var seen: Set<String> = []
-    for call in objects(of: "call") {
+    for call in writtenSteps(with: "call").compactMap({ $0["call"] }) {
       guard let text = call.validName, seen.insert(text).inserted else { continue }
       let (name, method) = callTarget(text)
       guard !name.isEmpty else { continue }
@@ -78,13 +78,13 @@ extension GraphAssembly {
     return methods
   }
 
-  /// The object of every step with this verb, before the steps are read.
-  func objects(of verb: String) -> [Item] {
-    var objects: [Item] = []
+  /// Every step with this verb, before the steps are read.
+  func writtenSteps(with verb: String) -> [Item] {
+    var found: [Item] = []
     func collect(in item: Item) {
       for element in item.elements ?? [] { collect(in: element) }
       for pair in item.pairs ?? [] {
-        if pair.name == verb, pair.value.text != nil { objects.append(pair.value) }
+        if pair.name == verb, pair.value.text != nil { found.append(item) }
         collect(in: pair.value)
       }
     }
@@ -92,7 +92,7 @@ extension GraphAssembly {
       if let steps = pair.value["do"] { collect(in: steps) }
       for handler in pair.value["handlers"]?.pairs ?? [] { collect(in: handler.value) }
     }
-    return objects
+    return found
   }
 
   /// `order.place` is the handler `place` of the node `order`.

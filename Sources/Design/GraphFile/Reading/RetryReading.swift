@@ -65,24 +65,22 @@ extension GraphAssembly {
     }
   }
 
-  mutating func readErrorPolicy(_ item: Item, into call: inout Call, at step: StepID) {
+  /// Reads the `on_error` of a call or a block.
+  mutating func errorHandling(_ item: Item?, of step: StepID) -> (policy: ErrorPolicy, catches: [Catch]) {
     let handler = graph[step].handler
-    if item.elements != nil {
-      call.onError = .steps(readSteps(item, handler, parent: step))
-    } else if let entries = item.pairs {
-      var steps: [StepID] = []
-      for entry in entries {
-        let (error, first) = (caughtError(entry), steps.count)
-        if call.catches.contains(where: { $0.error == error }) {
-          findings.error(.duplicateName, at: entry.key, "`\(shortened(entry.name))` appears twice in `on_error`")
-        }
-        steps += readSteps(entry.value, handler, parent: step)
-        call.catches.append(Catch(error, steps: first..<steps.count))
+    if item?.elements != nil { return (.steps(readSteps(item, handler, parent: step)), []) }
+    guard let entries = item?.pairs else { return (item?.text == "ignore" ? .ignore : .fail, []) }
+    var steps: [StepID] = []
+    var catches: [Catch] = []
+    for entry in entries {
+      let (error, first) = (caughtError(entry), steps.count)
+      if catches.contains(where: { $0.error == error }) {
+        findings.error(.duplicateName, at: entry.key, "`\(shortened(entry.name))` appears twice in `on_error`")
       }
-      call.onError = .steps(steps)
-    } else if item.text == "ignore" {
-      call.onError = .ignore
+      steps += readSteps(entry.value, handler, parent: step)
+      catches.append(Catch(error, steps: first..<steps.count))
     }
+    return (.steps(steps), catches)
   }
 
   /// The error that an `on_error` entry catches. `Timeout` means the error kind, unless a step has `fail: Timeout`.
@@ -91,14 +89,28 @@ extension GraphAssembly {
     let isRaised = failureTexts.contains(entry.name)
     let word = isRaised ? entry.name : Spelling.word(entry.name, among: kinds)
     if let kind = word.flatMap(ErrorKind.init(rawValue:)) { return .kind(kind) }
-    if !isRaised {
-      let candidates = findings.names.isExhausted ? [] : kinds + failureTexts.sorted()
-      let nearest = findings.names.nearest(to: entry.name, among: candidates)
-      findings.warning(
-        .unknownName, at: entry.key, "no step fails with `\(shortened(entry.name))`, so this entry catches nothing",
-        hint: nearest.map { "did you mean `\(shortened($0))`?" }
-          ?? "name `refused`, `failed`, `timeout`, or the text of a `fail`")
-    }
+    let isRefusal = entry.name == BusyPolicy.errorName && graph.nodes.contains { $0.busy == .refuse }
+    if !isRaised, !isRefusal { reportUnknownError(entry, kinds: kinds) }
     return .named(intern(entry.name, at: entry.key))
+  }
+
+  private mutating func reportUnknownError(_ entry: Pair, kinds: [String]) {
+    let name = shortened(entry.name)
+    if retryableTexts.contains(entry.name) {
+      return findings.error(
+        .unknownName, at: entry.key, "`fail: \(name)` has `retry: true`, so its error has no name",
+        hint: "write `failed` here, or remove that `retry`")
+    }
+    let candidates = findings.names.isExhausted ? [] : kinds + failureTexts.sorted()
+    let hint =
+      if entry.name == BusyPolicy.errorName {
+        "give the callee `serial: {by: FIELD, busy: refuse}`"
+      } else if let nearest = findings.names.nearest(to: entry.name, among: candidates) {
+        "did you mean `\(shortened(nearest))`?"
+      } else {
+        "name `refused`, `failed`, `timeout`, or the text of a `fail`"
+      }
+    findings.warning(
+      .unknownName, at: entry.key, "no step fails with `\(name)`, so this entry catches nothing", hint: hint)
   }
 }

@@ -187,6 +187,7 @@ extension GraphAssembly {
 
   mutating func readLock(_ item: Item?, into node: inout Node) {
     node.serial = lockField(item)
+    if node.serial != nil { node.busy = item?["busy"]?.word(BusyPolicy.self) ?? .wait }
     guard node.serial != nil, let lease = item?.pair("lease") else { return }
     node.lockLease = lease.value.limit
     if node.kind == .stream {

@@ -17,6 +17,13 @@ struct Settings {
     Settings(written: item.over(written), system: system, defaults: defaults)
   }
 
+  func without(_ keys: [String]) -> Settings {
+    func rest(of item: Item) -> Item {
+      Item(content: .map((item.pairs ?? []).filter { !keys.contains($0.name) }), place: item.place)
+    }
+    return Settings(written: rest(of: written), system: system, defaults: rest(of: defaults))
+  }
+
   /// The cap on a backoff. A product's default cap is raised so that it never shortens a wait set in the file.
   func maxBackoff(allowing wait: SimDuration) -> SimDuration? {
     written["max_backoff"]?.limit ?? defaults["max_backoff"]?.limit.map { max($0, wait) }

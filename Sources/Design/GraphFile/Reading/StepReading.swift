@@ -5,7 +5,10 @@ import ProgressGraph
 /// The steps of every handler, in the order of the file.
 extension GraphAssembly {
   mutating func readAllSteps() {
-    failureTexts = Set(objects(of: "fail").compactMap(\.text))
+    for step in writtenSteps(with: "fail") {
+      guard let text = step["fail"]?.text else { continue }
+      if step["retry"]?.flag == true { retryableTexts.insert(text) } else { failureTexts.insert(text) }
+    }
     for index in graph.handlers.indices {
       let pair = sources.handlers[index]
       // An implied handler stands where its node stands, and has no list.
@@ -15,6 +18,7 @@ extension GraphAssembly {
       numberLabels(from: first, besides: labels(around: HandlerID(index)))
     }
     readCancellations()
+    checkAnswers()
     for node in graph.nodeIDs { applyEngine(toStepsOf: node) }
   }
 
@@ -38,7 +42,7 @@ extension GraphAssembly {
   }
 
   private mutating func readStep(_ item: Item, _ handler: HandlerID, parent: StepID?) -> StepID? {
-    let verbs = (item.pairs ?? []).filter { StepTables.steps.table($0.name) != nil }
+    let verbs = StepTables.steps.verbs(among: item.pairs ?? [])
     guard verbs.count == 1, let verb = verbs.first, !verb.value.isEmpty, !verb.value.isFaulty,
       hasRoom(graph.steps.count, for: "steps", at: item)
     else {
@@ -49,7 +53,11 @@ extension GraphAssembly {
     graph.steps.append(
       Step(handler: handler, parent: parent, label: label(verb), verb: .checkpoint, when: intern(item["when"])))
     sources.steps.append(item)
-    if verb.name != "choose" { readRecording(of: id) }
+    if isInActivity {
+      readStepOfActivity(id, item, verb: verb)
+    } else if verb.name != "choose" {
+      readRecording(of: id)
+    }
     guard let meaning = meaning(verb, item, id, handler) else {
       unread.add(item)
       return id
@@ -58,12 +66,25 @@ extension GraphAssembly {
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
     if verb.name == "scan" { readScan(of: id, item) }
     if verb.name == "each" || verb.name == "choose" { graph.steps[id.index].itemField = optionalField(item["by"]) }
+    if verb.name == "do" || verb.name == "call" { readDeadline(of: id, item) }
     if verb.name == "tx" { readIsolation(of: id, item) }
     if meaning.isUnconfirmed, isWrittenInTransaction(id), let key = item.pair("await")?.key {
       findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")
     }
-    if let undo = item["undo"] { graph.steps[id.index].undo = readStep(undo, handler, parent: id) }
+    if let undo = item["undo"] { readUndo(undo, of: id) }
     return id
+  }
+
+  private mutating func readUndo(_ item: Item, of id: StepID) {
+    // A compensation runs after the blocks around its owner have ended.
+    let wasInActivity = exchange(&isInActivity, with: false)
+    defer { isInActivity = wasInActivity }
+    guard let undo = readStep(item, graph[id].handler, parent: id) else { return }
+    graph.steps[id.index].undo = undo
+    guard graph[undo].isPlainBlock, let body = item.pair("do") else { return }
+    findings.error(
+      .missingKey, at: body.key, "a block that is an `undo` needs `retry`",
+      hint: "add `retry: forever`, or `retry: 0` for one attempt")
   }
 
   /// A group does nothing by itself, so its `recorded` is the default of the steps in it.
@@ -72,7 +93,7 @@ extension GraphAssembly {
       requireDurable(graph[graph[id].handler].node, for: "recorded", at: pair.key)
       graph.steps[id.index].isRecorded = pair.value.flag ?? true
     } else if let parent = graph[id].parent, !graph[parent].isRecorded {
-      let isInGroup = ["tx", "parallel", "each"].contains { sources.steps[parent.index][$0] != nil }
+      let isInGroup = ["tx", "parallel", "do"].contains { sources.steps[parent.index][$0] != nil }
       graph.steps[id.index].isRecorded = !isInGroup
     }
   }
@@ -97,8 +118,9 @@ extension GraphAssembly {
     case "effect": return intern(value).map { .effect(effect: $0, key: idempotencyKey(of: item)) }
     case "tx":
       return .transaction(steps: readSteps(value, handler, parent: id), dedup: item["dedup"]?.flag ?? true)
+    case "do": return .block(block(value, item, id))
     case "checkpoint": return value.text == nil ? nil : .checkpoint
-    case "wait": return wait(value, item, id, handler)
+    case "wait": return wait(value, item, id).map { .wait($0) }
     case "choose": return choose(value, item, id, handler)
     case "parallel":
       let branches = (value.elements ?? []).map { readSteps($0, handler, parent: id) }
@@ -106,7 +128,7 @@ extension GraphAssembly {
     case "each": return each(value, item, id, handler)
     case "signal": return intern(value).map { .signal(name: $0, key: optionalField(item["key"])) }
     case "reply": return intern(value).map { .reply(value: $0) }
-    case "fail": return intern(value).map { .fail(reason: $0) }
+    case "fail": return intern(value).map { .fail(reason: $0, isRetryable: item["retry"]?.flag ?? false) }
     case "stop": return intern(value).map { .stop(reason: $0) }
     default: return nil
     }
@@ -145,7 +167,7 @@ extension GraphAssembly {
     }
     var call = Call(target: target, handler: callee)
     let caller = graph[handler].node
-    let keys = settings(of: caller).overridden(by: item)
+    let keys = inheritedSettings(from: caller).overridden(by: item)
     StepTables.call.table.read(keys, into: &call)
     call.policy = keys.retryPolicy(in: graph[caller])
     checkRetries(in: item, of: caller)
@@ -153,7 +175,8 @@ extension GraphAssembly {
     call.cache = item["cache"]?.cache
     // The callee is outside of an engine that would otherwise run both sides.
     if item["reliable"]?.flag == false, item["late"] == nil, call.policy.late == .joins { call.policy.late = .ignored }
-    if let policy = item["on_error"] { readErrorPolicy(policy, into: &call, at: id) }
+    call.answers = replies(of: id, item)
+    (call.onError, call.catches) = errorHandling(item["on_error"], of: id)
     return call
   }
 
@@ -200,26 +223,6 @@ extension GraphAssembly {
 
   private mutating func messageKey(_ item: Item, on channel: ChannelID) -> NameID? {
     item["key"] == nil ? graph[channel].key : optionalField(item["key"])
-  }
-
-  private mutating func wait(_ value: Item, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {
-    let subject: Wait.Subject
-    if let duration = value.duration {
-      subject = .duration(duration)
-    } else if let name = intern(value) {
-      subject = .signal(name)
-    } else {
-      return nil
-    }
-    var wait = Wait(
-      subject: subject, timeout: item["timeout"]?.duration, otherwise: readSteps(item["else"], handler, parent: id))
-    if case .signal = subject {
-      let keys = settings(of: graph[handler].node).overridden(by: item)
-      wait.early = keys["early"]?.word(Wait.EarlySignal.self) ?? .kept
-    } else if let early = item.pair("early") {
-      findings.error(.misplacedKey, at: early.key, "`early` is for waits for a signal, and this is a timer")
-    }
-    return .wait(wait)
   }
 
   private mutating func choose(_ value: Item, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {

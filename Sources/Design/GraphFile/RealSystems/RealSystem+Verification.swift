@@ -9,6 +9,7 @@ extension RealSystem {
     "celery_redis": "Redis 8.8.0 and Celery 5.7.0",
     "dbos": "PostgreSQL 18.6 and DBOS 3.9.0",
     "jetstream": "nats-server 2.9.10 and nats-py 2.17.0",
+    "langgraph": "SqliteSaver 3.2.0 and LangGraph 1.3.6",
     "rabbitmq": "RabbitMQ 4.2.5 and pika 1.5.2",
     "rabbitmq_classic": "RabbitMQ 4.2.5 and pika 1.5.2",
     "rabbitmq_stream": "RabbitMQ 4.2.5 and pika 1.5.2",

@@ -155,7 +155,7 @@ enum DeliveryTables {
         "timeout", limit, "How long an attempt of a call is waited for.", default: "`1s`", in: .stored(\Call.timeout),
         .computed { (node: Node) in node.attemptKeeper == .server ? node.stepTimeout : nil }),
       .init(
-        "retry", .mixed(scalar: attempts, list: nil, map: .table(retryByKind)),
+        "retry", retryLimit,
         "Extra attempts after a timeout, a refusal or a failed attempt, but never after `fail`.",
         default: "`0`; a durable node: `forever`", details: "A kind of error that a map leaves out gets none.",
         in: .derived(\RetryPolicy.byKind), .derived(\RetryPolicy.retry)),
@@ -178,6 +178,8 @@ enum DeliveryTables {
         details: "With `pause`, which is for durable nodes, the run waits for an operator (`PARKED`).",
         in: .derived(\RetryPolicy.exhausted.rawValue)),
     ] + LoadTables.calls
+
+  static let retryLimit = Shape.mixed(scalar: attempts, list: nil, map: .table(retryByKind))
 
   private static let hold = Shape.scalar([.word(["forever"]), .duration])
   private static let waits = Shape.oneOrMore([.duration])

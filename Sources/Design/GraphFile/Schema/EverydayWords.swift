@@ -36,7 +36,7 @@ struct EverydayWords: Sendable {
 
   /// - Parameter fits: whether the pair's value would be valid under another key.
   static func correction(of pair: Pair, among valid: [Table.Key], fits: (Table.Key) -> Bool) -> Correction? {
-    guard keyWords.contains(folded(pair.name)),
+    guard isKey(pair.name),
       let entry = entry(for: pair.name, in: keys, where: { name in valid.contains { $0.name == name } })
     else { return nil }
     let value = written(pair.value)
@@ -61,6 +61,10 @@ struct EverydayWords: Sendable {
     entry(for: word, in: keys.filter { $0.advice != nil }) { $0 == key }?.advice
       ?? "leave it out, or merge it into `\(key)`"
   }
+
+  static func isKey(_ word: String) -> Bool { keyWords.contains(folded(word)) }
+
+  static func isKey(_ word: String, for key: String) -> Bool { entry(for: word, in: keys) { $0 == key } != nil }
 
   /// True for a word that stands for `write`, but beside another verb names the database.
   static func isWriteOrDatabase(_ word: String) -> Bool {
@@ -172,6 +176,9 @@ struct EverydayWords: Sendable {
   private static let retryWords = [
     "attempts", "maxattempts", "maximumattempts", "backoff", "initialinterval", "jitter",
   ]
+  static let loopAdvice = "write `{each: 2, do: [STEPS]}`, or for turns `{loop: 2, choose: {NAME: [STEPS], done: []}}`"
+  private static let cancelAdvice =
+    "give the node `serial: {by: FIELD, busy: replace}` and a handler `cancel: []`; a call of it ends the open run"
   private static let leastInstances = "write the least number as `instances: N`"
   private static let timerAdvice =
     "write `trigger: every 1h` with its period, or `trigger: cron 1h` if each instance has a timer in memory"
@@ -199,7 +206,7 @@ struct EverydayWords: Sendable {
   ]
 
   /// The first entry that applies counts. A later one with advice serves a word that stands beside its key.
-  private static let keys = graphKeys + stepKeys + nodeKeys + channelKeys + expectationKeys + faultKeys
+  private static let keys = graphKeys + workflowKeys + stepKeys + nodeKeys + channelKeys + expectationKeys + faultKeys
   /// For lookup only. Most unknown keys are none of these, and a file can have thousands.
   private static let keyWords = Set(keys.flatMap(\.words))
 
@@ -214,6 +221,30 @@ struct EverydayWords: Sendable {
     .init("db", "database"), .init("description title", "summary"), .init("tests", "scenarios"),
     .init("system app service", "name"),
     .init("version api_version metadata region namespace", "nodes", notModelled),
+  ]
+
+  private static let workflowKeys: [EverydayWords] = [
+    .init("try block scope sequence", "do"),
+    .init("finally ensure", "when", "put these steps after the block, and also before a `fail` in its `on_error`"),
+    .init("deadline total_timeout time_limit schedule_to_close_timeout", "within"),
+    .init("on_timeout", "within", "write `on_error: {timeout: [STEPS]}`"), .init("on_timeout otherwise", "else"),
+    .init("on_reply replies cases match", "is"),
+    .init("retryable retriable transient", "fail", "write `retry: VALUE` on a `fail` step"),
+    .init("non_retryable terminal", "fail", "leave it out: a `fail` is terminal unless it has `retry: true`"),
+    .init("cancel cancel_workflow terminate", "when", cancelAdvice),
+    .init("cancel cancellable cancel_on", "serial", cancelAdvice),
+    .init("on_cancel", "when", "give each step its `undo`: a replaced run is compensated"),
+    .init(
+      "interrupt interrupt_before approval approve needs_approval requires_approval human ask_human ask", "when",
+      "write a step that waits for the person: `{wait: {approved: [STEPS], rejected: []}, from: outside}`"),
+    .init("wait_any race", "wait", "write `wait: {NAME: [STEPS], OTHER: [STEPS]}`, which takes one of the signals"),
+    .init("tool tool_call", "effect", "write `effect: VALUE` if the tool acts, or `call: VALUE` if it is a node"),
+    .init("llm model prompt", "choose", "write a `call` of the provider, then a `choose` with a branch for each tool"),
+    .init("tools", "handlers", "write a step: `{loop: 3, by: call_id, choose: {TOOL: [STEPS], done: []}}`"),
+    .init("multitask_strategy id_conflict_policy on_conflict on_busy strategy policy", "busy"),
+    .init(
+      "multitask_strategy id_conflict_policy workflow_id_conflict_policy on_busy", "serial",
+      "write `serial: {by: FIELD, busy: wait}`, or with `join`, `refuse` or `replace`"),
   ]
 
   private static let stepKeys: [EverydayWords] = [
@@ -233,7 +264,12 @@ struct EverydayWords: Sendable {
     .init(
       "idempotency_key dedup_key dedupe_key deduplication_id message_deduplication_id workflow_id", "key"),
     .init("compensate compensation rollback", "undo", "write the step that undoes it: `undo: {call: NAME}`"),
-    .init("catch on_failure fallback", "on_error"),
+    .init("catch except rescue on_failure fallback", "on_error"),
+    .init(
+      "catch except rescue on_failure fallback", "when",
+      "put the step into a block: `{do: [STEP], on_error: [STEPS]}`"),
+    .init("retries max_retries retry_policy", "when", "put the step into a block: `{do: [STEP], retry: N}`"),
+    .init("deadline", "when", "put the step into a block: `{do: [STEP], within: VALUE}`"),
     .init("async fire_and_forget", "await", "write `await: false`"),
     .init("http rpc grpc invoke request calls activity start start_workflow child_workflow", "call"),
     .init("enqueue push", "send"),
@@ -243,8 +279,7 @@ struct EverydayWords: Sendable {
     .init("transaction", "tx"),
     .init("for_each map", "each"), .init("switch branch choice", "choose"), .init("respond return", "reply"),
     .init("throw raise", "fail"), .init("as item item_id item_key per", "by"),
-    .init(
-      "loop", "choose", "write `{each: 2, do: [STEPS]}`, or for turns `{loop: 2, choose: {NAME: [STEPS], done: []}}`"),
+    .init("loop", "choose", loopAdvice),
     .init(
       "heartbeat heartbeat_timeout schedule_to_start_timeout", "retry", notModelled),
     .init("non_retryable non_retryable_errors", "retry", "leave it out: a `fail` step in the callee is never retried"),
@@ -384,7 +419,13 @@ struct EverydayWords: Sendable {
       .init("workflow orchestrator saga state_machine", "service", "write `kind: service` with `work: durable`"),
 
       .init("user customer browser frontend mobile app", "client"),
-      .init("third_party saas vendor provider human person", "external"),
+      .init("third_party saas vendor provider", "external"),
+      .init(
+        "human person", "external",
+        "write `client` if they start work; if they only answer, delete this node and give the `wait` `from: outside`"),
+      .init("enqueue queue block", "replace", "write `wait`"), .init("use_existing attach", "join"),
+      .init("reject fail error", "replace", "write `refuse`"),
+      .init("interrupt rollback cancel terminate terminate_existing restart", "replace"),
       .init("manual explicit after_processing on_success", "after"), .init("auto automatic", "before"),
       .init("serverless faas", "function"), .init("llm", "agent"),
       .init("pubsub fanout stream event_bus bus exchange sns", "topic"), .init("task_queue work_queue", "queue"),

@@ -117,7 +117,8 @@ enum Tables {
         "The longest outage after which accepted work must still get done, without a person.",
         details: "For all nodes and channels, or by name: `{pay: 1m}`. See [outages](pass.md#riding-out-an-outage).",
         rating: Rating(stricter: "must now ride out", weaker: "no longer has to ride out")),
-      .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
+      .init(
+        "never", .list(.scalar([.anomaly, .name(.other)])), "Further anomaly codes, and effects, that must not occur."),
       .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
     ])
 

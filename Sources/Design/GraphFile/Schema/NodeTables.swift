@@ -45,7 +45,9 @@ extension Tables {
       "serial", .mixed(scalar: [.name(.other)], list: nil, map: .table(lock)),
       "One work unit at a time for each value of this field.",
       details: "That is an actor or, as a map, [a stored lock](graph-file.md#locks).",
-      in: .computed { (node: Node) in SettingMap([("by", node.serial), ("lease", node.lockLease)]) }),
+      in: .computed { (node: Node) in 
+        SettingMap([("by", node.serial), ("lease", node.lockLease), ("busy", node.busy == .wait ? nil : node.busy)])
+      }),
     .init(
       "skip_poison", .word(of: PoisonPolicy.self), "What becomes of a record that fails on every attempt.",
       default: "`park` with a `dlq`, else `drop` with `max_deliveries`, else `block`",
@@ -138,5 +140,8 @@ extension Tables {
       .init(
         "lease", .scalar([.word(["forever"]), .duration]),
         "How long the lock lasts at most, whether its holder is dead or still working."),
+      .init(
+        "busy", .word(of: BusyPolicy.self), "What becomes of new work while a run with its value is open.",
+        default: "`wait`", details: "See [a second start](graph-file.md#a-second-start)."),
     ])
 }

@@ -39,9 +39,7 @@ struct Respelling {
     switch variants.discriminator {
     case .presence:
       guard let pairs = item.pairs, !pairs.isEmpty else { return nil }
-      for pair in pairs {
-        if let table = variants.table(pair.name) { return table }
-      }
+      if let verb = variants.verbs(among: pairs).first { return variants.table(verb.name) }
       // If the step's verb is misspelt, use the nearest known verb, so that the step's other values are still checked.
       var guess = NearestName()
       return guess.nearest(to: pairs[0].name, among: variants.tables.map(\.name)).flatMap(variants.table)

@@ -100,7 +100,7 @@ enum RowTables {
     details: "A row that exists in another state at the end is reported as `STUCK`.")
 
   static let implies = Table.Key(
-    "implies", .list(.table(implication)), "What must hold, or must not, if something else does at the end.",
+    "implies", .list(.table(implication)), "What must hold, or must not, if something else does.",
     details: "Reported as `STATE`.")
 
   private static let term = Shape.mixed(scalar: [.name(.other)], list: nil, map: .names(.other, states, minimum: 1))
@@ -108,8 +108,9 @@ enum RowTables {
   static let implication = Table(
     "an implication",
     [
-      .init("if", term, required: true, "An effect that remains, or `{row: state}`."),
+      .init("if", term, required: true, "An effect that remains, a signal that a wait has taken, or `{row: state}`."),
       .init("then", term, "What must then hold as well."), .init("not", term, "What must then not hold."),
+      .init("always", .flag, "It must hold at every moment, and not only at the end.", default: "`false`"),
     ])
 
   /// States of a step's row, which only the graph can name.

@@ -31,6 +31,7 @@ extension CrashResponse: WordSetting {}
 extension TimeoutResponse: WordSetting {}
 extension DeliveryMemory: WordSetting {}
 extension DelayPlace: WordSetting {}
+extension BusyPolicy: WordSetting {}
 extension Overflow: WordSetting {}
 extension Reader.Partial: WordSetting {}
 
@@ -199,11 +200,21 @@ extension StartMemory: SettingValue {
   }
 }
 
+extension ErrorPolicy: SettingValue {
+  func spelling(in _: Graph) -> String? {
+    switch self {
+    case .fail: "fail"
+    case .ignore: "ignore"
+    case .steps: nil
+    }
+  }
+}
+
 extension Wait.Subject: SettingValue {
   func spelling(in graph: Graph) -> String? {
     switch self {
     case .duration(let length): length.exact
-    case .signal(let name): graph[name]
+    case .signals(let answers): answers.map(\.name).spelling(in: graph)
     }
   }
 }

@@ -1,4 +1,5 @@
 import Documents
+import Text
 
 /// What a value may look like. The reader checks values against shapes and the JSON Schema is written from them, so the
 /// two cannot drift apart.
@@ -108,7 +109,7 @@ struct Table: Sendable {
 /// (`kind: queue`).
 struct Variants: Sendable {
   enum Discriminator: Sendable {
-    /// Each variant is named after a key that it must have and that no other variant has.
+    /// Each variant is named after a key that it must have. See `verbs(among:)`.
     case presence
     case value(of: String)
   }
@@ -134,6 +135,21 @@ struct Variants: Sendable {
   func table(_ name: String) -> Table? { tablesByName[name] }
 
   var keys: [Table.Key] { tables.flatMap(\.table.keys) }
+
+  /// The pairs that name a variant. `do` is also a modifier of `each` and `scan`, so it yields to any other verb, and
+  /// to an unknown word that is meant as one of those two.
+  func verbs(among pairs: [Pair]) -> [Pair] {
+    let named = pairs.filter { table($0.name) != nil }
+    guard named.count == 1 else { return named.filter { $0.name != "do" } }
+    guard named[0].name == "do" else { return named }
+    var guess = NearestName()
+    let hasOtherVerb = pairs.contains { pair in
+      guard pair.value.text != nil, tables.allSatisfy({ $0.table.key(pair.name) == nil }) else { return false }
+      if EverydayWords.isKey(pair.name) { return EverydayWords.isKey(pair.name, for: "each") }
+      return guess.nearest(to: pair.name, among: ["each", "scan"]) != nil
+    }
+    return hasOtherVerb ? [] : named
+  }
 }
 
 extension Shape {

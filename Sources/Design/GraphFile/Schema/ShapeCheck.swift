@@ -75,7 +75,8 @@ extension Findings {
       return check(kind, .word(of: NodeKind.self))
     }
     for pair in pairs {
-      if let advice = EverydayWords.advice(onValueOf: pair, in: table) {
+      let stepAdvice = elsewhere?.noun == StepTables.steps.noun ? StepAdvice.forValue(of: pair, in: table) : nil
+      if let advice = stepAdvice ?? EverydayWords.advice(onValueOf: pair, in: table) {
         error(.wrongType, at: pair.value, "`\(pair.name)` does not take this form", hint: advice)
       } else if let home = table.otherHome(of: pair) {
         let message = "`\(pair.name): \(pair.value.text ?? "")` does not go with \(table.noun)"
@@ -117,7 +118,8 @@ extension Findings {
     }
     let names = owners.prefix(4).map { "`\($0.name)`" }.joined(separator: ", ")
     let message = "`\(shortened(pair.name))` does not go with \(table.noun)"
-    error(.misplacedKey, at: pair.key, message, hint: "it goes with \(names)")
+    let advice = elsewhere?.noun == StepTables.steps.noun ? StepAdvice.forMisplaced(pair, in: table) : nil
+    error(.misplacedKey, at: pair.key, message, hint: advice ?? "it goes with \(names)")
   }
 
   /// - Parameter claim: takes the valid key that would replace this one. If it returns false, nothing is reported.
@@ -179,9 +181,8 @@ extension Findings {
   }
 
   private mutating func checkPresence(_ pairs: [Pair], of item: Item, _ variants: Variants, key: Item?) {
-    let chosen = pairs.filter { variants.table($0.name) != nil }
+    let chosen = variants.verbs(among: pairs)
     guard let first = chosen.first else { return missingVerb(pairs, of: item, variants, key: key) }
-    // `each` has its steps under `do`, and nothing else shares a key with a verb.
     if chosen.count > 1 {
       error(
         .severalVerbs, at: chosen[1].key,
@@ -231,7 +232,7 @@ extension Findings {
 
   /// The first unknown key that is nearly one of the verbs, and that verb.
   private mutating func misspelt(_ pairs: [Pair], _ strangers: [Int], _ verbs: [String]) -> (Int, String)? {
-    for position in strangers {
+    for position in strangers where !EverydayWords.isKey(pairs[position].name) {
       if let verb = names.nearest(to: pairs[position].name, among: verbs) { return (position, verb) }
     }
     return nil

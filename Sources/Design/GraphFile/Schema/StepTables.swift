@@ -4,10 +4,10 @@ import ProgressGraph
 /// The steps and their modifiers.
 enum StepTables {
   static let steps = Variants(
-    noun: "a step", discriminator: .presence, tables: messages + storage + waits + branches + endings)
+    noun: "a step", discriminator: .presence, tables: messages + storage + waits + branches + [block] + endings)
 
   /// Steps of these kinds are numbered within their handler instead of being called after their object.
-  static let verbsWithoutObject = ["tx", "wait", "choose", "parallel", "each"]
+  static let verbsWithoutObject = ["tx", "wait", "choose", "parallel", "each", "do"]
 
   typealias Variant = (name: String, table: Table)
 
@@ -73,11 +73,19 @@ enum StepTables {
   private static let waits: [Variant] = [
     verb(
       .init(
-        "wait", .scalar([.duration, .name(.other)]), "A timer, a signal, or a reply.",
+        "wait", .mixed(scalar: [.duration, .name(.other)], list: nil, map: .names(.other, .steps, minimum: 1)),
+        "A timer, a signal, or a reply; as a map, one of several signals, each with its steps.",
         details: "See [waits and signals](graph-file.md#waits-and-signals).", in: .derived(\Wait.subject)),
       [
         .init("timeout", .duration, "How long it waits at most.", default: "no limit", in: .derived(\Wait.timeout)),
         .init("else", .steps, "What runs after the timeout."), early,
+        .init(
+          "from", .word("outside"), "A person answers, so no node has to send the signal.",
+          details: "`check` tries [each answer](graph-file.md#people), and with a time limit also none and a late one.",
+          in: .computed { (wait: Wait) in wait.isFromOutside ? "outside" : nil }),
+        .init(
+          "takes", .duration, "How long the person takes to answer.",
+          default: "a tenth of the time limit, at most `1h`", in: .derived(\Wait.takes)),
       ])
   ]
 
@@ -101,11 +109,35 @@ enum StepTables {
       [.init("do", .steps, required: true, "The steps."), by, join]),
   ]
 
+  private static let block = verb(
+    .init(
+      "do", .steps, "A block: steps that share `when`, `on_error`, `retry` or `within`.",
+      details: "See [blocks](graph-file.md#blocks)."),
+    [
+      .init(
+        "retry", DeliveryTables.retryLimit, "Makes the block an activity: an error or a crash repeats it from the top.",
+        details: "The number leaves out the first attempt. Its steps do not inherit the node's retries.",
+        in: .derived(\RetryPolicy.byKind), .derived(\RetryPolicy.retry)),
+      .init(
+        "timeout", DeliveryTables.limit, "The limit for one attempt at an activity, with `attempts: server`.",
+        default: "the node's; `none` around a wait for a signal", in: .derived(\BlockStep.timeout.finite)),
+    ] + DeliveryTables.retries.filter { activityKeys.contains($0.name) } + [within, onError])
+
+  /// The retry keys of a call that a block with `retry` has too.
+  static let activityKeys = ["backoff", "factor", "max_backoff", "jitter", "exhausted"]
+
   private static let endings: [Variant] = [
     verb(.init("signal", .anyName, "Completes a `wait`."), [key]),
     verb(
       .init("reply", .text, "Answers the caller, and continues.", details: "Without it, the end replies `ok`.")),
-    verb(.init("fail", .text, "A terminal error.", details: "There is no retry, and compensations run.")),
+    verb(
+      .init("fail", .text, "A terminal error.", details: "There is no retry. Unless it is caught, compensations run."),
+      [
+        .init(
+          "retry", .flag, "With `true`, only this attempt fails, as with an HTTP 500.", default: "`false`",
+          details: "An `on_error` catches it as `failed`, not by its text.",
+          in: .computed { (step: Step) -> Bool? in if case .fail(_, true) = step.verb { true } else { nil } })
+      ]),
     verb(
       .init(
         "stop", .text, "Ends the handler successfully.",
@@ -120,10 +152,10 @@ enum StepTables {
     .init("when", .anyName, "The step runs only for events with this name.", in: .derived(\Step.when)),
     .init(
       "recorded", .flag, "Whether a durable node journals the step; of a `choose`, whether the decision is kept.",
-      default: "`true` in a durable node",
+      default: "`true` in a durable node, except in a block with `retry`",
       details: """
-        A step that is not recorded runs again at every replay, and after each wait. On `tx`, `parallel` or `each`, it \
-        is the default for the steps inside.
+        A step that is not recorded runs again at every replay, and after each wait. On `do`, `tx`, `parallel` or \
+        `each`, it is the default for the steps inside. In a block with `retry`, later attempts skip a recorded step.
         """,
       in: .computed { (step: Step) in
         if case .choose(let choose) = step.verb { choose.isRecorded } else { Optional(step.isRecorded) }
@@ -196,12 +228,23 @@ enum StepTables {
         It also runs the callee, which recognises a retry until it crashes. In a durable node this is `late: joins`.
         """, in: .stored(\Call.isReliable)),
     undo,
+    onError,
+    within,
     .init(
-      "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: catches),
-      "What the handler does when the last attempt fails.", default: "`fail`",
-      details: "A map [picks by the error](graph-file.md#calls).",
-      in: .computed { (call: Call) in call.onError == .fail ? "fail" : call.onError == .ignore ? "ignore" : nil }),
+      "is", .names(.path, .steps, minimum: 1), "Steps by the text of the callee's `reply`.",
+      details: "After any other reply, the handler goes on. See [answers](graph-file.md#answers).",
+      in: .computed { (call: Call) in call.answers.map(\.name) }),
   ]
+
+  private static let onError = Table.Key(
+    "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: catches),
+    "What the handler does when the last attempt fails.", default: "`fail`",
+    details: "A map [picks by the error](graph-file.md#calls).", in: .derived(\Call.onError),
+    .derived(\BlockStep.onError))
+
+  private static let within = Table.Key(
+    "within", .duration, "The deadline for all attempts together; its error is `timeout`.", default: "no limit",
+    details: "See [deadlines](graph-file.md#deadlines).", in: .derived(\Step.within))
 
   /// By kind of error, or by the text of a `fail`.
   private static let catches = Shape.names(

@@ -1,4 +1,5 @@
 import GraphFile
+import LabEngine
 import Primitives
 import ProgressGraph
 import Text
@@ -7,7 +8,31 @@ extension Graph {
   /// What every run takes for granted, although a common set-up of the real system does not give it
   /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
-    [uniqueAssumption, isolationAssumption, freshReadAssumption].compactMap(\.self) + assumptionsAboutNodes
+    let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
+    let others = [answerAssumption, isolationAssumption, freshReadAssumption]
+    return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
+  }
+
+  private var keyAssumption: String? {
+    let keys = keysTakenForUnique.map { self[$0] }
+    return keys.isEmpty ? nil : "two requests always differ in \(list(keys)), or the second is skipped as a repeat"
+  }
+
+  private var secondStartAssumption: String? {
+    let keys = keysOfSecondStarts.map { self[$0] }
+    return keys.isEmpty ? nil : "requests with the same \(list(keys)) ask for the same work"
+  }
+
+  private var answerAssumption: String? {
+    let waits = stepIDs.filter { self[$0].verb.waitsForOutside && timeLimit(ofWait: $0) == nil }
+    return waits.isEmpty ? nil : "somebody answers at \(list(waits.map(FaultText(graph: self).path)))"
+  }
+
+  private var senderAssumptions: [String] {
+    signalLinks.filter { !$0.dependents.isEmpty }.map { link in
+      let senders = (link.senders.count > 1 ? "one of " : "") + list(names(ofStarts: link.senders))
+      return "\(senders) signals each run that waits at \(list([FaultText(graph: self).path(of: link.wait)]))"
+    }
   }
 
   private var uniqueAssumption: String? {

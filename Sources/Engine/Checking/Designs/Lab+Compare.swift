@@ -101,7 +101,7 @@ extension Lab {
     var usual = loads.first { $0 != .single } ?? .single
     // Its triggers also meet at the rows of every other design.
     for graph in designs.map(\.graph) {
-      usual.same += graph.contendedFields.map { graph[$0] }.filter { !usual.same.contains($0) }
+      usual.same += graph.racedFields.map { graph[$0] }.filter { !usual.same.contains($0) }
     }
     var rows = [ComparisonRow(name: "calm", faults: [], load: usual)]
     switch faults {

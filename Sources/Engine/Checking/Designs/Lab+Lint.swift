@@ -46,6 +46,7 @@ extension Lab {
     let (index, expected) = (GraphIndex(graph), graph.expectations)
     let consequences = expected.implies.filter { !$0.isNegated }.map { graph.name(in: $0.consequence) }
     var known = Set(expected.once + expected.eventually + expected.allOrNone.joined() + consequences)
+    known.formUnion(expected.forbidden)
     let swept = index.flow().reached(from: graph.handlerIDs.filter { graph[$0].isVisit }.map(\.index))
     for step in graph.stepIDs where index[step].role != .compensating {
       let isInBranch = graph.nesting(of: step).contains { graph[$0].readsRow && graph[$0].row?.declared != nil }

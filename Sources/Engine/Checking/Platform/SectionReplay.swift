@@ -103,7 +103,7 @@ struct SectionReplay {
   /// The choices under which the whole design takes the branches that the section took. A run numbers its choices in
   /// order, so those of other sections shift them.
   private mutating func choices(repeating violation: ViolationReport, under plan: RunPlan) -> ForcedChoices {
-    guard search.deployment.graph.steps.contains(where: { if case .choose = $0.verb { true } else { false } }),
+    guard search.deployment.graph.steps.contains(where: \.verb.isDecision),
       let (_, deployment, own) = run(ofSection: violation),
       deployment.graph.steps.count < search.deployment.graph.steps.count
     else { return plan.choices }

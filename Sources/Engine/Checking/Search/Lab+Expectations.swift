@@ -95,7 +95,7 @@ extension Expectation {
     switch self {
     case .answers, .drains, .never(.overload): true
     case .once, .atMostOnce, .allOrNone, .wholeHandler, .ordered, .exclusive, .eventually, .mustComplete, .maxAge,
-      .freshWrite, .unlocks, .ends, .implies, .inRange, .ridesOut, .never, .settles:
+      .freshWrite, .unlocks, .ends, .implies, .inRange, .ridesOut, .never, .forbidden, .settles:
       false
     }
   }

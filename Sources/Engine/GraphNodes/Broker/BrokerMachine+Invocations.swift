@@ -47,9 +47,11 @@ extension BrokerMachine {
     out.disarm(.lease(number))
     if reply.failure?.isTerminal ?? true {
       lanes[lane].set(entry, to: .acknowledging(number: number, consumer: target))
-      if let error = reply.error { errors.set(RowVersion(row: reply.request, version: UInt64(error.index))) }
+      if let text = reply.text { texts.set(RowVersion(row: reply.request, version: UInt64(text.index))) }
       results.insert(reply.request, reply.failure)
-      log.append(.acknowledged(message: reply.request, consumer: target, failure: reply.failure), into: &out)
+      let text = deployment.rules > .release5 ? reply.text : nil
+      log.append(
+        .acknowledged(message: reply.request, consumer: target, failure: reply.failure, text: text), into: &out)
     } else {
       waitBeforeNextAttempt(lane, entry, after: reply.failure?.kind ?? .failed, into: &out)
     }
@@ -65,6 +67,40 @@ extension BrokerMachine {
       lanes[lane].set(entry, to: .ready)
       serve(into: &out)
     }
+  }
+
+  var noticesLosses: Bool {
+    channel == deployment.engine && deployment.rules > .release5
+      && deployment.rows.nodes.contains(where: \.hasUntimedReliableCalls)
+  }
+
+  /// Ends the attempts without a timeout that can no longer be answered.
+  func notice(_ loss: Loss<LabMachine>, into out: inout LabOutbox) {
+    func end(_ entry: LaneEntry) {
+      guard case .leased(let number, _, isHeld: true) = entry.state, isUntimed(entry.message) else { return }
+      out.arm(.lease(number), after: .exactly(.seconds(1)))
+    }
+    if let request = loss.request, let (lane, position) = entry(.message, request, where: { $0.isHeld }) {
+      end(lanes[lane].entries[position])
+    }
+    guard case .memory(let machine) = loss else { return }
+    for lane in lanes {
+      for entry in lane.entries {
+        if let callee = target(of: entry.message), deployment.losesCallers(of: callee, inCrashOf: machine) {
+          end(entry)
+        }
+      }
+    }
+  }
+
+  /// True if a caller without a timeout asks for a known result. A confirmation would end its repeats, although the
+  /// result that goes with it may be lost.
+  func answersInsteadOfConfirming(_ message: ChannelMessage) -> Bool {
+    message.invocation?.isAwaited == true && results[message.id] != nil && isUntimed(message) && noticesLosses
+  }
+
+  private func isUntimed(_ message: ChannelMessage) -> Bool {
+    message.invocation.flatMap { deployment[$0.step].call }?.isUntimedReliable ?? false
   }
 
   /// A target that comes up again has forgotten what it was asked: the attempt is over.
@@ -115,7 +151,7 @@ extension BrokerMachine {
   ) {
     guard let invocation = message.invocation, invocation.isAwaited else { return }
     out.send(
-      .reply(Reply(request: message.id, failure: failure, error: errors[message.id].map { NameID(Int($0)) })),
+      .reply(Reply(request: message.id, failure: failure, text: texts[message.id].map { NameID(Int($0)) })),
       to: deployment.machine(of: invocation.caller))
   }
 }

@@ -10,7 +10,7 @@ extension BrokerMachine {
     if let position = storing.firstIndex(.sentID, message.id) {
       if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
     } else if recognises(message) {
-      out.send(.stored(message: message.id), to: sender)
+      if !answersInsteadOfConfirming(message) { out.send(.stored(message: message.id), to: sender) }
       if let failure = results[message.id] { answerCaller(of: message, failure, into: &out) }
     } else if refusesRecords {
       // A full channel sends no confirmation, so the sender retries.

@@ -44,8 +44,8 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   public internal(set) var untilRepeat = 0
   /// Results of completed invocations, for callers that ask again.
   var results = EndedRuns()
-  /// The texts of their terminal errors, where a caller may go by them.
-  var errors = RowVersions()
+  /// The texts of their replies and terminal errors, where a caller may go by them.
+  var texts = RowVersions()
   /// Sends that it still recognises, where that is not all or none of `known`.
   var recent = KeySet()
   /// Copies that the queues with `from` have not confirmed, oldest first, and how often they were sent again.
@@ -120,7 +120,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
     nextPartition = other.nextPartition
     untilRepeat = other.untilRepeat
     results = other.results
-    errors = other.errors
+    texts = other.texts
     recent = other.recent
     forwarding = other.forwarding
     forwardingRepeats = other.forwardingRepeats
@@ -138,7 +138,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
       && left.storedCount == right.storedCount && left.prefetching == right.prefetching
       && left.nextLease == right.nextLease && left.acknowledgedLeases == right.acknowledgedLeases
       && left.lateLeases == right.lateLeases && left.nextPartition == right.nextPartition
-      && left.untilRepeat == right.untilRepeat && left.results == right.results && left.errors == right.errors
+      && left.untilRepeat == right.untilRepeat && left.results == right.results && left.texts == right.texts
       && left.recent == right.recent && left.forwarding == right.forwarding
       && left.forwardingRepeats == right.forwardingRepeats && left.absent == right.absent
       && left.deadLetters == right.deadLetters && left.redrives == right.redrives && left.history == right.history
@@ -315,7 +315,7 @@ extension BrokerMachine {
       }
     case .repeated(let message): enqueue(message, into: &out)
     case .group(let records): for record in records { appended(record, into: &out) }
-    case .acknowledged(let message, let consumer, _):
+    case .acknowledged(let message, let consumer, _, _):
       acknowledged(message, by: consumer, into: &out)
       return serve(consumer, into: &out)
     case .delivery: return
@@ -338,10 +338,11 @@ extension BrokerMachine {
     case .group(let records): for record in records { replay(record, into: &out) }
     case .repeated(let message):
       enqueue(message)
-    case .acknowledged(let message, let consumer, let failure):
+    case .acknowledged(let message, let consumer, let failure, let text):
       guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
       out.observe(.acknowledged(trigger(entry.message, consumer: consumer)))
       if entry.message.invocation != nil { results.insert(message, failure) }
+      if let text { texts.set(RowVersion(row: message, version: UInt64(text.index))) }
     case .delivery(let note): restore(note)
     case .retired(let message, let consumer, let retirement):
       guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
@@ -457,7 +458,7 @@ extension BrokerMachine {
     fingerprinter.feed(nextPartition)
     fingerprinter.feed(untilRepeat)
     fingerprinter.feed(results)
-    if deployment.catchesByName { fingerprinter.feed(errors) }
+    if deployment.catchesByName || texts != RowVersions() { fingerprinter.feed(texts) }
     // Within a session it follows from the log, as `deadLetters` and `redrives` always do.
     if case .window = deployment[channel].sendMemory { fingerprinter.feed(recent) }
     if !forwarding.isEmpty || !absent.isEmpty {

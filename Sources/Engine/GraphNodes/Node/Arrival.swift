@@ -9,6 +9,7 @@ struct Arrival: Equatable, Sendable {
     let origin: RecordPosition?
     let blackBox: Unit.BlackBox?
     let memory: StartMemory
+    var isStored = false
   }
 
   // The fields are ordered to need little padding.
@@ -51,6 +52,8 @@ struct Arrival: Equatable, Sendable {
   var blackBox: Unit.BlackBox? { @inline(__always) get { details?.blackBox } }
   /// How long an earlier run of this identity keeps it from starting one.
   var memory: StartMemory { details?.memory ?? .forever }
+  /// True for a start that an engine keeps through a crash. Its `identity` is that of its run.
+  var isStored: Bool { details?.isStored ?? false }
   var isInBatch: Bool { _batch.exists }
 
   /// True for what can be refused: a request, or a trigger of the load. Records and timers have to wait.
@@ -58,6 +61,10 @@ struct Arrival: Equatable, Sendable {
     guard lease == nil, !isInBatch else { return false }
     if case .tick = RootNumber(work.root), work.trigger == work.root { return false }
     return true
+  }
+
+  mutating func markAsStored() {
+    details = Details(origin: origin, blackBox: blackBox, memory: .forever, isStored: true)
   }
 }
 
@@ -89,6 +96,7 @@ extension Arrival: Fingerprintable {
     fingerprinter.feed(identity)
     fingerprinter.feed(event)
     fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4))
+    if isStored { fingerprinter.feed(isStored) }
     if let batch { fingerprinter.feed(batch) }
     fingerprinter.feed(blackBox)
     fingerprinter.feed(waiters.first?.machine)

@@ -7,7 +7,7 @@ package struct HeldWork: Equatable, Sendable {
   package enum Wait: Equatable, Sendable {
     case node(NodeID)
     case channel(ChannelID)
-    case signal(NameID)
+    case signals([NameID])
     case timer, backoff, journal, lock, slot, branches, confirmation, person, restart, timeout
   }
 
@@ -50,18 +50,21 @@ extension NodeMachine {
       arrival in
       let isLockedOut = isBlocked(arrival) && !isPrefetched(arrival)
       return HeldWork(
-        unit: arrival.work, positions: [.init(wait: isRecovering ? .journal : isLockedOut ? .lock : .slot)])
+        unit: arrival.work, positions: [.init(wait: isRecovering ? .journal : isLockedOut ? .lock : .slot)],
+        isJournaled: arrival.isStored)
+    }
+    for start in server.starts where start.work.root == root {
+      held.append(HeldWork(unit: start.work, positions: [.init(wait: .restart)], isJournaled: true))
     }
     let own = units.handles { $0.trigger.work.root == root }
     // A branch that no join waits for can outlive its unit.
     for unit in own where top(of: unit) ?? unit == unit {
       let (serial, phase) = (units[unit].serial, units[unit].phase)
       let branches = own.filter { units[$0].strand?.top == serial }
-      let isStarting = [.acknowledging, .trying, .arrived, .journaling(.start)].contains(phase)
       held.append(
         HeldWork(
           unit: units[unit].trigger.work, positions: ([unit] + branches).map(heldPosition),
-          isJournaled: node.work == .durable && !isStarting && units[unit].strand == nil,
+          isJournaled: node.work == .durable && !units[unit].isStarting && units[unit].strand == nil,
           isAcknowledging: phase == .acknowledging, isCompensating: units[unit].compensation.isRunning,
           isFinished: phase == .finished))
     }
@@ -106,10 +109,7 @@ extension NodeMachine {
     if case .call(let call) = verb { return call.isAwaited ? .node(call.target) : .confirmation }
     if case .read(_, let table?, _) = verb { return .channel(table) }
     guard case .wait(let wait) = verb else { return verb.output.map { .channel($0) } ?? .confirmation }
-    return switch wait.subject {
-    case .duration: .timer
-    case .signal(let name): .signal(name)
-    }
+    return wait.isTimer ? .timer : .signals(wait.signals)
   }
 }
 

@@ -22,7 +22,9 @@ struct Inbox: Equatable, Sendable {
   mutating func add(_ arrival: consuming Arrival, atFront: Bool, into out: inout LabOutbox) {
     arrival.ticket = issueTicket(into: &out)
     reportRecords(of: arrival, sign: 1, into: &out)
-    if let maxWait, arrival.isRequest { out.arm(.maxWait(ticket: arrival.ticket), after: .exactly(maxWait)) }
+    if let maxWait, arrival.isRequest, !arrival.isStored {
+      out.arm(.maxWait(ticket: arrival.ticket), after: .exactly(maxWait))
+    }
     if atFront { arrivals.prepend(arrival) } else { arrivals.append(consume arrival) }
   }
 

@@ -11,12 +11,10 @@ extension NodeMachine {
 
   /// Schedules a step's first attempt, or after a worker crash resumes from the workflow engine's attempt count.
   func beginAttempts(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
-    var fingerprinter = Fingerprinter()
-    feed(step, unit, into: &fingerprinter)
-    let execution = fingerprinter.value | 1
+    let execution = execution(of: step, unit) | 1
     units[unit].attempts.execution = execution
     units[unit].next = units[unit].position + 1
-    register(undo: deployment[step].undo, of: step, unit)
+    registerUndo(of: step, unit, into: &out)
     guard let stored = database.versions[execution], stored != 0 else { return schedule(unit, into: &out) }
     units[unit].attempts.retries = Int(stored >> 1)
     units[unit].errors = ErrorKind.allCases.flatMap { kind in
@@ -72,30 +70,34 @@ extension NodeMachine {
       schedule(unit, into: &out)
     case .performed, .attempt(.reporting):
       if !acceptsLateResult(of: unit) { timeOut(step, unit, into: &out) }
-    case .calling, .storing, .attempt(.started), .attempt(.working), .attempt(.interrupted):
+    case .calling, .storing, .joining, .attempt(.started), .attempt(.working), .attempt(.interrupted):
       timeOut(step, unit, into: &out)
-    case .acknowledging, .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .joining, .waiting,
+    case .acknowledging, .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .waiting,
       .replying, .reading, .finished, .lost, .suspended, .unclaimed, .attempt(.scheduled), .blocked, .scanning:
       break
     }
   }
 
   private func timeOut(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
-    let isCall = graph[step].verb.callee != nil
-    let hasActed = units[unit].phase != .attempt(.started) && units[unit].phase != .attempt(.working)
-    if isCall, units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
+    announceUnsentCall(step, unit, into: &out)
     abandonAttempt(step, unit, into: &out)
-    guard isCall else {
-      units[unit].attempts.isOutcomeUnknown = true
+    if deployment[step].call != nil { return failCall(unit, .timedOut, into: &out) }
+    units[unit].attempts.isOutcomeUnknown = true
+    if graph[step].verb.isBlock {
+      out.observe(.control(units[unit].work, step, .blockFailed(at: step, .timedOut)))
+    } else {
       out.observe(.timedOut(units[unit].work, step))
-      return failStep(step, unit, .timedOut, into: &out)
     }
-    // Report the call now if the timed-out attempt has not sent it: by then, a retry may have been answered.
+    failStep(step, unit, .timedOut, into: &out)
+  }
+
+  /// Reports the call of an attempt that is given up before it has sent it: by then, a retry may have been answered.
+  func announceUnsentCall(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    guard deployment[step].call != nil else { return }
+    if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
+    guard units[unit].phase == .attempt(.started) || units[unit].phase == .attempt(.working) else { return }
     let attempts = units[unit].attempts
-    if !hasActed {
-      out.observe(.called(units[unit].work, step, request: attempts.awaited, attempt: attempts.retries + 1))
-    }
-    failCall(unit, .timedOut, into: &out)
+    out.observe(.called(units[unit].work, step, request: attempts.awaited, attempt: attempts.retries + 1))
   }
 
   // MARK: The worker's side
@@ -153,6 +155,7 @@ extension NodeMachine {
   /// Stops waiting for a step's current attempt. An attempt that has not taken effect keeps running in the background.
   func abandonAttempt(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
+    if units[unit].phase == .joining { return detachStrands(of: unit) }
     out.disarm(.unit(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
     if units[unit].phase == .attempt(.started) { startWork(on: step, unit, into: &out) }
@@ -165,6 +168,11 @@ extension NodeMachine {
     visitor.serial = takeSerial()
     visitor.strand?.isDetached = true
     let temporary = units.insert(visitor)
+    if let step = currentStep(of: temporary), graph[step].verb.isBlock {
+      let path = bodyPath(of: step, temporary)
+      units.remove(temporary)
+      return startBody(of: step, owner: straggler, path: path, isDetached: true, into: &out)
+    }
     let isDone = act(asStraggler: temporary, into: &out)
     units.remove(temporary)
     guard isDone, let unit = handle(ofExecution: straggler.attempts.execution, in: straggler.identity),

@@ -13,7 +13,7 @@ extension NodeMachine {
       return completeStep(unit, into: &out)
     }
     if !isRepeat { units.setAwaited(derivedID(step, unit), at: unit) }
-    if call.isReliable, node.work != .durable {
+    if goesThroughEngine(call) {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
     let request = request(call, step, unit)
@@ -42,6 +42,11 @@ extension NodeMachine {
       items: units[unit].work.items)
     if !acceptsLateResult(of: unit) { request.retry = attemptNumber(of: unit) }
     return request
+  }
+
+  @inline(__always)
+  func goesThroughEngine(_ call: CallRow) -> Bool {
+    call.goesThroughEngine(isCallerDurable: node.work == .durable, deployment.rules)
   }
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
@@ -85,7 +90,7 @@ extension NodeMachine {
   func acceptsLateResult(of unit: UnitHandle) -> Bool {
     guard node.work == .durable, let step = currentStep(of: unit) else { return deployment.rules == .release1 }
     if let call = deployment[step].call { return call.acceptsLateResult }
-    return node.policy.late != .ignored
+    return graph.policy(of: step).late != .ignored
   }
 
   /// The serials of the units that take this reply, and whether one waits for it as the confirmation of a signal.
@@ -105,7 +110,13 @@ extension NodeMachine {
   /// Tells the attempts at a call apart. The retries of a reliable call are the engine's, so that it stays at its
   /// first. A durable run may count from zero again after a crash, which has closed its connections.
   private func attemptNumber(of unit: UnitHandle) -> UInt32 {
-    UInt32(truncatingIfNeeded: units[unit].attempts.retries) &+ (node.work == .durable ? incarnation &<< 24 : 0)
+    let retries = UInt32(truncatingIfNeeded: units[unit].attempts.retries)
+    let number = retries &+ (node.work == .durable ? incarnation &<< 24 : 0)
+    // Each attempt at an activity is another strand, which counts from zero.
+    guard units[unit].isStrand, let step = currentStep(of: unit), deployment[step].isInActivity,
+      deployment[step].call?.isReliable == false
+    else { return number }
+    return number &+ units[unit].serial &<< 12
   }
 
   func take(_ reply: Reply, from sender: MachineID, into out: inout LabOutbox) {
@@ -126,19 +137,21 @@ extension NodeMachine {
     guard let step = currentStep(of: unit) else { return }
     if let failure = reply.failure {
       // The answer to an attempt that was given up is no news; only success still counts.
-      guard units[unit].phase == .calling else { return }
-      note(error: reply.error, of: units[unit].work, into: &out)
+      let isConfirmation = units[unit].phase == .storing && isUntimedReliableCall(step)
+      guard units[unit].phase == .calling || isConfirmation else { return }
+      note(error: reply.text, of: units[unit].work, into: &out)
       return failCall(unit, failure, into: &out)
     }
     if units[unit].phase.isBeforeActing { abandonAttempt(step, unit, into: &out) }
     out.disarm(.timeout(units[unit].serial))
-    // A unit that is calling has neither of these timers.
-    if units[unit].phase != .calling {
+    // A unit that is calling has neither of these timers, unless it has noticed a loss.
+    if units[unit].phase != .calling || units[unit].attempts.repeats > 0 {
       out.disarm(.resend(units[unit].serial))
       out.disarm(.unit(units[unit].serial))
     }
     out.observe(.answered(units[unit].work, step, request: reply.request))
     noteResult(nil, of: step, unit, into: &out)
+    if deployment[step].hasArms { branch(on: reply.text, at: step, unit, into: &out) }
     completeStep(unit, into: &out)
   }
 
@@ -217,11 +230,11 @@ extension NodeMachine {
       guard let lease = units[unit].trigger.lease else { return }
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(unit, into: &out)
-    case .storing, .reading:
+    case .storing, .reading, .calling:
       performAgain(unit, into: &out)
     case .replying:
       sendReply(unit, into: &out)
-    case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
+    case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .joining, .backingOff,
       .performed, .waiting, .finished, .lost, .suspended, .unclaimed, .attempt, .blocked, .scanning:
       break
     }

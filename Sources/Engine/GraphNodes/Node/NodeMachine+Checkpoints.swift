@@ -10,10 +10,14 @@ extension NodeMachine {
   func passCheckpoint(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let isKept = node.work != .durable && !isStream && transaction(of: unit) == nil
     if isKept, let top = top(of: unit), !units[top].compensation.isRunning {
-      let checkpoint = Checkpoint(
-        strand: units[unit].path, step: step, position: units[unit].next, turns: units[unit].turns,
-        undos: units[top].compensation.undos)
-      commit(.reached(work: progressKey(of: unit), checkpoint), into: &out)
+      // The next attempt gets to a checkpoint in a body through the blocks around it.
+      let owners = sequence(first: unit) { self.units[$0].strand?.block == nil ? nil : self.parent(of: $0) }
+      for owner in owners {
+        let checkpoint = Checkpoint(
+          strand: units[owner].path, step: step, position: owner == unit ? units[unit].next : units[owner].position,
+          turns: units[owner].turns, undos: units[top].compensation.undos)
+        commit(.reached(work: progressKey(of: unit), checkpoint), into: &out)
+      }
       if deployment.hasRows { storeReads(at: step, unit, into: &out) }
     }
     completeStep(unit, into: &out)
@@ -38,7 +42,9 @@ extension NodeMachine {
   // MARK: Decisions
 
   func keepsDecision(of step: StepID, _ unit: UnitHandle) -> Bool {
-    guard node.work != .durable, transaction(of: unit) == nil, case .choose(let choose) = graph[step].verb else {
+    guard node.work != .durable || deployment[step].isInActivity, transaction(of: unit) == nil,
+      case .choose(let choose) = graph[step].verb
+    else {
       return false
     }
     return choose.isRecorded ?? false
@@ -58,7 +64,7 @@ extension NodeMachine {
   /// that was sent twice is about the same order.
   func decisionsKey(of unit: UnitHandle) -> UInt64 {
     let work = units[unit].work
-    guard deployment.rules >= .release5, units[unit].identity == work.trigger else {
+    guard deployment.rules >= .release5, node.work != .durable, units[unit].identity == work.trigger else {
       // Not in the row of the checkpoints, which is deleted when the work ends.
       return deployment.rules > .release5 ? progressKey(of: unit).fingerprint : progressKey(of: unit)
     }
@@ -82,7 +88,7 @@ extension NodeMachine {
     if database.progress.contains(key) { commit(.forgotten(work: key), into: &out) }
   }
 
-  private func progressKey(of unit: UnitHandle) -> UInt64 {
+  func progressKey(of unit: UnitHandle) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(units[unit].work.handler)
     fingerprinter.feed(units[unit].identity)

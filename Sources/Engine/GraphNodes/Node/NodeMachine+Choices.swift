@@ -36,7 +36,9 @@ extension NodeMachine {
 
   func choose(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let decision = self[programOf: unit].decision(of: step)
-    if let option = keptDecision(of: step, unit), decision.targets.indices.contains(option) {
+    if let option = keptDecision(of: step, unit) ?? decisionBehindReply(of: step, unit),
+      decision.targets.indices.contains(option)
+    {
       out.observe(.replayed(units[unit].work, step))
       units[unit].next = decision.targets[option]
       return endStep(unit, into: &out)
@@ -47,21 +49,24 @@ extension NodeMachine {
   }
 
   private func decide(_ option: Int, _ unit: UnitHandle, into out: inout LabOutbox) {
-    guard let step = currentStep(of: unit) else { preconditionFailure("a decision belongs to a `choose`") }
+    guard let step = currentStep(of: unit) else { preconditionFailure("a decision belongs to a step") }
+    if deployment[step].isWait { return decideResponse(option, at: step, unit, into: &out) }
     units[unit].next = self[programOf: unit].decision(of: step).targets[option]
     renewTurn(of: step, option: option, unit, into: &out)
     out.observe(.chose(units[unit].work, step, option: option, turn: units[unit].turn(of: step)))
     if keepsDecision(of: step, unit) { keep(option, of: step, unit, into: &out) }
+    noteDecisionForReply(option, of: step, unit, into: &out)
     completeStep(unit, into: &out)
   }
 
-  /// Whether the end of this step goes to the journal: every step of a durable node, except in a transaction, which is
-  /// recorded as a whole, and a step that the file says is not recorded.
+  /// Whether the end of this step goes to the journal: every step of a durable node, except in a transaction or an
+  /// activity, which is recorded as a whole, and a step that the file says is not recorded.
   @inline(__always)
   func isRecorded(_ step: StepID?, _ unit: UnitHandle) -> Bool { node.work == .durable && isJournaled(step, unit) }
 
   func isJournaled(_ step: StepID?, _ unit: UnitHandle) -> Bool {
     guard transaction(of: unit) == nil else { return false }
+    if let step, deployment[step].isInActivity { return false }
     if let step, case .choose(let choose) = graph[step].verb { return choose.isRecorded ?? true }
     return step.map { graph[$0].isRecorded } ?? true
   }

@@ -15,18 +15,34 @@ extension NodeMachine {
       if pauses(at: step, unit) { return recordSuspension(at: step, unit, into: &out) }
       note(error: nil, of: units[unit].work, into: &out)
     }
-    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
-    guard deployment[step].call?.hasFallback == true, case .call(let call) = graph[step].verb else {
-      return failUnit(unit, step, reason, into: &out)
-    }
-    if call.onError == .ignore { return completeStep(unit, into: &out) }
-    let named = error(of: units[unit].work).flatMap { name in call.catches.firstIndex { $0.error == .named(name) } }
-    guard
-      let fallback = call.catches.isEmpty
-        ? 0 : named ?? call.catches.firstIndex(where: { $0.error == .kind(reason.kind) })
+    giveUp(step, unit, reason, into: &out)
+  }
+
+  /// Handles the last error of a step: its `on_error` catches it, or whatever is around the step fails.
+  func giveUp(_ step: StepID, _ unit: UnitHandle, _ reason: FailureReason, into out: inout LabOutbox) {
+    guard deployment[step].catchesErrors else { return failUnit(unit, step, reason, into: &out) }
+    let verb = graph[step].verb
+    guard verb.isBlock || !units[unit].compensation.isRunning,
+      let fallback = fallback(among: verb.catches, for: reason, unit)
     else { return failUnit(unit, step, reason, into: &out) }
-    units[unit].next = self[programOf: unit].errorTarget(of: step, fallback) ?? units[unit].next
+    if verb.isBlock {
+      out.observe(.control(units[unit].work, step, .caught(reason)))
+    } else if verb.onError == .ignore {
+      return completeStep(unit, into: &out)
+    }
+    units[unit].next = self[programOf: unit].errorTarget(of: step, fallback) ?? units[unit].position + 1
     recordStep(unit, into: &out)
+  }
+
+  /// The position of the entry of `on_error` for an error; one that names it goes before one for its kind.
+  private func fallback(among catches: [Catch], for reason: FailureReason, _ unit: UnitHandle) -> Int? {
+    guard !catches.isEmpty else { return 0 }
+    let text = reason == .terminal ? error(of: units[unit].work) : nil
+    let named = catches.firstIndex { entry in
+      guard case .named(let name) = entry.error else { return false }
+      return name == text || reason == .busy && graph[name] == BusyPolicy.errorName
+    }
+    return named ?? catches.firstIndex { $0.error == .kind(reason.kind) }
   }
 
   private func triesAgain(_ step: StepID, _ unit: UnitHandle, after kind: ErrorKind) -> Bool {
@@ -98,9 +114,12 @@ extension NodeMachine {
 
   private func errorRow(of work: WorkUnit) -> UInt64 { work.root.fingerprint ^ work.path }
 
-  func reply(to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, into out: inout LabOutbox) {
-    let error = failure == .terminal ? error(of: work) : nil
-    var reply = Reply(request: waiter.request, failure: failure, error: error)
+  func reply(
+    to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, answer: NameID? = nil,
+    into out: inout LabOutbox
+  ) {
+    let text = failure == .terminal ? error(of: work) : failure == nil ? answer : nil
+    var reply = Reply(request: waiter.request, failure: failure, text: text)
     reply.retry = waiter.retry
     out.send(.reply(reply), to: waiter.machine)
   }
@@ -111,12 +130,13 @@ extension NodeMachine {
   func failUnit(
     _ unit: UnitHandle, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
+    if deployment[step].hasDeadline { disarmDeadline(of: step, unit, into: &out) }
     if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
     if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
     out.observe(.failed(units[unit].work, step, reason))
     closeTransaction(of: unit, into: &out)
     units[unit].compensation.cause = reason.isTerminal ? reason : node.work == .durable ? .terminal : .failed
-    withdrawUndo(of: step, unit, after: reason)
+    withdrawUndo(of: step, unit, after: reason, into: &out)
     units[unit].compensation.undos.reverse()
     if node.work == .durable {
       recordCompensation(unit, into: &out)
@@ -169,8 +189,8 @@ extension FailureReason {
   var kind: ErrorKind {
     switch self {
     case .timedOut: .timeout
-    case .refused: .refused
-    case .failed, .terminal, .poisoned, .killed, .mismatched, .cancelled, .conflict: .failed
+    case .refused, .busy: .refused
+    case .failed, .terminal, .poisoned, .killed, .mismatched, .cancelled, .conflict, .replaced: .failed
     }
   }
 }

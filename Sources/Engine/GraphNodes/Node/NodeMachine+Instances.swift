@@ -64,7 +64,8 @@ extension NodeMachine {
     guard routesBySerial || node.handlers.contains(where: { deployment.programs[$0.index].waitsForSignals }) else {
       return nil
     }
-    let first = Int((deployment.value(of: node.serial, for: Lineage(root: root)).root &- 1) % UInt64(machineCount))
+    let field = node.serial ?? deployment.waits.routingKey(of: id)
+    let first = Int((deployment.value(of: field, for: Lineage(root: root)).root &- 1) % UInt64(machineCount))
     return .preferred(rank: (instance - first + machineCount) % machineCount)
   }
 
@@ -95,14 +96,15 @@ extension NodeMachine {
   public func role(of timer: NodeTimer) -> TimerRole {
     switch timer {
     case .unit(let serial):
-      let isWaiting = units.handle(of: serial).flatMap { units[$0].phase == .waiting ? currentWait(of: $0) : nil }
-      return isWaiting?.1.limitIsTimeout == true ? .deadline : .delay
-    case .alarm(_, _, let step):
+      guard let unit = units.handle(of: serial), units[unit].phase == .waiting else { return .delay }
+      return currentWait(of: unit)?.1.limitIsTimeout == true && timelyAnswer(to: unit) == nil ? .deadline : .delay
+    case .alarm(let run, let strand, let step):
       guard case .wait(let wait) = graph[step].verb else { return .deadline }
-      return wait.limitIsTimeout ? .deadline : .delay
+      let waiting = wait.isFromOutside ? units.first(ofRun: run) { ($0.path.last ?? 0) == strand } : nil
+      return wait.limitIsTimeout && waiting.flatMap(timelyAnswer(to:)) == nil ? .deadline : .delay
     case .deadline: return owner(of: timer).map { units[$0].phase } == .backingOff ? .delay : .deadline
     case .attempt, .reviewLocks: return .delay
-    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge:
+    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge, .within:
       return .deadline
     case .tick, .checkpoint, .restartJob, .subscription, .commit, .commitOutput, .outputCommitted, .catchUp, .refill,
       .breaker, .log:

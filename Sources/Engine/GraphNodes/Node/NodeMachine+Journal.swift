@@ -20,6 +20,7 @@ extension NodeMachine {
 
   /// Records the step in hand, and where the run goes on; a node without a journal is at the step's end at once.
   func recordStep(_ unit: UnitHandle, into out: inout LabOutbox) {
+    if let step = currentStep(of: unit), deployment[step].isTask { keepTask(step, unit, into: &out) }
     guard let step = currentStep(of: unit), isRecorded(step, unit) else { return endStep(unit, into: &out) }
     units[unit].phase = .journaling(.step)
     units[unit].replay.recordedSteps += 1
@@ -61,6 +62,7 @@ extension NodeMachine {
       out.observe(.accepted(units[unit].work))
       acknowledgeStart(unit, into: &out)
       beginWork(unit, into: &out)
+      admitWaitingSecondStarts(into: &out)
     case .stepDone(let run, let strand, let step, let next, let number):
       guard let unit = handle(run: run, strand: strand, .journaling(.step)) else { return }
       keepForReplay(Unit.Recorded(strand: strand, step: step, next: next, number: number), unit)
@@ -123,7 +125,12 @@ extension NodeMachine {
 
   private func recover(from records: [Record], into out: inout LabOutbox) {
     for record in records { replay(record, into: &out) }
+    if deployment.rules > .release5 { disarmEndedWaits(in: records, into: &out) }
     phase = .serving
+    if keepsStateOutsideJournal {
+      adoptOrphans(into: &out)
+      handOverSignals(into: &out)
+    }
     beginBoot()
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
     for serial in units.all.map(\.serial) {
@@ -131,6 +138,7 @@ extension NodeMachine {
       if isOwnerAway { units[unit].phase = .unclaimed } else { resume(unit, into: &out) }
     }
     runBootHandler(into: &out)
+    if keepsStateOutsideJournal { handOverStarts(into: &out) }
     admitWaiting(into: &out)
   }
 
@@ -140,6 +148,7 @@ extension NodeMachine {
     for serial in units.all.filter({ $0.phase == .unclaimed }).map(\.serial) {
       if let unit = units.handle(of: serial) { resume(unit, into: &out) }
     }
+    admitWaitingSecondStarts(into: &out)
   }
 
   private func replay(_ record: Record, into out: inout LabOutbox) {
@@ -154,6 +163,7 @@ extension NodeMachine {
       compareCode(at: step, of: run, into: &out)
       if !units[unit].replay.openWaits.contains(strand) { units[unit].replay.openWaits.append(strand) }
     case .signalled(let signal):
+      if stored(.signalTaken, of: signal.id) != nil { return signals.discard(signal) }
       if signals.insert(signal) { announce(signal, into: &out) }
     case .compensating(let run, let undos, let reason):
       // Its second copy would bring back undos that are done.
@@ -193,7 +203,11 @@ extension NodeMachine {
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
     keepForReplay(recorded, unit)
-    if case .reply = graph[recorded.step].verb { units[unit].hasReplied = true }
+    if case .reply(let text) = graph[recorded.step].verb {
+      units[unit].hasReplied = true
+      note(answer: text, unit)
+      if hasNamedAnswer(unit) { _ = commitAnswer(of: unit, into: &out) }
+    }
     if case .wait(let wait) = graph[recorded.step].verb { replayWait(wait, recorded, unit, into: &out) }
     // The run was suspended at this step, and then resumed.
     if !deployment[recorded.step].isWait, !units[unit].replay.openWaits.isEmpty {
@@ -217,7 +231,8 @@ extension NodeMachine {
     guard recorded.step == step else { return loseWay(step, unit, into: &out) }
     units[top].replay.history.remove(at: position)
     units[unit].replay.recordedSteps = max(units[unit].replay.recordedSteps, recorded.number)
-    register(undo: deployment[step].undo, of: step, unit)
+    registerUndo(of: step, unit, into: &out)
+    if deployment[step].hasDeadline { disarmDeadline(of: step, unit, into: &out) }
     if deployment.hasRows { restoreReads(at: step, unit) }
     units[unit].position = recorded.next
     return true
@@ -238,7 +253,7 @@ extension NodeMachine {
     for recorded in history where recorded.strand.count > path.count && recorded.strand.starts(with: path) {
       let strand = recorded.strand.prefix(path.count + 1)
       if units.first(ofRun: units[unit].identity, where: { $0.path.elementsEqual(strand) }) != nil { continue }
-      let keys = forked ?? (graph[step].verb.forks ? strandKeys(of: step, unit) : [])
+      let keys = forked ?? (graph[step].verb.forks || graph[step].verb.isBlock ? strandKeys(of: step, unit) : [])
       forked = keys
       if !keys.contains(strand[path.count]) { return true }
     }
@@ -255,7 +270,7 @@ extension NodeMachine {
 
   /// Marks a run whose journal has a step that a deploy has changed. Runs that come to the step later use the new code.
   private func compareCode(at recorded: StepID, of run: UInt64, into out: inout LabOutbox) {
-    // A transaction is recorded as a whole.
+    // A transaction is recorded as a whole. The code of an activity is not replayed, and may change.
     let isChanged = database.changedSteps.contains { changed in
       graph.nesting(of: recorded).contains(changed)
         || graph.isInTransaction(recorded) && graph.nesting(of: changed).contains(recorded)
@@ -268,10 +283,13 @@ extension NodeMachine {
 
   /// Goes on where the journal ends. The handler's latency was spent before its first step.
   private func resume(_ unit: UnitHandle, into out: inout LabOutbox) {
+    if node.busy != .replace { restoreUndos(of: unit) }
     if let step = database.versions[mismatchRow(of: units[unit].identity)] {
       _ = loseWay(StepID(Int(step)), unit, into: &out)
     } else if units[unit].compensation.isRunning {
       compensate(unit, into: &out)
+    } else if units[unit].compensation.cause == .replaced {
+      recordReplacement(of: unit, into: &out)
     } else if units[unit].replay.history.isEmpty {
       beginWork(unit, into: &out)
     } else {

@@ -12,6 +12,7 @@ extension NodeMachine {
   /// Admits a request or a trigger, unless the node's `max_waiting` or `rate` limit refuses it.
   @inline(__always)
   func offer(_ arrival: consuming Arrival, into out: inout LabOutbox) {
+    if hasServer, !isWorkerReady { return store(start: consume arrival, into: &out) }
     let isUnlimited = peersWithLine == 0 && !deployment[id].hasAdmissionLimit
     if isUnlimited || passesLimits(arrival, into: &out) { admit(consume arrival, into: &out) }
   }

@@ -67,7 +67,11 @@ extension NodeMachine {
     admitWaiting(into: &out)
   }
 
-  private func serialKey(of work: WorkUnit) -> UInt64 { deployment.value(of: node.serial, for: work.lineage).packed }
+  func leaseHolder(against arrival: Arrival) -> WorkUnit? {
+    database.locks.first { $0.key == serialKey(of: arrival.work) }?.leasedTo
+  }
+
+  func serialKey(of work: WorkUnit) -> UInt64 { deployment.value(of: node.serial, for: work.lineage).packed }
 
   private func timeLease(of lock: StoredLock, into out: inout LabOutbox) {
     guard lock.leasedTo != nil, let lease = node.lockLease?.finite else { return }

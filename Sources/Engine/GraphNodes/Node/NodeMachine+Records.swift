@@ -37,10 +37,11 @@ extension NodeMachine {
     guard let handler = deployment.consumer(id, of: channel).handler
     else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
-    if !hasRoom, deployment.reportsRoom(id, to: channel) {
+    let needsSlot = node.busy == .wait || !isSecondStart(arrival(of: delivery, at: handler))
+    if needsSlot, !hasRoom, deployment.reportsRoom(id, to: channel) {
       return out.send(.instant(.full(lease: delivery.lease)), to: deployment.broker(of: channel))
     }
-    if closedChannels.contains(channel) || isFull(for: delivery, at: handler) {
+    if closedChannels.contains(channel) || needsSlot && isFull(for: delivery, at: handler) {
       return out.send(
         .gaveUp(channel: channel, lease: delivery.lease, wasRefused: true), to: deployment.broker(of: channel))
     }

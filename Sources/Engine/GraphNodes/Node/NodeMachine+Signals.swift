@@ -85,11 +85,12 @@ extension NodeMachine {
     fingerprinter.feed(units[unit].work.handler)
     fingerprinter.feed(node.work == .none ? freshID() : units[unit].identity)
     let root = units[unit].work.root
+    let key = deployment.value(of: deployment.waits.key(ofInput: units[unit].work.handler), for: Lineage(root: root))
     units[unit].phase = .storing
     units.setAwaited(fingerprinter.value, at: unit)
     send(
       Signal(
-        id: fingerprinter.value, name: name, key: KeyValue(field: nil, root: root).packed, root: root,
+        id: fingerprinter.value, name: name, key: key.packed, root: root,
         items: units[unit].trigger.work.items),
       to: id, unit, into: &out)
   }
@@ -107,9 +108,16 @@ extension NodeMachine {
     // Whoever is not told asks again.
     guard phase != .recovering else { return }
     if signals.isKnown(signal.id) { return confirm(signal, to: sender, into: &out) }
-    guard !signals.joins(signal, sender) else { return }
+    let isWorkerAway = server.worker == .stopped
+    guard isWorkerAway || !signals.joins(signal, sender) else { return }
+    noteOrder(of: signal, from: sender)
     if isDropped(signal) {
       signals.discard(signal)
+      announce(signal, into: &out)
+      return confirm(signal, to: sender, into: &out)
+    }
+    if isWorkerAway {
+      server.signals.append(signal)
       announce(signal, into: &out)
       return confirm(signal, to: sender, into: &out)
     }
@@ -118,16 +126,27 @@ extension NodeMachine {
     journal?.append(.signalled(signal), into: &out)
   }
 
+  /// The server has confirmed this signal, so a wait need not wait for the journal, where it precedes the wait's end.
+  func receive(stored signal: Signal, into out: inout LabOutbox) {
+    guard !signals.isKnown(signal.id) else { return }
+    if !signals.joins(signal, .outside) {
+      signals.record(signal, for: .outside)
+      journal?.append(.signalled(signal), into: &out)
+    }
+    if stored(.signalTaken, of: signal.id) != nil { return signals.discard(signal) }
+    if signals.insert(signal) { passToWait(signal, into: &out) }
+  }
+
   /// True for a signal that is not kept for later, while no unit has come to its wait.
   private func isDropped(_ signal: Signal) -> Bool {
     guard node.handlers.contains(where: { deployment.program(of: $0).unbufferedSignals.contains(signal.name) }) else {
       return false
     }
     return !units.handles().contains { unit in
-      guard [.ready, .journaling(.wait), .waiting].contains(units[unit].phase),
-        case .signal(let name)? = currentWait(of: unit)?.1.subject
+      guard [.ready, .journaling(.wait), .choosing, .waiting].contains(units[unit].phase),
+        let (_, wait) = currentWait(of: unit), isInTime(signal, for: unit)
       else { return false }
-      return signal.completes(name, for: units[unit].work.lineage, in: deployment)
+      return signal.completes(wait.signals, for: units[unit].work.lineage, in: deployment)
     }
   }
 
@@ -140,8 +159,12 @@ extension NodeMachine {
   ) {
     if signals.insert(signal) { announce(signal, into: &out) }
     for sender in senders { confirm(signal, to: sender, into: &out) }
+    passToWait(signal, into: &out)
+  }
+
+  private func passToWait(_ signal: Signal, into out: inout LabOutbox) {
     if let unit = units.first(where: { isWaiting($0, for: signal) }),
-      signals.take(signal.name, for: units[unit].work.lineage, in: deployment) != nil
+      takeSignal(among: [signal.name], for: unit) != nil
     {
       endWait(unit, with: signal, into: &out)
     }

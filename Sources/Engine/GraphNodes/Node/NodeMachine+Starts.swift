@@ -31,7 +31,7 @@ extension NodeMachine {
     if node.acknowledgement == .end, arrival.lease != nil, case .some(.some) = history.runResults[run] { return true }
     return switch arrival.memory {
     case .forever: false
-    case .none: history.runResults[run] != nil || units.first(ofRun: run) != nil
+    case .none: history.runResults[run] != nil || units.first(ofRun: run) != nil || server.promisedRuns.contains(run)
     case .running: history.runResults[run] != nil
     case .window, .keyed: database.hasForgotten(DedupKey(run))
     }
@@ -39,6 +39,7 @@ extension NodeMachine {
 
   func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout LabOutbox) {
     history.runResults.insert(run, failure)
+    endDelay(of: run, into: &out)
     switch node.startMemory {
     case .none, .running, .forever: break
     case .window(let length), .keyed(let length):
@@ -51,31 +52,47 @@ extension NodeMachine {
 
   /// Joins a duplicate trigger to its existing durable workflow, whose result it shares. False if there is none.
   func attach(_ arrival: Arrival, into out: inout LabOutbox) -> Bool {
-    let ended = history.runResults[arrival.identity]
-    let running = units.first(ofRun: arrival.identity) { $0.strand == nil }
-    guard ended != nil || running != nil else { return false }
+    if let run = units.first(ofRun: arrival.identity, where: { $0.strand == nil }) {
+      join(arrival, to: run, into: &out)
+      return true
+    }
+    guard history.runResults[arrival.identity] != nil else { return false }
     out.observe(.attached(arrival.work))
-    let isRecorded =
-      running.map { ![.acknowledging, .trying, .arrived, .journaling(.start)].contains(units[$0].phase) } ?? true
-    if isRecorded { closeTick(root: arrival.work.trigger, into: &out) }
-    if let lease = arrival.lease {
-      if let running, node.acknowledgement == .end {
-        units[running].trigger.lease = lease
-      } else if isRecorded {
-        acknowledge(lease, for: arrival.work.handler, into: &out)
-      } else {
-        // The workflow's start is not yet journaled, so do not acknowledge the record: let the broker redeliver it.
-        giveUp(lease, into: &out)
-      }
-    }
-    guard let waiter = arrival.waiters.first else { return true }
-    if let failure = ended {
-      out.observe(.replied(arrival.work, failure))
-      reply(to: waiter, failure, of: arrival.work, into: &out)
-    } else if let running {
-      units[running].trigger.waiters.append(waiter)
-      if units[running].hasReplied { answer(running, nil, into: &out) }
-    }
+    release(arrival, into: &out)
+    answerFromHistory(arrival, into: &out)
     return true
+  }
+
+  /// Lets a trigger share the reply of an open run: one with its id, or under `busy: join` with its value of `serial`.
+  func join(_ arrival: Arrival, to run: UnitHandle, into out: inout LabOutbox) {
+    out.observe(.attached(arrival.work))
+    let keepsRecord = node.work != .durable || node.acknowledgement == .end
+    if let lease = arrival.lease, keepsRecord, arrival.identity == units[run].identity {
+      units[run].trigger.lease = lease
+    } else if node.work != .durable || !units[run].isStarting {
+      release(arrival, into: &out)
+    } else if let lease = arrival.lease {
+      // The workflow's start is not yet journaled, so do not acknowledge the record: let the broker redeliver it.
+      giveUp(lease, into: &out)
+    }
+    guard !arrival.waiters.isEmpty else { return }
+    for waiter in arrival.waiters { units[run].trigger.waiters.append(waiter) }
+    if units[run].hasReplied { answer(run, nil, into: &out) }
+  }
+
+  /// Tells the channel or the schedule that a trigger needs no run of its own.
+  func release(_ arrival: Arrival, into out: inout LabOutbox) {
+    closeTick(root: arrival.work.trigger, into: &out)
+    if let lease = arrival.lease { acknowledge(lease, for: arrival.work.handler, into: &out) }
+  }
+
+  func answerFromHistory(_ arrival: Arrival, into out: inout LabOutbox) {
+    guard let failure = history.runResults[arrival.identity] else { return }
+    answer(callersOf: arrival, failure, text: storedAnswer(of: arrival.identity), into: &out)
+  }
+
+  func answer(callersOf arrival: Arrival, _ failure: FailureReason?, text: NameID? = nil, into out: inout LabOutbox) {
+    if !arrival.waiters.isEmpty { out.observe(.replied(arrival.work, failure)) }
+    for waiter in arrival.waiters { reply(to: waiter, failure, of: arrival.work, answer: text, into: &out) }
   }
 }

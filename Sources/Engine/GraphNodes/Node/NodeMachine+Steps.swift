@@ -38,6 +38,11 @@ extension NodeMachine {
         leaveBehind(step, unit, into: &out)
       case .endStrand:
         return endStrand(unit, nil, into: &out)
+      case .block(let step):
+        if hasRecordedEnd(unit), !graph[step].verb.isActivity { return runBody(of: step, unit, into: &out) }
+        if !skipRecorded(step, unit, into: &out) { return beginStep(step, unit, into: &out) }
+      case .endBody(let isStop):
+        return endBody(unit, isStop: isStop, into: &out)
       case .endUndo:
         units[unit].compensation.undos.removeFirst()
         return compensate(unit, into: &out)
@@ -55,6 +60,8 @@ extension NodeMachine {
   func beginStep(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if units[unit].attempts.awaited != 0 { units.setAwaited(0, at: unit) }
     units[unit].resetAttempts()
+    if node.work == .durable, units[unit].isStrand, leavesEndedBlock(at: step, unit, into: &out) { return }
+    if deployment[step].hasDeadline, !armDeadline(of: step, unit, into: &out) { return }
     if node.attemptKeeper == .server, deployment[step].serverTimeout != nil, !wasSuspended(at: step, unit) {
       return beginAttempts(at: step, unit, into: &out)
     }
@@ -71,17 +78,17 @@ extension NodeMachine {
   @inline(never)
   func currentStep(of unit: UnitHandle) -> StepID? {
     switch self[programOf: unit].instructions[units[unit].position] {
-    case .perform(let step), .choose(let step), .fork(let step): step
+    case .perform(let step), .choose(let step), .fork(let step), .block(let step): step
     case .begin(let step), .commit(let step): step
-    case .jump, .skipUnless, .enterLoop, .endTurn, .leaveLoop, .endStrand, .endUndo, .end: nil
+    case .jump, .skipUnless, .enterLoop, .endTurn, .leaveLoop, .endStrand, .endBody, .endUndo, .end: nil
     }
   }
 
   func performInstruction(_ unit: UnitHandle, into out: inout LabOutbox) {
     units[unit].next = units[unit].position + 1
     switch self[programOf: unit].instructions[units[unit].position] {
-    case .perform(let step), .choose(let step):
-      register(undo: deployment[step].undo, of: step, unit)
+    case .perform(let step), .choose(let step), .block(let step):
+      if deployment[step].undo != nil { registerUndo(of: step, unit, into: &out) }
       perform(step, unit, into: &out)
     case .fork(let step):
       units[unit].next = self[programOf: unit].fan(of: step).end
@@ -90,35 +97,16 @@ extension NodeMachine {
       beginTransaction(step, unit, into: &out)
     case .commit(let step):
       commitTransaction(step, unit, into: &out)
-    case .jump, .skipUnless, .enterLoop, .endTurn, .leaveLoop, .endStrand, .endUndo, .end:
+    case .jump, .skipUnless, .enterLoop, .endTurn, .leaveLoop, .endStrand, .endBody, .endUndo, .end:
       preconditionFailure("jumps take no action of their own")
     }
-  }
-
-  /// Registered before the step runs, with the unit at the top; once, however often the step is tried.
-  func register(undo: StepID?, of step: StepID, _ unit: UnitHandle) {
-    guard let undo, let top = top(of: unit), !units[top].compensation.isRunning else { return }
-    let registered = Undo(
-      step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand, items: units[unit].work.items
-    )
-    if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
-  }
-
-  /// A step that certainly did not happen needs no compensation. An unknown outcome counts as happened, and so does a
-  /// terminal error: the callee may have applied effects before it failed.
-  func withdrawUndo(of step: StepID, _ unit: UnitHandle, after reason: FailureReason) {
-    let mayHaveHappened = units[unit].attempts.isOutcomeUnknown || reason == .terminal && deployment.rules >= .release5
-    guard !mayHaveHappened, let undo = deployment[step].undo, let top = top(of: unit),
-      !units[top].compensation.isRunning
-    else { return }
-    let occurrence = occurrence(of: step, unit)
-    units[top].compensation.undos.removeAll { $0.step == undo && $0.occurrence == occurrence }
   }
 
   // MARK: One step
 
   private func perform(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     if node.work == .durable, wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
+    if deployment[step].isTask, skipsTask(step, unit, into: &out) { return }
     if !database.poisons.isEmpty, isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
       out.disarm(.timeout(units[unit].serial))
@@ -148,13 +136,18 @@ extension NodeMachine {
     case .stop:
       units[unit].buffer?.isStopped = true
       completeStep(unit, into: &out)
-    case .reply:
-      reply(unit, into: &out)
+    case .reply(let text):
+      reply(text, unit, into: &out)
     case .wait:
       performWait(step, unit, into: &out)
     case .signal(let name, let key):
       performSignal(name, key: key, step, unit, into: &out)
-    case .fail(let reason):
+    case .fail(_, isRetryable: true):
+      forgetWaits(around: step, unit, into: &out)
+      failStep(step, unit, .failed, into: &out)
+    case .block:
+      runBody(of: step, unit, into: &out)
+    case .fail(let reason, isRetryable: false):
       note(error: reason, of: units[unit].work, into: &out)
       failStep(step, unit, .terminal, into: &out)
     case .choose:
@@ -172,7 +165,8 @@ extension NodeMachine {
   func completeStep(_ unit: UnitHandle, into out: inout LabOutbox) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
-    guard isRecorded(step, unit) else { return end(step, unit, into: &out) }
+    let isTask = node.work == .durable && step.map { deployment[$0].isTask } == true
+    guard isTask || isRecorded(step, unit) else { return end(step, unit, into: &out) }
     if deployment.hasRows, let step { storeReads(at: step, unit, into: &out) }
     units[unit].phase = .performed
     endPhaseNext(unit, into: &out)
@@ -186,6 +180,7 @@ extension NodeMachine {
     if let step {
       out.observe(.ended(units[unit].work, step))
       if deployment[step].isWait { closeWait(unit, step, into: &out) }
+      if deployment[step].hasDeadline { disarmDeadline(of: step, unit, into: &out) }
     }
     // A decision made anew says nothing about the step behind it.
     if units[unit].replay.isResumed, node.work != .durable || isJournaled(step, unit) {
@@ -196,8 +191,9 @@ extension NodeMachine {
     advance(unit, into: &out)
   }
 
-  private func reply(_ unit: UnitHandle, into out: inout LabOutbox) {
+  private func reply(_ text: NameID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let top = top(of: unit)
+    note(answer: text, unit)
     let isAsked = top.map { units[$0].trigger.replyTo != nil } ?? false
     if let transaction = transaction(of: unit) {
       // The answer must not overtake the commit that makes it true. A reply to a message then waits for the end.
@@ -251,12 +247,7 @@ extension NodeMachine {
   private func applyToState(
     _ effect: AppliedEffect, _ row: RowVersion?, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
-    var key: UInt64?
-    if isIdempotent {
-      var fingerprinter = Fingerprinter()
-      feed(effect.step, unit, into: &fingerprinter)
-      key = fingerprinter.value
-    }
+    let key = isIdempotent ? execution(of: effect.step, unit) : nil
     let precedence: Precedence = row.map { self.precedence(of: $0) } ?? .newer
     if let key, remembers(key) { return out.observe(.deduplicated(effect.unit, effect.step)) }
     switch precedence {
@@ -329,7 +320,7 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
-  private var isIdempotent: Bool { node.work == .idempotent || (node.kind == .external && node.acceptsKeys) }
+  var isIdempotent: Bool { node.work == .idempotent || (node.kind == .external && node.acceptsKeys) }
 
   /// A key that differs on every attempt, so that no receiver ever recognises it (HW203).
   func isFresh(_ key: NameID) -> Bool { deployment.rows.isFresh[key.index] }
@@ -337,9 +328,7 @@ extension NodeMachine {
   /// The id of what this step sends: the same on every attempt where the work has a control, else a new one.
   func derivedID(_ step: StepID, _ unit: UnitHandle) -> UInt64 {
     guard node.work != .none || node.kind == .client, deployment[step].isRecorded else { return freshID() }
-    var fingerprinter = Fingerprinter()
-    feed(step, unit, into: &fingerprinter)
-    return fingerprinter.value
+    return execution(of: step, unit)
   }
 
   /// Names one execution of a step: the same on every attempt at it, and another in every strand and turn.
@@ -348,6 +337,12 @@ extension NodeMachine {
     fingerprinter.feed(units[unit].identity)
     let occurrence = occurrence(of: step, unit)
     if occurrence != 0 { fingerprinter.feed(occurrence) }
+  }
+
+  func execution(of step: StepID, _ unit: UnitHandle) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    feed(step, unit, into: &fingerprinter)
+    return fingerprinter.value
   }
 
   func pathBelow(_ step: StepID, _ unit: UnitHandle) -> UInt64 {

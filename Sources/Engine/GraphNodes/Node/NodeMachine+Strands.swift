@@ -6,7 +6,7 @@ import ProgressGraph
 ///
 /// A strand is a unit of its own with the same work and identity; the unit that forked it waits in its joining phase.
 /// A parent stands before its strands in `units`, and its answer, lease, compensations and journal are those of the
-/// unit at the top. Nothing cancels a strand: one that a join does not wait for any more goes on, detached.
+/// unit at the top. A join cancels no strand: one that it does not wait for any more goes on, detached.
 extension NodeMachine {
   // MARK: Forking
 
@@ -68,11 +68,7 @@ extension NodeMachine {
     fork.end(failure)
     units[parent].join(fork)
     if fork.succeeded >= fork.needed {
-      for unit in units.handles(ofRun: units[parent].identity)
-      where units[unit].strand?.parent == units[parent].serial {
-        units[unit].strand?.isDetached = true
-      }
-      units[parent].endJoin()
+      detachStrands(of: parent)
       completeStep(parent, into: &out)
     } else if fork.running == 0 {
       units[parent].endJoin()
@@ -81,11 +77,20 @@ extension NodeMachine {
     }
   }
 
+  /// Ends a join, and lets the strands that are left run on.
+  func detachStrands(of parent: UnitHandle) {
+    for unit in units.handles(ofRun: units[parent].identity) where units[unit].strand?.parent == units[parent].serial {
+      units[unit].strand?.isDetached = true
+    }
+    units[parent].endJoin()
+  }
+
   func failStrand(
     _ unit: UnitHandle, _ step: StepID, _ reason: FailureReason, into out: inout LabOutbox
   ) {
+    withdrawUndo(of: step, unit, after: reason, into: &out)
+    if units[unit].strand?.block != nil { return failBody(unit, at: step, reason, into: &out) }
     out.observe(.strandFailed(units[unit].work, step, reason))
-    withdrawUndo(of: step, unit, after: reason)
     endStrand(unit, reason, into: &out)
   }
 
@@ -103,9 +108,7 @@ extension NodeMachine {
     let strands = strands(below: top)
     for strand in strands { closeTransaction(of: strand, into: &out) }
     for strand in strands {
-      out.disarm(.unit(units[strand].serial))
-      out.disarm(.timeout(units[strand].serial))
-      out.disarm(.resend(units[strand].serial))
+      disarmTimers(of: strand, into: &out)
       units.remove(strand)
     }
   }
@@ -120,6 +123,11 @@ extension NodeMachine {
   func top(of unit: UnitHandle) -> UnitHandle? {
     guard let top = units[unit].topSerial else { return unit }
     return units.handle(of: top)
+  }
+
+  /// The unit that waits for this strand.
+  func parent(of unit: UnitHandle) -> UnitHandle? {
+    units[unit].strand.flatMap { $0.isDetached ? nil : units.handle(of: $0.parent) }
   }
 
   /// The unit whose transaction collects what this one does; nil outside of every transaction.
@@ -174,6 +182,8 @@ extension Unit {
     let path: [UInt64]
     /// The join does not wait for it any more.
     var isDetached: Bool
+    /// The block whose body it runs; nil in a fan-out.
+    var block: StepID?
   }
 
   /// What a joining unit waits for.
@@ -199,9 +209,11 @@ extension Unit {
   var path: [UInt64] { strand?.path ?? [] }
 
   /// A strand of the unit.
-  init(_ strand: Strand, of parent: Unit, serial: UInt32, at position: Int, number: Int) {
+  ///
+  /// - Parameter number: nil for the body of a block, which observers do not tell from its owner.
+  init(_ strand: Strand, of parent: Unit, serial: UInt32, at position: Int, number: Int?) {
     var work = parent.work
-    work.strand = work.strand.appending(number)
+    if let number { work.strand = work.strand.appending(number) }
     let trigger = Arrival(
       work: work, identity: parent.identity, event: parent.trigger.event, isCompensation: parent.isUndoing,
       attempt: parent.trigger.attempt)
@@ -217,6 +229,7 @@ extension Unit.Strand: Fingerprintable {
     fingerprinter.feed(UInt64(parent) << 32 | UInt64(top))
     fingerprinter.feed(path)
     fingerprinter.feed(isDetached)
+    if let block { fingerprinter.feed(block) }
   }
 }
 

@@ -6,7 +6,10 @@ import ProgressGraph
 extension NodeMachine {
   func beginTransaction(_ step: StepID?, _ unit: UnitHandle, into out: inout LabOutbox) {
     let row = inboxRow(step, unit)
-    if let row, remembers(row) { return skipTransaction(step, unit, hasStopped: remembers(~row), into: &out) }
+    if let row, remembers(row) {
+      note(answer: storedAnswer(of: row), unit)
+      return skipTransaction(step, unit, hasStopped: remembers(~row), into: &out)
+    }
     if isStream {
       // Everything that a stream job does to its own state waits for the checkpoint: a `tx` adds the memory of its id.
       if step == nil { units[unit].buffer = Unit.Buffer(step: nil) }
@@ -45,7 +48,8 @@ extension NodeMachine {
     var ancestor = graph[step].parent
     while let around = ancestor, around != transaction {
       if case .choose = graph[around].verb { return true }
-      if graph[around].row != nil { return true }
+      if graph[around].verb.isBlock, graph[around].verb.onError != .fail { return true }
+      if graph[around].row != nil || deployment[around].hasArms { return true }
       ancestor = graph[around].parent
     }
     return false
@@ -65,6 +69,10 @@ extension NodeMachine {
     let isRepeat = inboxRow.map(database.remembers) ?? false
     if !isRepeat, !buffer.snapshot.isEmpty, !serializes(buffer, unit, into: &out) { return }
     closeTransaction(of: unit, into: &out)
+    if hasNamedAnswer(unit) {
+      if let inboxRow, !isRepeat { store(answer: buffer.answer, of: inboxRow.value, into: &out) }
+      note(answer: inboxRow.map { storedAnswer(of: $0.value) } ?? buffer.answer, unit)
+    }
     if isRepeat { return abort(buffer, unit, into: &out) }
     var keys = buffer.keys
     if let inboxRow { keys += buffer.isStopped ? [inboxRow.value, ~inboxRow.value] : [inboxRow.value] }

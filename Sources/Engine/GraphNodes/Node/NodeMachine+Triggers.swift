@@ -66,7 +66,7 @@ extension NodeMachine {
   ) -> Bool {
     if let failure = history.invocationResults[request.id] {
       out.observe(.replied(work, failure))
-      reply(to: waiter, failure, of: work, into: &out)
+      reply(to: waiter, failure, of: work, answer: storedAnswer(of: request.id), into: &out)
       return true
     }
     if let running = units.first(where: { $0.work.trigger == request.id && $0.strand == nil }) {
@@ -94,9 +94,13 @@ extension NodeMachine {
   var hasRoom: Bool { units.slotCount < capacity }
 
   func admit(_ arrival: consuming Arrival, into out: inout LabOutbox) {
+    if node.busy != .wait, resolvesSecondStart(&arrival, into: &out) { return }
     guard phase.admitsWork, hasRoom else { return joinLine(consume arrival, into: &out) }
     if node.work == .durable, joinsRun(&arrival, into: &out) { return }
-    if isBlocked(arrival) { return joinLine(consume arrival, into: &out) }
+    if isBlocked(arrival) {
+      if hasServer, arrival.isRequest, node.admission.maxWait == nil { promise(&arrival, into: &out) }
+      return joinLine(consume arrival, into: &out)
+    }
     let serial = takeSerial()
     start(units.insert(Unit(serial: serial, trigger: consume arrival)), into: &out)
   }
@@ -116,7 +120,7 @@ extension NodeMachine {
 
   /// Names the arrival's durable run, and attaches the arrival if that run exists.
   @inline(never)
-  private func joinsRun(_ arrival: inout Arrival, into out: inout LabOutbox) -> Bool {
+  func joinsRun(_ arrival: inout Arrival, into out: inout LabOutbox) -> Bool {
     arrival.identity = assignRun(to: arrival)
     guard attach(arrival, into: &out) else { return false }
     dissolve(arrival.batch, of: arrival.work.handler, into: &out)
@@ -131,7 +135,7 @@ extension NodeMachine {
     return if let field = node.serial { isInHand(field, of: arrival, besides: ending) } else { false }
   }
 
-  private func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
+  func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
     guard takesLock(arrival.work.handler) else { return false }
     if storesLock { return isLockedOut(arrival) }
     let value = deployment.value(of: field, for: arrival.work.lineage)
@@ -153,6 +157,7 @@ extension NodeMachine {
     out.disarm(.resend(units[unit].serial))
     units[unit].trigger.lease = nil
     arrive(unit, into: &out)
+    admitWaitingSecondStarts(into: &out)
   }
 
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
@@ -167,7 +172,8 @@ extension NodeMachine {
 
   private func arrive(_ unit: UnitHandle, into out: inout LabOutbox) {
     out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
-    if failsAtRandom { return tryToBegin(unit, into: &out) }
+    if node.busy != .wait { rememberStart(of: unit, into: &out) }
+    if failsAtRandom, !units[unit].trigger.isStored { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
 
@@ -221,8 +227,8 @@ extension NodeMachine {
     } else {
       putOffTick(root: units[unit].work.trigger, into: &out)
     }
-    // A record whose work was cancelled is dealt with: another delivery would be refused as well.
-    let hasFailed = failure != nil && failure != .cancelled
+    // A record whose work was cancelled or replaced is dealt with: another delivery would be refused as well.
+    let hasFailed = failure != nil && failure != .cancelled && failure != .replaced
     guard units[unit].trigger.lease != nil || units[unit].trigger.isInBatch,
       var next = report(unit, hasFailed: hasFailed, isKilled: isKilled, into: &out)
     else { return remove(unit, into: &out) }
@@ -240,11 +246,12 @@ extension NodeMachine {
   func answer(_ unit: UnitHandle, _ failure: FailureReason?, into out: inout LabOutbox) {
     if units[unit].trigger.isInvocation, failure?.isTerminal ?? true { remember(failure, of: unit) }
     units[unit].hasReplied = true
+    let text = failure == nil && hasNamedAnswer(unit) ? commitAnswer(of: unit, into: &out) : nil
     guard !units[unit].trigger.waiters.isEmpty else { return }
     let work = units[unit].work
     out.observe(.replied(work, failure))
     for position in units[unit].trigger.waiters.indices {
-      reply(to: units[unit].trigger.waiters[position], failure, of: work, into: &out)
+      reply(to: units[unit].trigger.waiters[position], failure, of: work, answer: text, into: &out)
     }
     units[unit].trigger.waiters = SmallList()
   }
@@ -267,6 +274,7 @@ extension NodeMachine {
   }
 
   func admitWaiting(into out: inout LabOutbox) {
+    guard node.busy == .wait else { return admitWaitingSecondStarts(into: &out) }
     var position = 0
     while position < inbox.count, phase.admitsWork, hasRoom {
       if isBlocked(inbox.arrivals[position]) {
@@ -287,11 +295,8 @@ extension NodeMachine {
   /// The platform stops a unit that has run too long: a crash of this unit alone.
   func kill(_ unit: UnitHandle, into out: inout LabOutbox) {
     killVisit(of: unit, into: &out)
-    let serial = units[unit].serial
-    out.disarm(.unit(serial))
-    out.disarm(.timeout(serial))
-    out.disarm(.resend(serial))
-    removeStrands(below: serial, into: &out)
+    disarmTimers(of: unit, into: &out)
+    removeStrands(below: units[unit].serial, into: &out)
     closeTransaction(of: unit, into: &out)
     out.observe(.failed(units[unit].work, currentStep(of: unit), .killed))
     settle(unit, .failed, isKilled: true, into: &out)

@@ -9,11 +9,14 @@ import ProgressGraph
 /// crash. Any other node waits in memory, and a crash forgets both the wait and its timer.
 extension NodeMachine {
   func performWait(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    if skipsWait(step, unit, into: &out) { return }
     if let top = top(of: unit), let open = units[top].replay.openWaits.firstIndex(of: units[unit].path) {
       units[top].replay.openWaits.remove(at: open)
       units[unit].replay.isWaitRecorded = true
     }
-    guard node.work == .durable, deployment[step].isRecorded, !units[unit].replay.isWaitRecorded else {
+    guard node.work == .durable, deployment[step].isRecorded, !deployment[step].isInActivity,
+      !units[unit].replay.isWaitRecorded
+    else {
       return beginWait(unit, into: &out)
     }
     units[unit].phase = .journaling(.wait)
@@ -21,17 +24,23 @@ extension NodeMachine {
   }
 
   func beginWait(_ unit: UnitHandle, into out: inout LabOutbox) {
-    guard let (step, wait) = currentWait(of: unit) else { return }
-    units[unit].phase = .waiting
+    guard let (step, _) = currentWait(of: unit) else { return }
     units[unit].replay.isWaitRecorded = node.work == .durable
     out.observe(.waiting(units[unit].work, step))
-    if case .signal(let name) = wait.subject,
-      let signal = signals.take(name, for: units[unit].work.lineage, in: deployment)
-    {
+    continueWait(unit, into: &out)
+  }
+
+  /// Takes a stored signal, or else sets the wait's timer.
+  func continueWait(_ unit: UnitHandle, into out: inout LabOutbox) {
+    guard let (step, wait) = currentWait(of: unit) else { return }
+    units[unit].phase = .waiting
+    if let signal = takeSignal(among: wait.signals, for: unit) {
       return endWait(unit, with: signal, into: &out)
     }
-    guard let limit = wait.limit else { return }
-    if node.work == .durable {
+    if wait.isFromOutside, !knowsResponse(at: step, unit, into: &out) { return }
+    guard let limit = timelyAnswer(to: unit) == nil ? wait.limit : graph.responseTime(at: step) else { return }
+    // A timer in an activity is a plain sleep.
+    if node.work == .durable, !wait.isTimer || !deployment[step].isInActivity {
       out.armDurably(alarm(units[unit].identity, units[unit].path, step), after: .exactly(limit))
     } else {
       out.arm(.unit(units[unit].serial), after: .exactly(limit))
@@ -39,7 +48,7 @@ extension NodeMachine {
   }
 
   /// In one strand waits follow each other, so that one name is enough for all turns of a loop.
-  private func alarm(_ run: UInt64, _ strand: [UInt64], _ step: StepID) -> NodeTimer {
+  func alarm(_ run: UInt64, _ strand: [UInt64], _ step: StepID) -> NodeTimer {
     .alarm(run: run, strand: strand.last ?? 0, step)
   }
 
@@ -54,46 +63,99 @@ extension NodeMachine {
   /// True for a unit that this signal lets go on.
   func isWaiting(_ unit: Unit, for signal: Signal) -> Bool {
     guard unit.phase == .waiting, let position = units.handle(of: unit.serial),
-      case .signal(let name)? = currentWait(of: position)?.1.subject
+      let (_, wait) = currentWait(of: position)
     else { return false }
-    return signal.completes(name, for: unit.work.lineage, in: deployment)
+    return signal.completes(wait.signals, for: unit.work.lineage, in: deployment) && isInTime(signal, for: position)
   }
 
-  func endWait(_ unit: UnitHandle, with signal: Signal, into out: inout LabOutbox) {
+  func takeSignal(among names: [NameID], for unit: UnitHandle) -> Signal? {
+    signals.take(names, for: units[unit].work.lineage, in: deployment) { isInTime($0, for: unit) }
+  }
+
+  /// - Parameter isStored: false for the answer of a person, which goes straight to the wait that has asked.
+  func endWait(_ unit: UnitHandle, with signal: Signal, isStored: Bool = true, into out: inout LabOutbox) {
     guard let (step, _) = currentWait(of: unit) else { return }
-    if node.work != .durable { out.disarm(.unit(units[unit].serial)) }
-    if node.work == .durable, units[unit].work.items != .none {
+    if node.work != .durable {
+      out.disarm(.unit(units[unit].serial))
+    } else if keepsOutcome(ofWait: step) {
+      if isStored { store(0, as: .signalTaken, of: signal.id, into: &out) }
+    } else {
       let row = waitRow(units[unit].identity, units[unit].path, number: units[unit].replay.recordedSteps + 1)
-      commit(.versioned(RowVersion(row: row, version: units[unit].work.items.raw)), into: &out)
+      let items = units[unit].work.items
+      if items != .none { commit(.versioned(RowVersion(row: row, version: items.raw)), into: &out) }
+      store(isStored ? nil : 0, as: .answeredDirectly, of: row, into: &out)
     }
     out.observe(.signalTaken(units[unit].work, step, signal: signal.id))
-    completeStep(unit, into: &out)
+    if deployment[step].hasArms { branch(on: signal.name, at: step, unit, into: &out) }
+    completeWait(step, with: signal.name, unit, into: &out)
+  }
+
+  private func completeWait(_ step: StepID, with signal: NameID?, _ unit: UnitHandle, into out: inout LabOutbox) {
+    if keepsOutcome(ofWait: step) {
+      keepOutcome(signal, ofWait: step, unit, into: &out)
+    } else {
+      completeStep(unit, into: &out)
+    }
   }
 
   /// The engine's alarm for a wait. One that comes while the journal is read comes again when the run waits on.
   func soundAlarm(
     run: UInt64, strand: UInt64, _ step: StepID, into out: inout LabOutbox
   ) {
-    let waiting = units.first(ofRun: run) { $0.phase == .waiting && ($0.path.last ?? 0) == strand }
-    guard let unit = waiting, currentStep(of: unit) == step else { return }
-    wake(unit, into: &out)
+    if hasServer, !graph[step].verb.awaitedSignals.isEmpty, holds(.alarm(run: run, strand: strand, step)) { return }
+    // An attempt at an activity that has timed out can wait beside the next one.
+    let waiting = units.handles(ofRun: run).filter {
+      units[$0].phase == .waiting && (units[$0].path.last ?? 0) == strand && currentStep(of: $0) == step
+    }
+    for serial in waiting.map({ units[$0].serial }) {
+      if let unit = units.handle(of: serial) { wake(unit, into: &out) }
+    }
   }
 
   /// The wait's time is up: that is what a timer waits for, and too late for a signal.
   func wake(_ unit: UnitHandle, into out: inout LabOutbox) {
     guard let (step, wait) = currentWait(of: unit) else { return }
+    if let answer = timelyAnswer(to: unit) {
+      announce(answer, into: &out)
+      return endWait(unit, with: answer, isStored: false, into: &out)
+    }
     if wait.limitIsTimeout {
       out.observe(.timedOut(units[unit].work, step))
       let program = deployment.program(of: units[unit].work.handler)
       if let target = program.timeoutTarget(of: step) { units[unit].next = target }
     }
-    completeStep(unit, into: &out)
+    completeWait(step, with: nil, unit, into: &out)
   }
 
-  /// The end of a wait is recorded: its alarm has nothing left to say.
+  /// The end of a wait is recorded. An answer that is just too late arrives now.
   func closeWait(_ unit: UnitHandle, _ step: StepID, into out: inout LabOutbox) {
+    let late = lateAnswer(to: unit)
+    forgetWait(unit, step, into: &out)
+    guard let late else { return }
+    units[unit].phase = .performed
+    accept(late, from: .outside, into: &out)
+  }
+
+  func forgetWait(_ unit: UnitHandle, _ step: StepID, into out: inout LabOutbox) {
+    if units[unit].response != nil { keep(response: nil, at: step, unit, into: &out) }
     units[unit].replay.isWaitRecorded = false
-    if node.work == .durable { out.disarm(alarm(units[unit].identity, units[unit].path, step)) }
+    if node.work == .durable { disarm(alarm(units[unit].identity, units[unit].path, step), into: &out) }
+  }
+
+  private func disarm(_ alarm: NodeTimer, into out: inout LabOutbox) {
+    out.disarm(alarm)
+    if !server.order.isEmpty { server.order.remove(alarm.fingerprint) }
+  }
+
+  /// The turns of a loop share an alarm, so only the last record of a wait tells whether its alarm is still needed.
+  func disarmEndedWaits(in records: [Record], into out: inout LabOutbox) {
+    var seen = KeySet()
+    for record in records.flatMap(\.members).reversed() {
+      if case .waiting(let run, let strand, let step) = record { seen.insert(alarm(run, strand, step).fingerprint) }
+      guard case .stepDone(let run, let strand, let step, _, _) = record, deployment[step].isWait else { continue }
+      let ended = alarm(run, strand, step)
+      if seen.insert(ended.fingerprint) { disarm(ended, into: &out) }
+    }
   }
 
   /// Reads the end of a wait from the journal.
@@ -101,12 +163,14 @@ extension NodeMachine {
     _ wait: Wait, _ recorded: Unit.Recorded, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
     units[unit].replay.openWaits.removeAll { $0 == recorded.strand }
-    out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step))
+    if deployment.rules <= .release5 { out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step)) }
     let program = deployment.program(of: units[unit].work.handler)
-    if case .signal(let name) = wait.subject, program.timeoutTarget(of: recorded.step) != recorded.next {
-      let items = database.versions[waitRow(units[unit].identity, recorded.strand, number: recorded.number)] ?? 0
-      _ = signals.take(name, for: Lineage(root: units[unit].work.root, items: ItemPath(raw: items)), in: deployment)
-    }
+    guard !wait.isTimer, program.timeoutTarget(of: recorded.step) != recorded.next else { return }
+    let row = waitRow(units[unit].identity, recorded.strand, number: recorded.number)
+    guard stored(.answeredDirectly, of: row) == nil else { return }
+    let arm = program.targets(ofArmsOf: recorded.step).firstIndex(of: recorded.next) ?? 0
+    let lineage = Lineage(root: units[unit].work.root, items: ItemPath(raw: database.versions[row] ?? 0))
+    _ = signals.take([wait.signals[arm]], for: lineage, in: deployment)
   }
 
   /// Where the item of a finished wait is stored, so that a replay takes that item's signal and not a sibling's.

@@ -62,6 +62,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   var guards = CallGuards()
   /// Attempts that have timed out and are still working, each as its unit was then.
   var stragglers: [Unit] = []
+  @Boxed(sharing: EngineServer.empty) var server: EngineServer
 
   public init(_ id: NodeID, instance: Int = 0, in deployment: Deployment, store: NodeStore = NodeStore()) {
     self.id = id
@@ -102,6 +103,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     peersWithLine = other.peersWithLine
     guards = other.guards
     stragglers = other.stragglers
+    _server = other._server
   }
 
   public static func == (left: NodeMachine, right: NodeMachine) -> Bool {
@@ -114,6 +116,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
       && left._signals == right._signals && left.uncommitted == right.uncommitted
       && left.closedChannels == right.closedChannels && left.bucket == right.bucket && left.guards == right.guards
       && left.peersWithLine == right.peersWithLine && left.stragglers == right.stragglers
+      && left._server == right._server
   }
 
   // Lent, not copied: a graph is large.
@@ -142,7 +145,12 @@ extension NodeMachine: Fingerprintable {
   }
 
   public static func restart(from store: NodeStore, previous: NodeMachine) -> NodeMachine {
-    NodeMachine(previous.id, instance: previous.instance, in: previous.deployment, store: store)
+    let machine = NodeMachine(previous.id, instance: previous.instance, in: previous.deployment, store: store)
+    if previous.keepsStateOutsideJournal {
+      machine.server = previous.serverAfterCrash
+      machine.history.invokedRuns = previous.history.invokedRuns
+    }
+    return machine
   }
 
   public static func wiped(_ store: NodeStore) -> NodeStore {
@@ -204,6 +212,7 @@ extension NodeMachine: Fingerprintable {
     if history.invokedRuns != RowVersions() { fingerprinter.feed(history.invokedRuns) }
     if isOwnerAway { fingerprinter.feed(isOwnerAway) }
     if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
+    if _server != EngineServer.empty { fingerprinter.feed(server) }
   }
 }
 
@@ -297,6 +306,7 @@ extension NodeMachine {
       if let unit = units.handle(of: serial) { kill(unit, into: &out) } else { killStrands(below: serial, into: &out) }
     case .alarm(let run, let strand, let step): soundAlarm(run: run, strand: strand, step, into: &out)
     case .deadline(let run, let execution): passDeadline(of: execution, in: run, into: &out)
+    case .within(let run, let execution): endWithin(of: execution, in: run, into: &out)
     case .attempt(let ticket): endWork(ticket, into: &out)
     case .maxWait(let ticket): endWait(of: ticket, into: &out)
     case .refill: refill(into: &out)

@@ -14,6 +14,8 @@ public enum NodeTimer: Hashable, Sendable {
   case alarm(run: UInt64, strand: UInt64, StepID)
   /// Fires when a step attempt times out, or when the backoff after it ends. The workflow engine keeps this timer.
   case deadline(run: UInt64, execution: UInt64)
+  /// Fires when the `within` of a block or a call is over. A durable workflow's engine keeps it across crashes.
+  case within(run: UInt64, execution: UInt64)
   /// Fires when a step attempt under `attempts: server` finishes its work, even if the attempt has timed out.
   case attempt(UInt32)
   /// Fires to retry the work that a durable periodic timer (`every`) started and that failed.
@@ -67,6 +69,7 @@ extension NodeTimer: Fingerprintable {
     case .deadline(_, let execution):
       fingerprinter.feed(40 << 32 as UInt64)
       fingerprinter.feed(execution)
+    case .within(_, let execution): fingerprinter.feed(45 << 32 ^ execution)
     case .attempt(let ticket): fingerprinter.feed(41 << 32 | UInt64(ticket))
     case .tick(let root):
       fingerprinter.feed(10 << 32 as UInt64)

@@ -24,6 +24,10 @@ public struct Program: Equatable, Sendable {
     /// Start the strands of this `parallel` or `each`, and wait for as many as it says.
     case fork(StepID)
     case endStrand
+    /// Run the body of this block.
+    case block(StepID)
+    /// The body is done; after a `stop`, so is whatever is around the block.
+    case endBody(isStop: Bool)
     /// The compensation is done; the next one follows.
     case endUndo
     /// The handler is done.
@@ -54,8 +58,12 @@ public struct Program: Equatable, Sendable {
   }
 
   public private(set) var instructions: [Instruction] = []
-  /// Where a failed call with `on_error` steps goes on, a wait that timed out, and each branch of a row.
+  /// Where a failed call or block with `on_error` steps goes on, a wait that timed out, and each branch of a row.
   private var fallbackTargets: [StepID: [Int]] = [:]
+  /// Where each arm of a call or a wait begins.
+  private var armTargets: [StepID: [Int]] = [:]
+  /// Where a block goes on after a `stop` in its body.
+  private var stopTargets: [StepID: Int] = [:]
   private(set) var hasUnrecordedSteps = false
   private(set) var waitsForSignals = false
   /// The signals that count only while a run waits for them.
@@ -93,6 +101,11 @@ public struct Program: Equatable, Sendable {
 
   /// - Parameter branch: a position in `RowAccess.branches`.
   func target(ofBranch branch: Int, of step: StepID) -> Int? { fallbackTargets[step]?[branch] }
+
+  /// In the order of `Verb.arms`. All differ, so that a journal tells them apart.
+  func targets(ofArmsOf step: StepID) -> [Int] { armTargets[step] ?? [] }
+
+  func stopTarget(of block: StepID) -> Int? { stopTargets[block] }
 
   public func decision(of step: StepID) -> Decision {
     guard let decision = decisions[step] else { preconditionFailure("every `choose` of the program has its decision") }
@@ -168,13 +181,18 @@ public struct Program: Equatable, Sendable {
       isInTransaction = false
     case .choose(let choose):
       append(choose, id, in: graph)
+    case .block(let block):
+      if step.isPlainBlock { append(block.steps, of: graph) } else { appendBody(block.steps, of: id, in: graph) }
+      appendCatches(of: id, in: graph)
     case .call:
       instructions.append(.perform(id))
-      for block in graph.inlineBlocks(of: id) { appendFallback(block.steps, of: id, in: graph) }
+      appendArms(of: id, in: graph)
+      appendCatches(of: id, in: graph)
     case .wait(let wait):
       instructions.append(.perform(id))
-      if case .signal = wait.subject { waitsForSignals = true }
-      if case .signal(let name) = wait.subject, wait.early == .dropped { unbufferedSignals.append(name) }
+      if !wait.isTimer { waitsForSignals = true }
+      if wait.early == .dropped { unbufferedSignals += wait.signals }
+      appendArms(of: id, in: graph)
       if wait.timeout != nil { appendFallback(wait.otherwise, of: id, in: graph) }
     case .parallel(let branches, let join):
       appendFan(id, branches: branches, strands: Array(branches.indices), join, in: graph)
@@ -190,12 +208,47 @@ public struct Program: Equatable, Sendable {
     }
   }
 
-  private mutating func appendFallback(_ steps: [StepID], of step: StepID, in graph: Graph) {
+  /// Appends steps that only a jump leads to, and returns where they begin.
+  private mutating func appendBranch(_ steps: [StepID], in graph: Graph) -> Int {
     let jumpPosition = instructions.count
     instructions.append(.jump(0))
-    fallbackTargets[step, default: []].append(instructions.count)
     append(steps, of: graph)
     instructions[jumpPosition] = .jump(instructions.count)
+    return jumpPosition + 1
+  }
+
+  private mutating func appendFallback(_ steps: [StepID], of step: StepID, in graph: Graph) {
+    let target = appendBranch(steps, in: graph)
+    fallbackTargets[step, default: []].append(target)
+  }
+
+  private mutating func appendCatches(of step: StepID, in graph: Graph) {
+    for block in graph.blocks(of: step) where block.kind == .fallback {
+      appendFallback(block.steps, of: step, in: graph)
+    }
+  }
+
+  private mutating func appendArms(of step: StepID, in graph: Graph) {
+    for arm in graph[step].verb.arms {
+      let target = appendBranch(arm.steps, in: graph)
+      armTargets[step, default: []].append(target)
+    }
+  }
+
+  /// A body is laid out as a fan-out of one strand.
+  private mutating func appendBody(_ steps: [StepID], of block: StepID, in graph: Graph) {
+    instructions += [.block(block), .jump(0)]
+    let (start, outerExit) = (instructions.count, exit)
+    exit = [.endBody(isStop: true)]
+    append(steps, of: graph)
+    instructions.append(.endBody(isStop: false))
+    exit = outerExit
+    if instructions[start...].contains(.endBody(isStop: true)) {
+      stopTargets[block] = instructions.count
+      instructions += exit
+    }
+    instructions[start - 1] = .jump(instructions.count)
+    fans[block] = Fan(targets: [start], needed: 1, end: instructions.count)
   }
 
   // MARK: Fan-out

@@ -24,7 +24,7 @@ struct Unit: Equatable, Sendable {
     case computing
     /// A reply.
     case calling
-    /// Enough of its strands to end.
+    /// Enough of its strands to end, or the body of its block.
     case joining
     /// The next attempt at the step.
     case backingOff
@@ -164,6 +164,7 @@ struct Unit: Equatable, Sendable {
     var rows: [RowVersion] = []
     var messages: [ChannelMessage] = []
     var answersAtCommit = false
+    var answer: NameID?
     /// A `stop` has ended it.
     var isStopped = false
     /// Above read committed: the rows as they were at the first statement.
@@ -200,6 +201,10 @@ struct Unit: Equatable, Sendable {
     /// The rows that its scan has still to visit, the next one last.
     var selected: [SelectedRow] = []
     var isVisit = false
+    /// The text of its first `reply`, if a caller branches on it.
+    var answer: NameID?
+    /// At a wait `from: outside`: a position in `Graph.responses`.
+    var response: Int?
 
     fileprivate var hasBuffer: Bool { _buffer.exists }
   }
@@ -263,6 +268,16 @@ struct Unit: Equatable, Sendable {
     set { rare.isVisit = newValue }
   }
 
+  var answer: NameID? {
+    get { rare.answer }
+    set { rare.answer = newValue }
+  }
+
+  var response: Int? {
+    get { rare.response }
+    set { rare.response = newValue }
+  }
+
   var fork: Fork? { rare.fork }
 
   mutating func join(_ fork: Fork) { (phase, rare.fork) = (.joining, fork) }
@@ -314,6 +329,7 @@ extension Unit: Fingerprintable {
       phase.code | (trigger.isCompensation ? 256 : 0) | (compensation.isRunning ? 512 : 0)
         | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)
         | (replay.isResumed ? 8192 : 0) | (replay.isDue ? 16384 : 0))
+    if trigger.isStored { fingerprinter.feed(trigger.isStored) }
     if let batch = trigger.batch { fingerprinter.feed(batch) }
     for kind in errors { fingerprinter.feed(name: kind.rawValue) }
     fingerprinter.feed(replay.openWaits.count)
@@ -350,6 +366,8 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(UInt64(compensation.cause.rawValue))
     if !reads.isEmpty { fingerprinter.feed(reads) }
     if !selected.isEmpty { fingerprinter.feed(selected) }
+    if let answer { fingerprinter.feed(answer) }
+    if let response { fingerprinter.feed(~response) }
     fingerprinter.feed(buffer != nil)
     guard let buffer else { return }
     fingerprinter.feed(buffer.step)
@@ -358,6 +376,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(buffer.effects)
     fingerprinter.feed(buffer.messages)
     fingerprinter.feed(buffer.answersAtCommit)
+    if let answer = buffer.answer { fingerprinter.feed(answer) }
     if buffer.isStopped { fingerprinter.feed(true) }
     guard !buffer.snapshot.isEmpty else { return }
     fingerprinter.feed(buffer.snapshot)

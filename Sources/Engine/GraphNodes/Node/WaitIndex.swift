@@ -8,8 +8,12 @@ struct WaitIndex: Sendable {
   private var inputs: [NameID?]
   /// Indexed by handler: true for one that completes a wait of its own node.
   private var completesOwn: [Bool]
+  /// Indexed by handler: the field by which an input from another entry point finds its run.
+  private var inputKeys: [NameID?]
+  /// Indexed by node: the field that brings a run and such a signal to one instance.
+  private var routingKeys: [NameID?]
 
-  init(_ index: GraphIndex) {
+  init(_ index: GraphIndex, rules: ReleaseRules) {
     let graph = index.graph
     let routes = SignalRoutes(graph)
     inputs = graph.handlers.map { handler in
@@ -21,7 +25,26 @@ struct WaitIndex: Sendable {
       if routes.isAwaited(name, at: graph[step.handler].node) { completesOwn[step.handler.index] = true }
     }
     self.routes = routes
+    inputKeys = Array(repeating: nil, count: graph.handlers.count)
+    routingKeys = Array(repeating: nil, count: graph.nodes.count)
+    for link in rules > .release5 ? graph.signalLinks : [] { addKeys(of: link, index) }
   }
+
+  private mutating func addKeys(of link: SignalLink, _ index: GraphIndex) {
+    let graph = index.graph
+    let node = graph[graph[link.wait].handler].node
+    routingKeys[node.index] = routingKeys[node.index] ?? link.keys.first
+    for step in graph.stepIDs {
+      guard let key = graph[step].verb.key, link.keys.contains(key) else { continue }
+      for handler in index.receivers(of: step) where graph[handler].node == node {
+        inputKeys[handler.index] = inputKeys[handler.index] ?? key
+      }
+    }
+  }
+
+  func key(ofInput handler: HandlerID) -> NameID? { inputKeys[handler.index] }
+
+  func routingKey(of node: NodeID) -> NameID? { routingKeys[node.index] }
 
   /// The wait that the end of this handler completes.
   func input(of handler: HandlerID) -> NameID? { inputs[handler.index] }

@@ -78,7 +78,7 @@ extension NodeMachine {
       } else if !isWrite || isDeclared {
         units[unit].reads.append(isToken ? row.asToken : row)
       }
-      next = units[unit].strand.flatMap { $0.isDetached ? nil : units.handle(of: $0.parent) }
+      next = parent(of: unit)
     }
   }
 
@@ -211,7 +211,9 @@ extension NodeMachine {
     into out: inout LabOutbox
   ) {
     // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
-    let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
+    let owner = attemptOwner(of: unit)
+    let resumes = node.work == .durable && !deployment[step].isInActivity
+    let attempt = resumes ? units[owner].identity &+ (units[owner].path.last ?? 0) : attemptID(of: owner)
     let number = UInt32(truncatingIfNeeded: attempt &+ UInt64(id.raw))
     var work = units[unit].work
     work.items = items ?? work.items

@@ -22,7 +22,7 @@ package struct Poller: Sendable {
     let steps = graph.steps.filter { reached.contains($0.handler.index) }
     var tests = steps.filter { step in step.row.map { $0.isGuarded || !$0.branches.isEmpty } ?? false }
     // Each firing multiplies the paths through a `choose`, which is worth it only if the timer waits for other work.
-    if steps.contains(where: { if case .choose = $0.verb { true } else { false } }) {
+    if steps.contains(where: { $0.verb.isDecision }) {
       let writes = graph.steps.filter { $0.writesRow && !reached.contains($0.handler.index) }
       tests.removeAll { test in !writes.contains { $0.rowName == test.rowName } }
     }

@@ -62,7 +62,7 @@ package struct AccessOrder: Sendable {
     package let access: Access?
     package let root: UInt64
     /// The id of the piece of work that caused this event, as in `WorkUnit.path`; 0 for a top-level trigger.
-    let path: UInt64
+    package let path: UInt64
     /// An id of the logical thread that caused this event. Events with the same id cannot be reordered.
     let actor: UInt64
     package let gate: Gate?

@@ -7,7 +7,7 @@ package import Primitives
 /// dead-lettered, a wait times out, a timer starts new work. Outages that end between the same two deadlines leave the
 /// same work undone, so the longest represents them all. It also outlasts the most deduplication windows.
 package struct Deadlines: Sendable {
-  /// Identifies one series of attempts: those of one call, or the deliveries of one record to one consumer.
+  /// Identifies one series of attempts: those of one call or block, or the deliveries of one record to one consumer.
   private struct Key: Equatable, Fingerprintable {
     var step: StepID?
     var channel: ChannelID?
@@ -21,6 +21,7 @@ package struct Deadlines: Sendable {
     }
 
     init(_ unit: WorkUnit, _ step: StepID) { (self.step, root) = (step, unit.root) }
+    init(deadlineOf step: StepID, _ unit: WorkUnit) { (self.step, root) = (step, ~unit.root) }
     init(_ record: StoredTrigger) { (channel, consumer, root) = (record.channel, record.consumer, record.root) }
 
     func feed(into fingerprinter: inout Fingerprinter) {
@@ -45,6 +46,8 @@ package struct Deadlines: Sendable {
     var failedAt: SimInstant?
     /// True once this call or delivery has used up its attempts. Repeats caused by upstream retries are then ignored.
     var hasRunOut = false
+    /// Of a block, whose attempts have no event of their own: the number of the next one, and its earliest start.
+    var next: (number: Int, start: SimInstant)?
 
     var isExhausted: Bool { failedAt != nil && !hasRunOut && number > 1 }
   }
@@ -69,6 +72,7 @@ package struct Deadlines: Sendable {
   private var lastEvent: SimInstant
   /// True once the recovery has begun, which no outage lasts into.
   private var isOver = false
+  private var hasFailedBlock = false
 
   /// An event less than this long after a missed deadline counts as a reaction to it, not as a new deadline.
   private static let reaction = SimDuration.milliseconds(50)
@@ -92,11 +96,32 @@ package struct Deadlines: Sendable {
     case .expired(let record): pass(Key(record), at: now)
     case .failed(let unit, _, .killed): kill(unit, at: now)
     case .outputAborted, .missed, .lock(_, .expired): pass(nil, at: now)
-    case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
-      .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .waiting, .signalled, .signalTaken,
+    case .control(let unit, let step, let event): observe(event, of: step, unit, at: now)
+    case .performed(let unit, let step): if hasFailedBlock { succeed(Key(unit, step)) }
+    case .retrying(let unit, let step, let number):
+      if hasFailedBlock, let position = positions[Key(unit, step)] { attempts[position].next = (number, now) }
+    case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .finished, .checkpointed,
+      .rewound, .failed, .strandFailed, .aborted, .compensating, .waiting, .signalled, .signalTaken,
       .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .started, .due, .suspended, .checkpointStored,
-      .storedAgain, .passedOver, .lock:
+      .storedAgain, .passedOver, .lock, .secondStart:
       break
+    }
+  }
+
+  private mutating func observe(_ event: ControlEvent, of step: StepID, _ unit: WorkUnit, at now: SimInstant) {
+    switch event {
+    case .deadlinePassed: pass(Key(deadlineOf: step, unit), at: now)
+    case .blockFailed(let inner, _):
+      hasFailedBlock = true
+      let key = Key(unit, step)
+      if inner == step { pass(key, at: now) }
+      let position = position(of: key)
+      let retry = attempts[position].next.take()
+      // To save an attempt, an outage has to end before the step that fails in it begins.
+      let innerStart = inner == step ? nil : positions[Key(unit, inner)].map { attempts[$0].last }
+      begin(attempt: retry?.number ?? 1, of: key, at: innerStart ?? retry?.start ?? now)
+      fail(key, at: now)
+    case .branched, .caught, .interrupted, .restarted: break
     }
   }
 

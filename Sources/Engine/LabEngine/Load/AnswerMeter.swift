@@ -81,8 +81,8 @@ extension LoadReport.Outcomes {
 
   fileprivate mutating func end(_ failure: FailureReason?, isLate: Bool) {
     switch failure {
-    case nil, .terminal, .cancelled: if isLate { late += 1 } else { inTime += 1 }
-    case .refused: refused += 1
+    case nil, .terminal, .cancelled, .replaced: if isLate { late += 1 } else { inTime += 1 }
+    case .refused, .busy: refused += 1
     case .timedOut: timedOut += 1
     case .failed, .poisoned, .killed, .mismatched, .conflict: failed += 1
     }

@@ -126,7 +126,7 @@ package struct LoadMeter: Sendable {
       endCall(step, key: request ^ unit.root, nil)
     } else if case .callFailed(let unit, let step, let request, let failure) = observation {
       endCall(step, key: request ^ unit.root, failure)
-    } else if case .retrying = observation {
+    } else if case .retrying(_, let step, _) = observation, !graph[step].verb.isBlock {
       backingOff[lastCall.key] = lastCall.period
     } else if case .finished(let unit) = observation {
       nodes[unit.node.index].ended += 1
@@ -134,6 +134,8 @@ package struct LoadMeter: Sendable {
     } else if case .failed(let unit, _, let failure) = observation {
       nodes[unit.node.index].ended += 1
       endTrigger(of: unit, failure)
+    } else if case .secondStart(let unit, _) = observation, graph[unit.node].busy != .replace {
+      endTrigger(of: unit, graph[unit.node].busy == .refuse ? .busy : nil)
     } else if case .started(let node, let root) = observation {
       if load.isClosed { startTrigger(root, of: node, at: now.time) }
       moveTrigger(root, to: machine)

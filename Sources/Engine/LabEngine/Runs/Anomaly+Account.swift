@@ -61,7 +61,8 @@ extension Graph {
     if let callee = step.verb.callee { return wait(.reply, title(callee)) }
     if let channel = step.verb.output { return wait(.confirmation, self[channel].name) }
     if case .signal(let name, _) = step.verb { return wait(.confirmation, self[name]) }
-    if case .wait(let waited) = step.verb, case .signal(let name) = waited.subject { return wait(.signal, self[name]) }
+    let signals = step.verb.awaitedSignals.map { self[$0] }
+    if !signals.isEmpty { return wait(.signal, signals.joined(separator: " or ")) }
     return wait(.retry, step.label)
   }
 }

@@ -42,6 +42,15 @@ private struct ParkedMessage: Hashable {
   let id: UInt64
 }
 
+/// Some or all of the records that a channel has parked for one reader.
+private struct DeadLetters {
+  let broker: MachineID
+  let consumer: NodeID
+  let messages: [UInt64]
+  let areAll: Bool
+  let areBatched: Bool
+}
+
 extension ParkedMessage {
   fileprivate init(_ takeover: Takeover) {
     self.init(channel: takeover.channel, consumer: takeover.consumer, id: takeover.message)
@@ -180,14 +189,15 @@ extension Execution {
     let complete = judging.takeovers(facts: facts).filter(\.isComplete)
     var left = Set(awaited.map(ParkedMessage.init))
     for takeover in complete { left.remove(ParkedMessage(takeover)) }
-    let letters = redrives(singly: false, where: left.contains)
+    let letters = deadLetters(where: left.contains).map { redrive(of: $0, singly: false) }
     if letters.isEmpty { redriveSingly() } else { perform(letters, then: .redriven) }
   }
 
   /// A batch can fail although each of its records would succeed, as when they share a time limit.
   private mutating func redriveSingly() {
-    let batches = redrivesWithoutTakeover(singly: true)
-    perform(batches, then: .redriven)
+    // A broker that a person has stopped in the lab would be asked without end.
+    let batches = deadLettersWithoutTakeover.filter { $0.areBatched && simulator.cluster[$0.broker].status == .up }
+    perform(batches.map { redrive(of: $0, singly: true) }, then: .redriven)
     if batches.isEmpty, recovery?.wrappedValue.wasBurst == true { beginOneByOne() }
   }
 
@@ -247,34 +257,35 @@ extension Execution {
       .map { operation(.fix, at: $0) }
   }
 
-  private func redrivesWithoutTakeover(singly: Bool) -> [Operation] {
-    let taken = Set(judging.takeovers(facts: facts).map(ParkedMessage.init))
-    return redrives(singly: singly) { !taken.contains($0) }
-  }
-
-  /// One operation for each reader that has such dead letters; if `singly`, only for the readers of batches.
-  private func redrives(singly: Bool, where isMeant: (ParkedMessage) -> Bool) -> [Operation] {
-    var operations: [Operation] = []
-    for channel in deployment.graph.channelIDs {
+  /// The dead letters of each reader that has any of those meant.
+  private func deadLetters(where isMeant: (ParkedMessage) -> Bool) -> [DeadLetters] {
+    deployment.graph.channelIDs.flatMap { channel -> [DeadLetters] in
       let machine = deployment.broker(of: channel)
-      guard let broker = simulator.cluster[machine].machine.broker else { continue }
-      // A broker that a person has stopped in the lab would be asked without end.
-      if singly, simulator.cluster[machine].status != .up { continue }
-      for consumer in broker.consumersWithDeadLetters where !singly || broker.deliversBatches(to: consumer) {
+      guard let broker = simulator.cluster[machine].machine.broker else { return [] }
+      return broker.consumersWithDeadLetters.compactMap { consumer in
         let all = broker.parkedMessages(of: consumer)
         let meant = all.filter { isMeant(ParkedMessage(channel: channel, consumer: consumer, id: $0)) }
-        if meant.count == all.count {
-          operations.append(operation(singly ? .redriveSingly(consumer) : .redrive(consumer), at: machine))
-        } else if !meant.isEmpty {
-          operations.append(operation(.redriveSome(consumer, messages: meant, singly: singly), at: machine))
-        }
+        guard !meant.isEmpty || all.isEmpty else { return nil }
+        return DeadLetters(
+          broker: machine, consumer: consumer, messages: meant, areAll: meant.count == all.count,
+          areBatched: broker.deliversBatches(to: consumer))
       }
     }
-    return operations
+  }
+
+  private var deadLettersWithoutTakeover: [DeadLetters] {
+    let taken = Set(judging.takeovers(facts: facts).map(ParkedMessage.init))
+    return deadLetters { !taken.contains($0) }
+  }
+
+  private func redrive(of letters: DeadLetters, singly: Bool) -> Operation {
+    let all: RecoveryOperation = singly ? .redriveSingly(letters.consumer) : .redrive(letters.consumer)
+    let some = RecoveryOperation.redriveSome(letters.consumer, messages: letters.messages, singly: singly)
+    return operation(letters.areAll ? all : some, at: letters.broker)
   }
 
   private var redrives: [Operation] {
-    let letters = redrivesWithoutTakeover(singly: false)
+    let letters = deadLettersWithoutTakeover.map { redrive(of: $0, singly: false) }
     let reruns = (recovery?.wrappedValue.reruns ?? []).map {
       operation(.rerun($0.work, event: $0.event), at: deployment.machine(of: $0.work.node))
     }
@@ -283,14 +294,9 @@ extension Execution {
   }
 
   private var redrivesOfEachLetter: [Operation] {
-    let taken = Set(judging.takeovers(facts: facts).map(ParkedMessage.init))
-    return deployment.graph.channelIDs.flatMap { channel -> [Operation] in
-      let machine = deployment.broker(of: channel)
-      guard let broker = simulator.cluster[machine].machine.broker else { return [] }
-      return broker.consumersWithDeadLetters.flatMap { consumer in
-        broker.parkedMessages(of: consumer)
-          .filter { !taken.contains(ParkedMessage(channel: channel, consumer: consumer, id: $0)) }
-          .map { operation(.redriveSome(consumer, messages: [$0], singly: false), at: machine) }
+    deadLettersWithoutTakeover.flatMap { letters in
+      letters.messages.map {
+        operation(.redriveSome(letters.consumer, messages: [$0], singly: false), at: letters.broker)
       }
     }
   }

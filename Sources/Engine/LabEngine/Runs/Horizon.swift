@@ -18,8 +18,10 @@ struct Horizon: Sendable {
   private let renewedWait: SimDuration
   /// `Graph.horizon`.
   private let length: SimDuration
-  /// True if the latency of a node or the work of a step counts. If not, no routine observation moves the horizon.
+  /// True if the latency of a node, the work of a step or a `within` counts. If not,
+  /// no routine observation moves the horizon.
   private(set) var hasLongWork: Bool
+  private let hasDeadlines: Bool
   private var begun: [Place: Int] = [:]
   private var delays: Set<UInt64> = []
   /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
@@ -30,6 +32,9 @@ struct Horizon: Sendable {
   /// The latest end of a backoff after the deliveries that began while no fault was known to come.
   private var endOfBackoffs = SimInstant.start
   private var knownEndOfFaults = SimInstant.start
+
+  /// Of unlimited retries. Random answers hardly ever need more, and work that fails forever still ends.
+  private static let countedRetries = 32
 
   private struct Place: Hashable {
     let unit: WorkUnit
@@ -67,7 +72,8 @@ struct Horizon: Sendable {
     let waits = leases.compactMap(\.lease.finite) + [deployment.sharedRows.longestAge]
     renewedWait = waits.filter { $0 * 2 > graph.horizon }.max() ?? .zero
     length = graph.horizon
-    hasLongWork = deployment.rows.nodes.contains { Self.isLong($0.latency) }
+    hasDeadlines = graph.steps.contains { $0.within != nil }
+    hasLongWork = hasDeadlines || deployment.rows.nodes.contains { Self.isLong($0.latency) }
     hasLongWork = hasLongWork || graph.stepIDs.contains { longWork(at: $0) != nil }
   }
 
@@ -118,6 +124,9 @@ struct Horizon: Sendable {
       if Self.isLong(latency) { delay(by: latency, Delay(.handler, unit.root, unit.handler.index), at: now) }
     case .began(let unit, let step):
       if let length = longWork(at: step) { delay(by: length, Delay(.step, unit.root, step.index), at: now) }
+      if hasDeadlines, let limit = graph[step].within?.finite, !hasComeRound(unit) {
+        postpone(Place(unit, step), until: now + limit)
+      }
     case .retrying(let unit, let step, let attempt):
       noteRetry(attempt, of: step, root: unit.root, at: now, isDisturbed())
     case .delivered(let record, let attempt): noteDelivery(attempt, of: record, at: now, isDisturbed())
@@ -125,7 +134,7 @@ struct Horizon: Sendable {
       guard case .taken = change, let lease = graph[unit.node].lockLease?.finite else { break }
       delay(by: lease, Delay(.handler, unit.root, unit.handler.index, attempt: 1), at: now)
     case .waiting(let unit, let step):
-      if let limit = deployment[step].waitLimit, !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
+      if let limit = longestWait(at: step), !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
     case .effect(let effect):
       let wait = deployment[effect.step].sendDelay
       if wait > .zero, !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
@@ -133,7 +142,7 @@ struct Horizon: Sendable {
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
       .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
       .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
-      .passedOver, .row, .rowUpdated, .recovery:
+      .passedOver, .row, .rowUpdated, .recovery, .control, .secondStart:
       break
     }
   }
@@ -145,7 +154,7 @@ struct Horizon: Sendable {
     let backoff = deployment[retriesOf: step].backoff
     let wait = backoff.jitter.range(around: backoff.wait(afterRetries: attempt - 2)).typical
     // The attempt that a fault has hit may time out only after that fault is over.
-    let timeout = if case .call(let call) = graph[step].verb { call.timeout.finite ?? .zero } else { SimDuration.zero }
+    let timeout = attemptTimeout(of: step)
     let followsFault = knownEndOfFaults > .start && now <= knownEndOfFaults + timeout
     if isDisturbed || followsFault && wait * 2 > length { start = max(start, now + wait) }
     guard attempt - 1 <= deployment[retriesOf: step].limitedRetries ?? 1 else { return }
@@ -176,6 +185,18 @@ struct Horizon: Sendable {
     delay(by: wait + row.reader.window, delivery, at: now)
   }
 
+  /// That of a call. An attempt at a block can end at any timeout in it.
+  private func attemptTimeout(of step: StepID) -> SimDuration {
+    if case .call(let call) = graph[step].verb { return call.timeout.finite ?? .zero }
+    let own = if case .block(let block) = graph[step].verb { block.timeout.finite } else { SimDuration?.none }
+    return graph.inlineBlocks(of: step).flatMap(\.steps).map(attemptTimeout).reduce(own ?? .zero, max)
+  }
+
+  @inline(never)
+  private func longestWait(at step: StepID) -> SimDuration? {
+    deployment[step].waitLimit ?? (graph[step].verb.waitsForOutside ? graph.responseTime(at: step) : nil)
+  }
+
   /// An attempt of the engine at a reliable call, and the pause behind it. The record does not say which call it is.
   private func longestInvocation(of target: NodeID?, attempt: Int) -> SimDuration {
     zip(graph.stepIDs, graph.steps).reduce(.zero) { longest, step in
@@ -198,11 +219,20 @@ struct Horizon: Sendable {
     }
   }
 
-  /// Counts a wait or a delayed message as often as one unit can come to its step. A strand is a unit.
+  /// Also counts the attempts of the activities around the step, and those in which a person is asked again.
+  private func mostExecutions(of step: StepID) -> Int {
+    let activities = graph.bodies(around: step).filter { graph[$0].verb.isActivity }
+    let retries = activities.map { graph.limitedRetries(of: $0) ?? Self.countedRetries }
+    let questions = graph[step].verb.waitsForOutside ? Self.countedRetries : 1
+    let attempts = retries.reduce(1) { min(1_000_000, $0 * ($1 + 1)) }
+    return graph.mostExecutions(of: step, countsStrands: false) * max(attempts, questions)
+  }
+
+  /// Counts a wait, a `within` or a delayed message as often as one unit can come to its step. A strand is a unit.
   @inline(never)
   private mutating func postpone(_ place: Place, until end: SimInstant) {
     let count = begun[place, default: 0]
-    guard count < deployment[place.step].mostExecutions else { return }
+    guard count < deployment[place.step].mostExecutions || count < mostExecutions(of: place.step) else { return }
     begun[place] = count + 1
     var turn = Fingerprinter()
     turn.feed(place.unit)

@@ -36,7 +36,7 @@ extension Lab {
     }
     if case .success(var load) = load {
       if scenario == nil { plan.name = "load" } else { load.same = plan.load.same }
-      if scenario == nil, load == .single, !graph.contendedFields.isEmpty { load = graph.usualLoad(sharing: []) }
+      if scenario == nil, load == .single, !graph.racedFields.isEmpty { load = graph.usualLoad(sharing: []) }
       plan.load = load
       plan.dropDeclarations()
     }

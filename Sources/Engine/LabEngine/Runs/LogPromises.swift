@@ -30,7 +30,7 @@ package struct LogPromises: Sendable, Fingerprintable {
       .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped,
       .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver,
-      .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery:
+      .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }
   }
@@ -54,6 +54,7 @@ package struct LogPromises: Sendable, Fingerprintable {
     for slot in cluster.slots {
       if let broker = slot.machine.broker, slot.status == .up { brokers[broker.channel] = broker }
       guard !missing.isEmpty else { continue }
+      missing.subtract(slot.machine.node?.storedStarts ?? [])
       for record in slot.heldRecords {
         if let id = record.heldID { missing.remove(id) }
       }

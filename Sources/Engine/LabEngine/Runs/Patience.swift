@@ -16,8 +16,23 @@ struct Patience: Sendable {
     let limit = Execution.leastStepLimit
     let executions = graph.stepIDs.reduce(0) { min(limit, $0 + graph.mostExecutions(of: $1)) }
     let allowed = 250_000 + (2_000 + 50 * executions) * load.count
-    steps = load.count <= 1_000 && allowed < limit ? allowed : nil
+    let untilDeadlines = 50 * Self.attemptsUntilDeadlines(in: graph) * load.count
+    steps = load.count <= 1_000 && allowed + untilDeadlines < limit ? allowed + untilDeadlines : nil
     self.lastTrigger = lastTrigger
+  }
+
+  /// Unlimited retries under a `within` end, but only after this many attempts.
+  private static func attemptsUntilDeadlines(in graph: Graph) -> Int {
+    guard graph.steps.contains(where: { $0.within != nil }) else { return 0 }
+    let attempts = graph.stepIDs.compactMap { step -> Int? in
+      let deadline = ([step] + graph.bodies(around: step)).compactMap { graph[$0].within?.finite }.min()
+      guard let deadline, ErrorKind.allCases.contains(where: { graph.retry(of: step, after: $0) == .forever }) else {
+        return nil
+      }
+      let pause = max(.milliseconds(1), graph.backoff(of: step).wait(afterRetries: 100))
+      return Int(deadline.microseconds / pause.microseconds)
+    }
+    return min(attempts.max() ?? 0, Execution.leastStepLimit)
   }
 
   var lastStep: Int { steps.map { disturbedAt + $0 } ?? .max }

@@ -145,10 +145,13 @@ extension RedeliveryLoop.Round {
     case .acknowledged(let record):
       feed(19, record)
       backlog.records -= 1
+    case .control(let unit, let step, let event):
+      guard let detail = event.repeatableDetail else { return false }
+      feed(20, unit, step, detail)
     // These come with a journal, a wait, a decision, a checkpoint or a new finding.
     case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
       .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock,
-      .storedAgain,
+      .storedAgain, .secondStart,
       .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
       return false
     }
@@ -161,6 +164,18 @@ extension RedeliveryLoop.Round {
     let consumers = deployment.consumers[id.index].count
     backlog.records += deployment.graph[id].kind == .topic ? consumers : min(1, consumers)
     return deployment.graph[id].maxWaiting == nil && deployment.graph[id].partitions < RedeliveryLoop.roundsNeeded
+  }
+}
+
+extension ControlEvent {
+  /// A number for the event; nil if it comes with a deadline, a wait or other work.
+  fileprivate var repeatableDetail: Int? {
+    switch self {
+    case .branched(let position): (position ?? -1) << 2
+    case .blockFailed(let step, let reason): (step.index << 8 | Int(reason.rawValue)) << 2 | 1
+    case .caught(let reason): Int(reason.rawValue) << 2 | 2
+    case .deadlinePassed, .interrupted, .restarted: nil
+    }
   }
 }
 

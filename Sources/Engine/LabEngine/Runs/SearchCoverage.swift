@@ -80,19 +80,20 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
     }
     let workers = graph.nodeIDs.filter { !graph[$0].handlers.isEmpty }
     let edges = graph.edges()
-    let halves = graph.stepIDs.filter { graph[graph[graph[$0].handler].node].work == .durable }
+    let executable = graph.stepIDs.filter { !graph[$0].isPlainBlock }
+    let halves = executable.filter { graph[graph[graph[$0].handler].node].work == .durable }
     let injected = kinds.indices.filter { kinds[$0] }.map { SearchedFault.all[$0] }
     var report = CoverageReport(parts: [
       .init(name: "nodes", workers) { nodes[$0.index] ? nil : graph[$0].name },
       .init(name: "edges", edges) {
         isReached($0.from) && isReached($0.to) ? nil : "\(graph.name(of: $0.from)) -> \(graph.name(of: $0.to))"
       },
-      .init(name: "steps", graph.stepIDs) { steps[$0.index] ? nil : texts.path(of: $0) },
+      .init(name: "steps", executable) { steps[$0.index] ? nil : texts.path(of: $0) },
       .init(name: "halfPoints", halves) { halfPoints[$0.index] ? nil : texts.path(of: $0) },
       .init(name: "faultKinds", SearchedFault.all) { injected.contains($0) ? nil : $0.name },
     ])
     report.injected = injected.filter { !$0.isOfReplica }.map(\.keyword)
-    report.afterFault = graph.stepIDs.filter { step in
+    report.afterFault = executable.filter { step in
       steps[step.index] && !calmSteps[step.index] && !graph[step].verb.endsHandler
         && graph[graph[graph[step].handler].node].kind != .client
     }.map(texts.path)

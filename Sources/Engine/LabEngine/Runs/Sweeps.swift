@@ -66,7 +66,9 @@ package struct Sweeps: Sendable {
   package static func reads(_ observation: WorkObservation) -> Bool {
     switch observation {
     case .row(let event): event.outcome == .wrote
-    case .rowUpdated, .effect, .due, .missed, .failed, .strandFailed, .callFailed, .timedOut, .chose: true
+    case .rowUpdated, .effect, .due, .missed, .failed, .strandFailed, .callFailed, .timedOut, .chose, .control,
+      .secondStart:
+      true
     case .arrived, .accepted, .began, .performed, .ended, .replayed, .finished, .checkpointed, .checkpointStored,
       .outputAborted, .rewound, .aborted, .suspended, .retrying, .attached, .compensating, .waiting, .signalled,
       .signalTaken, .deduplicated, .outdated, .read, .lock, .called, .answered, .replied, .replyIgnored, .stored,

@@ -12,6 +12,8 @@ package final class ObservedDesign {
     var effect: StepID?
     /// How often it can run in one attempt.
     let executions: Int
+    /// How often the blocks around it can start each of these executions; nil without a limit.
+    let passes: Int?
     /// True if every attempt that succeeds has done it.
     package var isMandatory = false
     package var hasSelector = false
@@ -35,6 +37,8 @@ package final class ObservedDesign {
   /// The position of the field that joins traces: the first of `spans.fields` that triggers do not share by design.
   package let businessKey: Int?
   let hasBatches: Bool
+  let hasDeadlines: Bool
+  let hasArms: Bool
   package let hasIgnores: Bool
   /// Indexed by handler.
   let methods: [Word]
@@ -55,15 +59,20 @@ package final class ObservedDesign {
   private var traits: [StepTraits] = []
   private var namedSteps: [[Word: [StepID]]]
 
-  package init(_ graph: Graph, _ mapping: SpanMapping) {
-    (self.graph, self.mapping, catalogue) = (graph, mapping, EffectCatalogue(graph: graph, same: []))
+  package init(_ written: Graph, _ mapping: SpanMapping) {
+    catalogue = EffectCatalogue(graph: written, same: [])
     index = catalogue.index
+    // The catalogue's graph has no plain blocks, which have no spans either.
+    let graph = index.graph
+    (self.graph, self.mapping) = (graph, mapping)
     let shared = graph.usualLoad.same.map { graph[$0] }
     businessKey = mapping.fields.firstIndex { !shared.contains($0.name) }
     let expected = graph.expectations.oncePerValue.map(\.field) + graph.expectations.ordered.map(\.field)
     let names = mapping.fields.map(\.name) + expected.map { graph[$0] }
     fieldNames = Array(names.withoutRepeats.prefix(SpanMapping.mostFields))
     hasBatches = graph.handlers.contains { $0.readers.contains { $0.batch > 1 } }
+    hasDeadlines = graph.steps.contains { $0.within != nil }
+    hasArms = graph.steps.contains { !$0.verb.arms.isEmpty }
     hasIgnores = mapping.selectors.contains { $0.part == nil }
     methods = graph.handlers.map { Word($0.name ?? "do") }
     stepsOfNode = graph.nodes.map { [index] in $0.handlers.flatMap(index.steps) }
@@ -144,7 +153,12 @@ package final class ObservedDesign {
     let isOneCommit = graph.nesting(of: first).contains {
       graph[$0].verb.isTransaction && graph.nesting(of: second).contains($0)
     }
-    return !isOneCommit && index.neverFollows(first, second)
+    guard !isOneCommit else { return false }
+    // A block that starts again keeps the order of the first tries of its steps.
+    let keepsFirstOrder =
+      graph.activity(around: first) != nil && index.precedes(first, second) && self[first].isMandatory
+      && self[first].executions == 1
+    return keepsFirstOrder || index.neverFollows(first, second)
   }
 
   private func isOrdered(_ step: StepID) -> Bool {
@@ -166,7 +180,7 @@ package final class ObservedDesign {
     let protections = Protections(index)
     for id in graph.stepIDs {
       let (step, node) = (graph[id], graph[graph[id].handler].node)
-      var own = StepTraits(node: node, executions: graph.mostExecutions(of: id))
+      var own = StepTraits(node: node, executions: graph.mostExecutions(of: id), passes: passes(of: id))
       if let name = effectName(of: id, in: node) {
         own.effect = firstSteps[name] ?? id
         firstSteps[name] = own.effect
@@ -175,7 +189,7 @@ package final class ObservedDesign {
         own.peer = peer
       }
       own.isMandatory = isUnconditional(id) && !mayHaveEnded.contains(step.handler)
-      if step.verb.endsHandler { mayHaveEnded.insert(step.handler) }
+      if step.verb.endsHandler, graph.block(catchingFail: id) == nil { mayHaveEnded.insert(step.handler) }
       own.isProtected = isProtected(id, in: graph[node], protections)
       own.reliesOnInbox =
         own.isProtected && index[id].transaction != nil && step.verb.identity == nil && step.row == nil
@@ -194,6 +208,17 @@ package final class ObservedDesign {
     for case .step(let step)? in mapping.selectors.map(\.part) { traits[step.index].hasSelector = true }
   }
 
+  private func passes(of id: StepID) -> Int? {
+    var passes = 1
+    for block in graph.blocks(repeating: id) {
+      guard case .block(let settings) = graph[block].verb, !settings.restartsAfterWait,
+        case .times(let retries) = graph.retry(of: block), passes < 1_000
+      else { return nil }
+      passes *= retries + 1
+    }
+    return passes
+  }
+
   private func effectName(of id: StepID, in node: NodeID) -> String? {
     let verb = graph[id].verb
     if case .effect(let name, _) = verb { return "does \(name.raw)" }
@@ -205,7 +230,8 @@ package final class ObservedDesign {
   private func isUnconditional(_ id: StepID) -> Bool {
     let (context, verb) = (index[id], graph[id].verb)
     guard context.isCertain, context.event == nil, !context.isSkippable, !graph.isLeftBehind(id) else { return false }
-    if case .call(let call) = verb { return call.cache == nil && call.onError == .fail }
+    guard graph.catchers(of: id).isEmpty else { return false }
+    if case .call(let call) = verb { return call.cache == nil }
     return graph[id].row == nil && verb.version == nil && graph[id].cancelledBy.isEmpty
       && (verb.ownEffect != nil || verb.output != nil)
   }

@@ -34,6 +34,11 @@ struct AttemptCheck {
     }
     if attempt.handler != nil, !attempt.isBatch, attempt.triesByStep.count > 1 { checkOrder() }
     if !attempt.isBatch { checkTransaction() }
+    // A batch, and a client that generates load, run their steps many times in one span.
+    if attempt.handler != nil, !attempt.isBatch, design.graph[node].kind != .client {
+      if design.hasDeadlines { checkDeadlines() }
+      if design.hasArms { checkArms() }
+    }
     if attempt.isDelivery { checkAcknowledgement() }
     if attempt.isTimed { checkLength() }
   }
@@ -76,8 +81,9 @@ struct AttemptCheck {
       if let activity = operation.activity, !isRetry { successfulTries[activity.id] = activity.span }
       if isRetry { failures += 1 } else { successes += 1 }
     }
-    // Without spans for its activities, the retries of an engine look like repeats.
-    if isDurable, tries[0].activity == nil, successes > executions {
+    // Without spans for its activities, the retries of an engine look like repeats. So do those of a block.
+    let isInRetriedBlock = steps.contains { design[$0].passes != 1 }
+    if isDurable && tries[0].activity == nil || isInRetriedBlock, successes > executions {
       (failures, successes) = (failures + successes - executions, executions)
     }
     // A client that repeats its steps in one span generates load.
@@ -87,8 +93,8 @@ struct AttemptCheck {
     }
     var allowed = 0
     for step in steps {
-      guard case .times(let retries) = design.graph.retry(of: step) else { return }
-      allowed += design[step].executions * (retries + 1)
+      guard case .times(let retries) = design.graph.retry(of: step), let passes = design[step].passes else { return }
+      allowed += Int(min(Double(design[step].executions * (retries + 1)) * Double(passes), 1e12))
     }
     let attempts = failures + min(successes, executions)
     if attempts > allowed { addOnce(.tooManyAttempts(steps[0]), tries, seen: attempts, allowed: allowed) }
@@ -131,6 +137,8 @@ struct AttemptCheck {
     for step in tries[0].steps {
       guard case .call(let call) = design.graph[step].verb, call.isAwaited, !call.isReliable else { return }
       (shortest, longest) = (min(shortest, call.timeout), max(longest, call.timeout))
+      // A deadline or a second start can interrupt the call at any time.
+      if design.graph.deadlineOwner(of: step) != nil || design.graph[node].busy == .replace { shortest = .zero }
       guard tries[0].span.flags.contains(.coversRetries) else { continue }
       guard case .times(let retries) = design.graph.retry(of: step), retries < 100 else {
         withRetries = .forever
@@ -151,6 +159,56 @@ struct AttemptCheck {
     }
   }
 
+  /// The operations of this node that can stand for only one step.
+  private var unambiguousTries: [[Operation]] {
+    attempt.triesByStep.filter { $0[0].steps.count == 1 && !$0[0].isRequest }
+  }
+
+  private func runsOnce(_ step: StepID) -> Bool {
+    design[step].executions == 1 && design.graph.blocks(repeating: step).isEmpty && !design.graph.isOutsideJournal(step)
+  }
+
+  /// The first span is no earlier than the start of its block, so a missing span can only hide a late step.
+  private mutating func checkDeadlines() {
+    let graph = design.graph
+    let all = unambiguousTries.filter { tries in
+      isAwaited(tries[0].steps[0])
+        && !graph.bodies(around: tries[0].steps[0]).contains(where: graph.outlivesInterruption)
+    }
+    func owners(_ tries: [Operation]) -> [StepID] { tries[0].steps + graph.bodies(around: tries[0].steps[0]) }
+    for owner in eachOnce(all.flatMap(owners)) where runsOnce(owner) {
+      guard let limit = graph[owner].within else { continue }
+      // An engine does not interrupt an activity that is in progress.
+      let operations = all.filter { owners($0).contains(owner) }.joined().filter {
+        $0.span.start > 0 && $0.activity == nil && attempt.span.role != .activity && !$0.isGuessed
+      }
+      func lastActive(_ operation: Operation) -> UInt64 { operation.isCall ? operation.span.end : operation.span.start }
+      for local in operations.grouped(by: \.span.instance) {
+        guard let start = local.map(\.span.start).min(), let last = local.max(by: { lastActive($0) < lastActive($1) })
+        else { continue }
+        let length = SimDuration(nanoseconds: max(start, lastActive(last)) - start)
+        guard length > Self.withSlack(limit) else { continue }
+        addOnce(
+          .pastDeadline(last.steps[0], of: owner), [last], seen: Int(length.microseconds),
+          allowed: Int(limit.microseconds))
+      }
+    }
+  }
+
+  private mutating func checkArms() {
+    let graph = design.graph
+    var taken: [(arm: Block, operation: Operation)] = []
+    for operation in unambiguousTries.map({ $0[0] }) {
+      for arm in graph.blocks(around: operation.steps[0])
+      where arm.kind != .compensation && !graph[arm.owner].verb.arms.isEmpty && runsOnce(arm.owner) {
+        if let other = taken.first(where: { $0.arm.owner == arm.owner && $0.arm != arm })?.operation {
+          addOnce(.twoAnswers(operation.steps[0], and: other.steps[0]), [other, operation])
+        }
+        taken.append((arm, operation))
+      }
+    }
+  }
+
   /// A timer fires late, and a span also covers connecting and decoding.
   private static func withSlack(_ limit: SimDuration) -> SimDuration {
     limit + .microseconds(limit.microseconds / 10) + .milliseconds(100)
@@ -162,7 +220,7 @@ struct AttemptCheck {
       guard let done = second.first(where: \.hasSucceeded) else { continue }
       for first in attempt.triesByStep where first[0].steps.count == 1 && !first[0].isRequest {
         // A try that its engine has given up may come at any time, and so may a further statement on a table.
-        let mayRecur = isDurable || first[0].span.role.isDatabase
+        let mayRecur = isDurable || first[0].span.role.isDatabase || design[first[0].steps[0]].passes != 1
         guard let begun = mayRecur ? first.first : first.last, isOver(done.span, before: begun.span),
           design.expectsOrder(begun.steps[0], done.steps[0])
         else { continue }

@@ -124,6 +124,10 @@ struct TraceFacts {
       }
       if isEffect, !isAnswered, operation.span.role != .send { addFailure(of: operation, in: attempt) }
       guard operation.hasSucceeded || isAnswered && operation.server?.result == .succeeded else { continue }
+      for name in design.graph.expectations.forbidden where steps.allSatisfy(design.steps(doing: name).contains) {
+        let doubts = certainty.union(trace.doubts(aboutMappingOf: attempt))
+        trace.tally.add(.forbidden(name, steps[0]), doubts, at: operation.span.place)
+      }
       var others = steps[...]
       if isEffect, !isAnswered {
         addEffect(of: operation, operation.span, in: attempt, certainty)
@@ -168,7 +172,9 @@ struct TraceFacts {
     }
     if writes.count < 2 || attempt.isBatch || design.graph[design[step].node].work == .durable { return writes }
     // The same request twice is no second statement of one write, if nothing can have rolled the first one back.
-    let repeats = writes.filter { $0.0.span.flags.contains(.commitsAtOnce) }.grouped(by: \.0.span.route)
+    // Nor is it in a block with `retry`, where the count of tries does not report it.
+    let repeats = writes.filter { $0.0.span.flags.contains(.commitsAtOnce) || design[step].passes != 1 }.grouped(
+      by: \.0.span.route)
     let executions = tries[0].steps.reduce(0) { $0 + design[$1].executions }
     if let same = repeats.first(where: { $0.count > executions }) { return same }
     return writes.sorted { $0.1.contains(.guessed) && !$1.1.contains(.guessed) }.suffix(executions)

@@ -12,11 +12,14 @@ extension TriggerJudge {
       let handler = orphan.handler,
       !facts.contains(where: { $0.kind == .attempt && $0.handler == handler && $0.result == .succeeded })
     else { return }
+    let steps = design.graph[handler].steps
     // A compensation or a successful retry may be among the missing spans.
     let isFinal =
       !design.catalogue.canUndo && design.businessKey == nil
-      && design.index.callers(of: handler).allSatisfy { design.graph.retry(of: $0) == .times(0) }
-      && (!design.graph.startsTraces(handler) || design.graph[handler].steps.count == 1)
+      && design.index.callers(of: handler).allSatisfy {
+        design.graph.retry(of: $0) == .times(0) && design[$0].passes == 1
+      }
+      && (!design.graph.startsTraces(handler) || steps.count == 1 && !design.graph[steps[0]].verb.isBlock)
     let deviation = Deviation.anomaly(.orphan, .node(design.graph[handler].node), handler, nil)
     add(deviation, orphan.root.certainty.union(isFinal ? [] : .refutable), orphan)
   }
@@ -39,6 +42,10 @@ extension TriggerJudge {
       guard let first = missing.first, attempts.contains(where: { $0.result != .unknown }) else { continue }
       var certainty = last.root.certainty.union(.absence)
       let hasBegun = steps.contains { design[$0].isMandatory && effects.isDone($0) }
+      if !hasBegun, [.join, .replace].contains(design.graph[node].busy) {
+        add(.secondStart(node), .absence, last)
+        continue
+      }
       // An earlier trigger with the same key may have done it, but a durable run is skipped only as a whole.
       let mayBeSkipped = isDurable ? !hasBegun : design.graph[node].work != .none || design[first].isProtected
       let delivery = acknowledged.first { $0.handler == handler }

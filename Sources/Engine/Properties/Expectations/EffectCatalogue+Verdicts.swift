@@ -20,8 +20,8 @@ extension EffectCatalogue {
     case .ordered(let ordering): return code == .ooo && breaks(anomaly, ordering)
     case .exclusive(let group):
       if case .exclusion(let position) = anomaly.subject { return graph.expectations.exclusive[position] == group }
-      guard code == .diverge, let step = anomaly.site, case .choose(let choose) = graph[step].verb else { return false }
-      let branches = anomaly.branches ?? Array(choose.branches.indices)
+      guard code == .diverge, let step = anomaly.site else { return false }
+      let branches = anomaly.branches ?? Array(branchNames[step.index].indices)
       return branches.count { branch in group.contains { isNamed($0, branch: branch, of: step) } } > 1
     case .mustComplete: return (code == .lost || code == .stuck) && isCore(anomaly.handler)
     case .maxAge(let table): return code == .stale && anomaly.subject == .channel(table)
@@ -29,6 +29,7 @@ extension EffectCatalogue {
     case .unlocks(let node): return anomaly.reason == .lockHeld && anomaly.subject == .node(node)
     case .answers, .drains, .ends, .implies, .inRange: return anomaly.expectation == expectation
     case .never(let forbidden): return code == forbidden
+    case .forbidden(let name): return code == .state && anomaly.subject == .effect(name)
     case .settles: return code == .stuck
     case .ridesOut: return false
     }

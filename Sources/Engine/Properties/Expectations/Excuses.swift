@@ -96,7 +96,7 @@ final class Excuses {
       case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
       case .ignored: isOnce && graph.expectations.impliesOnce ? .ignored : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
-      case .lost: nil
+      case .lost, .displaced: nil
       }
     if kind == nil, isOnce, failures[row.root] != nil {
       let caller = evidence.ledger.root(row.root).flatMap(evidence.entryPoint)
@@ -115,9 +115,10 @@ final class Excuses {
     return (gap?.isGuarded == true ? anyPendingWork : nil) ?? timer(repairing: root)
   }
 
-  /// Work is as good as expired if it waits for a record that has.
+  /// Work is as good as expired if it waits for a record that has. Displaced work that left an effect has given up.
   func state(of gap: Gap, _ root: UInt64) -> Gap.State {
-    gap.state == .stuck && expiredRoots.contains(root) ? .expired : gap.state
+    if gap.state == .displaced { return gap.work.map(evidence.hasLeftEffect) == false ? .superseded : .gaveUp }
+    return gap.state == .stuck && expiredRoots.contains(root) ? .expired : gap.state
   }
 
   /// Without a fault, work on a declared row is parked by a race, or by a step that always fails.

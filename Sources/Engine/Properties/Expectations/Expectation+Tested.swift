@@ -60,10 +60,11 @@ extension EffectCatalogue {
       return isWritten(row, in: begun) && index.loadToLeaveRange(of: row, beyond: runs.load) == nil
     case .implies(let position):
       let condition = graph.expectations.implies[position].condition
-      if case .row(let row, let states) = condition, states.contains(graph.rows[row].initial) { return true }
+      if graph.holdsInitially(condition) { return true }
+      if case .signal(let name) = condition { return runs.reached.contains(.happens(name)) }
       return begun.contains { index.establishes(condition, $0, names: self.names[$0.index]) }
     case .answers, .drains, .ridesOut: return runs.measured.contains(expectation)
-    case .mustComplete, .settles: return runs.nodes.contains(true)
+    case .mustComplete, .settles, .forbidden: return runs.nodes.contains(true)
     case .never(let code):
       switch code {
       case .stale: return begun.contains { boundedTable(of: $0) != nil || rewritesRow($0) }
@@ -83,8 +84,7 @@ extension EffectCatalogue {
   }
 
   private func decides(_ step: StepID, among group: [NameID]) -> Bool {
-    guard case .choose(let choose) = graph[step].verb else { return false }
-    return choose.branches.indices.contains { option in group.contains { isNamed($0, branch: option, of: step) } }
+    branchNames[step.index].indices.contains { option in group.contains { isNamed($0, branch: option, of: step) } }
   }
 
   private func isAbout(_ ordering: Expectations.Ordering, _ step: StepID) -> Bool {
@@ -128,7 +128,8 @@ extension GraphIndex {
 
 extension Expectation {
   fileprivate var isAboutState: Bool {
-    if case .implies = self { true } else if case .inRange = self { true } else { false }
+    if case .forbidden = self { return true }
+    return if case .implies = self { true } else if case .inRange = self { true } else { false }
   }
 
   /// The text that a report gives as the reason when no run tested this expectation.
@@ -151,7 +152,7 @@ extension Expectation {
     case .answers, .drains: "not measured under load"
     case .never(.overload): "no `answers` or `drains` was measured under load"
     case .ridesOut: "no run had such an outage"
-    case .never: "no work was started"
+    case .never, .forbidden: "no work was started"
     }
   }
 }

@@ -34,6 +34,8 @@ public enum Expectation: Hashable, Sendable {
   /// By position in `Expectations.ridesOut`.
   case ridesOut(Int)
   case never(AnomalyCode)
+  /// An effect under `never`.
+  case forbidden(NameID)
   /// What no file has to declare: once nothing is broken any more, everything comes to rest. Listed only where a run
   /// does not.
   case settles
@@ -69,6 +71,7 @@ public enum Expectation: Hashable, Sendable {
     case .ridesOut(let position):
       let limit = graph.expectations.ridesOut[position]
       return "rides_out " + (limit.place.map { "\(graph.name(of: $0)) " } ?? "") + limit.length.written
+    case .forbidden(let name): return "never \(graph[name])"
     case .never(let code): return "never \(code.rawValue)"
     }
   }
@@ -89,13 +92,16 @@ public enum Expectation: Hashable, Sendable {
       let isDefault = expected.impliesOnce && !expected.optional.contains(name)
       return isDefault ? "the default for every `effect`, as the file lists none under `once`" : nil
     case .wholeHandler: return "by default, the effects of one handler happen together or not at all"
-    case .exclusive:
-      return expected.impliesExclusive ? "by default, the branches of a `choose` exclude each other" : nil
+    case .exclusive(let group):
+      let isOfAnswers = graph.steps.contains { $0.verb.arms.contains { group.contains($0.name) } }
+      let branches = isOfAnswers ? "the steps for different answers" : "the branches of a `choose`"
+      return expected.impliesExclusive ? "by default, \(branches) exclude each other" : nil
     case .eventually: return expected.impliesEventually ? "follows from `must_complete`" : nil
     case .freshWrite: return "by default, no write may rest on an outdated read of its row"
     case .unlocks: return "a lock without a lease has to be released"
     case .settles: return "every run has to come to rest"
-    case .allOrNone, .ordered, .mustComplete, .maxAge, .ends, .implies, .inRange, .answers, .drains, .ridesOut, .never:
+    case .allOrNone, .ordered, .mustComplete, .maxAge, .ends, .implies, .inRange, .answers, .drains, .ridesOut, .never,
+      .forbidden:
       return nil
     }
   }
@@ -121,7 +127,7 @@ public enum Expectation: Hashable, Sendable {
     all += graph.nodeIDs.filter { graph[$0].lockLease == .forever }.map { .unlocks($0) }
     all += expected.answers.indices.map { .answers($0) } + expected.drains.map { .drains($0.channel) }
     all += expected.ridesOut.indices.map { .ridesOut($0) }
-    all += expected.never.map { .never($0) }
+    all += expected.never.map { .never($0) } + expected.forbidden.map { .forbidden($0) }
     return all
   }
 }

@@ -71,7 +71,7 @@ struct ExpectationJudge {
         if isOutOfRange(history, evidence.graph) { result.violatedBy.append(.anomaly(breach)) }
       }
     case .ordered, .mustComplete, .maxAge, .freshWrite, .unlocks, .answers, .drains, .never, .settles, .implies,
-      .inRange:
+      .inRange, .forbidden:
       forbid(anomalies, in: &result)
     }
     if result.violatedBy.count > 1 { result.violatedBy.sort(by: ViolationCause.precedes) }
@@ -167,7 +167,7 @@ struct ExpectationJudge {
       switch gap?.state {
       case .skipped: .skipped
       case .ignored, .handled: .swallowed
-      case .told, .unanswered, .gaveUp: .abandoned
+      case .told, .unanswered, .gaveUp, .displaced: .abandoned
       case .lost, .stuck, .parked, .forwarded, .expired, .cancelled, .superseded, nil: .omitted
       }
     let node = gap.map { evidence.graph[$0.handler].node } ?? evidence.ledger.root(root)?.node

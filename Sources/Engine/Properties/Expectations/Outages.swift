@@ -13,9 +13,24 @@ extension Evidence {
     guard facts.outage > .zero else { return { _ in false } }
     let calls = ledger.calls.filter { facts.outage > retrySpan(of: $0) ?? .forever }
     let records = ledger.stored.filter { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
-    let waits = ledger.works { $0.hasTimedOut && facts.outage > Self.restart }
+    let waits = ledger.works { $0.hasTimedOut && !$0.hasMetSilence && facts.outage > Self.restart }
     let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
-    return roots.contains
+    return roots.union(rootsAwaitingSignals(from: roots)).contains
+  }
+
+  /// The triggers that still wait for a signal which these lead to.
+  private func rootsAwaitingSignals(from senders: Set<UInt64>) -> [UInt64] {
+    let waiting = unfinished.filter { !$0.rare.waits.entries.isEmpty }
+    guard !waiting.isEmpty, !catalogue.shared.isEmpty else { return [] }
+    let entries = ledger.roots.filter { senders.contains($0.root) }.flatMap(entryHandlers)
+    let signals = catalogue.index.handlers(below: entries.map(\.index)).flatMap(catalogue.index.steps(of:)).compactMap {
+      step -> NameID? in
+      guard case .signal(let name, let key?) = graph[step].verb, catalogue.shared.contains(key) else { return nil }
+      return name
+    }
+    return waiting.filter { work in
+      work.rare.waits.entries.contains { graph[$0.step].verb.awaitedSignals.contains(where: signals.contains) }
+    }.map(\.unit.root)
   }
 
   /// The longest outage that would still count as short for all work that ran out of attempts; nil if none did.
@@ -40,15 +55,27 @@ extension Evidence {
     // Assume the lowest retry limit: the run does not record which error kind used up the workflow engine's retries.
     let engine = isHeldByEngine(record) ? graph.retryLimits(of: record.step).min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
-    let span = backoff.shortestTotal(ofRetries: retries)
+    let span = shortestBackoff(of: record.step, attempts: record.attempts, in: record.work)
     switch reason {
     case .refused: return record.timeouts > 0 ? span + call.timeout * Int64(record.timeouts) : span
     case .timedOut where retries < 1: return min(max(call.timeout, Self.brief), engine ?? .forever)
     // After timeouts, the outage must have lasted from the end of the first attempt to the start of the last.
     case .timedOut: return span + call.timeout * Int64(retries - 1)
-    case .failed, .killed: return retries < 1 ? engine : span
-    case .terminal, .cancelled, .poisoned, .mismatched, .conflict: return nil
+    case .failed, .killed, .busy: return retries < 1 ? engine : span
+    case .terminal, .cancelled, .poisoned, .mismatched, .conflict, .replaced: return nil
     }
+  }
+
+  /// The least time between these attempts at a step. Those that an activity around it repeated have its backoff.
+  private func shortestBackoff(of step: StepID, attempts: Int, in work: Int) -> SimDuration {
+    let backoff = graph.backoff(of: step)
+    guard attempts > 1, let activity = graph.activity(around: step) else {
+      return backoff.shortestTotal(ofRetries: attempts - 1)
+    }
+    let ownRetries = ledger.works[work].rare.retries.first { $0.step == step }?.count ?? 0
+    let rounds = max(1, attempts / (ownRetries + 1))
+    return backoff.shortestTotal(ofRetries: ownRetries) * Int64(rounds)
+      + shortestBackoff(of: activity, attempts: rounds, in: work)
   }
 
   /// The shortest outage that explains why a record was dead-lettered after its last delivery.

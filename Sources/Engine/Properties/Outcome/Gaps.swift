@@ -9,6 +9,8 @@ struct Gap {
     case parked, expired, stuck, skipped, lost, handled, ignored, told, unanswered, gaveUp, cancelled, superseded
     /// A dead letter whose consumer takes the work over.
     case forwarded
+    /// `busy` replaced the work, or joined it to another run. `Excuses.state` makes that superseded or given up.
+    case displaced
 
     /// True if an `on_error` let a caller go on without the work.
     var isCaught: Bool { self == .handled || self == .ignored }
@@ -19,7 +21,7 @@ struct Gap {
       case .skipped: 0
       case .forwarded: 1
       case .handled, .ignored: 2
-      case .parked, .expired, .stuck, .lost, .told, .unanswered, .gaveUp, .cancelled, .superseded: 3
+      case .parked, .expired, .stuck, .lost, .told, .unanswered, .gaveUp, .cancelled, .superseded, .displaced: 3
       }
     }
   }
@@ -279,7 +281,7 @@ struct Gaps {
         && catalogue.names[step.index].contains { evidence.isApplied($0, for: work.unit.lineage) }
       if !isRepeat { splitOffConfused(.keyShared, from: &gap, at: step, in: position) }
       if evidence.isKnown(step, in: work) { return }
-    } else if work.isFinished && gap.state == .skipped || !work.isFinished && gap.state.isCaught {
+    } else if work.isFinished && gap.state == .skipped || gap.state.isCaught {
       splitOffConfused(.skipped, from: &gap, at: step, in: position)
     }
     if !gap.effects.isEmpty { add(gap, .step(step, work: position), gap.effects, to: work.unit.root) }
@@ -293,6 +295,9 @@ struct Gaps {
     let lineage = Lineage(root: ledger.works[work].unit.root, items: gap.items)
     let confused = gap.effects.elements.filter { name in
       guard !evidence.isApplied(name, for: lineage) else { return false }
+      if gap.state.isCaught, ledger.works[work].isFinished {
+        return evidence.isCutOffByCoarseRow(step, for: name, in: work, item: gap.items)
+      }
       if gap.state.isCaught { return evidence.isRefusedByCoarseRow(of: work, for: name, by: gap.work) }
       if reason == .skipped { return evidence.isRowTooCoarse(before: step, for: name, in: work, item: gap.items) }
       return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
@@ -343,6 +348,12 @@ struct Gaps {
     if evidence.isUnfinishedRun(work) {
       if evidence.facts.missing.contains(work.unit.trigger) { return gap(.lost, in: position) }
       return gap(work.suspendedAt >= 0 ? .parked : .stuck, in: position)
+    }
+    if work.isDisplaced {
+      let isKept = records[position].contains {
+        [.parked, .stuck].contains(state(ofRecord: $0, for: work.unit.handler))
+      }
+      if !isKept { return gap(.displaced, in: position) }
     }
     if work.isAborted, records[position].isEmpty || evidence.isTakenOver(work) {
       // A caller that retries forever has not given up.

@@ -15,12 +15,15 @@ extension Evidence {
     }
     if work.rare.outdated.contains(step) { return .skipped }
     guard work.isFinished else { return nil }
-    if hasHandledFailure(at: step, in: work) {
+    let hasFailed = work.begun.contains(step) && !work.ended.contains(step)
+    if let catcher = catcher(cuttingOff: step, in: work),
+      catcher == step || hasFailed || !isOffPath(step, in: position, item: item)
+    {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
-      if meetsOwnClaim(at: step, in: position, of: position, item: item) { return .lost }
-      return state(afterFallbackOf: step, in: work)
+      if meetsOwnClaim(at: catcher, in: position, of: position, item: item) { return .lost }
+      return state(afterFallbackOf: catcher, in: work)
     }
-    if graph[step].verb.output != nil, work.ended.contains(step) {
+    if graph[step].verb.output != nil, catalogue.hasEnded(step, in: work) {
       let hasOutbox = catalogue.index[step].transaction != nil || graph[work.unit.node].work == .transactional
       return hasOutbox ? .stuck : .lost
     }
@@ -38,6 +41,19 @@ extension Evidence {
     return isOffPath(step, in: position, item: item) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
   }
 
+  /// The call or block whose `on_error` let the work go on without this step: the step itself, or one around it.
+  func catcher(cuttingOff step: StepID, in work: WorkRecord) -> StepID? {
+    if hasHandledFailure(at: step, in: work) { return step }
+    guard catalogue.hasControlEvents else { return nil }
+    // A message that was handed over before the error is on its way, unless its transaction rolled back.
+    let isSent = graph[step].verb.output != nil && work.ended.contains(step)
+    if isSent, catalogue.index[step].transaction.map(work.ended.contains) != false { return nil }
+    let around = catalogue.nestings[step.index].compactMap(catalogue.index.block(around:)).prefix {
+      $0.kind != .compensation
+    }
+    return around.first { $0.kind != .fallback && hasHandledFailure(at: $0.owner, in: work) }?.owner
+  }
+
   /// True for finished work that has sent to an operator's queue because a call failed.
   func isParkedByFallback(_ position: Int) -> Bool {
     let work = ledger.works[position]
@@ -49,24 +65,30 @@ extension Evidence {
 
   private func hasSucceededInRecovery(_ call: StepID, _ work: WorkRecord) -> Bool {
     guard let firstRest else { return false }
+    if graph[call].verb.isBlock { return !work.hasCaughtError(in: call) }
     return calls(of: work).contains { ledger.calls[$0].step == call && ledger.calls[$0].answeredAt > firstRest.step }
   }
 
   /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
   private func hasHandledFailure(at step: StepID, in work: WorkRecord) -> Bool {
-    guard case .call(let call) = graph[step].verb, call.onError != .fail else { return false }
+    guard case .call(let call) = graph[step].verb, call.onError != .fail else { return work.hasCaughtError(in: step) }
     let begun = work.begun
     // An `on_error` map may not have caught this error.
     guard call.catches.isEmpty || call.catches.contains(where: \.steps.isEmpty) || hasFallenBack(from: step, begun)
     else { return false }
     // A poisoned call fails before it is made.
-    return !failedCalls(at: step, in: work).isEmpty || facts.neverHeals && begun.contains(step)
+    let hasAnswer = work.rare.decisions.contains { $0.choose == step }
+    return !failedCalls(at: step, in: work).isEmpty || facts.neverHeals && begun.contains(step) && !hasAnswer
   }
 
   /// A fallback that only logs or stops leaves no trace of the failure. One that sends to an owner's queue parks it.
   private func state(afterFallbackOf call: StepID, in work: WorkRecord) -> Gap.State {
-    let steps = catalogue.index.steps(of: work.unit.handler).filter {
-      $0 != call && work.begun.contains($0) && catalogue.nestings[$0.index].contains(call)
+    let steps = catalogue.index.steps(of: work.unit.handler).filter { step in
+      guard work.begun.contains(step),
+        let inner = catalogue.nestings[step.index].first(where: { graph[$0].parent == call })
+      else { return false }
+      let kind = catalogue.index.block(around: inner)?.kind
+      return kind == .fallback || kind == .compensation
     }
     let applied = work.effects.map { ledger.effects[$0] }.filter {
       $0.identity.items.agrees(with: work.unit.items.positions)
@@ -80,7 +102,7 @@ extension Evidence {
   }
 
   private func hasFallenBack(from step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
-    guard case .call(let call) = graph[step].verb, case .steps(let steps) = call.onError else { return false }
+    guard case .steps(let steps) = graph[step].verb.onError else { return false }
     return steps.contains { catalogue.hasBegun($0, begun) }
   }
 
@@ -98,11 +120,18 @@ extension Evidence {
     let isDeclined = catalogue.nestings[step.index].contains { inner in
       guard let parent = graph[inner].parent else { return false }
       guard let branch = catalogue.index[inner].branch else {
+        // Steps of a fallback that ran are on the path, and the error of a block around them can cut them off.
+        if work.begun.contains(inner), catalogue.catchingBlock(around: step, in: work) != nil { return false }
         return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position, item: item)
       }
       if graph[parent].writesRow { return !work.rare.outdated.contains(parent) }
       guard graph[parent].readsRow else {
-        return work.rare.decisions.contains { $0.choose == parent && $0.option != branch }
+        return work.rare.decisions.contains { decision in
+          guard decision.choose == parent, decision.option != branch else { return false }
+          guard graph[parent].verb.callee != nil, catalogue.canFollowClaim(arm: branch, of: parent) else { return true }
+          return catalogue.canFollowClaim(arm: decision.option, of: parent)
+            || !isOwnClaim(parent) && !isMisleading(parent)
+        }
       }
       let branches = graph[parent].row?.branches.indices ?? 0..<0
       return branches.contains { other in
@@ -114,7 +143,10 @@ extension Evidence {
       || catalogue.index.steps(of: work.unit.handler).contains { stop in
         guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
         return !catalogue.nestings[stop.index].contains { inner in
-          guard let test = graph[inner].parent else { return false }
+          guard let test = graph[inner].parent, catalogue.index.block(around: inner)?.kind != .body else {
+            return false
+          }
+          if let arm = catalogue.index[inner].branch, catalogue.canFollowClaim(arm: arm, of: test) { return false }
           if graph[test].row?.missing.contains(inner) != true, isOwnClaim(test) { return true }
           // A test around both the `stop` and the step has not decided between them.
           return isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
@@ -129,14 +161,21 @@ extension Evidence {
         guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
         let work = record(of: position, item: item)
         return hasFallenBack(from: call, work.begun) && failedCalls(at: call, in: work).isEmpty
+          && !work.hasCaughtError(in: call)
           && meetsOwnClaim(at: call, in: position, of: position, item: item)
       }
   }
 
-  /// True if this read, conditional write or call met a row that an earlier attempt of `owner` had written.
+  /// True if this read, conditional write, call or block met a row that an earlier attempt of `owner` had written.
   func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int, item: ItemPath? = nil) -> Bool {
     let work = record(of: position, item: item)
     guard let row = graph[step].rowName else {
+      if graph[step].verb.isBlock {
+        return catalogue.hasRows
+          && work.begun.elements.contains {
+            graph.bodies(around: $0).first == step && meetsOwnClaim(at: $0, in: position, of: owner, item: item)
+          }
+      }
       guard graph[step].verb.callee != nil else { return false }
       return calls(of: work).flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }
         .contains {
@@ -173,5 +212,27 @@ extension Evidence {
 
   private func failedCalls(at step: StepID, in work: WorkRecord) -> [Int] {
     calls(of: work).filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
+  }
+}
+
+extension EffectCatalogue {
+  /// True if the callee can give the reply of this arm in an attempt that writes its row. Any other reply that it gives
+  /// on finding that row turns the caller away.
+  ///
+  /// - Parameter arm: beyond the arms for the replies that have none.
+  fileprivate func canFollowClaim(arm: Int, of call: StepID) -> Bool {
+    guard hasRows, let callee = graph[call].verb.callee else { return false }
+    let steps = index.forwardSteps(of: callee)
+    let writes = steps.filter { graph[$0].writesRow }
+    let given = steps.compactMap { reply -> String? in
+      guard case .reply(let name) = graph[reply].verb else { return nil }
+      let isRefusal = writes.contains(where: nestings[reply.index].contains)
+      let canFollow = index[reply].isCertain || writes.contains { !index.excludes($0, reply) }
+      return canFollow && !isRefusal ? graph[name] : nil
+    }
+    let arms = branchNames[call.index]
+    return (given.isEmpty ? [NamedAnswer.implicitReply] : given).contains {
+      arms.firstIndex(of: $0) ?? arms.count == arm
+    }
   }
 }

@@ -11,7 +11,8 @@ extension OpenWork {
     return missing.isEmpty
       && works.allSatisfy { position in
         let work = ledger.works[position]
-        let hasFailure = work.hasTimedOut || work.calls.contains { ledger.calls[$0].hasFailed }
+        let hasFailure =
+          work.hasTimedOut || !work.rare.control.errors.isEmpty || work.calls.contains { ledger.calls[$0].hasFailed }
         return !graph[work.unit.handler].isVisit
           && (!hasFailure || evidence.isOutside(work.unit.handler) || hasDeclined(position))
       }
@@ -20,26 +21,40 @@ extension OpenWork {
   /// True if a decision explains every failure of this work, and there is one.
   private func hasDeclined(_ position: Int) -> Bool {
     let work = ledger.works[position]
+    if work.isDisplaced { return true }
     let failed = work.calls.filter { ledger.calls[$0].hasFailed }
     guard failed.allSatisfy({ ledger.calls[$0].callees.contains { $0 > position && hasDeclined($0) } }) else {
       return false
     }
-    return work.hasTimedOut ? hasWithheldSignal : !failed.isEmpty || hasRejected(position)
+    if work.hasTimedOut { return work.hasMetSilence || hasWithheldSignal }
+    let caught = work.rare.control.errors.filter { $0.isCaught && graph[$0.cause].verb.callee == nil }
+    let areChosen = caught.allSatisfy { error in
+      work.begun.elements.contains {
+        catalogue.nestings[$0.index].contains(error.cause) && isChosenFail($0, in: position)
+      }
+    }
+    return areChosen && (!failed.isEmpty || !caught.isEmpty || hasRejected(position))
   }
 
-  /// True if the work ended at a `fail` that no error, sweep, late write or earlier attempt of its own led it to.
+  /// True if the work ended at a `fail` that it chose.
   func hasRejected(_ position: Int) -> Bool {
     let work = ledger.works[position]
     return (!work.isFinished || work.lastAttemptFailed)
-      && catalogue.index.forwardSteps(of: work.unit.handler).contains { step in
-        guard case .fail = graph[step].verb, work.begun.contains(step) else { return false }
-        let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil }
-        return tests.isEmpty
-          || !metClosedRow(position)
-            && !tests.contains {
-              evidence.meetsOwnClaim(at: $0, in: position, of: position) || cameTooEarly(position, for: $0)
-            }
+      && catalogue.index.forwardSteps(of: work.unit.handler).contains {
+        catalogue.hasFailed(work, at: $0) && isChosenFail($0, in: position)
       }
+  }
+
+  /// True for a `fail` that no error, sweep, late write or earlier attempt of its own led the work to.
+  private func isChosenFail(_ step: StepID, in position: Int) -> Bool {
+    guard case .fail = graph[step].verb, catalogue.index[step].role == .forward else { return false }
+    let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil || graph[$0].verb.callee != nil }
+    return tests.isEmpty
+      || !metClosedRow(position)
+        && !tests.contains {
+          evidence.meetsOwnClaim(at: $0, in: position, of: position)
+            || graph[$0].row != nil && cameTooEarly(position, for: $0)
+        }
   }
 
   /// True if other work wrote the row of this step after this work had failed.

@@ -88,12 +88,13 @@ struct OpenWork {
   // MARK: Gaps
 
   private func isOnPath(_ gap: Gap) -> Bool {
-    guard gap.state != .superseded, !gap.isSpare else { return false }
+    guard excuses.state(of: gap, row.root) != .superseded, !gap.isSpare else { return false }
     guard case .step(let step, let work) = gap.omitted else { return gap.state != .skipped }
     guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work, item: gap.items)
     else {
       return true
     }
+    if hasMissedSignal(work, for: step) { return true }
     // A path that a failure has forced on the work is not one that the design chose.
     return catalogue.index[step].role == .forward && !evidence.isPassedBy(step, ledger.works[work])
       && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
@@ -131,7 +132,7 @@ struct OpenWork {
   }
 
   private func missingEffects(at gap: Gap) -> [NameID] {
-    let all = gap.effects.elements
+    let all = gap.effects.elements.filter { !graph.expectations.forbidden.contains($0) }
     let effects = all.filter { !catalogue.requests.carriers.contains($0) }
     return (effects.isEmpty ? all : effects).filter { name in
       // An optional effect is not so where it is all that the request was for.
@@ -224,7 +225,7 @@ struct OpenWork {
     case .stuck: !evidence.isOutside(gap.handler)
     case .gaveUp, .lost, .expired: endsAtFail(gap) || dropsUndescribedWork(gap)
     case .told, .forwarded: endsAtFail(gap)
-    case .skipped, .handled, .ignored, .unanswered, .cancelled, .superseded: false
+    case .skipped, .handled, .ignored, .unanswered, .cancelled, .superseded, .displaced: false
     }
   }
 
@@ -256,13 +257,13 @@ struct OpenWork {
     let isInOpenEach = catalogue.nestings[step.index].dropFirst().contains {
       graph[$0].verb.iterations != nil && work.begun.contains($0) && !work.ended.contains($0)
     }
-    return isInOpenEach || !work.ended.contains(step) && !evidence.isOffPath(step, in: position)
+    return isInOpenEach || !catalogue.hasEnded(step, in: work) && !evidence.isOffPath(step, in: position)
   }
 
   /// The work that waits for a signal has gaps of its own. Any other step without an effect is undescribed work.
   private func addsNothing(_ step: StepID) -> Bool {
     // Its inner steps are asked one by one.
-    if graph[step].verb.forks { return true }
+    if graph[step].verb.forks || graph[step].verb.isBlock { return true }
     let effects = catalogue.flow.effects(of: step, hasBegun: false).elements
     guard effects.isEmpty else { return effects.allSatisfy { row.applied.contains($0) || isSkipped($0) } }
     let steps = graph[step].verb.callee.map { graph[$0].steps } ?? [step]
@@ -294,7 +295,31 @@ struct OpenWork {
   private func hasStoppedInFallback(_ work: Int, before step: StepID) -> Bool {
     catalogue.index.steps(of: graph[step].handler).contains {
       $0 < step && graph[$0].verb.isStop && catalogue.index[$0].role == .fallback
-        && ledger.works[work].begun.contains($0)
+        && ledger.works[work].begun.contains($0) && !followsSilence($0, in: ledger.works[work])
+    }
+  }
+
+  /// True in the `else` of a wait that a person did not answer.
+  private func followsSilence(_ step: StepID, in work: WorkRecord) -> Bool {
+    guard work.hasMetSilence, let fallback = graph.blocks(around: step).first(where: { $0.kind == .fallback }) else {
+      return false
+    }
+    return work.rare.control.silentWaits.contains(fallback.owner)
+  }
+
+  /// True for a step in the arm of a wait that timed out, although the request did send the signal for that arm.
+  private func hasMissedSignal(_ position: Int, for step: StepID) -> Bool {
+    let work = ledger.works[position]
+    guard work.hasTimedOut, catalogue.index[step].role == .forward else { return false }
+    return catalogue.decisions[step.index].contains { arm in
+      let signals = graph[arm.choose].verb.awaitedSignals
+      let hasTimedOut = work.rare.decisions.last { $0.choose == arm.choose }?.option == signals.count
+      guard arm.option < signals.count, hasTimedOut, !work.rare.control.silentWaits.contains(arm.choose) else {
+        return false
+      }
+      return ledger.signals.contains {
+        !$0.isTaken && $0.signal.root == row.root && $0.signal.name == signals[arm.option]
+      }
     }
   }
 

@@ -27,6 +27,7 @@ final class RequestResults {
     // Most runs of a search end like this, and need no look at their gaps.
     let isClean =
       anomalies.isEmpty && evidence.unfinished.isEmpty && !evidence.isUndone.contains(true) && !catalogue.hasRows
+      && !catalogue.hasControlEvents
       && ledger.calls(where: { $0.hasFailed || $0.callees.isEmpty }).isEmpty
       && !ledger.stored.contains { $0.expiredAt >= 0 || $0.consumers.contains { $0.droppedAt >= 0 } }
     let requests = outcome.rows.indices.filter { isRequest(ledger.roots[$0]) }

@@ -44,6 +44,7 @@ struct RowCatalogue: Sendable {
         if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }
       }
     }
+    workFields.formUnion(IdentifierSet(graph.nodes.compactMap(index.fieldOfSameWork).filter(shared.contains)))
     guard !workFields.isEmpty || !commonEffects.isEmpty else { return }
     for (id, step) in zip(graph.stepIDs, graph.steps) {
       guard let key = step.verb.identity, shared.contains(key),
@@ -77,6 +78,14 @@ struct RowCatalogue: Sendable {
 }
 
 extension GraphIndex {
+  /// The field by which a node with `busy` takes two starts for the same work; nil if another key tells them apart.
+  fileprivate func fieldOfSameWork(at node: Node) -> NameID? {
+    guard node.busy != .wait else { return nil }
+    let starts = graph.stepIDs.filter { receivers(of: $0).contains(where: node.handlers.contains) }
+    let keys = starts.compactMap { graph[$0].verb.identity }.filter { !graph.isFresh($0) }
+    return keys.allSatisfy { $0 == node.serial } ? node.serial : nil
+  }
+
   /// True if `once` counts the step's effect by the field. A call or message has to lead to such an effect, and to no
   /// required one that is counted in another way.
   fileprivate func isCounted(_ step: StepID, by field: NameID) -> Bool {

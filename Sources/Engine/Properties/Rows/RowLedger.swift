@@ -170,6 +170,11 @@ extension WorkJudge {
       else { continue }
       add(2 << 32 | UInt64(record.step.raw), to: ledger.works[record.work].unit.root)
     }
+    for work in ledger.works(where: { !$0.rare.control.errors.isEmpty }) {
+      for error in work.rare.control.errors where error.isCaught {
+        add(2 << 32 | UInt64(error.cause.raw), to: work.unit.root)
+      }
+    }
     // Equal firings count once where a scan repeats them, and otherwise twice: one for each of two triggers.
     let firings = ledger.roots.filter { $0.timer != nil }.map { sums[$0.root] ?? 0 }.grouped(by: \.self)
       .flatMap { $0.prefix(hasDeclaredRows ? 1 : 2) }

@@ -43,10 +43,11 @@ private typealias Witness = (work: Int?, at: EventStep)
 /// STATE: the condition of an implication holds for some value, and its consequence does not.
 func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
   evidence.graph.expectations.implies.enumerated().flatMap { position, implication in
-    let fields = implication.terms.map { term in
-      term.row.map { evidence.graph.rows[$0].field } ?? evidence.catalogue.values.fields[evidence.graph.name(in: term)]
-    }
-    return evidence.rootGroups(by: evidence.graph.field(of: implication)).compactMap { roots in
+    let fields = implication.terms.map { evidence.catalogue.values.field(of: $0, in: evidence.graph) }
+    let reported = Set(
+      evidence.ledger.terms.all.filter { $0.implication == position }.compactMap(\.breach?.change.root))
+    return evidence.rootGroups(by: evidence.graph.field(of: implication)).filter(reported.isDisjoint).compactMap {
+      roots in
       evidence.judgedItems(of: fields, under: roots).lazy.compactMap {
         breach(of: position, among: roots, item: $0, evidence)
       }.first
@@ -74,19 +75,8 @@ private func breach(of position: Int, among roots: [UInt64], item: JudgedItem, _
   let consequence = witness(implication.consequence, isCondition: false)
   guard (consequence != nil) == implication.isNegated else { return nil }
   let last = consequence.flatMap { $0.at > condition.at ? $0 : nil } ?? condition
-  let unit = last.work.map { evidence.ledger.works[$0].unit }
-  let root = unit?.root ?? roots[0]
-  var anomaly = Anomaly(
-    code: .state, subject: .implication(position), key: evidence.key(of: item, under: root), count: 1, step: last.at,
-    unit: unit,
-    handler: unit?.handler ?? evidence.ledger.root(root).flatMap(evidence.entryPoint), root: root)
-  if let row = implication.terms.compactMap(\.row).first,
-    let history = evidence.history(of: row, under: root, item: item.path)
-  {
-    anomaly.history = history.moments(of: evidence.graph.rows[row], in: evidence.ledger)
-  }
-  anomaly.expectation = .implies(position)
-  return anomaly.because(implication.isNegated ? .contradiction : .consequenceMissing)
+  let change = TermChange(root: roots[0], work: last.work, at: last.at)
+  return evidence.violation(of: position, by: change, for: item, historyUntil: .max)
 }
 
 extension Evidence {
@@ -201,6 +191,7 @@ extension Evidence {
     case .effect(let name):
       let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] && counts($0, for: item) }
       return standing.max().map { (ledger.effects[$0].works.last, ledger.effects[$0].lastAt) }
+    case .signal(let name): return taking(of: name, among: roots, item: item).map { ($0.work, $0.at) }
     case .row(let row, let states):
       let lasts = histories(of: row, under: roots[0], item: item.path).map(\.last)
       guard lasts.isEmpty else { return lasts.last { states.contains($0.state) }.map { ($0.writer?.work, $0.at) } }
@@ -239,6 +230,7 @@ extension GraphIndex {
   func establishes(_ term: Expectations.Term, _ step: StepID, names: [NameID]) -> Bool {
     switch term {
     case .effect(let name): return names.contains(name)
+    case .signal(let name): return graph[step].verb.awaitedSignals.contains(name)
     case .row(let row, let states):
       guard graph[step].writesRow, let access = graph[step].row, access.declared == row else { return false }
       return if case .set(let state) = access.change { states.contains(state) } else { true }

@@ -14,7 +14,7 @@ func confusedValues(_ evidence: Evidence) -> [Anomaly] {
       anomaly.handler = gap.handler
       // The effect's own items may never have begun.
       let entered = evidence.catalogue.countedValue(of: name, for: Lineage(root: root.root, items: gap.items)).items
-      if let field = evidence.graph.itemFields(in: entered).max(by: { $0.level < $1.level }) {
+      if let field = evidence.graph.innermostField(in: entered) {
         anomaly.key = evidence.catalogue.value(of: field.name, for: Lineage(root: root.root, items: gap.items))
       }
       return anomaly.because(reason)
@@ -49,7 +49,16 @@ extension Evidence {
   func isRefusedByCoarseRow(of work: Int, for name: NameID, by holder: Int?) -> Bool {
     let calls = callers(of: work).compactMap { ledger.works[$0].parentCall }.map { ledger.calls[$0] }
     guard isRequired(name), let call = calls.first(where: { $0.work == holder }) else { return false }
-    return isMisled(at: call.step, about: name, in: call.work, item: call.items)
+    let catcher = catcher(cuttingOff: call.step, in: record(of: call.work, item: call.items))
+    return isMisled(at: catcher ?? call.step, about: name, in: call.work, item: call.items)
+  }
+
+  /// True if such a row caused the error that a block around the step has caught.
+  func isCutOffByCoarseRow(_ step: StepID, for name: NameID, in work: Int, item: ItemPath) -> Bool {
+    guard isRequired(name), let block = catalogue.catchingBlock(around: step, in: record(of: work, item: item)) else {
+      return false
+    }
+    return isMisled(at: block, about: name, in: work, item: item)
   }
 
   private func isMisled(at test: StepID, about name: NameID, in work: Int, item: ItemPath) -> Bool {
@@ -69,9 +78,16 @@ extension Evidence {
     if let access = graph[test].row {
       return meetsOtherValue(of: name, at: test, in: work, item: item) ? [access] : []
     }
+    if graph[test].verb.isBlock {
+      let causes = causesOfFailure(in: record(of: work, item: item)).filter { graph.bodies(around: $0).contains(test) }
+      return causes.flatMap { rowsOfOtherValues(of: name, at: $0, in: work, item: item) }
+    }
     guard graph[test].verb.callee != nil else { return [] }
     let calls = calls(of: record(of: work, item: item)).map { ledger.calls[$0] }
-    let refused = calls.filter { $0.step == test && $0.outcome == .failed(.terminal) }
+    let canRefuseByReply = !graph[test].verb.arms.isEmpty
+    let refused = calls.filter {
+      $0.step == test && ($0.outcome == .failed(.terminal) || canRefuseByReply && $0.outcome == .answered)
+    }
     return refused.flatMap(\.callees).filter { $0 > work }.flatMap { callee in
       causesOfFailure(in: ledger.works[callee]).flatMap {
         rowsOfOtherValues(of: name, at: $0, in: callee, item: ledger.works[callee].unit.items.positions)
@@ -79,12 +95,13 @@ extension Evidence {
     }
   }
 
-  /// The steps around a `fail` that ran or a `stop` that did not, and those that never ended, such as a call whose
-  /// error was passed on.
+  /// The steps around a `fail` or `reply` that ran or a `stop` that did not, and those that never ended, such as a
+  /// call whose error was passed on.
   private func causesOfFailure(in work: WorkRecord) -> [StepID] {
     catalogue.index.steps(of: work.unit.handler).flatMap { step -> [StepID] in
       guard work.begun.contains(step) else { return graph[step].verb.isStop ? catalogue.nestings[step.index] : [] }
       if case .fail = graph[step].verb { return catalogue.nestings[step.index] }
+      if case .reply = graph[step].verb, work.isFinished { return catalogue.nestings[step.index] }
       return work.ended.contains(step) || work.rare.outdated.contains(step) ? [] : [step]
     }
   }
@@ -131,6 +148,7 @@ extension Evidence {
     work.begun.elements.contains { step in
       let acts = graph[step].verb.isEffectOrMessage || graph[step].verb.callee != nil
       return acts && catalogue.nestings[step.index].dropFirst().contains(test)
+        && !graph.bodies(around: step).contains(test)
     }
   }
 }

@@ -60,10 +60,11 @@ extension Evidence {
     work.rare.recognised = own(work.rare.recognised, .recognised)
     work.rare.outdated = own(work.rare.outdated, .outdated)
     work.rare.decisions = catalogue.index.steps(of: work.unit.handler).flatMap { step -> [Decision] in
-      guard case .choose(let choose) = graph[step].verb else { return [] }
+      let branches = catalogue.branchNames[step.index]
+      guard !branches.isEmpty else { return [] }
       guard isInside(step) else { return ledger.works[position].rare.decisions.filter { $0.choose == step } }
       // A turn that the finished attempt did not come to has declined every branch.
-      let declined = hasEntered(graph.itemField(graph[step].itemField)?.level) ? choose.branches.count : nil
+      let declined = hasEntered(graph.itemField(graph[step].itemField)?.level) ? branches.count : nil
       let last = entry(at: step, in: position, item: item)
       let option = work.isFinished && last.facts.contains(.overtaken) ? declined : last.option ?? declined
       return option.map { [Decision(choose: step, option: $0, turns: [])] } ?? []
@@ -120,10 +121,10 @@ extension Evidence {
     }
   }
 
-  /// False behind a `fail` that ran, and in a branch or under a `when` that the work has not entered.
+  /// False behind a `fail` or a caught error, and in a branch or under a `when` that the work has not entered.
   private func isReached(_ step: StepID, by work: WorkRecord) -> Bool {
-    let hasFailed = work.begun.elements.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }
-    return !hasFailed
+    let hasFailed = work.begun.elements.contains { catalogue.endsPath($0, of: work) && !graph[$0].verb.isStop }
+    return !hasFailed && catalogue.catchingBlock(around: step, in: work) == nil
       && catalogue.nestings[step.index].allSatisfy { inner in
         guard graph[inner].when == nil || work.begun.contains(inner) else { return false }
         guard let block = catalogue.index.block(around: inner), block.kind == .alternative else { return true }

@@ -5,6 +5,8 @@ import ProgressGraph
 struct ValueCatalogue: Sendable {
   /// The field that counts each effect, if it is not its trigger. For lookup only.
   private(set) var fields: [NameID: NameID] = [:]
+  /// The innermost field of the waits for each signal, where they agree. For lookup only.
+  private var signalFields: [NameID: NameID] = [:]
   /// The effects whose field the file states.
   private(set) var stated = IdentifierSet<NameID>()
   /// Indexed by step: the steps with `by` around it, outermost first.
@@ -26,16 +28,30 @@ struct ValueCatalogue: Sendable {
     }
     if hasItems {
       let scopes = ItemScopes(index)
-      let applications = graph.stepIDs.flatMap { step in names[step.index].map { (name: $0, step: step) } }
-      for same in applications.grouped(by: \.name) {
-        let innermost = same.map { scopes.innermostField(at: [$0.step])?.name }.withoutRepeats
-        if innermost.count == 1 { fields[same[0].name] = innermost[0] }
+      func innermostFields(of names: (StepID) -> [NameID]) -> [NameID: NameID] {
+        var found: [NameID: NameID] = [:]
+        let uses = graph.stepIDs.flatMap { step in names(step).map { (name: $0, step: step) } }
+        for same in uses.grouped(by: \.name) {
+          let innermost = same.map { scopes.innermostField(at: [$0.step])?.name }.withoutRepeats
+          if innermost.count == 1 { found[same[0].name] = innermost[0] }
+        }
+        return found
       }
+      fields = innermostFields { names[$0.index] }
+      signalFields = innermostFields { graph[$0].verb.awaitedSignals }
     }
     let counted = graph.expectations.oncePerValue
     for entry in counted.reversed() { fields[entry.effect] = entry.field }
     stated = IdentifierSet(counted.filter(\.isStated).map(\.effect))
     canConfuseValues = hasItems || !counted.isEmpty && graph.contendedFields.count > 1
+  }
+
+  func field(of term: Expectations.Term, in graph: Graph) -> NameID? {
+    switch term {
+    case .row(let row, _): graph.rows[row].field
+    case .effect(let name): fields[name]
+    case .signal(let name): signalFields[name]
+    }
   }
 }
 

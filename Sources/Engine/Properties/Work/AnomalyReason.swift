@@ -60,12 +60,16 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// The recovery redrove or resumed the work, and it is parked again.
   case parkedAgain
 
-  // A counter left its range. This case and the next two are reasons for STATE.
+  // A counter left its range. This case and the next four are reasons for STATE.
   case outOfRange
   /// The `then` of an implication does not hold.
   case consequenceMissing
   /// The `not` of an implication holds.
   case contradiction
+  /// The `then` of an implication with `always` did not hold at some moment.
+  case preconditionMissing
+  /// An effect under `never` was applied.
+  case forbiddenEffect
 
   // A record was moved to a dead-letter queue. This case and the next are reasons for a PARKED anomaly.
   case deadLetter

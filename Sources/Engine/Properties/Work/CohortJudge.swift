@@ -268,7 +268,7 @@ extension WorkObservation {
     case .effect(let effect): effect.unit.root
     case .rowUpdated(let update): update.root
     case .row(let event): event.unit.root
-    case .lock(let unit, _): unit.root
+    case .lock(let unit, _), .control(let unit, _, _), .secondStart(let unit, _): unit.root
     case .stored(let record), .storedAgain(let record), .delivered(let record, _), .leaseExpired(let record),
       .acknowledged(let record), .parked(let record), .passedOver(let record), .dropped(let record),
       .expired(let record):

@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// A branch of a `choose`.
+/// A branch of a `choose`, or the steps for one answer to a call or a wait.
 struct BranchPlace: Equatable, Sendable {
   var choose: StepID
   var option: Int
@@ -38,7 +38,9 @@ extension EffectCatalogue {
     var fanOuts = 0
     var current = step
     while let parent = graph[current].parent {
-      if let option = index[current].branch, graph[parent].row == nil {
+      let isElse = stepFacts[parent.index].isWait && index.block(around: current)?.kind == .fallback
+      if let option = isElse ? branchNames[parent.index].indices.last : index[current].branch, graph[parent].row == nil
+      {
         places.append(BranchPlace(choose: parent, option: option, fanOuts: fanOuts))
       }
       if graph[parent].verb.forks { fanOuts += 1 }

@@ -95,10 +95,7 @@ extension Evidence {
     of group: [NameID], among effects: [Int], decisions: [[Decision]]
   ) -> [(name: NameID, effect: Int)] {
     func liesInBranch(_ effect: Int, named name: NameID) -> Bool {
-      decisions[effect].contains { decision in
-        guard case .choose(let choose) = graph[decision.choose].verb else { return false }
-        return choose.branches[decision.option].name == graph[name]
-      }
+      decisions[effect].contains { catalogue.branchNames[$0.choose.index][$0.option] == graph[name] }
     }
     func haveSamePlace(_ left: Int, _ right: Int) -> Bool {
       ledger.effects[left].step == ledger.effects[right].step
@@ -129,8 +126,7 @@ extension EffectCatalogue {
 
   /// True for a branch of this name, or with an effect that an expectation calls by it.
   func isNamed(_ name: NameID, branch option: Int, of choose: StepID) -> Bool {
-    guard case .choose(let choice) = graph[choose].verb else { return false }
-    if choice.branches[option].name == graph[name] { return true }
+    if branchNames[choose.index][option] == graph[name] { return true }
     return index.steps(of: graph[choose].handler).contains { step in
       guard decisions[step.index].contains(where: { $0.choose == choose && $0.option == option }) else { return false }
       if names[step.index].contains(name) { return true }

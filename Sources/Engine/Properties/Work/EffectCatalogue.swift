@@ -5,7 +5,10 @@ package import ProgressGraph
 ///
 /// Only its initializer writes to it, so all runs and threads can share one.
 package final class EffectCatalogue: @unchecked Sendable {
+  /// `Graph.withoutPlainBlocks`.
   let graph: Graph
+  /// Each plain block with each step in it, inner blocks first.
+  let plainBlockSteps: [(block: StepID, step: StepID)]
   package let index: GraphIndex
   let counters: CounterClasses
   /// Indexed by step: which one it is among the steps of its handler that share an effect name. A handler that names
@@ -18,6 +21,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   package private(set) var undos: [StepID?] = []
   /// Indexed by step: the branches around it, innermost first.
   private(set) var decisions: [[BranchPlace]] = []
+  /// Indexed by step: the names of `Graph.exclusiveBranches`.
+  let branchNames: [[String]]
   /// Indexed by step: `Graph.nesting`.
   let nestings: [[StepID]]
   /// Indexed by step: the blocks of a group, and none for other steps.
@@ -28,7 +33,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var recognisedEffects: [[StepID]] = []
   /// False in a graph without `undo` and `compensated_by`.
   package private(set) var canUndo = false
-  /// False in a graph without a `choose`.
+  /// False in a graph without a `choose` or arms.
   package private(set) var hasDecisions = false
   /// Indexed by handler: the forward steps with an effect of their own.
   private(set) var effectSteps: [[StepID]] = []
@@ -72,6 +77,12 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
   let values: ValueCatalogue
+  let terms: TermCatalogue
+  let signalLinks: [SignalLink]
+  /// True with a block that is not plain, a `within`, arms, a wait `from: outside` or `busy`.
+  let hasControlEvents: Bool
+  /// True if `WorkLedger` has more to note of an observation than every design needs.
+  private(set) var needsDetails = false
   let requests: RequestCatalogue
   /// `Expectation.all`, which every verdict needs.
   package private(set) var expectations: [Expectation] = []
@@ -85,7 +96,11 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// True if a fallback sends to a queue with `isOperatorQueue`.
   private(set) var hasOperatorQueue = false
 
-  package init(graph: Graph, same: [NameID]) {
+  package init(graph design: Graph, same: [NameID]) {
+    let graph = design.withoutPlainBlocks
+    plainBlockSteps = design.stepIDs.reversed().compactMap { step in
+      design[step].parent.flatMap { design[$0].isPlainBlock ? ($0, step) : nil }
+    }
     let shared = graph.fields(sharedWith: same)
     let index = GraphIndex(graph)
     rows = RowCatalogue(index, shared: shared)
@@ -114,6 +129,10 @@ package final class EffectCatalogue: @unchecked Sendable {
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
     values = ValueCatalogue(index, names: names)
+    signalLinks = graph.signalLinks
+    terms = TermCatalogue(index, values: values, shared: shared)
+    branchNames = graph.stepIDs.map { graph.exclusiveBranches(of: $0).map(\.name) }
+    hasControlEvents = graph.steps.contains(where: \.hasControlEvents) || graph.nodes.contains { $0.busy != .wait }
     requests = RequestCatalogue(index, names: names, flow: flow)
     requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
       rows.commonEffects.contains)
@@ -137,6 +156,7 @@ package final class EffectCatalogue: @unchecked Sendable {
       index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
     }
     expectations = Expectation.all(in: self)
+    needsDetails = !endlessSteps.isEmpty || values.hasItems || hasControlEvents || !terms.sides.isEmpty
   }
 
   // MARK: Queries
@@ -153,9 +173,7 @@ package final class EffectCatalogue: @unchecked Sendable {
 
   /// True for a handler with a wait of this name.
   func waits(_ handler: HandlerID, for name: NameID) -> Bool {
-    index.steps(of: handler).contains { step in
-      if case .wait(let wait) = graph[step].verb { wait.subject == .signal(name) } else { false }
-    }
+    index.steps(of: handler).contains { graph[$0].verb.awaitedSignals.contains(name) }
   }
 
   /// Who consumes the channel. Nobody, for the durable-execution engine: it may even lie beyond the graph's channels.
@@ -195,6 +213,7 @@ package final class EffectCatalogue: @unchecked Sendable {
 
   private func effects(recognisedAt step: StepID) -> [StepID] {
     if case .transaction(let steps, _) = graph[step].verb { return steps.flatMap(effects(recognisedAt:)) }
+    if case .block(let block) = graph[step].verb { return block.steps.flatMap(effects(recognisedAt:)) }
     return graph[step].verb.isEffectOrMessage && index[step].role == .forward && !graph[step].isTransition ? [step] : []
   }
 
@@ -266,7 +285,7 @@ package final class EffectCatalogue: @unchecked Sendable {
       if let undo = graph[current].undo { return undo }
       guard let parent = graph[current].parent, graph[parent].undo != current else { return nil }
       // Steps nested in a leaf run because it failed: its own undo does not take them back.
-      guard graph[parent].verb.isGroup else { return nil }
+      guard graph[parent].verb.isGroup, index.block(around: current)?.kind != .fallback else { return nil }
       current = parent
     }
   }

@@ -94,12 +94,6 @@ extension EffectCatalogue {
     }
   }
 
-  /// True for a call whose key the provider recognises.
-  func hasProviderKey(_ step: StepID) -> Bool {
-    guard case .call(let call) = graph[step].verb, let key = call.key else { return false }
-    return graph[call.target].acceptsKeys && !freshKeys.contains(key)
-  }
-
   /// The effects that a step in a fan-out leads to, and that an alternative outside it leads to in another strand.
   private func namesForkedInOneAlternative() -> IdentifierSet<NameID> {
     var found = IdentifierSet<NameID>()
@@ -156,7 +150,9 @@ extension EffectCatalogue {
   private func repeatsEarlierStep(_ step: StepID) -> Bool {
     guard ordinals[step.index] > 0 else { return false }
     let namesakes = index.steps(of: graph[step].handler).filter { $0 < step && names[$0.index] == names[step.index] }
-    return namesakes.contains { !index.excludes($0, step) || index.areForDifferentEvents($0, step) }
+    return namesakes.contains {
+      !(index.excludes($0, step) || index.standsIn(step, for: $0)) || index.areForDifferentEvents($0, step)
+    }
   }
 
   /// The effects that an `each` step, or more than one branch of a `parallel` step, applies directly or indirectly.

@@ -116,12 +116,7 @@ final class Evidence {
     return ledger.calls[call].sharesRun && startedRuns.contains(ledger.works[position].unit.handler)
   }
 
-  /// The work, and those whose calls led to it. The bound ends a cycle of requests that share an id.
-  func callers(of work: Int) -> some Sequence<Int> {
-    sequence(first: work) { [works = ledger.works, calls = ledger.calls] in works[$0].parentCall.map { calls[$0].work }
-    }
-    .prefix(ledger.works.count)
-  }
+  func callers(of work: Int) -> some Sequence<Int> { ledger.callers(of: work) }
 
   private func effects(ofTree starts: [Int]) -> [Int] {
     var pending = starts

@@ -67,7 +67,7 @@ func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
   let groups = evidence.graph.expectations.allOrNone
   for index in evidence.ledger.works.indices where evidence.ledger.works[index].isAborted {
     let work = evidence.ledger.works[index]
-    guard work.acceptedAt >= 0 else { continue }
+    guard work.acceptedAt >= 0, !evidence.wasReplacedWhenWhole(index) else { continue }
     let reach = evidence.catalogue.reach[work.unit.handler.index]
     let covering = groups.filter { $0.contains(where: reach.contains) }
     // A group that is spread is checked above; only those inside one handler are left.

@@ -51,6 +51,7 @@ struct WorkRecord: Sendable {
     fileprivate static let none = Boxed(wrappedValue: RareParts())
 
     var waits = OpenWaits()
+    var control = ControlRecord()
     /// The runs of a durable node that finished after the first.
     var furtherFinishes = 0
     /// Attempts beyond the first at steps of the latest attempt.
@@ -104,6 +105,7 @@ struct WorkRecord: Sendable {
   mutating func noteFailure(_ reason: FailureReason, at step: EventStep) {
     failedAt = step
     if reason == .cancelled { wasRefused = true }
+    if reason == .replaced { rare.control.displacedAt = step }
   }
 
   mutating func noteRetry(of step: StepID, count: Int) {
@@ -123,7 +125,9 @@ struct WorkRecord: Sendable {
   var isInterrupted: Bool { interruptedAt > finishedAt && interruptedAt >= arrivedAt }
 
   /// An attempt is under way, as far as anybody has seen.
-  var isInHand: Bool { arrivedAt >= 0 && !isFinished && !isAborted && !lastAttemptFailed && !isInterrupted }
+  var isInHand: Bool {
+    arrivedAt >= 0 && !isFinished && !isAborted && !lastAttemptFailed && !isInterrupted && !isDisplaced
+  }
 }
 
 /// A snapshot that a work read, by the oldest record that it lacks.
@@ -308,7 +312,7 @@ struct RootRecord: Sendable {
   var timer: TimerFiring?
   /// Where the outside started it; nil for work whose start was not seen.
   var node: NodeID?
-  /// Its node crashed before it arrived.
+  /// Its node crashed before it arrived, or was busy and refused it.
   var isLost = false
   @Narrow var startedAt: EventStep = never
   /// The work of the start node, once it arrived.

@@ -29,7 +29,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       if let position, evidence.ledger.works[position].isFinished { continue }
       let work = position.map { evidence.ledger.works[$0] }
       if let work, evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
-      if let work, evidence.isCancelled(work) { continue }
+      if let work, evidence.isWithdrawn(work) { continue }
       if let work, !work.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       var anomaly = Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt)
       anomaly.isOffsetLost =
@@ -73,7 +73,7 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
     guard !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
     if callees.contains(where: { $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
-    guard let last = callees.last(where: \.hasAnswered), last.rare.recognised.isEmpty, !evidence.isCancelled(last),
+    guard let last = callees.last(where: \.hasAnswered), last.rare.recognised.isEmpty, !evidence.isWithdrawn(last),
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
     if !last.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
@@ -92,7 +92,7 @@ private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
       evidence.ledger.works[record.work].isFinished, evidence.catalogue.bearsWork[call.handler.index]
     else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
-    if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.isCancelled($0) }) { return nil }
+    if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.isWithdrawn($0) }) { return nil }
     guard !evidence.effects(belowCall: index).contains(where: evidence.stands) else { return nil }
     return Anomaly(
       code: .lost, subject: .node(call.target), key: evidence.ledger.works[record.work].unit.root, count: 1,
@@ -107,6 +107,7 @@ private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) ->
   let isOutlasted = evidence.outlastedRoots()
   return failures.filter { !isOutlasted($0.root) }.compactMap { failure in
     guard let root = evidence.ledger.root(failure.root), let index = root.work else { return nil }
+    if evidence.hasFailedByReplacement(index) { return nil }
     return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step).because(failure.reason)
   }
 }

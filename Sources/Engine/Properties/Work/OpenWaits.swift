@@ -27,6 +27,7 @@ struct OpenWaits: Sendable {
     case signalled(StepID)
     case backingOff(StepID)
     case passed(StepID)
+    case interrupted(StepID)
     /// The attempt has ended, so it retries nothing, and the waits of its unfinished parallel branches block nothing.
     case ended
   }
@@ -49,6 +50,10 @@ struct OpenWaits: Sendable {
       remove(entry(step, isBackingOff: true))
       entries.append(entry(step, isBackingOff: true))
     case .passed(let step): remove(entry(step, isBackingOff: true))
+    case .interrupted(let step):
+      entries.removeAll {
+        $0.step == step && $0.strand == unit.strand && $0.trigger == unit.trigger && $0.machine == machine
+      }
     case .ended:
       entries.removeAll {
         $0.trigger == unit.trigger && $0.machine == machine && ($0.strand != unit.strand || $0.isBackingOff)
@@ -97,11 +102,14 @@ extension EffectCatalogue {
     case .retrying(let unit, let step, _):
       return graph.retriesInMemoryForever(step) ? change(unit, step, .backingOff(step)) : nil
     case .performed(let unit, let step), .strandFailed(let unit, let step, _): return change(unit, step, .passed(step))
+    case .control(let unit, let step, .interrupted), .control(let unit, let step, .deadlinePassed),
+      .control(let unit, let step, .blockFailed):
+      return change(unit, step, .interrupted(step))
     case .finished(let unit), .failed(let unit, _, _), .aborted(let unit): return (unit, .ended)
     case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .checkpointed, .rewound, .compensating,
       .timedOut, .signalled, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .delivered,
       .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock, .recovery:
+      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       return nil
     }
   }

@@ -32,6 +32,7 @@ private func orphanedReplies(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.signals.compactMap { record in
     guard !record.isTaken, !evidence.isExpected(record.signal) else { return nil }
     let signal = record.signal
+    if evidence.isFromOutside(signal) { return nil }
     var anomaly = Anomaly(
       code: .orphan, subject: .node(signal.node), key: signal.root, count: 0, step: record.arrivedAt, unit: nil,
       handler: nil, root: signal.root)
@@ -103,11 +104,18 @@ extension Evidence {
     }
   }
 
+  /// A person may answer too late, and no caller inside the design is misled by that.
+  fileprivate func isFromOutside(_ signal: ReceivedSignal) -> Bool {
+    graph[signal.node].handlers.flatMap(catalogue.index.steps(of:)).contains {
+      graph[$0].verb.waitsForOutside && graph[$0].verb.awaitedSignals.contains(signal.name)
+    }
+  }
+
   /// True while unfinished work that a log keeps has a wait of this name before it.
   fileprivate func isExpected(_ signal: ReceivedSignal) -> Bool {
     ledger.works.indices.contains { work in
       let unit = ledger.works[work].unit
-      return unit.node == signal.node && unit.root == signal.root && isKept(work)
+      return unit.node == signal.node && (unit.root == signal.root || !catalogue.shared.isEmpty) && isKept(work)
         && catalogue.waits(unit.handler, for: signal.name)
     }
   }

@@ -63,15 +63,17 @@ extension Evidence {
     return isTakenOver || parked.unit.flatMap(ledger.position).map(isRejected) == true
   }
 
-  /// True if, in the recovery, this work or work that it called decided on a branch that ends in `fail`.
+  /// True if, in the recovery, this work or work that it called met silence or chose a branch that ends in `fail`.
   func isRejected(_ position: Int) -> Bool {
     guard let firstRest, case let work = ledger.works[position], work.failedAt > firstRest.step else { return false }
     let hasChosenToFail = catalogue.index.steps(of: work.unit.handler).contains { step in
-      guard case .fail = graph[step].verb, let branch = catalogue.decisions[step.index].first else { return false }
-      return work.begun.contains(step) && catalogue.index[step].role == .forward
+      guard catalogue.hasFailed(work, at: step), let branch = catalogue.decisions[step.index].first else {
+        return false
+      }
+      return catalogue.index[step].role == .forward
         && work.rare.decisions.contains { $0.choose == branch.choose && $0.option == branch.option }
     }
-    return hasChosenToFail
+    return hasChosenToFail || work.hasMetSilence
       || work.calls.contains { ledger.calls[$0].callees.contains { $0 > position && isRejected($0) } }
   }
 

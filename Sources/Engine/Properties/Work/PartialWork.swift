@@ -48,9 +48,16 @@ extension Evidence {
     guard isTimer || isAnswered || ledger.isReleased(message: work.unit.trigger, for: work.unit.node),
       !isUnfinishedRun(work), !catalogue.hasRefused(work)
     else { return false }
-    return graph[work.unit.handler].steps.contains { step in
-      guard case .call(let call) = graph[step].verb else { return false }
+    return owesCall(among: graph[work.unit.handler].steps, in: work)
+  }
+
+  private func owesCall(among steps: [StepID], in work: WorkRecord) -> Bool {
+    steps.contains { step in
       if graph[step].when != nil && !work.begun.contains(step) { return false }
+      if case .block(let block) = graph[step].verb {
+        return !work.hasCaughtError(in: step) && owesCall(among: block.steps, in: work)
+      }
+      guard case .call(let call) = graph[step].verb else { return false }
       guard let record = work.calls.first(where: { ledger.calls[$0].step == step }) else { return true }
       switch ledger.calls[record].outcome {
       case .answered: return false
@@ -82,7 +89,7 @@ extension EffectCatalogue {
 
   /// True when the work came to a `fail` or `stop` step of its own: its path ends there.
   func hasRefused(_ work: WorkRecord) -> Bool {
-    index.steps(of: work.unit.handler).contains { graph[$0].verb.endsHandler && work.begun.contains($0) }
+    index.steps(of: work.unit.handler).contains { work.begun.contains($0) && endsPath($0, of: work) }
   }
 
   private func count(_ steps: [StepID], on path: WorkPath) -> Int {
@@ -105,11 +112,19 @@ extension EffectCatalogue {
     // With a key it is one effect, whichever strands do it.
     if step.verb.category == .effect, let key = step.verb.key, !freshKeys.contains(key) { return min(1, path.strands) }
     if step.verb.isEffectOrMessage { return path.strands }
+    if hasControlEvents, !step.verb.arms.isEmpty { return count(armsOf: id, on: path) }
     var expected = 0
     for block in groupBlocks[id.index] {
       switch block.kind {
       case .alternative: return count(alternativesOf: id, on: path)
       case .transaction: expected += count(block.steps, on: path.ended(path.isEnded && !hasBegun))
+      case .body where path.work.hasCaughtError(in: id):
+        let causes = path.work.rare.control.errors.filter { $0.block == id }.map(\.cause)
+        let passed = block.steps.filter { step in
+          path.work.ended.contains(step) && !causes.contains { nestings[$0.index].contains(step) }
+        }
+        expected += count(passed, on: path.ended(true))
+      case .body: expected += count(block.steps, on: path)
       case .strand:
         let strands = path.ended(path.isEnded || step.verb.join != .all).forked(step.verb.iterations ?? 1)
         expected += count(block.steps, on: strands)
@@ -117,6 +132,18 @@ extension EffectCatalogue {
       }
     }
     return expected
+  }
+
+  /// Each strand owes the arm of its last answer. Before that it owes the least, which is nothing if none has to run.
+  private func count(armsOf id: StepID, on path: WorkPath) -> Int {
+    let arms = graph[id].verb.arms.map(\.steps)
+    let taken = path.work.rare.decisions.filter { $0.choose == id }.grouped(by: \.strand).compactMap(\.last?.option)
+    let expected = arms.indices.reduce(0) { sum, arm in
+      sum + count(arms[arm], on: path.with(strands: taken.count { $0 == arm }))
+    }
+    guard case .wait(let wait) = graph[id].verb, wait.otherwise.isEmpty else { return expected }
+    let open = path.with(strands: max(0, path.strands - taken.count))
+    return expected + (arms.map { count($0, on: open) }.min() ?? 0)
   }
 
   /// Each strand takes a branch of its own; of one that has not chosen the least is expected.

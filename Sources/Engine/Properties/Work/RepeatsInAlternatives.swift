@@ -17,10 +17,9 @@ func repeatsInAlternatives(_ evidence: Evidence, besides known: [Anomaly]) -> [A
   var reported = Set(known.map { [$0.root, UInt64($0.subject.rank.1)] })
   var anomalies: [Anomaly] = []
   for (position, effect) in ledger.effects.enumerated() where !evidence.isUndone[position] {
-    guard let effectClass = catalogue.classes[effect.step.index], !catalogue.hasProviderKey(effect.step) else {
-      continue
-    }
-    for (work, step) in evidence.steps(above: effect) where ledger.works[work].arrivals > 1 {
+    guard let effectClass = catalogue.classes[effect.step.index] else { continue }
+    for (work, step) in evidence.steps(above: effect)
+    where ledger.works[work].arrivals > 1 || evidence.graph.activity(around: step) != nil {
       let place = Place(work: work, effectClass: effectClass)
       let earlier = ways[place, default: []]
       guard !earlier.contains(where: { $0.step == step }) else { continue }

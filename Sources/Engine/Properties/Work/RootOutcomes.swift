@@ -44,6 +44,7 @@ extension Evidence {
       let hasTimedOut = work.calls.contains { ledger.calls[$0].outcome == .failed(.timedOut) }
       return (hasTimedOut ? .timedOut : .failed, told)
     }
+    if work.isDisplaced { return (.accepted, work.lastSeenAt) }
     return work.isFinished ? (.accepted, work.finishedAt) : (.unanswered, nil)
   }
 
@@ -68,7 +69,7 @@ extension Evidence {
   /// own effects stand, and each of its calls reached somebody.
   private func owesNothing(_ index: Int) -> Bool {
     let work = ledger.works[index]
-    if work.isFinished { return true }
+    if work.isFinished || work.isDisplaced && !hasLeftEffect(index) { return true }
     guard !work.isAborted, !catalogue.isSingleEffect(work.unit.handler), !catalogue.hasRefused(work) else {
       return false
     }

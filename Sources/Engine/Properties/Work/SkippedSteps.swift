@@ -28,8 +28,10 @@ extension Evidence {
       guard let outermost = path.last, isBehind(outermost, around) else { continue }
       let isCertain =
         path.allSatisfy { graph[$0].when == nil || work.begun.contains($0) }
-        && path.dropFirst().allSatisfy { graph[$0].verb.runsAllBlocks } && catalogue.index[step].role == .forward
-      if graph[step].verb.endsHandler, isCertain || work.begun.contains(step) { break }
+        && path.dropFirst().allSatisfy { graph[$0].verb.runsAllBlocks || graph[$0].verb.isBlock }
+        && catalogue.index[step].role == .forward
+      let isCutOff = catalogue.catchingBlock(around: step, in: work) != nil
+      if catalogue.endsPath(step, of: work), isCertain && !isCutOff || work.begun.contains(step) { break }
       if isCertain, !isDone(step, for: work) { return true }
     }
     return false
@@ -42,6 +44,7 @@ extension Evidence {
   }
 
   private func isDone(_ step: StepID, for work: WorkRecord) -> Bool {
+    if catalogue.catchingBlock(around: step, in: work) != nil { return true }
     let (isCommon, copies) = (catalogue.rows.guarded.contains(step), catalogue.copies[step.index])
     func counts(_ other: WorkRecord) -> Bool { isCommon || other.unit.root == work.unit.root }
     if case .call(let call) = graph[step].verb {
@@ -50,7 +53,8 @@ extension Evidence {
         if case .failed = record.outcome { return call.onError != .fail }
         return record.outcome == .answered || !call.isAwaited
       }
-      return made >= copies
+      let isAnswered = work.rare.decisions.contains { $0.choose == step }
+      guard made >= copies, isAnswered else { return made >= copies }
     }
     if graph[step].isTransition || work.rare.recognised.contains(step) || work.rare.outdated.contains(step) {
       return true
@@ -70,7 +74,7 @@ extension Evidence {
       steps.filter { catalogue.index[$0].role == .forward && (graph[$0].when == nil || work.begun.contains($0)) }
         .prefix { !graph[$0].verb.endsHandler }.allSatisfy { isDone($0, for: work) }
     }
-    if graph[step].verb.runsAllBlocks { return areDone(inner) }
+    if graph[step].verb.runsAllBlocks || graph[step].verb.isBlock { return areDone(inner) }
     guard inner.contains(where: { catalogue.index[$0].branch != nil && !catalogue.reach(of: $0).isEmpty }) else {
       return true
     }

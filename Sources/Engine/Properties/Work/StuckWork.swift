@@ -67,7 +67,7 @@ func unfinishedFirings(_ evidence: Evidence, as code: AnomalyCode) -> [Anomaly] 
     guard let timer = evidence.ledger.roots[index].timer, timer.isDurable == (code == .stuck) else { return nil }
     let root = evidence.ledger.roots[index]
     let work = root.work.map { evidence.ledger.works[$0] }
-    if let work, work.isFinished || work.acceptedAt >= 0 { return nil }
+    if let work, work.isFinished || work.acceptedAt >= 0 || work.isDisplaced { return nil }
     let anomaly = Anomaly(
       code: code, subject: .node(timer.node), key: root.root, count: 1, step: work?.lastSeenAt ?? root.startedAt,
       unit: work?.unit, handler: work?.unit.handler ?? timer.handler, root: root.root)
@@ -89,7 +89,7 @@ extension Evidence {
   }
 
   /// True while the durable-execution engine holds the invocation of a call and its work is not done. A durable
-  /// caller's own run stands for its calls.
+  /// caller's own run stands for the calls that it awaits.
   @inline(__always)
   func isHeldByEngine(_ record: CallRecord) -> Bool {
     catalogue.callModes[record.step.index]?.isReliable == true && hasOpenInvocation(record)
@@ -97,7 +97,6 @@ extension Evidence {
 
   private func hasOpenInvocation(_ record: CallRecord) -> Bool {
     guard case .call(let call) = graph[record.step].verb,
-      !catalogue.isDurable[ledger.works[record.work].unit.node.index],
       ledger.isStoredUndone(message: record.request, for: call.target)
     else { return false }
     return !record.callees.contains { ledger.works[$0].isFinished || ledger.works[$0].acceptedAt >= 0 }

@@ -56,7 +56,7 @@ public struct WorkJudge: Sendable {
   /// From now on, a verdict is that of the first rest, and what the recovery adds to it.
   public mutating func beginRecovery(after rest: FirstRest) { firstRest = Boxed(wrappedValue: rest) }
 
-  /// The first `choose` steps that were decided, in order.
+  /// The first `choose` steps and waits `from: outside` that were decided, in order.
   public var decisions: [StepID] { ledger.decided }
 
   /// A fingerprint of what was done to the world so far: every effect, as often as it was applied.
@@ -80,7 +80,7 @@ public struct WorkJudge: Sendable {
   /// What the run shows. Pure; cost: proportional to the work and effects seen so far.
   ///
   /// - Parameter settled: true at quiescence and at the horizon, where nothing more will happen. While the run is still
-  ///   under way only what is already there is told, DUP, OOO, PARKED and STALE: everything else may yet come right.
+  ///   under way only what is already there is told, such as DUP, OOO, PARKED and STALE: the rest may yet come right.
   public func verdict(settled: Bool, facts: RunFacts = RunFacts()) -> Judgement {
     verdict(settled: settled, facts: facts, waits: nil)
   }
@@ -99,9 +99,11 @@ public struct WorkJudge: Sendable {
   /// The verdict on the run as it is now, without that of its first rest.
   func presentVerdict(settled: Bool, facts: RunFacts, waits: WaitGraph?) -> Judgement {
     let evidence = Evidence(ledger: ledger, catalogue: catalogue, facts: facts, firstRest: firstRest?.wrappedValue)
+    let settled = settled && !evidence.awaitsAbsentSender(of: catalogue.signalLinks)
     let outcome = Outcome(evidence, isSettled: settled)
     var anomalies = outcome.repeats + outOfOrderEffects(evidence) + parkedWork(evidence)
     anomalies += staleReads(evidence) + staleWrites(evidence) + rangeBreaches(evidence) + facts.overloads
+    anomalies += brokenMoments(evidence) + forbiddenEffects(evidence)
     if settled {
       anomalies += lostWork(evidence, failures: outcome.failures)
       anomalies += orphanedCallers(evidence) + confusedValues(evidence)
@@ -135,6 +137,7 @@ extension WorkJudge {
       nodes[ledger.works[index].unit.node.index] = true
       begun.formUnion(ledger.works[index].begun)
     }
+    for (block, step) in catalogue.plainBlockSteps where begun.contains(step) { begun.insert(block) }
     for step in steps.indices where begun.contains(StepID(step)) { steps[step] = true }
     for record in ledger.stored { channels[record.channel.index] = true }
   }

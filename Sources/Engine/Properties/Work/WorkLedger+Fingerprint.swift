@@ -38,6 +38,7 @@ extension WorkLedger: Fingerprintable {
     }
     fingerprinter.feed(lookUps)
     rows.feed(into: &fingerprinter)
+    terms.feed(into: &fingerprinter)
     if values.digest != 0 { fingerprinter.feed(values.digest) }
   }
 }
@@ -94,6 +95,7 @@ extension WorkRecord {
     if rare.furtherFinishes > 0 { fingerprinter.feed(3 + rare.furtherFinishes) }
     begun.feed(into: &fingerprinter)
     rare.waits.feed(into: &fingerprinter)
+    rare.control.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)
     fingerprinter.feed(rare.recognised)
     fingerprinter.feed(rare.outdated)

@@ -18,6 +18,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   private(set) var signals: [SignalRecord] = []
   @Boxed private(set) var rows: RowLedger
   @Boxed(sharing: ValueLedger.empty) private(set) var values: ValueLedger
+  @Boxed(sharing: TermLedger.empty) private(set) var terms: TermLedger
 
   /// Every application of every effect, as a sum of fingerprints: the order in which independent effects came decides
   /// nothing, and each application counts.
@@ -30,7 +31,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   /// True once a wait has taken a signal whose arrival this ledger has not seen.
   private(set) var hasTakenUnknownSignal = false
 
-  /// The first `choose` steps that were decided, in order. It affects no verdict.
+  /// The first `choose` steps and waits `from: outside` that were decided, in order. It affects no verdict.
   private(set) var decided: [StepID] = []
   private static let mostDecisions = 64
 
@@ -68,6 +69,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     signals = other.signals
     _rows = other._rows
     _values = other._values
+    _terms = other._terms
     applied = other.applied
     deepest = other.deepest
     (lastSeenAt, unreplied, hasTakenUnknownSignal) = (other.lastSeenAt, other.unreplied, other.hasTakenUnknownSignal)
@@ -99,7 +101,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   @inline(never)
   func observe(_ rows: borrowing Table<ObservedWork>, in range: Range<Int>, step: EventStep, at instant: SimInstant) {
-    guard freshness.isEmpty, catalogue.endlessSteps.isEmpty, !catalogue.values.hasItems else {
+    guard freshness.isEmpty, !catalogue.needsDetails else {
       for position in range { observe(rows[position].observation, on: rows[position].machine, step: step, at: instant) }
       return
     }
@@ -115,6 +117,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     fold(observation, step: step)
     if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
     if catalogue.values.hasItems { noteItem(observation) }
+    if catalogue.hasControlEvents { noteProgress(observation) }
+    if !catalogue.terms.sides.isEmpty { terms.observe(observation, at: step, catalogue, position: position(of:)) }
   }
 
   @inline(__always)
@@ -122,18 +126,17 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     lastSeenAt = step
     switch observation {
     case .arrived(let unit, _): noteArrival(of: unit, step: step)
-    case .accepted(let unit): note(unit, step) { $0.acceptedAt = step }
+    case .accepted(let unit):
+      let work = note(unit, step) { $0.acceptedAt = step }
+      // An engine's server accepts work before a worker has it.
+      if works[work].arrivedAt < 0 { link(work, toTriggerOf: unit) }
     case .began(let unit, let at):
       noteStep(unit, at, step: step) { $0.noteBeginning(of: at, in: unit.strand) }
     case .ended(let unit, let at):
       noteStep(unit, at, step: step) { $0.noteEnd(of: at, in: unit.strand) }
-    case .chose(let unit, let at, let option, let turn):
-      noteStep(unit, at, step: step)
-      if decided.count < Self.mostDecisions { decided.append(at) }
-      note(unit, step) {
-        $0.noteDecision(
-          at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
-      }
+    case .chose(let unit, let at, let option, let turn): noteChoice(option, turn: turn, by: unit, at, step: step)
+    case .control(let unit, let at, let event): noteControl(event, of: unit, at, step: step)
+    case .secondStart(let unit, let openRoot): noteSecondStart(of: unit, meeting: openRoot, step: step)
     case .performed(let unit, let at): notePerformed(unit, at, step: step)
     case .replayed(let unit, let at):
       notePerformed(unit, at, step: step)
@@ -154,6 +157,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .compensating(let unit), .waiting(let unit, _): note(unit, step) { _ in }
     case .timedOut(let unit, let at):
       note(unit, step) { if catalogue.stepFacts[at.index].isWait { $0.hasTimedOut = true } }
+      if catalogue.stepFacts[at.index].isWait { noteArm(nil, takenBy: unit, at, step: step) }
     case .signalled(let signal): noteSignal(signal, step: step)
     case .signalTaken(let unit, _, let signal): noteTaken(signal, by: unit, step: step)
     case .effect(let effect): noteEffect(effect, step: step)
@@ -199,7 +203,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   /// A call has its own record, and a fan-out only passes on the error of a branch.
   private func noteTimeout(of unit: WorkUnit, _ at: StepID?, step: EventStep) {
-    if let at, catalogue.callModes[at.index] != nil || catalogue.graph[at].verb.forks { return }
+    let work = workRecord(of: unit)
+    let cause = at.map { works[work].rare.control.cause(at: $0, in: unit) }
+    if let cause, catalogue.callModes[cause.index] != nil || catalogue.graph[cause].verb.forks { return }
     note(unit, step) { $0.hasTimedOut = true }
   }
 
@@ -289,6 +295,13 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     workIndex[WorkKey(unit)]
   }
 
+  /// The work, and those whose calls led to it. The bound ends a cycle of requests that share an id.
+  func callers(of work: Int) -> some Sequence<Int> {
+    sequence(first: work) { [works, calls] in works[$0].parentCall.map { calls[$0].work }
+    }
+    .prefix(works.count)
+  }
+
   // MARK: Units
 
   @inline(__always)
@@ -324,20 +337,23 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(never)
   private func noteArrival(of unit: WorkUnit, step: EventStep) {
     let index = workRecord(of: unit)
-    let call = remember(index, asStartedBy: LocalKey(place: unit.node, id: unit.trigger))
-    let depth = if let call { works[calls[call].work].depth + 1 } else { works[index].depth }
+    link(index, toTriggerOf: unit)
     works[index].see(at: step) { work in
       work.arrivedAt = step
       work.noteArrival()
-      work.parentCall = call ?? work.parentCall
-      work.depth = depth
     }
     for position in works[index].calls.indices {
       let call = works[index].calls[position]
       calls[call].attempts = 0
       calls[call].timeouts = 0
     }
-    if let call {
+  }
+
+  private func link(_ index: Int, toTriggerOf unit: WorkUnit) {
+    if let call = remember(index, asStartedBy: LocalKey(place: unit.node, id: unit.trigger)) {
+      let depth = works[calls[call].work].depth + 1
+      works[index].parentCall = call
+      works[index].depth = depth
       deepest = max(deepest, depth)
       calls[call].callees.appendIfAbsent(index)
     } else if let root = rootIndex[unit.root], roots[root].work == nil, roots[root].node == unit.node {
@@ -397,6 +413,94 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     note(event.unit, step) { if !$0.rare.outdated.contains(event.step) { $0.rare.outdated.append(event.step) } }
   }
 
+  // MARK: Decisions and blocks
+
+  @inline(never)
+  private func noteChoice(_ option: Int, turn: Int, by unit: WorkUnit, _ at: StepID, step: EventStep) {
+    noteStep(unit, at, step: step)
+    if decided.count < Self.mostDecisions { decided.append(at) }
+    guard catalogue.stepFacts[at.index].isWait else {
+      return noteDecision(option, turn: turn, by: unit, at, step: step)
+    }
+    // This is only what the person intends. The arm that the wait takes is the decision.
+    let isSilent = option >= catalogue.graph[at].verb.awaitedSignals.count
+    if isSilent { note(unit, step) { $0.rare.control.silentWaits.insert(at) } }
+  }
+
+  private func noteDecision(_ option: Int, turn: Int, by unit: WorkUnit, _ at: StepID, step: EventStep) {
+    note(unit, step) {
+      $0.noteDecision(at, option: option, turn: turn, in: unit.strand, within: catalogue.decisions[at.index].first)
+    }
+    if catalogue.values.hasItems { values.noteDecision(option, turn: turn, at: place(unit, at), in: catalogue.graph) }
+  }
+
+  /// - Parameter arm: nil for a reply that has none, and for a timeout.
+  @inline(never)
+  private func noteArm(_ arm: Int?, takenBy unit: WorkUnit, _ at: StepID, step: EventStep) {
+    let count = catalogue.graph[at].verb.arms.count
+    if count > 0 { noteDecision(arm ?? count, turn: 0, by: unit, at, step: step) }
+  }
+
+  @inline(never)
+  private func noteControl(_ event: ControlEvent, of unit: WorkUnit, _ at: StepID, step: EventStep) {
+    switch event {
+    case .branched(let arm): noteArm(arm, takenBy: unit, at, step: step)
+    case .blockFailed(let inner, _):
+      note(unit, step) { work in
+        work.rare.control.noteError(of: at, at: inner, in: unit)
+        work.noteBeginning(of: at, in: unit.strand)
+      }
+    case .caught(let reason):
+      note(unit, step) { $0.rare.control.noteCatch(by: at, in: unit) }
+      if reason == .timedOut { noteTimeout(of: unit, at, step: step) }
+    case .deadlinePassed: note(unit, step) { $0.hasTimedOut = true }
+    case .interrupted, .restarted: note(unit, step) { $0.noteStrandEnd(unit.strand) }
+    }
+  }
+
+  /// A block that succeeds has no error any more, and work that begins again is no longer displaced.
+  @inline(never)
+  private func noteProgress(_ observation: WorkObservation) {
+    if case .performed(let unit, let at) = observation, catalogue.graph[at].verb.isBlock, let work = position(of: unit)
+    {
+      works[work].rare.control.clearError(of: at, in: unit)
+    }
+    guard case .began(let unit, let at) = observation, let work = position(of: unit),
+      let displacedAt = works[work].rare.control.displacedAt
+    else { return }
+    if works[work].arrivedAt > displacedAt, !catalogue.graph.isCompensation(at) {
+      works[work].rare.control.displacedAt = nil
+    }
+  }
+
+  // MARK: Second starts
+
+  @inline(never)
+  private func noteSecondStart(of unit: WorkUnit, meeting openRoot: UInt64, step: EventStep) {
+    switch catalogue.graph[unit.node].busy {
+    case .wait, .replace: break
+    case .refuse:
+      if let root = rootIndex[unit.root], roots[root].node == unit.node { roots[root].isLost = true }
+    case .join:
+      // A retry that joins its own first attempt leaves the work as it is.
+      if let work = position(of: unit), works[work].isFinished || openRoot == unit.root && !works[work].isDisplaced {
+        return
+      }
+      noteArrival(of: unit, step: step)
+      note(unit, step) { $0.rare.control.displacedAt = step }
+      note(unit, step) { $0.acceptedAt = never }
+    }
+  }
+
+  // MARK: Terms
+
+  @inline(never)
+  private func noteTerms(of effect: AppliedEffect, by work: Int, step: EventStep) {
+    let above = callers(of: work).compactMap { works[$0].parentCall }.map { calls[$0].step }
+    let change = TermChange(root: effect.unit.root, work: work, step: effect.step, at: step)
+    terms.note(effect, below: above, as: change, catalogue)
+  }
+
   // MARK: Items
 
   private func place(_ unit: WorkUnit, _ step: StepID) -> ValueLedger.Place {
@@ -412,8 +516,6 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .called(let unit, let at, _, _): values.note(.acted, at: place(unit, at))
     case .deduplicated(let unit, let at): values.note(.recognised, at: place(unit, at))
     case .outdated(let unit, let at): values.note(.outdated, at: place(unit, at))
-    case .chose(let unit, let at, let option, let turn):
-      values.noteDecision(option, turn: turn, at: place(unit, at), in: catalogue.graph)
     case .row(let event) where event.outcome == .wrote: values.note(.acted, at: place(event.unit, event.step))
     case .row(let event) where event.outcome == .refused && catalogue.stepFacts[event.step.index].handlesRefusal:
       values.note(.outdated, at: place(event.unit, event.step))
@@ -422,7 +524,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
       .outputAborted, .stored, .storedAgain, .passedOver, .compensating, .rewound, .read, .answered, .callFailed,
       .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .row,
-      .rowUpdated, .lock, .recovery:
+      .rowUpdated, .lock, .recovery, .chose, .control, .secondStart:
       break
     }
   }
@@ -458,7 +560,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
       .outputAborted, .storedAgain, .passedOver, .compensating, .deduplicated,
       .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
-      .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock, .recovery:
+      .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }
   }
@@ -489,6 +591,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     applications.append(Application(effect: index, work: work, at: step))
     effects[index].noteApplication(effect, at: step)
     applied &+= key.fingerprint
+    if !catalogue.terms.sides.isEmpty { noteTerms(of: effect, by: work, step: step) }
     noteBranches(of: index, by: work, at: effect, step: step)
     guard effects[index].works.appendIfAbsent(work) else { return }
     works[work].effects.append(index)
@@ -548,6 +651,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   }
 
   private func noteAttachment(of unit: WorkUnit) {
+    // Work that `busy` has joined to a run was not mistaken for a repeat.
+    if catalogue.hasControlEvents, let work = position(of: unit), works[work].isDisplaced { return }
     if let request = requests[unit.trigger] { calls[request.call].sharesRun = true }
   }
 
@@ -679,43 +784,5 @@ extension WorkRecord {
     } else {
       rare.undone.append((step, strand, items, at))
     }
-  }
-}
-
-/// One piece of work, whatever its attempts' triggers are.
-private struct WorkKey: Equatable, Fingerprintable, Sendable {
-  var root: UInt64
-  var path: UInt64
-  var node: NodeID
-  var handler: HandlerID
-
-  /// Only for lookups. The path is a fingerprint already.
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(root ^ path ^ UInt64(handler.raw) << 48)
-  }
-}
-
-extension WorkKey {
-  /// No graph has so many nodes.
-  static var none: WorkKey { WorkKey(root: 0, path: 0, node: NodeID(raw: .max), handler: HandlerID(raw: .max)) }
-
-  init(_ unit: WorkUnit) { self.init(root: unit.root, path: unit.path, node: unit.node, handler: unit.handler) }
-}
-
-/// The id of a trigger, signal or message at a node or channel.
-private struct LocalKey<Place: Equatable & Fingerprintable & Sendable>: Equatable, Fingerprintable, Sendable {
-  var place: Place
-  var id: UInt64
-
-  func feed(into fingerprinter: inout Fingerprinter) {
-    fingerprinter.feed(place)
-    fingerprinter.feed(id)
-  }
-
-  func fingerprint(with work: Int) -> UInt64 {
-    var fingerprinter = Fingerprinter()
-    fingerprinter.feed(self)
-    fingerprinter.feed(work)
-    return fingerprinter.value
   }
 }

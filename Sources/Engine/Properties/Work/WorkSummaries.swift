@@ -111,7 +111,7 @@ struct WorkSummaries {
         offPath.formUnion(effects)
       } else {
         onPath.formUnion(effects)
-        let hasEnded = work.isFinished || catalogue.nestings[step.index].allSatisfy(work.ended.contains)
+        let hasEnded = work.isFinished || catalogue.nestings[step.index].allSatisfy { catalogue.hasEnded($0, in: work) }
         if !hasEnded { summary.interrupted.formUnion(effects) }
       }
       if catalogue.values.hasItems, !effects.isEmpty {
@@ -132,7 +132,7 @@ struct WorkSummaries {
       let hasCallee = evidence.calls(of: work).contains {
         ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty
       }
-      let hasSent = graph[step].verb.output != nil && work.ended.contains(step)
+      let hasSent = graph[step].verb.output != nil && catalogue.hasEnded(step, in: work)
       let isPassedOn = hasSent || hasCallee && catalogue.names[step.index].isEmpty
       guard !isPassedOn, !evidence.isOffPath(step, in: position, item: item) else { return [] }
       return effects.filter { !evidence.isApplied($0, for: work.unit.lineage) }

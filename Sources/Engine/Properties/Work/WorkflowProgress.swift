@@ -151,6 +151,7 @@ private struct ProgressReader {
     if let record, record.droppedAt >= 0 { return .dropped }
     if work.isAborted { return .aborted }
     if work.lastAttemptFailed { return .failed }
+    if work.isDisplaced { return .done }
     return work.isInterrupted ? .interrupted : .running
   }
 
@@ -163,7 +164,8 @@ private struct ProgressReader {
 
   private mutating func step(_ id: StepID, of index: Int, _ state: WorkProgress.State, depth: Int) -> StepProgress {
     let work = ledger.works[index]
-    let isDone = work.ended.contains(id) || work.rare.recognised.contains(id) || work.rare.outdated.contains(id)
+    let isDone =
+      catalogue.hasEnded(id, in: work) || work.rare.recognised.contains(id) || work.rare.outdated.contains(id)
     let inHand = work.current.filter { $0.step == id }
     let isRunning = !inHand.isEmpty && state == .running
     // One strand's end is not the step's.
@@ -180,10 +182,7 @@ private struct ProgressReader {
     let verb = catalogue.graph[id].verb
     if case .call(let call) = verb { return .node(call.target) }
     guard case .wait(let wait) = verb else { return verb.output.map { .channel($0) } }
-    return switch wait.subject {
-    case .duration: .timer
-    case .signal(let name): .signal(name)
-    }
+    return wait.signals.first.map { .signal($0) } ?? .timer
   }
 
   /// The work that a step started: what its requests reached, and what every consumer does with its records.

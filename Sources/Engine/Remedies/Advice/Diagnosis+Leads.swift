@@ -41,6 +41,7 @@ extension Diagnosis {
     let lacksWork = showsUnfinishedWork || shows(.state)
     return lead(.confirmation, at: nodes(.sentUnconfirmed, .called), if: lacksWork)
       + lead(.propagation, at: nodes(.gaveUp), if: lacksWork) + lead(.pinned, at: nodes(.codeChanged))
+      + lead(.busy, at: nodes(.began), if: lacksWork) + lead(.precondition, if: shows(.state))
   }
 
   private var lockLeases: [Lead] {

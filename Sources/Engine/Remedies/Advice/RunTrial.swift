@@ -1,3 +1,4 @@
+import DesignRules
 import GraphNodes
 import LabEngine
 import MachineContract
@@ -51,7 +52,9 @@ struct RunTrial: Trial {
     (self.draft, faults, traces) = (draft, run.faults, [trace])
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
     // Ignore `hold` faults that never fired: a lock can keep work from reaching one, and all orders are tried anyway.
-    unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
+    // With `busy: wait`, no order lets a second start meet the open run.
+    let needsNoHolds = graph.hasRows || draft.changes.contains { $0.kind == .busy }
+    unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !needsNoHolds }.map(\.text))
     mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     let hasPoison = run.faults.contains(where: \.kind.isPoison)

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import DesignRules
 import Documents
 import GraphFile
@@ -46,10 +47,11 @@ public struct LoadRemedy: Hashable, Sendable {
   }
 
   /// The file edit that applies this setting. A setting for calls goes on the node and on each call that overrides it;
-  /// `retry` goes on the calls alone, since on a node it would also limit other steps.
+  /// `retry` goes on the calls and their blocks alone, since on a node it would also limit other steps.
   func change(in draft: Draft) -> Change {
     let graph = draft.graph
     let calls = graph.stepIDs.filter { graph[$0].verb.callee != nil && graph[graph.node(of: $0)].name == node }
+      .flatMap { key == "retry" ? [$0] + graph.blocks(repeating: $0) : [$0] }.withoutRepeats
       .map(graph.part).filter { key == "retry" || Self.callKeys.contains(key) && draft.writes(key, of: $0) }
     let parts = (key == "retry" ? [] : [.node(node)]) + calls
     return Change(key.hasPrefix("retry") ? .fewerRetries : .limit, node, parts.map { .set($0, key, .word(canonical)) })
@@ -90,6 +92,8 @@ public struct LoadRemedy: Hashable, Sendable {
           if call.policy.budget == nil { callers.append(LoadRemedy(name, "retry_budget", "10%")) }
           callers.append(LoadRemedy(name, "retry", "0"))
           if call.policy.jitter == .share(0) { callers.append(LoadRemedy(name, "jitter", "full")) }
+        } else if graph.retryOwner(of: step) != nil {
+          callers.append(LoadRemedy(name, "retry", "0"))
         }
         if call.policy.breaker == nil { callers.append(LoadRemedy(name, "breaker", "5s")) }
       }

@@ -31,8 +31,8 @@ extension Proposer {
   /// Removes an `on_error` that only hides the error. A fallback with steps of its own stays.
   var propagations: [Proposal] {
     steps.filter { id in
-      guard case .call(let call) = graph[id].verb else { return false }
-      guard case .steps(let fallback) = call.onError else { return call.onError == .ignore }
+      let onError = graph[id].verb.onError
+      guard case .steps(let fallback) = onError else { return onError == .ignore }
       return fallback.allSatisfy { if case .stop = graph[$0].verb { true } else { false } }
     }.map { [Change(.propagation, subject(of: $0), [.remove(graph.part($0), "on_error")])] }
   }
@@ -50,17 +50,25 @@ extension Proposer {
 
   /// Proposals to lower retry limits. Among other harms, a durable node that retries forever never compensates.
   var fewerRetries: [Proposal] {
-    let ofCalls = calls.filter { $0.attempts != 1 }.map {
-      set("retry", $0.attempts == nil ? "3" : "0", on: $0.step, .fewerRetries)
+    let ofCalls = calls.flatMap { call in
+      let owners = (call.attempts == 1 ? [] : [call.step]) + graph.bodies(around: call.step)
+      return owners.filter { graph.retry(of: $0) != .times(0) }.map {
+        set("retry", graph.retry(of: $0) == .forever ? "3" : "0", on: $0, .fewerRetries)
+      }
     }
     let endless = nodes.filter { graph[$0].work == .durable && graph[$0].policy.retry ?? .forever == .forever }
     return (ofCalls + endless.map { set("retry", "10", on: $0, .fewerRetries) }).map { [$0] }
   }
 
   var timeouts: [Proposal] {
-    let endless = steps.filter { if case .wait(let wait) = graph[$0].verb { wait.limit == nil } else { false } }
+    let endless = steps.filter { step in
+      // A timeout on a person's answer would take silence for an answer, which only the design's owner can decide.
+      !graph[step].verb.awaitedSignals.isEmpty && !graph[step].verb.waitsForOutside
+        && graph.timeLimit(ofWait: step) == nil
+    }
     return [
       graph.isOnPlatform ? shorterRuntimes : nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) },
+      longerDeadlines,
     ]
   }
 
@@ -117,12 +125,13 @@ extension Proposer {
     let name =
       handler.name.map { isShared ? "\(callee.name)-\($0)" : $0 }
       ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
-    guard callee.kind != .external, handler.triggers == [.rpc], isOnlyCaller || handler.name == nil,
+    guard callee.kind != .external, graph[wired.step].verb.arms.isEmpty, handler.triggers == [.rpc],
+      isOnlyCaller || handler.name == nil,
       index.channel(named: name) == nil, name == handler.name || !graph.handlers.contains(where: { $0.name == name })
     else { return nil }
     let callOnly = [
       "timeout", "retry", "backoff", "jitter", "retry_budget", "breaker", "cache", "factor", "max_backoff", "exhausted",
-      "await", "reliable", "on_error", "late",
+      "await", "reliable", "on_error", "late", "within",
     ]
     var operations = callOnly.filter { draft.writes($0, of: step) }.map { Change.Operation.remove(step, $0) }
     operations.append(.replace(step, verb: "call", by: kind == .queue ? "send" : "publish", object: name))
@@ -142,7 +151,8 @@ extension Proposer {
 
   /// True if a call cannot become a message: its caller handles the outcome, or needs an answer or a possible refusal.
   func needsResult(of wired: WiredCall) -> Bool {
-    guard case .call(let call) = graph[wired.step].verb, !graph.steps.contains(where: { $0.parent == wired.step })
+    guard case .call(let call) = graph[wired.step].verb, !graph.steps.contains(where: { $0.parent == wired.step }),
+      !handlesOutcome(of: wired.step)
     else { return true }
     guard call.isAwaited, call.onError != .ignore else { return false }
     var (handlers, position) = ([wired.callee], 0)

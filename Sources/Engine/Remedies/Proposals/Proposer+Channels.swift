@@ -132,11 +132,11 @@ extension Proposer {
     return graph.expectations.ordered.flatMap { order -> [Proposal] in
       let field = YamlValue.string(graph[order.field])
       switch order.place {
-      case .node(let id): return isReordered ? [] : [[serial(by: graph[order.field], on: id, .order)]]
+      case .node(let id): return isReordered ? [] : [serial(by: graph[order.field], on: id, .order)]
       case .channel(let id):
         let keyed = index.publishers(to: id).filter { graph[$0].verb.key != order.field }
         let delivery = keyed.map { set("key", field, on: $0, .order) } + [set("fifo", "true", on: id, .order)]
-        let consumers = index.consumingNodes(of: id).map { serial(by: graph[order.field], on: $0, .order) }
+        let consumers = index.consumingNodes(of: id).flatMap { serial(by: graph[order.field], on: $0, .order) }
         return [delivery, delivery + consumers]
       }
     }

@@ -25,7 +25,9 @@ extension Proposer {
   }
 
   func retries(after run: Diagnosis) -> [Proposal] {
-    failedCalls(in: run).flatMap { [unsharedRetries(for: $0, $1), retries(for: $0, $1, run), endlessRetries(at: $1)] }
+    failedCalls(in: run).flatMap {
+      [unsharedRetries(for: $0, $1), retries(for: $0, $1, run), endlessRetries(at: graph.retryOwner(of: $1) ?? $1)]
+    }
   }
 
   /// At most 256: each proposal lists all upstream callers, and no search budget could try more.
@@ -58,14 +60,15 @@ extension Proposer {
   }
 
   private func retries(for call: Call, _ id: StepID, _ run: Diagnosis) -> Proposal {
-    let (waits, made) = (graph.backoff(of: id), graph.retry(of: id))
+    let owner = graph.retryOwner(of: id) ?? id
+    let (waits, made) = (graph.backoff(of: owner), graph.retry(of: owner))
     guard made != .forever || call.policy.byKind != nil else { return [] }
     // A workflow that must outlast an outage of hours retries without limit.
     let count = (run.isLongOutage ? [] : [3, 5, 8, 10, 15, 20, 30, 50]).first {
       waits.total(ofRetries: $0) * 4 >= run.outage * 5
         && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
     }
-    var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: id, .retry)
+    var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: owner, .retry)
     retry.isLastResort = count == nil
     return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
   }

@@ -41,7 +41,8 @@ extension Proposer {
     }
     var change = Change(.rowField, graph[row], operations)
     change.assumption =
-      "`\(clipped(graph[row]))` only stops repeats, and is no limit of one for each `\(clipped(graph[access.field]))`"
+      "one `\(clipped(graph[access.field]))` may have several `\(clipped(graph[row]))` rows, "
+      + "one for each `\(clipped(graph[field]))`"
     return change
   }
 }

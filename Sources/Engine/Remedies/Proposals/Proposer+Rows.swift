@@ -35,7 +35,7 @@ extension Proposer {
   var locks: [Proposal] {
     nodes.flatMap { node in
       let fields = eachOnce(dependentWrites(of: node).flatMap(reads).compactMap { graph[$0].row?.field })
-      return fields.filter { $0 != graph[node].serial }.map { [serial(by: graph[$0], on: node, .lock)] }
+      return fields.filter { $0 != graph[node].serial }.map { serial(by: graph[$0], on: node, .lock) }
     }
   }
 
@@ -59,9 +59,11 @@ extension Proposer {
   }
 
   /// An edit that makes the node process one piece of work at a time per value of `field`. A lock's lease is kept.
-  func serial(by field: String, on node: NodeID, _ kind: RemedyKind) -> Change {
-    guard graph[node].lockLease != nil else { return set("serial", .string(field), on: node, kind) }
-    return set("by", .string(field), onLockOf: node, kind)
+  /// There is none for a node with `busy`, since another field would join, refuse or replace other runs.
+  func serial(by field: String, on node: NodeID, _ kind: RemedyKind) -> Proposal {
+    guard graph[node].busy == .wait else { return [] }
+    guard graph[node].lockLease != nil else { return [set("serial", .string(field), on: node, kind)] }
+    return [set("by", .string(field), onLockOf: node, kind)]
   }
 
   /// True if the node calls, sends or applies an effect between a row's read and its write. A conditional write (`if:

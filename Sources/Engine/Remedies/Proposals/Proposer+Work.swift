@@ -38,6 +38,7 @@ extension Proposer {
 
   private func fitsTransaction(_ id: StepID) -> Bool {
     let step = graph[id]
+    if step.isPlainBlock { return graph.inliningPlainBlocks([id]).allSatisfy(fitsTransaction) }
     guard step.verb.fitsTransaction, !step.isScan, !step.verb.isUnconfirmed else { return false }
     return graph.blocks(of: id).allSatisfy { $0.kind == .alternative && $0.steps.allSatisfy(fitsTransaction) }
   }
@@ -61,8 +62,12 @@ extension Proposer {
       }
     }
     return runs.compactMap { run in
-      let changing = run.filter { isWrite($0) || graph[$0].verb.output != nil }
-      guard changing.contains(where: isWrite), let first = changing.first, let last = changing.last else { return nil }
+      let changing = run.filter {
+        graph.inliningPlainBlocks([$0]).contains { isWrite($0) || graph[$0].verb.output != nil }
+      }
+      guard graph.inliningPlainBlocks(changing).contains(where: isWrite), let first = changing.first,
+        let last = changing.last
+      else { return nil }
       let name = graph[graph.node(of: first)].name
       return [Change(.transaction, name, [.group(graph.part(first), through: graph.part(last))])]
     }
@@ -70,6 +75,7 @@ extension Proposer {
 
   func isUnrecorded(_ id: StepID) -> Bool {
     guard case .choose(let choose) = graph[id].verb else { return !graph[id].isRecorded }
+    if choose.isRecorded == nil, !graph.blocks(repeating: id).isEmpty { return true }
     return choose.isRecorded == false || graph[id].itemField.map(graph.loops(renewing:))?.contains(id) == true
   }
 
@@ -78,9 +84,13 @@ extension Proposer {
     steps.compactMap { id in
       // Never move a step out of a `found`, `missing` or `else` branch, because it would then run unconditionally.
       guard graph.nesting(of: id).allSatisfy({ graph[$0].row == nil }) else { return nil }
-      var target = fitsTransaction(id) ? nil : index[id].transaction
-      if case .reply = graph[id].verb, graph[id].parent == nil {
-        target = graph[graph[id].handler].steps.first { later in
+      // A step that left a block or an arm would also lose its condition, its retries and its error handling.
+      let owners = graph.nesting(of: id).dropFirst()
+      let left = owners.prefix { $0 != index[id].transaction }
+      let canLeave = left.allSatisfy { graph[$0].isPlainBlock && graph[$0].when == nil }
+      var target = fitsTransaction(id) || !canLeave ? nil : index[id].transaction
+      if case .reply = graph[id].verb, owners.allSatisfy({ graph[$0].verb.isBlock }) {
+        target = siblings(of: id).first { later in
           if case .transaction = graph[later].verb { return later > id }
           return later > id && (isWrite(later) || graph[later].verb.output != nil)
         }

@@ -15,6 +15,8 @@ final class Proposer: ChangeSource {
   /// The design's coupling analysis. Lazy, because it takes quadratic time and most remedies do not need it.
   lazy var coupling = RuleMetrics(graph)
   lazy var itemScopes = ItemScopes(index)
+  private lazy var flow = index.flow()
+  private lazy var reversedFlow = flow.reversed
   /// The nodes suspected of causing the defect, most likely first. `channels` lists the suspected channels.
   let nodes: [NodeID]
   let channels: [ChannelID]
@@ -74,7 +76,8 @@ final class Proposer: ChangeSource {
       case .retry: run.map(retries(after:)) ?? retries
       case .fewerRetries: run.map { [failingFast(after: $0)] } ?? fewerRetries
       case .reliable: reliableCalls
-      case .optional: calls.map { [set("on_error", "ignore", on: $0.step, kind)] }
+      case .optional:
+        calls.filter { !handlesOutcome(of: $0.step) }.map { [set("on_error", "ignore", on: $0.step, kind)] }
       case .timeouts: run.map(timeouts(after:)) ?? timeouts
       case .event: calls.compactMap { message(insteadOf: $0, .topic).map { [$0] } }
       case .queue: calls.compactMap { message(insteadOf: $0, .queue).map { [$0] } }
@@ -107,6 +110,8 @@ final class Proposer: ChangeSource {
       case .sweep: sweeps
       case .lockLease: lockLeases
       case .pinned: pins
+      case .busy: waitingStarts
+      case .precondition: preconditions
       // `LoadRemedy` proposes limits, and only users make the other kinds of edit.
       default: []
       }
@@ -128,8 +133,7 @@ final class Proposer: ChangeSource {
 
   /// All handlers that a request can run if it can reach this step.
   func handlers(inRequestsOf step: StepID) -> [HandlerID] {
-    let flow = index.flow()
-    return index.handlers(below: flow.reversed.reached(from: [graph[step].handler.index]), in: flow)
+    index.handlers(below: reversedFlow.reached(from: [graph[step].handler.index]), in: flow)
   }
 
   func isWrite(_ step: StepID) -> Bool { if case .write = graph[step].verb { true } else { false } }

@@ -47,7 +47,7 @@ final class HarmBaseline {
     self.search = search
     hasDraws =
       graph.nodes.contains { $0.failureShare > 0 }
-      || graph.steps.contains { if case .choose = $0.verb { true } else { false } }
+      || graph.steps.contains(where: \.verb.isDecision)
   }
 
   /// The harms that the same fault does not do to the unedited design, each once.

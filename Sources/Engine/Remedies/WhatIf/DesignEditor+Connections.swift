@@ -133,6 +133,9 @@ extension DesignEditor {
     }
     let callee = graph[call.to]
     guard callee.kind != .external else { return .refused("\(callee.name) is external and reads no \(kind.rawValue)") }
+    guard graph[id].verb.arms.isEmpty else {
+      return .refused("\(owner(of: id)) branches on the answer with `is`, and a \(kind.rawValue) brings no answer")
+    }
     guard let change = proposer.rerouting(call, through: kind) else {
       return .refused("this handler of \(callee.name) has other callers or triggers, or its channel name is taken")
     }

@@ -38,11 +38,17 @@ extension DesignEditor {
         "a webhook", "a provider that answers later, by calling a receiver of yours", naming: "provider",
         like: "provider", make: webhook),
       schedule,
-    ]
+      pattern(
+        "an approval", "a durable node that acts only after a person has agreed", naming: "workflow", like: "review",
+        make: approval),
+      pattern(
+        "an agent with tools", "a model decides in each turn, and one of its tools needs an approval", naming: "agent",
+        like: "assistant", make: agent),
+    ] + wrappers
   }
 
   /// The field by which the design tells its requests apart.
-  private var key: YamlValue { .string(Proposer(draft, index, about: []).identity) }
+  var key: YamlValue { .string(Proposer(draft, index, about: []).identity) }
 
   private func declaring(channel name: String, _ kind: ChannelKind) -> Operation {
     .set(["channels", name], to: ["kind": .word(kind.rawValue), "dlq": "true", "redrive": "operations"])

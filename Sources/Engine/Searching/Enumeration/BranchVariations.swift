@@ -16,6 +16,10 @@ struct BranchVariations {
     var holds: [Fault] = []
     /// True for a way that the search for races has found, and so has searched already.
     var isRace = false
+    /// True if its only hold is a `LateArrival.holdUntilRest`.
+    var hasLateArrival = false
+    /// How many actions it has in common with such a way.
+    var searchedActions = 0
   }
 
   private struct Branch: Hashable {
@@ -37,7 +41,8 @@ struct BranchVariations {
   /// True if there is also a path on which no attempt fails at random, and one for each node on which one does.
   var variesFailures = false
 
-  private let hasRows: Bool
+  /// True where two requests can race, so that each pair of their branches is a way.
+  private let pairsRequests: Bool
   private var waiting: [Plan]
   private var current = Plan()
   /// Of the present way.
@@ -65,10 +70,14 @@ struct BranchVariations {
   /// Each is a path of its own, and a timer draws without end.
   private static let mostForcedSuccesses = 16
 
-  init(hasRows: Bool = false) { (self.hasRows, waiting) = (hasRows, [Plan()]) }
+  init(pairsRequests: Bool = false) { (self.pairsRequests, waiting) = (pairsRequests, [Plan()]) }
 
-  /// Varies the decisions that follow the fault of a plan.
-  init(from first: Plan, keeping choices: Int) { (hasRows, waiting, kept) = (false, [first], choices) }
+  /// Varies the decisions that follow the fault or the holds of a plan.
+  init(from first: Plan, keeping choices: Int, pairsRequests: Bool = false) {
+    self.pairsRequests = pairsRequests
+    waiting = [first]
+    kept = choices
+  }
 
   /// How many ways are known and have not been run.
   var remaining: Int { waiting.count }
@@ -152,7 +161,7 @@ struct BranchVariations {
   private mutating func branch(at step: StepID, of root: UInt64, took taken: Int, of options: [Int], ordinal: Int) {
     // The first decision of the rival stands for it: all its decisions together would make the ways exponential.
     let rival = firstDecision.flatMap { $0.root == root ? nil : [$0.step.index, $0.option] }
-    if hasRows, firstDecision == nil { firstDecision = (root, step, taken) }
+    if pairsRequests, firstDecision == nil { firstDecision = (root, step, taken) }
     let earlier = takenByItems
     func branch(_ option: Int) -> Branch {
       let isRepeat = earlier.contains(Branch(step: step, option: option, rival: nil))
@@ -177,7 +186,7 @@ struct BranchVariations {
 /// Numbers the choices of one run as `ForcedChoices` does.
 package struct ChoiceOrdinals {
   package struct Decision {
-    /// The `choose` and its trigger; nil for the draw of a node with `fails`.
+    /// The `choose` or the wait for a person, and its trigger; nil for the draw of a node with `fails`.
     package fileprivate(set) var branch: (step: StepID, root: UInt64)?
     package let machine: MachineID
     package let taken: Int

@@ -207,7 +207,9 @@ extension FaultMenu {
   /// A clock jump that ends a `wait` step at once. Other timers need no jump: a delay also makes a timeout fire.
   func skew(inWait step: StepID, nth: Int) -> [FaultSite.Offer] {
     let node = deployment.graph[deployment.graph[step].handler].node
-    guard isWorker[node.index], case .wait(let wait) = deployment.graph[step].verb, wait.limit != nil else { return [] }
+    guard isWorker[node.index], case .wait(let wait) = deployment.graph[step].verb,
+      wait.limit ?? deployment.graph.timeLimit(ofWait: step) != nil
+    else { return [] }
     let skew = FaultKind.skew(node, by: longOutage, for: .seconds(10))
     var offer = offer(skew, .during(.step(step)), nth, Rank(.skew, node.index, step.index, nth: nth))
     offer.rank.variant = 1

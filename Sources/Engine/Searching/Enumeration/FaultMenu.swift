@@ -303,7 +303,7 @@ package final class FaultMenu: Sendable {
     if graph.isOnPlatform, graph[node].isManaged {
       guard case .call = graph[step].verb else { return [] }
     }
-    guard !graph[step].verb.isTransaction, !graph[step].verb.endsHandler else { return [] }
+    guard !graph[step].verb.isTransaction, !graph[step].verb.isBlock, !graph[step].verb.endsHandler else { return [] }
     // Only a bad record behind a good one brings that back with it.
     let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
     // A stream job goes back to its checkpoint, which may lie before the first of two triggers.

@@ -277,7 +277,7 @@ struct FaultWalk: Sendable {
       .compensating, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
       .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed,
       .suspended, .outputAborted, .storedAgain, .passedOver,
-      .timedOut, .signalled, .signalTaken, .rowUpdated, .lock, .recovery:
+      .timedOut, .signalled, .signalTaken, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }
   }

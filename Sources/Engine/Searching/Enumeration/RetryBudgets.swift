@@ -17,7 +17,7 @@ struct RetryBudgets {
       if let timeout = timeout(of: id), let extra = graph.limitedRetries(of: id) {
         longest = max(longest, budget(of: id, attempt: timeout, extra: extra))
       }
-      if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
+      longest = max(longest, limit(of: step))
     }
     for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
       for channel in handler.channels {
@@ -35,7 +35,7 @@ struct RetryBudgets {
     var longest = SimDuration.seconds(1)
     for (id, step) in zip(graph.stepIDs, graph.steps) {
       longest = max(longest, timeout(of: id) ?? .zero)
-      if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
+      longest = max(longest, limit(of: step))
     }
     for node in graph.nodes { longest = max(longest, node.lockLease?.finite ?? .zero) }
     for channel in graph.channels where channel.parksFor == nil {
@@ -44,10 +44,15 @@ struct RetryBudgets {
     return longest
   }
 
+  /// The timeout of a wait, or the `within` of a block or a call; else zero.
+  private func limit(of step: Step) -> SimDuration {
+    if case .wait(let wait) = step.verb { wait.timeout ?? .zero } else { step.within?.finite ?? .zero }
+  }
+
   /// The timeout of one attempt at an awaited step: zero if it is unlimited, nil for any other step.
   private func timeout(of step: StepID) -> SimDuration? {
     if case .call(let call) = graph[step].verb, call.isAwaited { return call.timeout.finite ?? .zero }
-    return graph.serverTimeout(of: step).map { $0.finite ?? .zero }
+    return graph.serverTimeout(of: step).map { $0.finite ?? .zero } ?? (graph[step].verb.isActivity ? .zero : nil)
   }
 
   private func budget(of step: StepID, attempt: SimDuration, extra: Int) -> SimDuration {
@@ -83,19 +88,29 @@ struct RetryBudgets {
     return graph.nodes.compactMap(\.dedupWindow) + outlasted + sends
   }
 
-  private var stepDeadlines: [SimDuration] {
-    zip(graph.stepIDs, graph.steps).flatMap { id, step -> [SimDuration] in
-      switch step.verb {
-      case .call(let call):
-        [budget(of: id, attempt: call.timeout.finite ?? .zero, extra: graph.limitedRetries(of: id) ?? 0)]
-      case .wait(let wait): [wait.limit ?? .zero]
-      case .send(let send): [send.delay]
-      case .compute(let takes): [takes.typical]
-      case .read(_, _, let maxAge): [maxAge ?? .zero]
-      case .publish, .write, .effect, .transaction, .checkpoint, .choose, .parallel, .each, .signal, .reply, .fail,
-        .stop:
-        []
-      }
+  private var stepDeadlines: [SimDuration] { graph.stepIDs.map(deadline) + graph.steps.compactMap(\.within) }
+
+  private func deadline(of step: StepID) -> SimDuration {
+    switch graph[step].verb {
+    case .call(let call):
+      budget(of: step, attempt: call.timeout.finite ?? .zero, extra: graph.limitedRetries(of: step) ?? 0)
+    case .block(let block):
+      budget(of: step, attempt: sumOfDeadlines(in: block.steps), extra: graph.limitedRetries(of: step) ?? 0)
+    case .wait(let wait): wait.limit ?? (wait.isFromOutside ? graph.responseTime(at: step) : .zero)
+    case .send(let send): send.delay
+    case .compute(let takes): takes.typical
+    case .read(_, _, let maxAge): maxAge ?? .zero
+    case .publish, .write, .effect, .transaction, .checkpoint, .choose, .parallel, .each, .signal, .reply, .fail, .stop:
+      .zero
+    }
+  }
+
+  /// Each attempt at an activity can use up the deadlines of all its steps.
+  private func sumOfDeadlines(in steps: [StepID]) -> SimDuration {
+    steps.reduce(.zero) { sum, step in
+      let nested = graph.inlineBlocks(of: step).filter { $0.kind != .body }.flatMap(\.steps)
+      let own = graph[step].within?.finite ?? deadline(of: step).finite ?? .zero
+      return min(sum + own + sumOfDeadlines(in: nested), TypedDuration.longest)
     }
   }
 

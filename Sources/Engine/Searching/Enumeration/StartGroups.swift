@@ -39,13 +39,49 @@ struct StartGroups {
       if start != nil { all = [[0]] }
       return
     }
-    let usual = start.flatMap(graph.startHandler).map(EntryPoint.Source.handler)
-    let others = entries.indices.filter { entries[$0].source != usual }
+    let usual = graph.defaultEntryPoint
+    let others = entries.indices.filter { $0 != usual }
     all = (others.count < entries.count ? [[]] : []) + others.map { [$0] }
     guard entries.count > 1 else { return }
     let resources = Self.resources(ofEntryPointsIn: graph)
     addPairs(sharing: resources)
     addTriples(Self.partners(sharing: resources.map { $0.filter { if case .row = $0 { true } else { false } } }))
+    let links = graph.signalLinks
+    guard !links.isEmpty else { return }
+    addSenders(of: links)
+    for group in all {
+      let starts = group.isEmpty ? [usual].compactMap(\.self) : group
+      complete(starts, by: links, hasSeveralRequests: starts.count == 1 && graph.usualLoad.count > 1)
+    }
+  }
+
+  /// A waiter with each sender in both orders, and with any two, whose signals race.
+  private mutating func addSenders(of links: [SignalLink]) {
+    var triples: [[Int]] = []
+    for waiter in links.flatMap(\.waiters).withoutRepeats {
+      let senders = links.filter { $0.waiters.contains(waiter) }.flatMap(\.senders).withoutRepeats
+      for sender in senders {
+        all += [[waiter, sender], [sender, waiter]].filter { !all.contains($0) }
+        triples += senders.filter { $0 > sender }.map { [waiter, sender, $0] }
+      }
+    }
+    for triple in triples.prefix(Self.mostTriples) { addInAnyOrder(triple) }
+    omitted += max(0, triples.count - Self.mostTriples)
+  }
+
+  /// Adds the group with the senders that its work needs to end. Only one request can have the key of a signal, so
+  /// what two of them would do together after the wait is omitted.
+  private mutating func complete(_ group: [Int], by links: [SignalLink], hasSeveralRequests: Bool) {
+    var starts = group
+    while let link = links.first(where: { $0.lacksSender(among: starts) && $0.connects(starts + $0.senders) }) {
+      starts.append(link.senders[0])
+    }
+    if starts != group { addInAnyOrder(starts) }
+    if links.contains(where: { $0.lacksSender(among: hasSeveralRequests ? group : starts) }) { omitted += 1 }
+  }
+
+  private mutating func addInAnyOrder(_ group: [Int]) {
+    if !all.contains(where: { $0.sorted() == group.sorted() }) { all.append(group) }
   }
 
   private mutating func addPairs(sharing resources: [Set<Resource>]) {
@@ -114,9 +150,12 @@ struct StartGroups {
     for step in index.steps(of: handler).map({ graph[$0] }) {
       if let row = step.rowName { resources.append(.row(step.row?.declared == nil ? node : nil, row)) }
       let channel = step.verb.output.flatMap { index.name(spelled: graph[$0].name) }
-      for name in [step.verb.ownEffect, step.verb.event, channel].compactMap(\.self) {
+      let effects = [step.verb.ownEffect, step.verb.event, channel].compactMap(\.self)
+      for name in effects {
         resources.append(.effect(name))
         resources += exclusions.indices.filter { exclusions[$0].contains(name) }.map(Resource.exclusion)
+      }
+      for name in effects + step.verb.awaitedSignals {
         resources += graph.expectations.implies.indices.filter { position in
           graph.expectations.implies[position].terms.contains { graph.name(in: $0) == name }
         }.map(Resource.implication)

@@ -18,8 +18,8 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   private var hasCrashed = false
   /// A cached fingerprint of the checker and the acknowledged log records, which most actions do not change.
   private var digest: UInt64 = 0
-  /// True if the last action applied an effect, wrote a row or dead-lettered a record. No other action can cause a
-  /// violation before the run ends.
+  /// True if the last action applied an effect, wrote a row, dead-lettered a record or took a signal. No other action
+  /// can cause a violation before the run ends.
   private(set) var hasNews = false
 
   init(_ judge: WorkJudge) {
@@ -41,6 +41,9 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
       guard let observation = judge.take(event, in: deployment, step: steps, at: .start) else { continue }
       promises.observe(observation)
       if case .effect = observation { hasNews = true }
+      if case .signalTaken = observation {
+        hasNews = hasNews || deployment.graph.expectations.implies.contains(where: \.isAlways)
+      }
       if case .parked = observation { hasNews = true }
       if case .row(let event) = observation, event.outcome == .wrote { hasNews = true }
     }

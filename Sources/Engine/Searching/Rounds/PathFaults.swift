@@ -18,6 +18,8 @@ final class PathFaults {
   /// The faults that this shard tries.
   var share: Share
   var raceCandidates = RaceCandidates()
+  /// The runs with a fault on the paths with `hasLateArrival`.
+  var lateArrivalRuns = RaceCandidates()
   private(set) var selector: FaultSelector
   private let setup: RunSetup
   private let options: SearchOptions
@@ -85,6 +87,9 @@ final class PathFaults {
       for (profile, run) in result.reorderable {
         raceCandidates.offer(run, profile: profile, site: batch.sites[index].position)
       }
+      for (profile, run) in result.withLateArrival {
+        lateArrivalRuns.offer(run, profile: profile, site: batch.sites[index].position)
+      }
       followUps.append((index, result.outcomes, result.deciding.shortest))
     }
     for followUp in followUps.sorted(by: { batch.sites[$0.index].position < batch.sites[$1.index].position }) {
@@ -95,7 +100,7 @@ final class PathFaults {
 
   // MARK: After a fault
 
-  /// Varies each `choose` that only a fault leads to: in a fallback, a scan or a retry. No path comes there.
+  /// Varies each decision that only a fault leads to: in a fallback, a scan or a retry. No path comes there.
   func varyDecisions() {
     let bases = exchange(&decidingRuns, with: [])
     var steps = BranchRun.mostCombinationSteps

@@ -9,7 +9,7 @@ import Simulation
 /// their faults to `PathFaults`.
 ///
 /// In a design with rows, `RaceSearch` reorders each run without faults. An order that reaches a new branch is a
-/// further path.
+/// further path. So are the orders of `ArrivalSearch`.
 final class PathSearch {
   private struct Path {
     let plan: BranchVariations.Plan
@@ -30,6 +30,7 @@ final class PathSearch {
   private let control: SearchControl
   /// Nil for a design without rows.
   private let races: RaceSearch?
+  private let arrivals: ArrivalSearch?
   private var branches: BranchVariations
   /// Those that need no race.
   private var paths: [Path] = []
@@ -45,9 +46,11 @@ final class PathSearch {
     self.control = control
     faults = PathFaults(setup, options, control)
     races = setup.deployment.hasRows && options.onlyLoad == nil ? RaceSearch(setup) : nil
-    branches = BranchVariations(hasRows: setup.deployment.hasRows)
-    branches.variesFailures = true
     nextNumber = number * SearchTally.Place.pathsPerLoad
+    let firstOrder = nextNumber + SearchTally.Place.pathsPerLoad / 8
+    arrivals = options.onlyLoad == nil ? ArrivalSearch(setup, firstNumber: firstOrder, options, control, faults) : nil
+    branches = BranchVariations(pairsRequests: setup.deployment.hasRows)
+    branches.variesFailures = true
   }
 
   /// Needs the earlier rounds. Beyond the bounds it only counts what is left.
@@ -55,7 +58,9 @@ final class PathSearch {
     control.round = round
     switch round {
     case .noFault: findPaths()
-    case .simpleRaces: for index in paths.indices { reorder(&paths[index], throughHolds: 1) }
+    case .simpleRaces:
+      for index in paths.indices { reorder(&paths[index], throughHolds: 1) }
+      for path in paths { arrivals?.reorder(path.plan) }
     case .shortFaults:
       for path in paths { faults.tryShortFaults(on: path.plan, number: path.number) }
       faults.varyDecisions()
@@ -64,13 +69,18 @@ final class PathSearch {
       faults.varyDecisions()
       if options.mostSteps != .max { runCombinations() }
     case .deepRaces: for index in paths.indices { finishRaces(of: &paths[index]) }
-    case .faultsAfterRaces: searchPathsOfRaces()
-    case .racesAfterFaults: if let races { faults.reorder(with: races) }
+    case .faultsAfterRaces:
+      searchPathsOfArrivals()
+      searchPathsOfRaces()
+    case .racesAfterFaults:
+      arrivals?.reorderRunsWithFaults()
+      if let races { faults.reorder(with: races) }
     }
   }
 
   /// After `simpleRaces`: the orders with up to two holds, tried or not.
   var knownOrders: Int { paths.compactMap(\.races).reduce(0) { $0 + $1.runs + $1.waiting } }
+  var arrivalPaths: Int { arrivals?.paths.count ?? 0 }
   var waitingOrders: Int { paths.compactMap(\.races).reduce(0) { $0 + $1.waiting } }
   var hasTooManyRaces: Bool { paths.contains { $0.races?.isTooLarge == true } }
   var raceReport: RaceReport { paths.compactMap(\.races).reduce(into: finishedRaces) { $0.merge($1.report) } }
@@ -86,6 +96,15 @@ final class PathSearch {
     // Under a bound on steps they come after the faults, which find more.
     if options.mostSteps == .max { runCombinations() }
     if control.isWithinBounds { control.tally.certain[load] = certain }
+  }
+
+  private func searchPathsOfArrivals() {
+    guard let arrivals, options.faults > 0 else { return }
+    for path in arrivals.paths {
+      faults.tryShortFaults(on: path.plan, number: path.number)
+      faults.tryLongFaults()
+    }
+    faults.varyDecisions()
   }
 
   private func searchPathsOfRaces() {

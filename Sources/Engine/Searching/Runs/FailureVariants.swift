@@ -28,14 +28,15 @@ struct WorkEnding: Hashable, Sendable {
   }
 }
 
-/// One branch of a `choose`.
+/// One branch of a `choose`, or one response of a person.
 struct TakenBranch: Hashable, Sendable {
   let step: StepID
   let option: Int
 
   fileprivate func name(in graph: Graph) -> String? {
-    guard case .choose(let choose) = graph[step].verb, choose.branches.indices.contains(option) else { return nil }
-    return "\(graph[graph[graph[step].handler].node].name)/\(choose.branches[option].name)"
+    let names = graph.optionNames(at: step)
+    guard names.indices.contains(option) else { return nil }
+    return "\(graph[graph[graph[step].handler].node].name)/\(names[option])"
   }
 }
 

@@ -20,6 +20,8 @@ struct FaultRunner: Sendable {
     var outcomes: [FaultHistory.Outcome] = []
     /// Its runs with one fault, in a design with rows.
     var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
+    /// The same on a path with `hasLateArrival`.
+    var withLateArrival: [(profile: UInt64, run: SearchTally.Run)] = []
     /// For each of its runs that used up some retries, the longest outage that would not have excused that.
     var shortLengths: [SimDuration] = []
     /// Those in which the fault led to other decisions than those of the path.
@@ -157,6 +159,7 @@ struct FaultRunner: Sendable {
     } else if setup.deployment.hasRows {
       result.tally.omissions.add(.notReordered)
     }
+    if path.plan.hasLateArrival { result.withLateArrival.append((profile(of: trail.run, site, raceProfile), judged)) }
     if case let decisions = trail.run.judge.decisions, !path.decisions.starts(with: decisions), !hasRunAway {
       var run = judged
       run.choicesBeforeFault = snapshot.run.simulator.choiceCount
@@ -178,6 +181,16 @@ struct FaultRunner: Sendable {
   private func profile(of decisions: [StepID], _ raceProfile: UInt64) -> UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(decisions.withoutRepeats)
+    fingerprinter.feed(raceProfile)
+    return fingerprinter.value
+  }
+
+  /// Equal for the faults of one kind in one step that lead to the same steps and effects.
+  private func profile(of run: Execution, _ site: FaultSite, _ raceProfile: UInt64) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    for isBegun in run.coverage.steps { fingerprinter.feed(isBegun) }
+    fingerprinter.feed(name: site.offer.fault.kind.keyword.rawValue)
+    fingerprinter.feed(site.occasion?.step)
     fingerprinter.feed(raceProfile)
     return fingerprinter.value
   }

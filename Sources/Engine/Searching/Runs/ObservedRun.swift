@@ -69,7 +69,7 @@ package struct ObservedRun {
   /// - Returns: nil if one never settles, they need more than `mostSteps` in all, or `pace` stops them.
   package static func healthy(in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) -> [Self]? {
     let graph = deployment.graph
-    let single = graph.contendedFields.isEmpty ? .single : graph.usualLoad(sharing: [])
+    let single = graph.racedFields.isEmpty ? .single : graph.usualLoad(sharing: [])
     let judge = WorkJudge(graph: graph, same: single.same)
     var runs: [ObservedRun] = []
     var left = mostSteps

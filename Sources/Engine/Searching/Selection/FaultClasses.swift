@@ -90,7 +90,7 @@ extension WorkObservation {
       .called(let unit, _, _, _), .answered(let unit, _, _), .callFailed(let unit, _, _, _), .replied(let unit, _):
       (unit.root, unit.path)
     case .row(let event): (event.unit.root, event.unit.path)
-    case .lock(let unit, _): (unit.root, unit.path)
+    case .lock(let unit, _), .control(let unit, _, _), .secondStart(let unit, _): (unit.root, unit.path)
     case .effect(let effect): (effect.unit.root, effect.unit.path)
     case .stored(let record), .delivered(let record, _), .leaseExpired(let record), .acknowledged(let record),
       .parked(let record), .dropped(let record), .expired(let record):

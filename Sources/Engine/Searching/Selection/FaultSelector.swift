@@ -53,7 +53,9 @@ struct FaultSelector {
     selection.isCyclic = path.run.rest == .limit && selection.sites.count > Self.mostFaultsOfUnsettled
     if selection.isCyclic { selection.omit(.laterCycle) { !$0.isNews } }
     // Up to its first hold the run is one that has been searched, and so have the races after those faults.
-    if path.plan.isRace { selection.omit(.beforeRace) { $0.action < path.firstHold && known.contains($0.offer.fault) } }
+    if path.firstHold > 0 {
+      selection.omit(.beforeRace) { $0.action < path.firstHold && known.contains($0.offer.fault) }
+    }
     candidates += selection.sites.filter { known.insert($0.offer.fault).inserted }
     if let scope = options.scope { narrow(&selection, to: scope, on: path) }
     if options.thinsRepeats {

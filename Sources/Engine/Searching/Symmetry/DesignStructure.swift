@@ -12,7 +12,7 @@ struct DesignStructure: Sendable {
     case node(Node, isStart: Bool, isCore: Bool, ridesOut: SimDuration?)
     case channel(Channel, ridesOut: SimDuration?)
     case handler([Trigger], [Reader])
-    case step(Verb, RowAccess?, isRecorded: Bool, Isolation?)
+    case step(Verb, RowAccess?, isRecorded: Bool, Isolation?, within: SimDuration?)
     /// `unique` is the name itself, if `rows` or `implies` has it: those parts have no symmetry.
     case name(isFresh: Bool, isExpected: [Bool], tolerated: [Expectations.Tolerance], unique: NameID?)
     case allOrNone, exclusive
@@ -88,7 +88,8 @@ struct DesignStructure: Sendable {
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
       refer(to: graph[id].cancelledBy.map(Part.step))
       return .step(
-        blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded, graph[id].isolation)
+        blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded, graph[id].isolation,
+        within: graph[id].within)
     case .name(let id): return label(id, in: graph)
     case .allOrNone(let group):
       refer(to: graph.expectations.allOrNone[group].map(Part.name))
@@ -115,7 +116,7 @@ struct DesignStructure: Sendable {
     _ = blank(index.channel(named: graph[name]))
     refer(to: expected.compensatedBy.filter { $0.effect == name }.map { .name($0.undoneBy) })
     _ = blank(expected.countingField(of: name))
-    let lists = [expected.once, expected.atMostOnce, expected.eventually, graph.workflow.unique]
+    let lists = [expected.once, expected.atMostOnce, expected.eventually, expected.forbidden, graph.workflow.unique]
     return .name(
       isFresh: graph.isFresh(name), isExpected: lists.map { $0.contains(name) },
       tolerated: expected.tolerate.filter { $0.subject == name }.map {
@@ -132,7 +133,13 @@ struct DesignStructure: Sendable {
       refer(to: [.handler(call.handler)])
       (call.target, call.handler, call.key) = (NodeID(0), HandlerID(0), blank(call.key))
       if case .steps(let steps) = call.onError { call.onError = .steps(blank([steps])) }
+      // A reply keeps its name, as in the callee's step.
+      call.answers = call.answers.map { NamedAnswer($0.name, steps: blank([$0.steps])) }
       return .call(call)
+    case .block(var block):
+      block.steps = blank([block.steps])
+      if case .steps(let steps) = block.onError { block.onError = .steps(blank([steps])) }
+      return .block(block)
     case .send(var send):
       (send.channel, send.key, send.replyTo) = (blank(send.channel), blank(send.key), blank(send.replyTo))
       return .send(send)
@@ -141,7 +148,9 @@ struct DesignStructure: Sendable {
       return .publish(publish)
     case .wait(var wait):
       wait.otherwise = blank([wait.otherwise])
-      if case .signal(let name) = wait.subject { wait.subject = .signal(blank(name)) }
+      if !wait.isTimer {
+        wait.subject = .signals(wait.answers.map { NamedAnswer(blank($0.name), steps: blank([$0.steps])) })
+      }
       return .wait(wait)
     case .choose(var choose):
       for branch in choose.branches.indices { choose.branches[branch].steps = blank([choose.branches[branch].steps]) }

@@ -42,6 +42,7 @@ extension Symmetry {
     switch expectation {
     case .once(let name): return .once(first(like: name))
     case .atMostOnce(let name): return .atMostOnce(first(like: name))
+    case .forbidden(let name): return .forbidden(first(like: name))
     case .eventually(let name): return .eventually(first(like: name))
     case .allOrNone(let group): return .allOrNone(group.map(first))
     case .exclusive(let group): return .exclusive(group.map(first))

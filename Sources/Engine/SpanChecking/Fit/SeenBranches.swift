@@ -6,7 +6,7 @@ import ProgressGraph
 import Results
 import Tracing
 
-/// Steers the choices of a run by a trace: the branch of each `choose`, and which attempts fail at their start.
+/// Steers the choices of a run by a trace: the branch of each decision, and which attempts fail at their start.
 ///
 /// A plan names choices by their ordinal, which every fault can shift. So a run is made, corrected and made again.
 struct SeenBranches {
@@ -16,7 +16,7 @@ struct SeenBranches {
   }
 
   private let outline: TraceOutline
-  /// Indexed by step: the branch that it is in, for each `choose` around it.
+  /// Indexed by step: the option that it needs of each decision.
   private let branches: [[StepID: Int]]
   /// For each `choose`, the tries of its steps in the order of their starts. For lookup only.
   private var sightings: [StepID: [Sighting]] = [:]
@@ -29,13 +29,13 @@ struct SeenBranches {
     branches = graph.stepIDs.map { step in
       var around: [StepID: Int] = [:]
       for block in graph.blocks(around: step).prefix(while: { $0.kind != .compensation }) {
-        if case .choose = graph[block.owner].verb { around[block.owner] = block.position }
+        for (decision, option) in graph.options(leadingTo: block) { around[decision] = option }
       }
       return around
     }
     for event in outline.byStart where outline.isPossible[event] {
       if let step = outline.steps(of: event).first {
-        for choose in graph.nesting(of: step) {
+        for choose in branches[step.index].keys.sorted() {
           guard let branch = branches[step.index][choose] else { continue }
           sightings[choose, default: []].append(Sighting(branch: branch, attempt: outline.events[event].parent))
         }
@@ -72,17 +72,37 @@ struct SeenBranches {
 
   /// - Parameter done: how many of the sightings the run has behind it.
   private func option(of step: StepID, turn: Int, after done: Int) -> Int? {
-    guard case .choose(let choose) = outline.graph[step].verb else { return nil }
     let all = sightings[step] ?? []
     if done < all.count, turn <= 1 || done == 0 || all[done].attempt == all[done - 1].attempt {
       return all[done].branch
     }
-    let silent = choose.branches.indices.filter { branch in
+    let silent = outline.graph.optionNames(at: step).indices.prefix(outline.graph.inlineBlocks(of: step).count).filter {
+      branch in
       !outline.graph.stepIDs.contains { branches[$0.index][step] == branch && outline.seen.visibleSteps.contains($0) }
     }
+    guard case .choose(let choose) = outline.graph[step].verb else { return silent.first }
     // An empty branch ends a loop. A loop that has none ends by an option beyond its branches.
     let empty = silent.first { choose.branches[$0].steps.isEmpty }
     return empty ?? (turn > 1 ? choose.branches.count : silent.first)
+  }
+}
+
+extension Graph {
+  /// The decisions that send a run into this block, each with its option.
+  fileprivate func options(leadingTo block: Block) -> [(StepID, Int)] {
+    let verb = self[block.owner].verb
+    if verb.isDecision {
+      let option = block.kind == .fallback ? responses(at: block.owner).firstIndex(of: .silence) : block.position
+      return option.map { [(block.owner, $0)] } ?? []
+    }
+    // An arm of `is` needs the decisions that lead its callee to that reply.
+    guard let callee = verb.callee, block.kind == .alternative else { return [] }
+    let replies = stepIDs.filter {
+      self[$0].handler == callee && self[$0].verb == .reply(value: verb.arms[block.position].name)
+    }
+    guard replies.count == 1 else { return [] }
+    return blocks(around: replies[0]).filter { $0.kind != .compensation && self[$0.owner].verb.isDecision }.flatMap(
+      options(leadingTo:))
   }
 }
 

@@ -71,6 +71,11 @@ struct DeviationWords {
       (finding.grade, finding.names) = (.warning, finding.names + ["early"])
       return finding
     case .changedKey(let step): return on(step, "HW604", "retried `\(label(step))` with another key", "key")
+    case .pastDeadline(let step, let owner):
+      return on(owner, "HW604", "was at `\(label(step))` after \(length), beyond its deadline of \(limit)", "within")
+    case .twoAnswers(let step, let other):
+      return on(step, "HW601", "ran both `\(label(other))` and `\(label(step))`, which follow different answers", nil)
+    case .forbidden(let name, let step): return forbidden(graph[name], at: step)
     case .heldTooLong(let node, let channel):
       let message = "lets a consumer hold a message for \(limit), and `\(graph[node].name)` took \(length)"
       return on(channel, at: node, "HW605", message, graph[channel].maxHold == nil ? "lease" : "max_hold")
@@ -80,7 +85,7 @@ struct DeviationWords {
       return on(node, "HW605", "ran \(seen) attempts at once, and the design allows \(allowed)", "concurrency")
     case .anomaly(let code, let subject, let handler, let step): return anomaly(code, subject, handler, step, extent)
     case .askedAgain, .retriedAfterFailure, .inBatch, .outsideDelivery, .hiddenWork, .unknownStatement, .unnamedSend,
-      .overdue:
+      .overdue, .secondStart:
       return nil
     }
   }
@@ -179,6 +184,12 @@ struct DeviationWords {
     return Finding(
       name, message, at: step.map { .step($0) } ?? place, names: [worker, step.map(label)].compactMap(\.self),
       code: code.rawValue, fix: "`headway fix` finds remedies for the design")
+  }
+
+  private func forbidden(_ name: String, at step: StepID) -> Finding {
+    Finding(
+      name, "`\(name)` happened, although `never` forbids it", at: .step(step), names: [graph[design[step].node].name],
+      code: AnomalyCode.state.rawValue, grade: .error, fix: "fix the system, or remove the effect from `never`")
   }
 
   private func repetition(of subject: AnomalySubject, by who: String, _ extent: (seen: Int, allowed: Int)) -> String {

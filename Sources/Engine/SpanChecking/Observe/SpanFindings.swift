@@ -75,6 +75,9 @@ struct SpanFindings {
     } else {
       finding.message += " (\(bound)\(found.count == 1 ? "once" : "\(found.count) times"))"
     }
+    if case .forbidden(let name, let step) = deviation {
+      finding.because = tolerance(of: Anomaly(.state, about: .effect(name), in: graph[step].handler, at: step))?.because
+    }
     let isGuess = !isProven && finding.grade == .error
     if isGuess {
       finding.message += isComplete ? "; this depends on a guess" : "; this depends on a guess or a missing span"
@@ -140,7 +143,7 @@ struct SpanFindings {
         if case .unknownStatement(node, _) = $0 { return true }
         return if case .unknownAccess(node, _, true) = $0 { true } else { false }
       }
-    let isProven = isComplete && finished != nil && !mayBeElsewhere && !mayBeRenamed
+    let isProven = isComplete && finished != nil && !mayBeElsewhere && !mayBeRenamed && graph[node].busy != .join
     let finding = Finding(
       graph[node].name,
       "no span shows `\(graph.fullName(of: step))`" + (finished == nil ? "" : ", although its handler ran to its end"),
@@ -155,11 +158,14 @@ struct SpanFindings {
     func warning(_ subject: String, _ message: String, at span: SourceSpan, fix: String) -> Entry {
       Entry(finding: Finding(subject, message, at: .text(span), code: "HW606", grade: .warning, fix: fix))
     }
+    let forbidden = graph.expectations.forbidden.flatMap(design.steps)
     let compare = "compare it with the attributes of a span; `*` stands for any text"
     var entries: [Entry] = []
     for (position, selector) in design.mapping.selectors.enumerated() {
       let own = name(of: selector.part)
       if !tally.isSelectorUsed[position] {
+        // The span of an effect under `never` is meant to be absent.
+        if case .step(let step)? = selector.part, forbidden.contains(step) { continue }
         entries.append(warning(own, "this selector of `\(own)` matches no span", at: selector.span, fix: compare))
       } else if let rival = tally.rivals[position] {
         let message = "a span fits both `\(name(of: design.mapping.selectors[rival].part))` and `\(own)`"

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import GraphFile
 import Observing
 import Primitives
@@ -39,7 +40,7 @@ struct SpanGaps {
     let limits = graph.expectations.ridesOut.isEmpty ? [] : [Gap("`rides_out`", "spans do not show outages")]
     return promise + unfinishedWork + oversized + unknownStatements + unnamedSends + invisibleEffects + uncountedEffects
       + orders
-      + rows + joins + limits + [general]
+      + rows + forbiddenEffects + controlFlow + joins + limits + [general]
   }
 
   private var tally: Tally { analysis.tally }
@@ -70,6 +71,9 @@ struct SpanGaps {
       }
       + graph.nodeIDs.compactMap {
         gap(.overdue(.node($0)), "a run of `\(graph[$0].name)` has not ended, although a later one has")
+      }
+      + graph.nodeIDs.compactMap {
+        gap(.secondStart($0), "`\(graph[$0].name)` did no work; spans do not show whether another run took its place")
       }
   }
 
@@ -204,7 +208,53 @@ struct SpanGaps {
       if case .implies = expectation { return true }
       return if case .inRange = expectation { true } else { false }
     }
-    return expectations.map { Gap("`\($0.name(in: graph))`", "spans do not show the state of a row", isBlocking: true) }
+    return expectations.map { Gap("`\($0.name(in: graph))`", obstacle(to: $0), isBlocking: true) }
+  }
+
+  private func obstacle(to expectation: Expectation) -> String {
+    guard case .implies(let position) = expectation, case let implication = graph.expectations.implies[position],
+      implication.terms.allSatisfy({ $0.row == nil })
+    else { return "spans do not show the state of a row" }
+    return implication.isAlways
+      ? "spans do not show which signals were taken, or the order of effects between instances"
+      : "only `check` tests it"
+  }
+
+  /// That no span shows a forbidden effect means something only if the effect would have had one.
+  private var forbiddenEffects: [Gap] {
+    let unreported = graph.expectations.forbidden.filter { name in
+      !design.steps(doing: name).contains { tally.deviations.contains(.forbidden(name, $0)) }
+    }
+    return unreported.flatMap(design.steps).flatMap { step -> [Gap] in
+      if let obstacle = obstacle(toMissing: step) {
+        return gap([step], "`never` names it, but \(obstacle)", isBlocking: true)
+      }
+      return isComplete ? [] : gap([step], "`never` names it, and sampling can hide it")
+    }
+  }
+
+  private func obstacle(toMissing step: StepID) -> String? {
+    let node = design[step].node
+    if tally.steps[step.index].isSeen { return "its spans have failed, or may be those of another step" }
+    if !design[step].hasSelector, graph[step].verb.ownEffect != nil {
+      return "it may happen without a span; name one under `spans`"
+    }
+    return tally.nodes[node.index].hasSpans || graph[node].kind == .external
+      ? nil : "`\(graph[node].name)` has no spans"
+  }
+
+  private var controlFlow: [Gap] {
+    let branching = graph.stepIDs.filter { !graph[$0].verb.arms.isEmpty || graph[$0].verb.waitsForOutside }
+    let catching = graph.stepIDs.filter { graph[$0].verb.isBlock && graph[$0].verb.onError != .fail }
+    let deadlines = graph.stepIDs.filter { graph[$0].within != nil }
+    let secondStarts = graph.nodes.filter { $0.busy != .wait }.map {
+      Gap("`busy: \($0.busy.rawValue)` of `\($0.name)`", "spans do not show what became of a second start")
+    }
+    return gap(branching, "spans do not show which answer came, only the steps that followed")
+      + gap(catching, "a caught error may have no span, so no step of the block counts as missing")
+      + gap(
+        deadlines, "`within` counts only from the first span, and not in loops, retried blocks or engine activities")
+      + secondStarts
   }
 
   private var joins: [Gap] {
@@ -217,7 +267,7 @@ struct SpanGaps {
         Gap(counted(tally.toplessCount, "trace"), reason, isBlocking: tally.toplessCount >= tally.triggerCount))
     }
     let retried = graph.stepIDs.filter {
-      graph[design[$0].node].kind == .client && graph[$0].verb.callee != nil && graph.retry(of: $0) != .times(0)
+      graph[design[$0].node].kind == .client && graph[$0].verb.callee != nil && graph.retryOwner(of: $0) != nil
     }
     if design.businessKey.map({ tally.isFieldSeen[$0] }) != true {
       gaps += gap(retried, "a retry in a new trace counts as a new trigger; name a key under `spans.fields`")

@@ -60,7 +60,8 @@ struct EdgeReader {
       facts = (publish.event.map { [Fact("event", graph[$0])] } ?? []) + key(publish.key)
     case .read(_, _, let age): facts = age.map { [Fact("max age", $0.written)] } ?? []
     case .signal(let name, _): facts = [Fact("signal", graph[name])]
-    case .compute, .write, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail, .stop:
+    case .compute, .write, .effect, .transaction, .block, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail,
+      .stop:
       break
     }
     return facts + source { $0[step] }
@@ -77,7 +78,11 @@ struct EdgeReader {
     guard call.isAwaited else {
       return [Fact("timeout", "none: the reply is not awaited")] + (call.isReliable ? retries : []) + key(call.key)
     }
-    return [Fact("timeout", call.timeout.finite?.written ?? "none")] + retries + key(call.key)
+    var facts = [Fact("timeout", call.timeout.finite?.written ?? "none")] + retries + key(call.key)
+    if let activity = graph.activity(around: step) { facts.append(Fact("activity", graph[activity].label)) }
+    if let within = graph[step].within { facts.append(Fact("within", within.written)) }
+    let answers = call.answers.map { graph[$0.name] }
+    return facts + (answers.isEmpty ? [] : [Fact("branches on", answers.joined(separator: ", "))])
   }
 
   private func fact(_ backoff: Backoff) -> Fact {

@@ -86,6 +86,7 @@ extension MomentReader {
     facts.append(Fact(.disk, slot.pendingWrites.count, " unsynced"))
     facts.append(Fact(.timers, slot.timers.filter { $0.purpose == .work }.count))
     facts += logFacts(of: .journal(node), in: track) + directory.links.facts(of: .node(node))
+    if graph[node].busy != .wait { facts.append(Fact("if busy", graph[node].busy.rawValue)) }
     if let engine = graph[node].engine { facts.append(Fact(.engine, engine)) }
     return facts + [Fact(.work, graph[node].work.rawValue)] + source(of: .node(node))
   }

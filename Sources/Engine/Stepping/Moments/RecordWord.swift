@@ -16,7 +16,7 @@ extension Graph {
     switch record {
     case .message(let message), .repeated(let message):
       label(ofKey: message.key ?? message.effect?.key ?? KeyValue(field: nil, root: message.root).packed)
-    case .acknowledged(_, _, let failure): failure == nil ? "ack" : "failed"
+    case .acknowledged(_, _, let failure, _): failure == nil ? "ack" : "failed"
     case .runEnded(_, let failure): failure == nil ? "end" : "failed"
     case .delivery: "delivery"
     case .retired(_, _, let retirement): "\(retirement)"

@@ -8,6 +8,7 @@ struct Waits {
   private struct Wait: Equatable {
     var waiter: NodeID
     var target: StepProgress.Wait
+    var signals: [NameID]
   }
   private struct Turn: Equatable {
     var node: NodeID
@@ -38,7 +39,7 @@ struct Waits {
       if work.state == .running, step.state == .running, let target = step.waitsFor,
         !waits.contains(where: { $0.waiter == node && $0.target == target })
       {
-        waits.append(Wait(waiter: node, target: target))
+        waits.append(Wait(waiter: node, target: target, signals: graph[step.step].verb.awaitedSignals))
       }
       for below in step.below { add(below, of: root) }
     }
@@ -55,7 +56,7 @@ struct Waits {
       switch wait.target {
       case .node(let target): graph[target].name
       case .channel(let channel): graph[channel].name
-      case .signal(let name): "the signal \(graph[name])"
+      case .signal: "the signal " + wait.signals.map { graph[$0] }.joined(separator: " or ")
       case .timer: "its timer"
       }
     }

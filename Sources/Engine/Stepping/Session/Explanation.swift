@@ -61,14 +61,17 @@ public struct Explanation: Equatable, Sendable {
     edit = nil
   }
 
-  public init(_ question: Question, about topic: Evidence.Topic, in trace: [TraceEvent], of graph: Graph) {
+  /// - Parameter request: the one whose course is told; nil for the most eventful.
+  public init(
+    _ question: Question, about topic: Evidence.Topic, in trace: [TraceEvent], of graph: Graph, request: UInt64? = nil
+  ) {
     self.init(question)
     let chain: CausalChain
     switch topic {
     case .anomaly(let anomaly):
       chain = CausalChain(to: anomaly, in: trace)
       race = anomaly.code == .overload ? nil : Race(in: trace, about: anomaly.failure.members)
-    case .course(_, let subject): chain = CausalChain(through: trace, about: subject)
+    case .course(_, let subject): chain = CausalChain(through: trace, about: subject, request: request)
     case .wait(let place, let step, _):
       chain = CausalChain(toWaitAt: place, after: Array(trace.prefix { $0.step <= step }))
     }

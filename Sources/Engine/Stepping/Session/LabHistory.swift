@@ -47,6 +47,8 @@ public struct LabHistory: Equatable, Sendable {
   public var plans: [RunPlan?] = []
   /// The positions of the branches that never get to one of their faults.
   public var unstruckBranches: [Int] = []
+  /// Where the user can play the model or the person, in order of steps.
+  public var decisions: [RunDecision] = []
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

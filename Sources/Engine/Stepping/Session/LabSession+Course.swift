@@ -37,7 +37,8 @@ extension LabSession {
     // A request whose later events were not kept would seem to stop halfway.
     let trace =
       branch.tracedSteps == nil ? branch.trace : branch.trace.filter { [.fault, .recovery].contains($0.kind) }
-    var explanation = Explanation(.course, about: .course(ending, about: subject), in: trace, of: graph)
+    var explanation = Explanation(
+      .course, about: .course(ending, about: subject), in: trace, of: graph, request: playedRequest)
     explanation.load = branch.load
     return explanation
   }

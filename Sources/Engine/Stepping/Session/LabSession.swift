@@ -305,7 +305,7 @@ public struct LabSession: Sendable {
     return opposite
   }
 
-  private mutating func remember(_ replaced: LabDeed.Replaced = .nothing) {
+  mutating func remember(_ replaced: LabDeed.Replaced = .nothing) {
     done.append(LabDeed(point: point, replaced: replaced))
     undone.removeAll()
   }
@@ -327,7 +327,7 @@ public struct LabSession: Sendable {
       namesProtocol: graph.logAlone != nil || graph.channels.contains(where: \.statesLog)
         || directory.sources?.statesJournal == true,
       plans: branches.map(\.barePlan),
-      unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 })
+      unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 }, decisions: branch.decisions)
   }
 
   // MARK: Branches
@@ -374,7 +374,7 @@ public struct LabSession: Sendable {
     stand(at: LabPoint(branch: position, step: 0))
   }
 
-  private mutating func add(_ branch: LabBranch, at step: Int) {
+  mutating func add(_ branch: LabBranch, at step: Int) {
     branches.append(branch)
     stand(at: LabPoint(branch: branches.count - 1, step: step))
   }
@@ -384,7 +384,7 @@ public struct LabSession: Sendable {
     unused((earlier + [intervention.text.firstWords.joined(separator: "-")]).joined(separator: "+"))
   }
 
-  private func unused(_ base: String) -> String {
+  func unused(_ base: String) -> String {
     var name = base
     var number = 2
     while branches.contains(where: { $0.name == name }) {

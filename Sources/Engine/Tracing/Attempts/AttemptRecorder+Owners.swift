@@ -16,7 +16,8 @@ extension AttemptRecorder {
       .chose(let work, _, _, _), .checkpointed(let work, _), .compensating(let work), .retrying(let work, _, _),
       .failed(let work, _, _), .strandFailed(let work, _, _), .waiting(let work, _), .timedOut(let work, _),
       .signalTaken(let work, _, _), .read(let work, _, _, _), .deduplicated(let work, _), .outdated(let work, _),
-      .replied(let work, _), .called(let work, _, _, _), .answered(let work, _, _), .callFailed(let work, _, _, _):
+      .replied(let work, _), .called(let work, _, _, _), .answered(let work, _, _), .callFailed(let work, _, _, _),
+      .control(let work, _, _):
       return owner(attempt(at: work, step: observation.step, on: machine), work)
     case .row(let access): return owner(attempt(at: access.unit, step: access.step, on: machine), access.unit)
     case .lock(let work, _): return owner(lockHolders[work] ?? nil, work)
@@ -28,7 +29,7 @@ extension AttemptRecorder {
     case .acknowledged(let trigger): return messages.lastAttempt(at: trigger).map { TraceEvent.Owner(attempt: $0) }
     case .attached, .checkpointStored, .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain,
       .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated,
-      .recovery:
+      .recovery, .secondStart:
       return nil
     }
   }
@@ -39,10 +40,12 @@ extension AttemptRecorder {
     case .performed(_, let step), .deduplicated(_, let step): note(.performed(step), in: attempt)
     case .effect(let effect): if graph[effect.step].verb.output != nil { note(.stored(effect.step), in: attempt) }
     case .ended(_, let step): note(.ended(step), in: attempt)
-    case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step):
+    case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step),
+      .control(_, let step, .interrupted):
       note(.failed(step), in: attempt)
     case .row(let access):
       if [.refused, .unserializable, .deadlocked].contains(access.outcome) { note(.failed(access.step), in: attempt) }
+    case .control(_, let block, .blockFailed(let step, _)): note(.blockFailed(block, at: step), in: attempt)
     case .failed(_, let step, _): note(.gaveUp(step), in: attempt)
     case .replayed(let work, let step):
       if graph[work.node].work != .durable {
@@ -54,7 +57,7 @@ extension AttemptRecorder {
     case .arrived, .accepted, .finished, .aborted, .suspended, .chose, .checkpointed, .compensating, .waiting,
       .signalTaken, .read, .outdated, .replied, .answered, .lock, .acknowledged, .attached, .checkpointStored,
       .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain, .delivered, .leaseExpired, .parked,
-      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery:
+      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery, .control, .secondStart:
       break
     }
   }

@@ -161,6 +161,13 @@ extension AttemptRecorder {
     }
   }
 
+  /// Forgets the open transactions of a failed block, so that its next attempt does not commit their sends.
+  mutating func rollBack(_ block: Site, in attempt: Int) {
+    for step in graph.allSteps(of: block.work.handler) where graph.bodies(around: step).contains(block.step) {
+      states[attempt]?.transactions[Site(work: block.work, step: step)] = nil
+    }
+  }
+
   private func transaction(around site: Site) -> Site? {
     guard let transaction = graph.transaction(around: site.step) else { return nil }
     let between = graph.nesting(of: site.step).dropFirst().prefix { $0 != transaction }

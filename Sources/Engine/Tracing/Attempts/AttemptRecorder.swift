@@ -189,6 +189,10 @@ package struct AttemptRecorder {
     case .strandFailed(let work, let step, let reason):
       endTry(of: step, work, as: RunAttempts.Outcome(reason), on: machine)
     case .timedOut(let work, let step): endTry(of: step, work, as: .timedOut, on: machine)
+    case .control(let work, let step, .interrupted): endTry(of: step, work, as: .timedOut, on: machine)
+    case .control(let work, let block, .blockFailed(let step, let reason)):
+      endTry(of: step, work, as: RunAttempts.Outcome(reason), on: machine)
+      within(work, on: machine) { $0.rollBack(Site(work: work, step: block), in: $1) }
     case .suspended(let work, let step): endTry(of: step, work, as: .failed, on: machine)
     case .retrying(let work, let step, let number):
       within(work, on: machine) { $0.retry(Site(work: work, step: step), number: number, in: $1) }
@@ -208,7 +212,7 @@ package struct AttemptRecorder {
       if let attempt = messages.lastAttempt(at: trigger) { entries[attempt].isAcknowledged = true }
     case .accepted, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .attached,
       .compensating, .waiting, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock, .replied, .replyIgnored,
-      .storedAgain,
+      .storedAgain, .control, .secondStart,
       .leaseExpired, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
       break
     }

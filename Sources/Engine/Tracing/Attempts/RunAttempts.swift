@@ -98,9 +98,9 @@ extension RunAttempts.Outcome {
   init(_ reason: FailureReason) {
     switch reason {
     case .timedOut: self = .timedOut
-    case .refused: self = .refused
+    case .refused, .busy: self = .refused
     case .killed: self = .crashed
-    case .failed, .terminal, .poisoned, .mismatched, .cancelled, .conflict: self = .failed
+    case .failed, .terminal, .poisoned, .mismatched, .cancelled, .conflict, .replaced: self = .failed
     }
   }
 }

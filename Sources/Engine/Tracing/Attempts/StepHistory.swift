@@ -12,6 +12,7 @@ struct StepHistory: Sendable {
     case stored(StepID)
     case ended(StepID)
     case failed(StepID)
+    case blockFailed(StepID, at: StepID)
     /// The whole attempt has failed.
     case gaveUp(StepID?)
     case crashed
@@ -38,6 +39,10 @@ struct StepHistory: Sendable {
   func mark(_ marks: inout StepMarks, of attempt: Int, in handler: HandlerID, through action: Int, _ graph: Graph) {
     let steps = graph.allSteps(of: handler)
     for entry in changes[attempt] ?? [] where entry.action <= action { marks.apply(entry.change, among: steps, graph) }
+    // A plain block has no events of its own.
+    for step in steps.reversed() where graph[step].isPlainBlock {
+      if let last = steps.last(where: { graph[$0].parent == step }) { marks[step] = marks[last] }
+    }
   }
 }
 
@@ -62,6 +67,13 @@ package struct StepMarks: Equatable, Sendable {
     case .stored(let step): if self[step] == .notReached, steps.contains(step) { self[step] = .done }
     case .ended(let step): end(step, among: steps, graph)
     case .failed(let step): self[step] = .failed
+    case .blockFailed(let block, let failed):
+      self[block] = .failed
+      self[failed] = .failed
+      for step in steps where self[step] == .done && isUncommitted(step, graph) {
+        let isRolledBack = graph.transaction(around: step).map { graph.bodies(around: $0).contains(block) } == true
+        if isRolledBack { self[step] = .undone }
+      }
     case .gaveUp(let failed):
       if let failed { self[failed] = .failed }
       for step in steps where self[step] == .done && isUncommitted(step, graph) { self[step] = .undone }
@@ -82,11 +94,14 @@ package struct StepMarks: Equatable, Sendable {
     if self[step] == .notReached { self[step] = graph[step].verb.callee == nil ? .done : .failed }
     guard self[step] == .done else { return }
     if let parent = graph[step].parent, graph[parent].undo == step, self[parent] != .failed { self[parent] = .undone }
-    guard graph.transaction(around: step) == nil else { return }
+    guard graph.transaction(around: step) == nil, graph[step].isTask || graph.activity(around: step) == nil else {
+      return
+    }
     let node = graph[graph[graph[step].handler].node]
     if node.work == .durable, graph[step].isJournaled {
-      for other in steps where self[other] == .done && (other == step || graph.transaction(around: other) == step) {
-        self[other] = .saved
+      let coversItsSteps = graph[step].verb.isTransaction || graph[step].verb.isActivity
+      for other in steps where self[other] == .done {
+        if other == step || coversItsSteps && graph.nesting(of: other).contains(step) { self[other] = .saved }
       }
     } else if case .checkpoint = graph[step].verb, node.work != .transactional, node.kind != .stream {
       // A checkpoint in a parallel branch says nothing about the other branches.

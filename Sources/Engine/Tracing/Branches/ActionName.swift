@@ -66,6 +66,7 @@ struct ActionName {
     case .node(.unit), .node(.attempt): "work"
     case .node(.timeout), .node(.deadline): "timeout"
     case .node(.runtime): "max_runtime"
+    case .node(.within): "within"
     case .node(.alarm): "wait"
     case .node(.tick): "tick"
     case .node(.memory): "dedup_window"

@@ -75,7 +75,7 @@ extension LabTrack {
   }
 
   /// The action's first event, found by applying it to a copy of the cluster.
-  private func outcome(of action: Action<LabMachine>) -> TraceEvent? {
+  func outcome(of action: Action<LabMachine>) -> TraceEvent? {
     var (cluster, scratch, translator) = (cluster, Cluster<LabMachine>.Scratch(), trace.translator)
     guard cluster.execute(action, into: &scratch) else { return nil }
     let events = scratch.events.compactMap { translator.event(for: $0) }
@@ -108,10 +108,9 @@ extension LabTrack {
     let routes = SignalRoutes(graph)
     let running = execution.judge.progress().filter { !$0.isComplete }.map(\.root)
     var seen: Set<NameID> = []
-    return graph.steps.flatMap { step -> [EnabledAction] in
-      guard case .wait(let wait) = step.verb, case .signal(let name) = wait.subject, seen.insert(name).inserted,
-        let target = routes.target(of: name, from: graph[step.handler].node)
-      else { return [] }
+    let awaited = graph.steps.flatMap { step in step.verb.awaitedSignals.map { ($0, graph[step.handler].node) } }
+    return awaited.flatMap { name, node -> [EnabledAction] in
+      guard seen.insert(name).inserted, let target = routes.target(of: name, from: node) else { return [] }
       return running.prefix(20).map { root in
         let signal = Signal(fromOutside: name, root: root, id: UInt64(execution.nextInputNumber))
         return input(.signal(graph[name], key: graph.label(ofRoot: root)), .signal(signal), at: target)

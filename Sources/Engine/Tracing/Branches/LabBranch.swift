@@ -29,6 +29,8 @@ package struct LabBranch: Sendable {
   package let trace: [TraceEvent]
   package let attempts: RunAttempts
   package let commits: [LogCommit]
+  /// Those of the traced steps, in order.
+  package private(set) var decisions: [RunDecision]
   let marks: [BranchSummary.Mark]
   package let traffic: Traffic
   /// The messages that were lost, in the order of their ends.
@@ -79,6 +81,7 @@ package struct LabBranch: Sendable {
     self.lastStep = lastStep
     var checkpoints = Checkpoints(from: start, after: parent?.checkpoints)
     var commits = parent?.commits.filter { $0.step <= start.step } ?? []
+    decisions = parent?.decisions.filter { $0.step < start.step } ?? []
     let inherited = parent?.interventions.filter { $0.step <= start.step } ?? []
     interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
     var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
@@ -98,6 +101,7 @@ package struct LabBranch: Sendable {
       chronology.record(track)
       logTraffic.record(track.execution)
       activity.record(track)
+      if let decision = RunDecision(madeIn: track) { decisions.append(decision) }
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
       checkpoints.offer(track)
     }

@@ -91,7 +91,9 @@ package struct RequestProgress: Sendable {
   private func markEarlierEffects(before attempt: Int, in handler: HandlerID, _ marks: inout StepMarks) {
     let graph = record.deployment.graph
     let skipped = graph.allSteps(of: handler).filter { step in
-      let isChosen = graph.nesting(of: step).contains { if case .choose = graph[$0].verb { true } else { false } }
+      let isChosen = graph.nesting(of: step).contains {
+        graph[$0].verb.isDecision || $0 != step && !graph[$0].verb.arms.isEmpty
+      }
       return marks[step] == .notReached && (isChosen || !isRunning(attempt))
     }
     guard !skipped.isEmpty else { return }

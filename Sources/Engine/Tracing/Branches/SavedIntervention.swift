@@ -80,7 +80,9 @@ extension LabTrack {
     case .fault, .heal, .healAll, .quiet, .skipped: return []
     }
     let names = ActionName(deployment: execution.deployment, cluster: cluster).names(of: targets.map(\.action))
-    return zip(names, targets).map { ($0, $1.aimed) }
+    // The name of an answer comes first: unlike its number, it means the same after an edit.
+    let decisions = targets.compactMap { target in name(ofDecision: target.action).map { ($0, target.aimed) } }
+    return Array(zip(ActionName.numbered(decisions.map(\.0)) + names, decisions.map(\.1) + targets.map(\.aimed)))
   }
 
   /// Resolves a message intervention from `headway.session/1`, which has only text such as `… from shop to pay`. If its

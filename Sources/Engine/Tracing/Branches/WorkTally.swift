@@ -110,7 +110,7 @@ package struct WorkTally: Sendable {
     case .accepted, .attached, .began, .performed, .ended, .replayed, .chose, .checkpointed, .strandFailed, .retrying,
       .compensating, .deduplicated, .outdated, .read, .replied, .replyIgnored, .started, .due, .missed, .suspended,
       .checkpointStored, .outputAborted, .storedAgain, .waiting,
-      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery:
+      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }
   }

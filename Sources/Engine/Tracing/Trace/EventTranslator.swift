@@ -17,6 +17,9 @@ struct EventTranslator: Sendable {
   private var acknowledged: Set<StoredTrigger> = []
   /// For each piece of work, the id of its attempt that last accessed a database row.
   private var attempts: [WorkUnit: UInt32] = [:]
+  /// The handlers on whose reply some call branches.
+  private let branchedOn: [HandlerID]
+  private var servers: ServerEvents?
   private var polls = EnginePolls()
   /// A replica that has just restarted. It announces its log anew, beginning with a truncation that deletes nothing.
   private var restarting: MachineID?
@@ -24,6 +27,8 @@ struct EventTranslator: Sendable {
 
   init(_ deployment: Deployment) {
     self.deployment = deployment
+    branchedOn = deployment.graph.steps.filter { !$0.verb.arms.isEmpty }.compactMap(\.verb.callee)
+    servers = ServerEvents(deployment.graph)
     applications = EffectCounter(graph: deployment.graph, same: deployment.sharedFields)
   }
 
@@ -79,6 +84,12 @@ struct EventTranslator: Sendable {
   }
 
   mutating func event(for event: Event<LabMachine>) -> TraceEvent? {
+    var traced = translate(event)
+    servers?.attribute(&traced, of: event, in: deployment)
+    return traced
+  }
+
+  private mutating func translate(_ event: Event<LabMachine>) -> TraceEvent? {
     if case .restarted(let machine) = event { restarting = machine }
     if case .delivered = event { restarting = nil }
     if case .fired = event { restarting = nil }
@@ -164,7 +175,9 @@ struct EventTranslator: Sendable {
     case .attached: TraceEvent(lane, .attached)
     case .replayed(let unit, let step):
       TraceEvent(lane, graph[unit.node].work == .durable ? .replayed : .skipped, name(step))
-    case .chose(_, let step, let option, _): choice(option, of: step, at: lane)
+    case .chose(_, let step, let option, let turn): choice(option, of: step, turn: turn, at: lane)
+    case .control(_, let step, let control): event(for: control, of: step, at: lane)
+    case .secondStart(let unit, let openRoot): secondStart(of: unit, during: openRoot, at: lane)
     case .failed(_, let step, let reason): TraceEvent(lane, .failed, step.map(name), detail: .failure(reason))
     case .strandFailed(_, let step, let reason): TraceEvent(lane, .branchFailed, name(step), detail: .failure(reason))
     case .aborted: TraceEvent(lane, .aborted)
@@ -176,18 +189,16 @@ struct EventTranslator: Sendable {
     case .called(_, let step, _, let attempt): TraceEvent(lane, .called, name(step), detail: number(attempt))
     case .answered(_, let step, _): TraceEvent(lane, .receivedReply, name(step))
     case .callFailed(_, let step, _, let reason): TraceEvent(lane, .gaveUp, name(step), detail: .failure(reason))
-    case .replied(_, nil): TraceEvent(lane, .replied)
+    case .replied(let unit, nil):
+      TraceEvent(lane, .replied, detail: branchedOn.contains(unit.handler) ? .namedAnswer : nil)
     case .replied(_, let reason?): TraceEvent(lane, .repliedError, detail: .failure(reason))
     case .replyIgnored: TraceEvent(lane, .ignoredReply)
     case .waiting(_, let step): wait(step, .waiting, at: lane)
     case .timedOut(_, let step):
       wait(step, .timedOut, at: lane) ?? TraceEvent(lane, .gaveUp, name(step), detail: .failure(.timedOut))
-    case .signalTaken(_, let step, _): wait(step, .tookSignal, at: lane)
+    case .signalTaken(_, let step, _): signalTaken(at: step, on: lane)
     case .signalled(let signal): TraceEvent(lane, .receivedSignal, .name(graph[signal.name]), for: label(signal.root))
-    case .due(let timer)
-    where !graph[timer.handler].isFiredByTimer || RootNumber(timer.root).ordinal > RootNumber.mostFirings:
-      TraceEvent(lane, .booted, for: label(timer.root))
-    case .due(let timer): TraceEvent(lane, timer.isDurable ? .durableTimerFired : .timerFired, for: label(timer.root))
+    case .due(let timer): TraceEvent(lane, verb(for: timer), for: label(timer.root))
     case .missed(let timer): TraceEvent(lane, .timerMissed, for: label(timer.root))
     case .stored(let record):
       record.consumer != nil && records.insert(record.message).inserted ? event(.storedInvocation, record) : nil
@@ -205,6 +216,11 @@ struct EventTranslator: Sendable {
     case .expired(let record): event(.expired, record)
     case .recovery(let step): event(for: step, at: lane)
     }
+  }
+
+  private func verb(for timer: TimerFiring) -> TraceEvent.Verb {
+    let isBoot = !graph[timer.handler].isFiredByTimer || RootNumber(timer.root).ordinal > RootNumber.mostFirings
+    return isBoot ? .booted : timer.isDurable ? .durableTimerFired : .timerFired
   }
 
   private func event(for step: RecoveryEvent, at lane: TraceEvent.Lane) -> TraceEvent {
@@ -279,21 +295,6 @@ struct EventTranslator: Sendable {
     graph[channel].overflow == .dropOldest ? graph[channel].maxWaiting.map { .number(UInt64($0)) } : nil
   }
 
-  private func choice(_ option: Int, of step: StepID, at lane: TraceEvent.Lane) -> TraceEvent {
-    guard case .choose(let choose) = graph[step].verb, choose.branches.indices.contains(option) else {
-      return TraceEvent(lane, .leftLoop)
-    }
-    return TraceEvent(lane, .chose, .name(choose.branches[option].name))
-  }
-
-  private func wait(_ step: StepID, _ verb: TraceEvent.Verb, at lane: TraceEvent.Lane) -> TraceEvent? {
-    guard case .wait(let wait) = graph[step].verb else { return nil }
-    return switch wait.subject {
-    case .duration(let length): TraceEvent(lane, .sleeping, detail: .duration(length))
-    case .signal(let name): TraceEvent(lane, verb, .name(graph[name]), detail: wait.timeout.map { .duration($0) })
-    }
-  }
-
   private mutating func event(for effect: AppliedEffect, at lane: TraceEvent.Lane) -> TraceEvent? {
     if let record = effect.record, !records.insert(record).inserted { return nil }
     let count = applications.count(effect)
@@ -321,7 +322,7 @@ struct EventTranslator: Sendable {
   }
 
   private func item(of unit: WorkUnit) -> String? {
-    graph.itemFields(in: unit.items).max { $0.level < $1.level }.map { label($0.name, unit.lineage) }
+    graph.innermostField(in: unit.items).map { label($0.name, unit.lineage) }
   }
 
   private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }
@@ -329,7 +330,12 @@ struct EventTranslator: Sendable {
     graph.label(ofKey: deployment.value(of: field, for: lineage).packed)
   }
 
-  private func name(_ step: StepID) -> TraceEvent.Subject { .name(graph[step].label) }
+  func name(_ step: StepID) -> TraceEvent.Subject {
+    let label = graph[step].label
+    guard graph[step].verb.isBlock else { return .name(label) }
+    return .name(label == "do" ? "the block" : "the block \(label)")
+  }
+
   private func number(_ count: Int) -> TraceEvent.Detail { .number(UInt64(clamping: count)) }
 
   private func link(_ from: MachineID, _ to: MachineID) -> TraceEvent.Subject {

@@ -42,7 +42,8 @@ extension WorkObservation {
 
   fileprivate var ids: (work: UInt64?, message: UInt64?) {
     switch self {
-    case .arrived(let unit, _), .accepted(let unit), .attached(let unit): (unit.workID, unit.trigger)
+    case .arrived(let unit, _), .accepted(let unit), .attached(let unit), .secondStart(let unit, _):
+      (unit.workID, unit.trigger)
     case .called(let unit, _, let request, _), .answered(let unit, _, let request),
       .callFailed(let unit, _, let request, _):
       (unit.workID, request)
@@ -51,7 +52,7 @@ extension WorkObservation {
       .strandFailed(let unit, _, _), .aborted(let unit), .retrying(let unit, _, _), .compensating(let unit),
       .waiting(let unit, _), .timedOut(let unit, _), .signalTaken(let unit, _, _), .deduplicated(let unit, _),
       .outdated(let unit, _), .read(let unit, _, _, _), .replied(let unit, _), .lock(let unit, _),
-      .suspended(let unit, _), .recovery(.resumed(let unit, _)), .recovery(.rerun(let unit)):
+      .suspended(let unit, _), .control(let unit, _, _), .recovery(.resumed(let unit, _)), .recovery(.rerun(let unit)):
       (unit.workID, nil)
     case .row(let access): (access.unit.workID, nil)
     case .effect(let effect): (effect.unit.workID, effect.record)

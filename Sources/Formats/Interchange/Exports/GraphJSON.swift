@@ -34,6 +34,9 @@ public enum GraphJSON {
         }
       }
       if !graph.rows.isEmpty { writeRows(of: graph, to: &writer) }
+      let expected = graph.expectations
+      if !graph.rows.isEmpty || !expected.implies.isEmpty { writer.words("implies", expected.implies.map(graph.text)) }
+      if !expected.forbidden.isEmpty { writer.words("neverEffects", expected.forbidden.map { graph[$0] }) }
       writer.words("scenarios", graph.scenarios.map(\.name))
     }
     return writer.finish()
@@ -46,7 +49,6 @@ public enum GraphJSON {
       let ending = graph.expectations.ends.first { $0.row == entry.offset }
       if let ending { writer.words("ends", ending.states.map(entry.element.name)) } else { writer.null("ends") }
     }
-    writer.words("implies", graph.expectations.implies.map(graph.text))
   }
 
   private static func write(_ node: Node, of graph: Graph, to writer: inout JSONWriter) {
@@ -65,6 +67,7 @@ public enum GraphJSON {
       writer.field("step", graph[step].label)
       writer.field("verb", graph[step].keyword)
       writer.field("parent", graph[step].parent.map { graph[$0].label })
+      if let block = graph.block(around: step) { writer.words("under", block.path) }
       writer.field("undo", graph[step].undo.map { graph[$0].label })
       write(graph.settings(of: step), to: &writer)
     }

@@ -95,8 +95,8 @@ struct RunTracer {
       }
     case .read: describe(query: "SELECT", of: step.label, in: &span)
     case .write: describe(query: "INSERT", of: step.label, in: &span)
-    case .effect, .compute, .send, .publish, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail, .stop:
+    case .effect, .compute, .send, .publish, .transaction, .block, .checkpoint, .wait, .choose, .parallel, .each,
+      .signal, .reply, .fail, .stop:
       span.name = step.label
     }
   }

@@ -140,6 +140,12 @@ struct AccountWording {
         "\(row) becomes \(state), outside its range"
       )
     case .consequenceMissing: ("\(other) holds\(about), but \(expected) does not", "\(other) holds without \(expected)")
+    case .preconditionMissing:
+      (
+        "\(other) holds\(about) at a moment when \(expected) does not",
+        story?.premature(lacking: expected) ?? "\(other) holds without \(expected)"
+      )
+    case .forbiddenEffect: ("\(subject) happened\(about), but must never happen", story?.forbidden)
     case .contradiction where account.other == nil: ("\(subject) is inconsistent\(about)", nil)
     case .contradiction: ("\(other) and \(expected) both hold\(about)", "\(other) and \(expected) both hold")
     case .deadLetter:

@@ -1,4 +1,7 @@
 public import ProgressGraph
+import Properties
+package import Results
+import Text
 
 extension AnomalyCode {
   /// The anomaly in a few plain words, for a list or a title: `charge twice`, `payouts stuck`.
@@ -19,5 +22,16 @@ extension AnomalyCode {
       case .state: "inconsistent"
       }
     return "\(subject) \(state)"
+  }
+}
+
+extension ViolationReport {
+  /// For a broken `always` or `never`, which "inconsistent" would not describe; nil for any other.
+  package var momentHeadline: String? {
+    if account?.reason == .forbiddenEffect { return "forbidden \(clipped(subject))" }
+    guard let account, account.reason == .preconditionMissing, let condition = account.other,
+      let needed = account.expected
+    else { return nil }
+    return "\(clipped(condition)) without \(clipped(needed))"
   }
 }

@@ -24,6 +24,7 @@ extension Problem {
 
   /// A few words for a list. They do not depend on which run is the witness.
   public var headline: String {
+    if let headline = violation?.momentHeadline { return headline }
     if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) + (shown.ending?.label ?? "") }
     if case .savedRun = source { return "saved run \(subject)" }
     guard scenario == nil else { return clipped(subject) }

@@ -50,6 +50,8 @@ struct ChainWords {
     case .loop: line.text = "\(action(event)) in turn"
     case .slowAttempt: line.text = "\(node) works longer than the lease"
     case .blocker: line.text = "the message of \(name(of: event.root)) blocks \(node)"
+    case .turn(let actions): line.text = TurnWords(words: self).text(of: event, followedBy: actions.map { trace[$0] })
+    case .lateAnswer: line.text = "the person answers \(shortName(event.object)) too late"
     case .survival(let role): return SurvivalWords(words: self).line(link, as: role)
     }
     return line
@@ -103,7 +105,7 @@ struct ChainWords {
     return shortName(hasRival ? "\(event.node).\(own)" : event.node)
   }
 
-  private func callee(of event: TraceEvent) -> String { shortName(event.links.callee ?? event.object) }
+  func callee(of event: TraceEvent) -> String { shortName(event.links.callee ?? event.object) }
 
   private func request(of event: TraceEvent) -> String { namesRequests ? " for \(name(of: event.root))" : "" }
 
@@ -113,7 +115,9 @@ struct ChainWords {
     if event.verb == .retrying {
       let isPassedOn = event.cause.map { trace[$0].verb } == .repliedError
       let verb = link.count == .max ? "keeps retrying" : "retries"
-      return "\(node) \(isPassedOn ? "gets an error and " : "")\(verb)\(retries(of: event))"
+      let extent =
+        trace[..<link.position].last { $0.site == event.site }?.verb == .blockFailed ? " the whole block" : ""
+      return "\(node) \(isPassedOn ? "gets an error and " : "")\(verb)\(extent)\(retries(of: event))"
     }
     guard event.verb == .delivered else { return nil }
     let verb = link.count == .max ? "keeps redelivering" : "redelivers" + (link.count > 1 ? " \(link.count) times" : "")
@@ -146,9 +150,11 @@ struct ChainWords {
     if event.isEffect || event.isOne(of: .movedRow, .chose) {
       let isAgain = chain.links.map { trace[$0.position] }.contains {
         $0.step < event.step && ($0.verb, $0.site, $0.root) == (event.verb, event.site, event.root)
+          && $0.count == event.count
       }
-      return action(event) + (isAgain ? " again" : "") + request(of: event)
+      return TurnWords.prefix(of: event) + action(event) + (isAgain ? " again" : "") + request(of: event)
     }
+    if let answer = TurnWords(words: self).answer(event) { return answer + request(of: event) }
     let node = shortName(event.node)
     let object = shortName(event.object)
     let request = name(of: event.root)
@@ -192,6 +198,8 @@ struct ChainWords {
     case .poisoned: "\(node) always fails\(step) (poison)"
     case .killed: "\(node) exceeds its time limit"
     case .conflict: "\(node) fails\(step): the database refuses it"
+    case .busy: isCall ? "\(target) is busy, and refuses the call from \(node)" : "\(node) is refused\(step): busy"
+    case .replaced: "newer work replaces the run of \(isCall ? target : node + step) (busy: replace)"
     case .mismatched: "\(node) fails\(step): the journal differs"
     }
   }

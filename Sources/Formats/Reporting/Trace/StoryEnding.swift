@@ -33,7 +33,12 @@ struct StoryEnding {
       return anomaly.code == .stuck ? "Why is \(row) stuck in \(state)?" : "Why did \(row) become \(state)?"
     }
     switch anomaly.code {
-    case .state: return "Why do \(subject) disagree?"
+    case .state:
+      if reason == .forbiddenEffect { return "Why did \(subject) happen?" }
+      if reason == .preconditionMissing, let condition = account.other, let needed = account.expected {
+        return "Why is there \(shortName(condition)) without \(shortName(needed))?"
+      }
+      return "Why do \(subject) disagree?"
     case .dup:
       if reason == .sentTwice { return "Why did \(subject) get the message twice?" }
       return "Why was \(subject) \(reason == .calledTwice ? "called" : "done") twice?"
@@ -68,6 +73,14 @@ struct StoryEnding {
   var staleWrite: String? { event.map { "\(words.worker($0)) overwrites \(subject) for \(request)" } }
   var secondBranch: String? { action.map { "\($0) as well" } }
   private var action: String? { event.map(words.action) }
+
+  var forbidden: String? { action.map { "\($0), which must never happen" } }
+
+  /// The event that breaks an `always`; nil unless it is the effect under `if`.
+  func premature(lacking needed: String) -> String? {
+    guard let event, let action, event.isEffect, event.object == account.other else { return nil }
+    return "\(action) without \(needed)" + (event.item.map { " for \(shortName($0))" } ?? "")
+  }
 
   func repeated(_ remark: String? = nil) -> String {
     action.map { "\($0) again\(remark ?? keyRemark)" } ?? "\(subject) is done twice"

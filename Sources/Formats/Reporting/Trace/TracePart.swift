@@ -83,7 +83,7 @@ private struct Likeness: Hashable {
       switch event.detail {
       case .number: nil
       case .repeated(_, let isKeyForgotten): .repeated(2, isKeyForgotten: isKeyForgotten)
-      case .duration, .failure, .compensation, .state, nil: event.detail
+      case .duration, .failure, .compensation, .state, .namedAnswer, .byServer, nil: event.detail
       }
   }
 }

@@ -45,6 +45,8 @@ public enum TracePrinter: Sendable {
     private(set) var subject = ""
     private(set) var detail = ""
     private(set) var number: UInt64 = 0
+    private(set) var isNamedAnswer = false
+    private(set) var isByServer = false
 
     init(_ event: TraceEvent, _ printer: TracePrinter) {
       (verb, actor, key) = (event.verb, event.actor, event.key ?? "")
@@ -62,6 +64,8 @@ public enum TracePrinter: Sendable {
         detail = ": \(Self.ordinal(count)) time" + (isForgotten ? " (key forgotten)" : "")
       case .compensation: detail = ", as a compensation"
       case .state(let state): detail = state
+      case .byServer: isByServer = true
+      case .namedAnswer: isNamedAnswer = true
       case nil: break
       }
     }
@@ -77,10 +81,24 @@ extension TracePrinter.Parts {
     case .attached: "already has this run and starts nothing"
     case .replayed: "skips \(subject): it is in the journal"
     case .skipped: "skips \(subject): an earlier attempt completed it"
-    case .chose: "decides: \(subject)"
+    case .chose: "decides: \(subject)" + (number > 0 ? " (turn \(number))" : "")
     case .leftLoop: "decides: exit the loop"
     case .failed: "fails\(subject.isEmpty ? "" : " at \(subject)"): \(detail)"
     case .branchFailed: "fails in one branch at \(subject): \(detail)"
+    case .blockFailed:
+      subject.isEmpty ? "leaves its block: the time is up" : "leaves its block at \(subject): \(detail)"
+    case .caught: "catches the error of \(subject)"
+    case .deadlinePassed: "reaches the \(detail) deadline of \(subject)"
+    case .interrupted: "is interrupted at \(subject)"
+    case .blockRestarted: "resumes \(subject) from its first step"
+    case .branched: "takes the branch for the reply \(subject)"
+    case .unbranched: "has no branch for this reply of \(subject), and goes on"
+    case .willBeAnswered: "asks a person, who will answer \(subject)"
+    case .willBeIgnored: "asks a person, who will not answer"
+    case .willBeAnsweredLate: "asks a person, who will answer \(subject) too late"
+    case .joinedRun: "lets \(key) join the open run of \(subject)"
+    case .refusedAsBusy: "refuses \(key): the run of \(subject) is still open"
+    case .replacedRun: "replaces the open run of \(subject) with \(key)"
     case .aborted: "ends the run with an error"
     case .retrying: "will retry \(subject) (attempt \(number))"
     case .compensating: "compensates, last step first"
@@ -118,12 +136,16 @@ extension TracePrinter.Parts {
     case .called: "calls \(subject)\(again("attempt"))"
     case .receivedReply: "receives the reply of \(subject)"
     case .gaveUp: "gives up on \(subject): \(detail)"
-    case .replied: "replies ok"
+    case .replied where isByServer: "replies through its server"
+    case .replied: isNamedAnswer ? "replies" : "replies ok"
     case .repliedError: "replies: \(detail)"
     case .ignoredReply: "ignores a reply that it no longer waits for"
     case .sleeping: "waits \(detail)"
     case .waiting: "waits for \(subject)" + (detail.isEmpty ? "" : ", at most \(detail)")
     case .timedOut: "times out waiting for \(subject)"
+    case .serverStoredStart: "has no worker for \(key) yet: its server stores the start"
+    case .serverStoredTimer: "has no worker: its server stores that the time of a wait is up"
+    case .receivedSignal where isByServer: "has no worker: its server stores \(subject) for \(key)"
     case .receivedSignal: "receives \(subject) for \(key)"
     case .tookSignal: "continues after \(subject)"
     case .timerFired: "fires its timer: \(key)"
@@ -236,6 +258,8 @@ extension TracePrinter.Parts {
     case .poisoned: printer == .current ? "the trigger is poison" : "this trigger never gets past it"
     case .killed: printer == .current ? "it exceeded its time limit" : "it ran longer than it may"
     case .conflict: printer == .current ? "the database refused it" : "a row changed after it was read"
+    case .busy: "busy with another run"
+    case .replaced: "newer work replaced the run"
     case .mismatched: "the journal has another step here"
     }
   }

@@ -71,6 +71,8 @@ struct Concept: Sendable {
     Concept("signal", "human approval, callback, wait") { graph in
       graph.steps.contains { if case .wait = $0.verb { true } else { false } }
     },
+    Concept("activity", "block, try, catch") { $0.steps.contains { $0.verb.isBlock && !$0.isPlainBlock } },
+    Concept("cancellation", "second start, busy") { $0.nodes.contains { $0.busy != .wait } },
     Concept("fan-out", "parallel, join") { $0.steps.contains { $0.verb.forks } },
     Concept("timer", "cron, schedule") { $0.handlers.contains(where: \.isFiredByTimer) },
     Concept("stream job", "checkpoint, window") { $0.nodes.contains { $0.kind == .stream } },

@@ -7,6 +7,7 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   // Faults and branches
   case faultMenu, scenarioMenu, branchMenu, lastBranch, undo, redo
   case crashNow, nextMessage, faultList, inputMenu, chooseNext, check, load, shrink, whatIf, compareEdge, restoreRule
+  case decide
   // Looking
   case up, down, left, right, pageUp, pageDown, open, nextPlace, nextEdge
   case panLeft, panDown, panUp, panRight, zoomIn, zoomOut, zoomFit, minimap, fold, lessAround, moreAround

@@ -65,6 +65,7 @@ extension AppState {
     case .crashNow: return crashTarget == nil ? "select a running node of yours, before the end of the run" : nil
     case .restoreRule: return logView.missingRule == nil ? "this is no counterexample of a log that lacks a rule" : nil
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
+    case .decide: return refusalToDecide
     case .nextMessage: return selectableMessages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
       return isAtBound ? "the run was cut off here by a limit: step back to change it" : nil
@@ -91,7 +92,9 @@ extension AppState {
   /// The nearest notable step after, or before, this one. Where a log is looked at, its commits matter too.
   func notableStep(after: Bool) -> Int? {
     let notable = history.notableStep(after: after, moment.step)
-    return nearest([notable].compactMap { $0 } + (focus == .log ? commits : []) + logSteps, after: after)
+    // A lesson counts on the same stops as its typed `next`.
+    let decisions = lesson == nil ? history.decisions.map(\.step) : []
+    return nearest([notable].compactMap { $0 } + decisions + (focus == .log ? commits : []) + logSteps, after: after)
   }
 
   /// The nearest step after, or before, this one at which the selection did something or its log committed something.

@@ -8,7 +8,7 @@ import Text
 extension AppState {
   /// What the key bar shows, the most useful first. Every hint works when it is shown.
   var hints: [(action: Action, hint: KeyBar.Hint)] {
-    let working = ((lesson == nil ? [] : [.lesson]) + wantedActions).withoutRepeats.filter {
+    let working = ((lesson == nil ? [] : [.lesson]) + withDecision(wantedActions)).withoutRepeats.filter {
       refusal(of: $0) == nil && ($0 != .open || !lessonTakesEnter)
     }
     .prefix(hasTwoHintRows ? .max : 5)
@@ -33,6 +33,13 @@ extension AppState {
   /// One arrow stands for its pair.
   func hintName(of key: Key) -> String {
     key == .down ? glyphs.pick("↑↓", "Down") : key == .right ? glyphs.pick("←→", "Right") : key.name
+  }
+
+  /// Adds the key that plays the person or the model: first at a decision, and else among the first few.
+  private func withDecision(_ actions: [Action]) -> [Action] {
+    guard offersDecisions else { return actions }
+    let place = decisionAtHand != nil ? 0 : width < 80 ? 1 : 3
+    return actions.prefix(place) + [.decide] + actions.dropFirst(place)
   }
 
   private var wantedActions: [Action] {
@@ -68,6 +75,7 @@ extension AppState {
   /// What the key does now, where its usual name does not say that.
   private func hintName(of action: Action) -> String? {
     if action == .playPause, playback.isPlaying { return "pause" }
+    if action == .decide { return width < 60 ? "answer" : "pick an answer" }
     if let name = splitHintName(of: action) { return name }
     if action == .nextView, graph.logAlone != nil { return logView.showsAnatomy ? "lanes" : "anatomy" }
     if action == .restoreRule, logView.restoredRule != nil { return "without the rule" }

@@ -59,6 +59,7 @@ public struct KeyMap: Sendable {
   /// Their standard keys are younger than settings files, which may have given them away.
   static let yielding: [Action] = [
     .sideBySide, .load, .nextView, .focusProblems, .whatIf, .matrix, .crashNow, .compareEdge, .restoreRule, .boundaries,
+    .decide,
   ]
 
   private static let time: [Binding] = [
@@ -89,6 +90,7 @@ public struct KeyMap: Sendable {
     Binding(.nextMessage, [.character("p")], "message", "Select the next message in flight at the selection"),
     Binding(.faultList, [.character("F")], "faults", "List active and planned faults; heal one, or plan one"),
     Binding(.inputMenu, [.character("i")], "input", "Send one more trigger, timer or signal, as a new run"),
+    Binding(.decide, [.character("A")], "answer", "Play the person or the model: pick an answer, as a new run"),
     Binding(.chooseNext, [.character("d")], "do next", "Choose what happens next, as a new run"),
     Binding(.scenarioMenu, [.character("S")], "scenario", "Run a scenario of the file, or the fault-free run"),
     Binding(.branchMenu, [.character("B")], "your runs", "Pick one of your runs (branches): name, delete, compare"),

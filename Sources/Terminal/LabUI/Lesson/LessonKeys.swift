@@ -23,7 +23,8 @@ extension AppState {
       if let answer = card.answers.first(where: { $0.key == key }), !hasNumberedMenu, !whatIf.isOpen {
         return carryOut(answer.effect)
       }
-      let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
+      let isKeyFree = [nil, .decide].contains(keys.action(for: key))
+      let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && isKeyFree
       return applies ? applyEdit() : nil
     }
     if let option = card.options.first(where: { $0.key == key }) { return take(option) }

@@ -13,6 +13,8 @@ public struct Menu: Sendable {
     /// Goes on with a fault that is being picked.
     case pick(FaultDraft)
     case intervene(Intervention)
+    /// Goes to a decision, and lists its options.
+    case decision(RunDecision)
     case menu(Menu)
     case prompt(Prompt)
     case show(LabPoint)

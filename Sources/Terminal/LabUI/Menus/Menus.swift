@@ -18,8 +18,7 @@ extension AppState {
       "Break",
       [
         .faultMenu, .crashNow, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage,
-        .inputMenu,
-        .chooseNext,
+        .decide, .inputMenu, .chooseNext,
       ]
     ),
     (

@@ -4,10 +4,14 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import Tracing
 
 extension AppState {
   /// How far the request is while it has work, followed by the first fault.
   var runHeadline: StyledLine {
+    if let decision = decisionAtHand, decision.step == moment.step, let room = LabLayout(self).headline?.width {
+      return StyledLine(fitting(invitations(to: decision), in: room - 1), Style(.accent, bold: true))
+    }
     if focus.isAboutProblems, !explainedPath.isEmpty {
       return StyledLine("Numbers show where each line of the story happens.", Style(.muted))
     }

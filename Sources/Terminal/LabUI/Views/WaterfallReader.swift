@@ -25,6 +25,8 @@ struct WaterfallReader {
     .suspended: ("suspended", .damage), .outputAborted: ("output lost", .damage), .shed: ("refused", .trouble),
     .lockExpired: ("lock expired", .trouble), .writeRefused: ("write conflict", .trouble),
     .shortCircuited: ("breaker open", .trouble), .timerMissed: ("timer missed", .trouble),
+    .deadlinePassed: ("deadline", .trouble), .interrupted: ("interrupted", .trouble),
+    .refusedAsBusy: ("busy", .trouble), .blockFailed: ("block failed", .trouble),
   ]
   private static let messageFaults: [TraceEvent.Verb: String] = [
     .dropped: "lost", .lost: "lost", .undeliverable: "lost", .duplicated: "duplicated", .delayed: "delayed",

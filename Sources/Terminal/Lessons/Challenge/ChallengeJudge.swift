@@ -60,11 +60,18 @@ public struct ChallengeJudge: Sendable {
     }
   }
 
-  /// - Parameter branch: the one that each of the first decisions takes.
-  private static func calmRun(of graph: Graph, branch: Int = 0) -> LabSession {
+  /// - Parameters:
+  ///   - branch: the one that each of the first decisions takes.
+  ///   - answer: the position of the answer that a person gives in those.
+  private static func calmRun(of graph: Graph, branch: Int = 0, answer: Int = 0) -> LabSession {
     var plan = RunPlan.calm(of: graph)
     for ordinal in 1...mostForcedDecisions { plan.choices[ordinal] = branch }
     var session = LabSession(graph, plan, RunOptions())
+    for position in 0..<mostForcedDecisions {
+      guard let decision = session.history.decisions.dropFirst(position).first else { break }
+      let answers = graph[decision.site].verb.awaitedSignals.count
+      if answers > 0 { session.take(decision.options[min(answer, answers - 1)], at: decision) }
+    }
     session.go(to: .max)
     return session
   }
@@ -73,9 +80,19 @@ public struct ChallengeJudge: Sendable {
 
   private static func omission(in edited: Graph, comparedWith graph: Graph, except names: [String]) -> String? {
     let branches = graph.steps.map { if case .choose(let choose) = $0.verb { choose.branches.count } else { 1 } }
-    return (0..<(branches.max() ?? 1)).lazy.compactMap {
-      omission(in: calmRun(of: edited, branch: $0), comparedWith: calmRun(of: graph, branch: $0), except: names)
-    }.first
+    func runs(of graph: Graph, branch: Int) -> [LabSession] {
+      let answers = graph.steps.filter(\.verb.waitsForOutside).map(\.verb.awaitedSignals.count).max() ?? 1
+      return (0..<answers).map { calmRun(of: graph, branch: branch, answer: $0) }
+    }
+    for branch in 0..<(branches.max() ?? 1) {
+      let candidates = runs(of: edited, branch: branch)
+      // A solution may ask a person first, so one answer that leads to the same work is enough.
+      for old in runs(of: graph, branch: branch) {
+        let omissions = candidates.map { omission(in: $0, comparedWith: old, except: names) }
+        if !omissions.contains(nil) { return omissions[0] }
+      }
+    }
+    return nil
   }
 
   private static func omission(in new: LabSession, comparedWith old: LabSession, except names: [String]) -> String? {

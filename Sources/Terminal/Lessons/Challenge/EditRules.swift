@@ -12,7 +12,8 @@ struct EditRules {
 
   /// The first rule that the new design breaks.
   var objection: String? {
-    changedGoal ?? changedFixedPart ?? changedGiven ?? changedWork ?? inventedField ?? inventedUndo ?? forbiddenWord
+    changedGoal ?? changedFixedPart ?? changedGiven ?? changedWork ?? inventedField ?? inventedUndo ?? forgedAnswer
+      ?? forbiddenWord
   }
 
   /// All other keys state the goal, or the conditions under which it is checked.
@@ -80,24 +81,30 @@ struct EditRules {
   }
 
   private static func work(in graph: Graph) -> [Work] {
-    graph.steps.compactMap { step in
+    let index = GraphIndex(graph)
+    let branchedOn = graph.steps.filter { !$0.verb.arms.isEmpty }.compactMap(\.verb.callee)
+    return zip(graph.stepIDs, graph.steps).compactMap { id, step in
       let (name, extent): (String?, String?) =
         switch step.verb {
         case .effect(let name, _): ("effect: \(graph[name])", nil)
         case .write(let name, _, _): ("write: \(graph[name])", step.row?.change.map { "\($0)" })
         case .read(let name, _, let age): ("read: \(graph[name])", age.map { "\($0)" })
         case .compute(let takes): ("compute: \(step.label)", "\(takes)")
-        case .fail(let reason): ("fail: \(graph[reason])", nil)
+        case .fail(let reason, let isRetryable): ("fail: \(graph[reason])", isRetryable ? "retry" : nil)
+        case .reply(let value) where branchedOn.contains(step.handler): ("reply: \(graph[value])", nil)
+        case .wait(let wait) where wait.isFromOutside:
+          ("wait", "\(wait.signals.map { graph[$0] }.sorted()) \(wait.takes?.microseconds ?? 0)")
         case .wait(let wait): ("wait", wait.limitIsTimeout ? nil : wait.limit.map { "\($0)" })
         case .choose(let choose): ("choose", "\(choose.branches.map { ($0.name, $0.weight) }) \(choose.loop ?? 0)")
         case .each(let count, _, _): ("each", "\(count)")
-        case .call, .send, .publish, .transaction, .checkpoint, .parallel, .signal, .reply, .stop: (nil, nil)
+        case .call, .send, .publish, .transaction, .block, .checkpoint, .parallel, .signal, .reply, .stop: (nil, nil)
         }
       return name.map {
         Work(
           node: graph[graph[step.handler].node].name, name: $0,
           details: [
-            extent, step.row.map { graph[$0.field] }, step.when.map { graph[$0] }, step.itemField.map { graph[$0] },
+            extent, step.row.map { graph[$0.field] }, index[id].event.map { graph[$0] },
+            step.itemField.map { graph[$0] },
           ],
           isEffect: step.effect != nil && step.row == nil)
       }
@@ -167,6 +174,20 @@ struct EditRules {
     }
     let known = pairs(old.graph)
     return pairs(new.graph).first { !known.contains($0) }.map { "`\($0[1])` does not undo `\($0[0])`" }
+  }
+
+  /// A design that sends itself the approval would meet the goal without asking anybody.
+  private var forgedAnswer: String? {
+    func sent(in graph: Graph) -> [String] {
+      graph.steps.compactMap { if case .signal(let name, _) = $0.verb { graph[name] } else { nil } }
+    }
+    func words(in item: Item) -> [String] { [item.text].compactMap(\.self) + item.children.flatMap(words) }
+    let answers = old.graph.steps.filter(\.verb.waitsForOutside).flatMap(\.verb.awaitedSignals).map { old.graph[$0] }
+    let reserved = answers + (old.document["expect"].map(words) ?? [])
+    let forged = reserved.first { name in
+      sent(in: new.graph).count { $0 == name } > sent(in: old.graph).count { $0 == name }
+    }
+    return forged.map { "the answer `\($0)` is not yours to give" }
   }
 
   private var forbiddenWord: String? {

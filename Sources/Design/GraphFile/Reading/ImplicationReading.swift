@@ -1,0 +1,115 @@
+import Documents
+import Primitives
+import ProgressGraph
+import Text
+
+/// Reads `implies` and `never`.
+extension GraphAssembly {
+  mutating func readImplications(_ item: Item, _ known: Set<NameID>) {
+    for entry in item["implies"]?.elements ?? [] where entry.pairs != nil {
+      let (then, not) = (entry.pair("then"), entry.pair("not"))
+      guard let second = then ?? not else {
+        let isMisspelt = entry.pairs?.contains { RowTables.implication.key($0.name) == nil } ?? false
+        if !isMisspelt { findings.error(.missingKey, at: entry, "an implication needs `then` or `not`") }
+        continue
+      }
+      if let then, let not {
+        findings.error(
+          .conflictingKeys, at: not.key, "an implication has `then` or `not`, not both", hint: "write two entries",
+          see: (then.key, "the other one"))
+      }
+      let (condition, consequence) = (entry["if"].flatMap { term($0, known) }, term(second.value, known))
+      guard let condition, let consequence else { continue }
+      if let one = condition.row, let other = consequence.row, graph.rows[one].field != graph.rows[other].field {
+        findings.error(
+          .conflictingKeys, at: second.value,
+          "the rows of an implication need the same `by`, and these have `\(shortened(graph[graph.rows[one].field]))` "
+            + "and `\(shortened(graph[graph.rows[other].field]))`")
+      }
+      let implication = Expectations.Implication(
+        if: condition, then: consequence, isNegated: then == nil, isAlways: entry["always"]?.flag == true)
+      if !graph.expectations.implies.contains(implication) { graph.expectations.implies.append(implication) }
+    }
+  }
+
+  private mutating func term(_ item: Item, _ known: Set<NameID>) -> Expectations.Term? {
+    guard let pairs = item.pairs else { return namedTerm(item, known) }
+    if pairs.count > 1 {
+      findings.error(.conflictingKeys, at: pairs[1].key, "a term names one row", hint: "terms cannot be combined")
+    }
+    guard let pair = pairs.first, let row = declaredRow(pair.key) else { return nil }
+    let states = states(pair.value, of: row)
+    return states.isEmpty ? nil : .row(row, states)
+  }
+
+  /// An effect, or else a signal that some wait takes.
+  private mutating func namedTerm(_ item: Item, _ known: Set<NameID>) -> Expectations.Term? {
+    guard let text = item.validName else { return nil }
+    let signals = graph.steps.flatMap(\.verb.awaitedSignals)
+    let effects = producedTexts(known)
+    let isEffect = effects.contains(text)
+    if !isEffect, let signal = nameIDs[text], signals.contains(signal) { return .signal(signal) }
+    if isEffect || rowPositions[text] != nil || unread.mayInclude(text) { return name(item, known).map { .effect($0) } }
+    let hint =
+      branchNames().contains(text)
+      ? "a reply or a branch is no term: name an effect in its steps"
+      : "a signal counts once a wait takes it: `{wait: \(shortened(text)), from: outside}`"
+    findings.unknown(
+      .unknownName, at: item, "no effect, event, channel or awaited signal is named `\(shortened(text))`", word: text,
+      candidates: effects + signals.map { graph[$0] }, otherwise: hint)
+    return nil
+  }
+
+  /// Effects that follow one row belong together, whichever triggers apply them.
+  mutating func judgeImplicationsByRow(_ design: GraphIndex) {
+    guard !graph.expectations.implies.isEmpty else { return }
+    let flow = RowFlow(design)
+    func field(of step: StepID) -> NameID? {
+      let guards = design.steps(of: graph[step].handler).filter { design.steps(guardedBy: $0).contains(step) }
+      return flow.rowField(of: step) ?? guards.first.flatMap { graph[$0].row?.field }
+    }
+    for (position, implication) in graph.expectations.implies.enumerated() {
+      let names = implication.terms.map(graph.name(in:))
+      let steps = graph.stepIDs.filter { graph[$0].effect.map(names.contains) == true }
+      graph.expectations.implies[position].rowField = steps.compactMap(field).first
+    }
+  }
+
+  /// An entry is an anomaly code, in any spelling, or else an effect.
+  mutating func readNever(_ item: Item, _ known: Set<NameID>) {
+    let codes = AnomalyCode.allCases.map(\.rawValue)
+    let effects = producedTexts(known)
+    for element in item["never"]?.elements ?? [] {
+      guard let text = element.text else { continue }
+      if let code = Spelling.word(text, among: codes).flatMap(AnomalyCode.init) {
+        graph.expectations.never.append(code)
+        guard let typed = element.typed, effects.contains(typed) else { continue }
+        findings.warning(
+          .conflictingKeys, at: element, "`\(typed)` is read as the code \(code.rawValue), and not as the effect",
+          hint: "write `\(code.rawValue)` for the code, or rename the effect")
+      } else if effects.contains(text) || rowPositions[text] != nil || unread.mayInclude(text) {
+        if let effect = name(element, known) { forbid(effect, at: element) }
+      } else if element.validName != nil {
+        let message = "`\(shortened(text))` is neither an anomaly code nor an effect"
+        if let correction = EverydayWords.correction(of: text, insteadOf: codes) {
+          findings.error(.unknownCode, at: element, message, correction)
+        } else {
+          findings.unknown(
+            .unknownCode, at: element, message, word: text, candidates: codes + effects,
+            otherwise: "the codes are " + enumerated(codes.map { "`\($0)`" }))
+        }
+      }
+    }
+  }
+
+  private mutating func forbid(_ effect: NameID, at item: Item) {
+    let expected = graph.expectations
+    for (key, required) in [("once", expected.once), ("eventually", expected.eventually)]
+    where required.contains(effect) {
+      findings.error(
+        .conflictingKeys, at: item, "`never` forbids `\(shortened(graph[effect]))`, but `\(key)` requires it",
+        hint: "remove it from one of them")
+    }
+    if !expected.forbidden.contains(effect) { graph.expectations.forbidden.append(effect) }
+  }
+}

@@ -1,0 +1,71 @@
+public import Primitives
+
+/// A reply or a signal, with the steps that follow it.
+public struct NamedAnswer: Hashable, Sendable {
+  /// The reply of a handler that ends without a `reply`.
+  public static let implicitReply = "ok"
+
+  public var name: NameID
+  public var steps: [StepID]
+
+  public init(_ name: NameID, steps: [StepID] = []) { (self.name, self.steps) = (name, steps) }
+}
+
+/// What the person at a wait `from: outside` does.
+public enum OutsideResponse: Hashable, Sendable {
+  case answer(NameID)
+  case silence
+  /// It arrives just after the timeout.
+  case late(NameID)
+}
+
+extension Verb {
+  /// The branches of a call's `is`, or the arms of a wait.
+  public var arms: [NamedAnswer] {
+    if case .call(let call) = self { return call.answers }
+    return if case .wait(let wait) = self { wait.arms } else { [] }
+  }
+
+  /// The signals of which a wait takes one; empty for every other step.
+  public var awaitedSignals: [NameID] { if case .wait(let wait) = self { wait.signals } else { [] } }
+
+  public var waitsForOutside: Bool { if case .wait(let wait) = self { wait.isFromOutside } else { false } }
+
+  /// True if the design leaves the step's outcome open, so that a search tries each option.
+  public var isDecision: Bool { if case .choose = self { true } else { waitsForOutside } }
+}
+
+extension Graph {
+  /// The options of a wait `from: outside`, its answers first; empty for every other step.
+  public func responses(at step: StepID) -> [OutsideResponse] {
+    guard case .wait(let wait) = self[step].verb, wait.isFromOutside else { return [] }
+    let answers = wait.signals.map(OutsideResponse.answer)
+    guard timeLimit(ofWait: step) != nil else { return answers }
+    return answers + [.silence] + wait.signals.map(OutsideResponse.late)
+  }
+
+  /// The options of a decision, as reports and the lab name them. The end of a loop is not among them.
+  public func optionNames(at step: StepID) -> [String] {
+    if case .choose(let choose) = self[step].verb { return choose.branches.map(\.name) }
+    return responses(at: step).map { response in
+      switch response {
+      case .answer(let name): self[name]
+      case .silence: "no answer"
+      case .late(let name): "\(self[name]) too late"
+      }
+    }
+  }
+
+  /// The shortest of a wait's timeout and the deadlines of the blocks around it.
+  public func timeLimit(ofWait step: StepID) -> SimDuration? {
+    guard case .wait(let wait) = self[step].verb else { return nil }
+    return ([wait.timeout] + bodies(around: step).map { self[$0].within }).compactMap(\.self).min()
+  }
+
+  /// How long the person at a wait takes. The default leaves time for later waits under the same deadline.
+  public func responseTime(at step: StepID) -> SimDuration {
+    if case .wait(let wait) = self[step].verb, let takes = wait.takes { return takes }
+    let share = timeLimit(ofWait: step).map { SimDuration(microseconds: $0.microseconds / 10) }
+    return min(.hours(1), share ?? .forever)
+  }
+}

@@ -1,0 +1,21 @@
+# Records for one thread under `busy: join`.
+channels: {messages: {kind: queue, dlq: true, redrive: support}}
+nodes:
+  web: {kind: client, do: [{send: messages, key: id}]}
+  order:
+    work: durable
+    trigger: messages
+    serial: {by: thread_id, busy: join}
+    do:
+      - {effect: debit, key: id, undo: {effect: refund, key: id}}
+      - {wait: 10s}
+      - {effect: credit, key: id}
+scenarios:
+  calm:
+    load: {count: 2, every: 1s, same: [thread_id]}
+    faults: []
+    effects: {debit: 1, refund: 0, credit: 1}
+  first-record-twice:
+    load: {count: 2, every: 1s, same: [thread_id]}
+    faults: [{duplicate: messages}]
+    effects: {debit: 1, refund: 0, credit: 1}

@@ -1,0 +1,23 @@
+# Calls for one thread under `busy: replace`.
+nodes:
+  web:
+    kind: client
+    do:
+      - {wait: 2s}
+      - call: order
+        key: id
+        timeout: 30s
+        on_error: {failed: [{effect: apology, key: id}, {stop: sorry}]}
+      - {effect: receipt, key: id}
+  order:
+    work: durable
+    serial: {by: thread_id, busy: replace}
+    do:
+      - {effect: debit, key: id, undo: {effect: refund, key: id}}
+      - {wait: 10s}
+      - {effect: credit, key: id}
+scenarios:
+  calm:
+    load: {count: 3, every: 1s, same: [thread_id]}
+    faults: []
+    effects: {debit: 3, refund: 2, credit: 1, receipt: 1, apology: 2}

@@ -1,0 +1,19 @@
+# The worker finds both the signal and the timer. The one that was stored first decides.
+nodes:
+  web: {kind: client, do: [{call: order, key: id}, {wait: 46s}, {signal: confirmed}]}
+  order:
+    engine: temporal
+    do:
+      - {reply: started}
+      - {wait: confirmed, timeout: 30s, else: [{effect: letter, key: id}, {stop: expired}]}
+      - {effect: parcel, key: id}
+scenarios:
+  crashed:
+    faults: [{crash: order, at: 5s, restart: 2m}]
+    effects: {parcel: 0, letter: 1}
+  paused:
+    faults: [{pause: order, at: 5s, for: 2m}]
+    effects: {parcel: 0, letter: 1}
+  down:
+    faults: [{down: order, at: 5s, for: 2m}]
+    effects: {parcel: 0, letter: 1}

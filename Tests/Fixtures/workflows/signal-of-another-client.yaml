@@ -1,0 +1,12 @@
+# check: PASS
+# The signal is kept, whenever it comes.
+nodes:
+  web: {kind: client, do: [{call: order, key: order_id, retry: 3}]}
+  order:
+    work: durable
+    do:
+      - {reply: started}
+      - {wait: approved}
+      - {effect: parcel, key: order_id}
+  boss: {kind: client, do: [{signal: approved, key: order_id}]}
+expect: {once: [parcel]}

@@ -7,8 +7,9 @@ from typing import Any
 import psycopg
 
 from dbos import DBOS, DBOSClient
-from experiment import Settings, Setup, State
-from handler import StepFailed, announce, orchestrate, run_step
+from experiment import Settings, Setup, State, Step
+from handler import StepFailed, announce
+from workflow_code import WorkflowCode, run_step
 
 APPLICATION = "experiment"
 QUEUE = "starts"
@@ -67,23 +68,27 @@ class Client:
         )
 
 
+class DBOSCode(WorkflowCode):
+    async def record(self, step: Step, is_undo: bool = False) -> None:
+        async def body(number: int) -> None:
+            await asyncio.to_thread(run_step, self.setup, self.trigger, number)
+
+        options = step_options(Settings(self.setup.experiment.settings | ({} if is_undo else step.options)))
+        try:
+            await DBOS.run_step_async(options, body, self.node.all_steps.index(step))
+        except Exception:
+            if not is_undo:
+                raise StepFailed("failed") from None
+
+    async def sleep(self, duration: float) -> None:
+        await DBOS.sleep_async(duration)
+
+
 def work(setup: Setup) -> None:
     settings = setup.experiment.settings
 
-    async def step(trigger: int, index: int, undo: bool) -> None:
-        await asyncio.to_thread(run_step, setup, trigger, index, undo)
-
     async def run(trigger: int) -> None:
-        async def recorded(index: int, undo: bool) -> bool:
-            own = {} if undo else setup.experiment.worker.steps[index].options
-            try:
-                await DBOS.run_step_async(step_options(Settings(settings | own)), step, trigger, index, undo)
-            except Exception:
-                return False
-            return True
-
-        if not await orchestrate(setup, trigger, recorded, DBOS.sleep_async, lambda: False):
-            raise StepFailed("gave up")
+        await DBOSCode(setup, trigger).run()
 
     DBOS(config=configuration(setup))
     DBOS.workflow(name="run")(run)

@@ -1,9 +1,10 @@
 """What an experiment asks of a real system, and what a driver is given and reports."""
 
 import re
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any, ClassVar, Protocol
 
 UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
 
@@ -28,12 +29,50 @@ class Settings(dict[str, Any]):
         return seconds(self[key]) if key in self else None
 
 
-@dataclass(frozen=True)
+def require(condition: object, message: str) -> None:
+    if not condition:
+        raise Failure(message)
+
+
+def allow(given: Iterable[str], allowed: Iterable[str], where: str) -> None:
+    unknown = sorted(set(given) - set(allowed))
+    require(not unknown, f"the real run does not carry out `{'`, `'.join(unknown)}` of {where}")
+
+
+def without(mapping: dict[str, Any], names: str) -> Settings:
+    return Settings({key: value for key, value in mapping.items() if key not in names.split()})
+
+
+# Compared by identity, because two steps may be written alike.
+@dataclass(frozen=True, eq=False)
 class Step:
+    ANY_ERROR: ClassVar[str] = "*"
+
     verb: str
     name: str
     options: Settings
-    undo: "Step | None" = None
+    undo: "Step | None"
+    # The steps of a block.
+    body: "tuple[Step, ...]"
+    # The branches of a `choose`, or the signals of a wait.
+    arms: "dict[str, tuple[Step, ...]]"
+    otherwise: "tuple[Step, ...] | None"
+    catches: "dict[str, tuple[Step, ...]]"
+
+    @property
+    def is_unit_of_work(self) -> bool:
+        return self.verb in ("effect", "compute", "call") or (self.verb == "do" and "retry" in self.options)
+
+    def fallback(self, error: str) -> "tuple[Step, ...] | None":
+        return self.catches.get(error, self.catches.get(Step.ANY_ERROR))
+
+
+def flatten(steps: Iterable[Step]) -> Iterator[Step]:
+    for step in steps:
+        yield step
+        undo = (step.undo,) if step.undo else ()
+        for nested in (step.body, *step.arms.values(), step.otherwise or (), *step.catches.values(), undo):
+            yield from flatten(nested)
 
 
 @dataclass(frozen=True)
@@ -43,6 +82,10 @@ class Node:
     instances: int
     concurrency: int
     latency: float
+
+    @property
+    def all_steps(self) -> list[Step]:
+        return list(flatten(self.steps))
 
 
 @dataclass(frozen=True)
@@ -93,7 +136,7 @@ class Experiment:
     # The channel, or the durable node.
     entry: str
     durable: bool
-    # The field that identifies a run, if the client's call has one.
+    # The field that identifies a run, from `serial` or the client's call.
     key: str | None
     worker: Node
     services: dict[str, Node]
@@ -103,6 +146,12 @@ class Experiment:
     ordered: bool
     faults: tuple[Fault, ...]
     horizon: float
+    # Empty if the client only sends a message or starts a run.
+    client_steps: tuple[Step, ...]
+    # True if the outcome is the count of each effect instead of the anomaly codes.
+    compares_effects: bool
+    # What the language model and the person answer, in the order in which they are asked.
+    script: tuple[str, ...]
 
     @property
     def system(self) -> str:
@@ -119,6 +168,21 @@ class Experiment:
     @property
     def restart(self) -> Fault | None:
         return next((fault for fault in self.faults if fault.kind == "restart"), None)
+
+    @property
+    def effects(self) -> list[str]:
+        nodes = (self.worker, *self.services.values())
+        steps = [*flatten(self.client_steps), *(step for node in nodes for step in node.all_steps)]
+        return sorted({step.name for step in steps if step.verb == "effect"})
+
+    def option_number(self, name: str) -> int:
+        """The position of a scripted answer among the options of its decision, from 1."""
+        numbers = {list(step.arms).index(name) + 1 for step in self.worker.all_steps if name in step.arms}
+        require(len(numbers) == 1, f"`{name}` of the script must be an option, with one position in all decisions")
+        return numbers.pop()
+
+    def identity(self, trigger: int) -> str:
+        return self.value(self.key or "id", trigger)
 
     def value(self, name: str, trigger: int) -> str:
         """The value of a field of a trigger."""
@@ -150,12 +214,15 @@ class State:
 
 
 class Client(Protocol):
-    """A driver's class `Client`, which is made from a `Setup`. Its function `work(setup)` runs a worker."""
+    """A driver's class `Client`, which is made from a `Setup`. Its function `work(setup)` runs a worker.
+
+    For client_script.py, an engine's client also has `signal`, `cancel` and `result`.
+    """
 
     def prepare(self) -> str:
         """Create the queue, and return the name and version that the server reports."""
 
-    def send(self, trigger: int, identity: str) -> None:
-        """Send and wait for the confirmation. A repeated send has the same identity."""
+    def send(self, trigger: int, identity: str) -> str | None:
+        """Send and wait for the confirmation, or return the error. A repeated send has the same identity."""
 
     def state(self) -> State: ...

@@ -8,14 +8,17 @@ import json
 import os
 import socket
 import time
-from collections.abc import Awaitable, Callable
 from typing import Any, Self
 
-from experiment import Node, Settings, Setup, Step, seconds
+from experiment import Node, Setup, Step
 
 
 class StepFailed(Exception):
     """What a handler throws."""
+
+
+class TerminalError(StepFailed):
+    """An error that an engine is told not to retry."""
 
 
 class Attempt:
@@ -33,7 +36,7 @@ class Attempt:
         self.answers.close()
         self.connection.close()
 
-    def ask(self, what: str, name: str = "", **more: Any) -> None:
+    def ask(self, what: str, name: str = "", **more: Any) -> Any:
         sender = {"node": self.node.name, "process": self.setup.process, "pid": os.getpid()}
         request = {"what": what, "name": name, "trigger": self.trigger, **sender, **more}
         self.connection.sendall(json.dumps(request).encode() + b"\n")
@@ -41,15 +44,23 @@ class Attempt:
         if "error" in answer:
             raise StepFailed(answer["error"])
         time.sleep(answer.get("sleep", 0))
+        return answer
+
+    def decide(self) -> str:
+        """The next answer of the script. The ledger keeps the position, so a crash does not reset it."""
+        return str(self.ask("decide")["option"])
 
     def begin(self) -> None:
         self.ask("begin")
 
-    def perform(self, step: Step, timeout: float | None) -> None:
+    def perform(self, step: Step, timeout: float | None, fields: dict[str, str] | None = None) -> None:
         self.ask("before", step.name)
         if step.verb == "effect":
             key = step.options.get("key")
-            self.ask("effect", step.name, key=key and self.setup.experiment.value(key, self.trigger))
+            value = key and (fields or {}).get(key, self.setup.experiment.value(key, self.trigger))
+            self.ask("effect", step.name, key=value)
+        elif step.verb == "fail":
+            raise StepFailed(step.name) if step.options.get("retry") else TerminalError(step.name)
         elif step.verb == "compute":
             time.sleep(step.options.seconds("takes") or 0)
         else:
@@ -79,44 +90,4 @@ def handle(setup: Setup, trigger: int, node: Node | None = None) -> bool:
             attempt.ask("after", "work")
         except StepFailed:
             return False
-    return True
-
-
-def run_step(setup: Setup, trigger: int, index: int, undo: bool) -> None:
-    """The body of an activity or step."""
-    step = setup.experiment.worker.steps[index]
-    timeout = Settings(setup.experiment.settings | step.options).seconds("timeout")
-    with Attempt(setup, trigger) as attempt:
-        if index == 0 and not undo:
-            attempt.begin()
-        # The engine's timeout comes first. This one only ends the wait for a reply that was lost.
-        attempt.perform(step.undo if undo and step.undo else step, timeout and 2 * timeout)
-
-
-def pass_point(setup: Setup, trigger: int, name: str) -> None:
-    with Attempt(setup, trigger) as attempt:
-        attempt.ask("after", name)
-
-
-async def orchestrate(
-    setup: Setup,
-    trigger: int,
-    recorded: Callable[[int, bool], Awaitable[bool]],
-    sleep: Callable[[float], Awaitable[None]],
-    replaying: Callable[[], bool],
-) -> bool:
-    """The body of a workflow. `recorded` has the engine run a step or its undo, and returns whether it succeeded."""
-    steps = setup.experiment.worker.steps
-    for index, step in enumerate(steps):
-        if step.verb == "wait":
-            await sleep(seconds(step.name))
-        elif not step.options.get("recorded", True):
-            run_step(setup, trigger, index, False)
-        elif step.verb == "fail" or not await recorded(index, False):
-            for begun in reversed(range(index + 1)):
-                if steps[begun].undo:
-                    await recorded(begun, True)
-            return False
-        if not replaying():
-            pass_point(setup, trigger, step.name)
     return True

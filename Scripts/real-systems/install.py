@@ -46,6 +46,8 @@ def installed(name: str, install: Callable[[Path], None]) -> Path:
 
 def server(kind: str) -> Path:
     """The folder that has the server's programs."""
+    if kind == "embedded":
+        return FOLDER
     if kind == "nats":
         return installed("nats-server", unpack_nats) / "usr" / "sbin"
 

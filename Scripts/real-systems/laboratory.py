@@ -20,11 +20,18 @@ from servers import SERVERS, Server
 from systems import SYSTEMS, System
 
 Result = tuple[Experiment, Observation | Failure]
+CLIENT_NAMES = {
+    "redis": "redis-py",
+    "celery": "Celery",
+    "temporalio": "Python SDK",
+    "dbos": "DBOS",
+    "langgraph": "LangGraph",
+}
 
 
 def client_version(system: str) -> str:
-    package = SYSTEMS[system].packages[0]
-    name = {"redis": "redis-py", "celery": "Celery", "temporalio": "Python SDK", "dbos": "DBOS"}.get(package, package)
+    package = SYSTEMS[system].packages[0].removesuffix(".txt")
+    name = CLIENT_NAMES.get(package, package)
     return f"{name} {importlib.metadata.version(package)}"
 
 

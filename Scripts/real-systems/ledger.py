@@ -34,6 +34,7 @@ class Ledger:
         self.keys: set[tuple[str, str]] = set()
         self.effects: list[tuple[str, int]] = []
         self.attempts: Counter[str] = Counter()
+        self.decisions = 0
         self.begun = threading.Event()
         self.open = 0
         self.last_activity = time.monotonic()
@@ -88,6 +89,8 @@ class Ledger:
         what = request["what"]
         if what == "call":
             return self.call(request["node"], request["name"], request["trigger"])
+        if what == "decide":
+            return self.decide()
         if what == "ready":
             self.workers[request["process"]].ready.set()
         elif what == "begin":
@@ -99,6 +102,12 @@ class Ledger:
             if what == "before" and self.is_poisoned(f"{request['node']}/{request['name']}", request["trigger"]):
                 return {"error": "poison"}
         return {}
+
+    def decide(self) -> Message:
+        with self.lock:
+            remaining = self.experiment.script[self.decisions :]
+            self.decisions += 1
+        return {"option": remaining[0]} if remaining else {"error": "the script has ended"}
 
     def begin(self, request: Message) -> Message:
         node = self.experiment.services.get(request["node"], self.experiment.worker)

@@ -2,7 +2,7 @@
 
 import re
 
-from reading import require
+from experiment import require
 
 
 def returned_column(sql: str) -> str | None:

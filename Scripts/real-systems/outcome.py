@@ -1,7 +1,7 @@
 """Turns the effects of a real run and the server's final state into anomaly codes, as docs/semantics.md has them."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from experiment import Experiment, State, Step
 
@@ -32,7 +32,14 @@ def is_out_of_order(effects: list[tuple[str, int]], parked: list[int]) -> bool:
     return False
 
 
+def counted(effects: Mapping[str, int], is_stuck: bool) -> list[str]:
+    """The outcome under `compare: effects`."""
+    return sorted([f"{name}={count}" for name, count in effects.items()] + ["STUCK"] * is_stuck)
+
+
 def outcome(experiment: Experiment, effects: list[tuple[str, int]], state: State, settled: bool) -> list[str]:
+    if experiment.compares_effects:
+        return counted(Counter(effect for effect, _ in effects), not settled or state.waiting > 0)
     done = {
         trigger: {effect for effect, owner in effects if owner == trigger} for trigger in range(1, experiment.count + 1)
     }

@@ -8,7 +8,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
-from reading import allow, parse, require
+from experiment import allow, require
+from reading import parse
 from systems import keys
 
 # All run the experiments in the folder of the first.

@@ -2,26 +2,18 @@
 
 import hashlib
 import json
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, TypeVar
 
 import yaml
 
-from experiment import Experiment, Failure, Fault, Limit, Node, Settings, Step, seconds
+from experiment import Experiment, Failure, Fault, Limit, Node, Settings, Step, allow, require, seconds, without
+from steps import CLIENT, ENGINES, HANDLER, read_steps
 from systems import SYSTEMS, keys
 
 Parsed = TypeVar("Parsed")
 
-RETRIES = "timeout retry backoff factor max_backoff"
-STEPS = {"effect": "key", "compute": "takes", "call": "timeout"}
-DURABLE_STEPS = {
-    "effect": "key undo recorded",
-    "compute": "takes",
-    "call": f"undo {RETRIES}",
-    "wait": "",
-    "fail": "",
-}
 FAULTS = {
     "crash": "at before during after nth restart disk",
     "pause": "at before during after nth for",
@@ -32,20 +24,6 @@ FAULTS = {
     "delay": "nth by",
     "duplicate": "nth",
 }
-
-
-def require(condition: object, message: str) -> None:
-    if not condition:
-        raise Failure(message)
-
-
-def allow(given: Iterable[str], allowed: Iterable[str], where: str) -> None:
-    unknown = sorted(set(given) - set(allowed))
-    require(not unknown, f"the real run does not carry out `{'`, `'.join(unknown)}` of {where}")
-
-
-def without(mapping: dict[str, Any], names: str) -> Settings:
-    return Settings({key: value for key, value in mapping.items() if key not in keys(names)})
 
 
 def read(path: Path) -> Experiment:
@@ -67,7 +45,8 @@ def parse(path: Path, reader: Callable[[Path, dict[str, Any], dict[str, Any]], P
 def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Experiment:
     system = path.parent.name
     require(system in SYSTEMS, f"there is no driver for `{system}`")
-    allow(notes, keys("real limit exploratory"), "the lines that begin with `#|`")
+    allow(notes, keys("real limit exploratory compare script"), "the lines that begin with `#|`")
+    require(notes.get("compare", "effects") == "effects", "`compare` can only be `effects`")
     allow(design, keys("horizon channels nodes expect scenarios"), "the design")
     allow(design.get("expect", {}), keys("ordered all_or_none"), "`expect`")
     require("horizon" in design, "`horizon` must say how long to wait before the outcome is STUCK")
@@ -80,12 +59,12 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
     (client,) = (name for name, node in nodes.items() if node.get("kind") == "client")
     (name,) = (name for name, node in nodes.items() if "trigger" in node or "engine" in node)
     allow(nodes[client], keys("kind do"), client)
-    (send,) = nodes.pop(client)["do"]
-    worker = nodes.pop(name)
+    client_steps = nodes.pop(client)["do"]
+    send, worker = client_steps[0], nodes.pop(name)
+    if "handlers" in worker:
+        worker = read_cancellable(worker)
     durable = "engine" in worker
-    entry, settings = (
-        (name, read_engine(system, worker, send)) if durable else read_channel(system, design, worker, send)
-    )
+    entry, settings = (name, read_engine(system, worker)) if durable else read_channel(system, design, worker, send)
     settings.update(without(worker, "trigger engine journal do instances latency"), **notes.get("real", {}))
     allow(settings, SYSTEMS[system].settings, f"`{system}`")
     for service, node in nodes.items():
@@ -93,8 +72,9 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
 
     load = scenario.get("load", {"count": 1, "every": "0s"})
     allow(load, keys("count every same"), "`load`")
-    identity = json.dumps([design, notes.get("real", {})], sort_keys=True)
-    return Experiment(
+    method = [notes[key] for key in ("compare", "script") if key in notes]
+    identity = json.dumps([design, notes.get("real", {}), *method], sort_keys=True)
+    experiment = Experiment(
         path=path,
         hash=hashlib.sha256(identity.encode()).hexdigest()[:16],
         scenario=scenario_name,
@@ -103,7 +83,7 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
         client=client,
         entry=entry,
         durable=durable,
-        key=send.get("key"),
+        key=settings["serial"]["by"] if "serial" in settings else send.get("key"),
         worker=read_node(name, worker),
         services={service: read_node(service, node) for service, node in nodes.items()},
         count=load["count"],
@@ -112,13 +92,52 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
         ordered="ordered" in design.get("expect", {}),
         faults=read_faults(scenario.get("faults", []), entry, name, durable),
         horizon=seconds(design["horizon"]),
+        client_steps=read_client(client_steps, durable),
+        compares_effects="compare" in notes,
+        script=tuple(notes.get("script", ())),
     )
+    check_comparison(experiment)
+    return experiment
 
 
-def read_engine(system: str, worker: dict[str, Any], call: dict[str, Any]) -> Settings:
+def check_comparison(experiment: Experiment) -> None:
+    """outcome.py derives anomaly codes only for runs that are started and then go straight through their steps."""
+    steps = experiment.worker.all_steps
+    has_branches = any(step.body or step.arms or step.catches for step in steps)
+    is_straight = not (has_branches or experiment.client_steps or "serial" in experiment.settings)
+    require(is_straight or experiment.compares_effects, "this design needs `#| compare: effects`")
+    require(all(step.verb != "reply" for step in steps[1:]), "a `reply` must come first: it confirms the start")
+    for decision in experiment.script:
+        experiment.option_number(decision)
+
+
+def read_client(steps: list[dict[str, Any]], durable: bool) -> tuple[Step, ...]:
+    """Nothing if the client only sends a message or starts a run."""
+    first = steps[0]
+    if not durable:
+        require(len(steps) == 1, "the client of a channel has one step")
+    elif len(steps) == 1 and first.get("reliable") and first.get("await") is False:
+        allow(first, keys("call await reliable key"), "the client's call")
+    else:
+        require("call" in first, "the client begins with the call that starts the run")
+        return read_steps(steps, CLIENT)
+    return ()
+
+
+def read_cancellable(worker: dict[str, Any]) -> dict[str, Any]:
+    """The node with its handler `run` as its only steps. The engine itself does the work of `cancel`."""
+    handlers = worker["handlers"]
+    require(without(handlers, "run") == {"cancel": [{"reply": "ok"}]}, "beside `run`, `cancel` may only reply `ok`")
+    require(worker["serial"]["busy"] == "replace", "a cancellation needs `busy: replace`")
+    return without(worker, "handlers") | {"do": handlers["run"]}
+
+
+def read_engine(system: str, worker: dict[str, Any]) -> Settings:
     require(worker["engine"] == system, f"the engine must be `{system}`")
-    require(call.get("reliable") and call.get("await") is False, "the call must be `reliable` and not awaited")
-    allow(call, keys("call await reliable key"), "the client's call")
+    require(worker.get("kind", "agent") == "agent", "a durable node has no `kind` but `agent`")
+    if "serial" in worker:
+        allow(worker["serial"], keys("by busy"), "`serial`")
+        allow([worker["serial"]["busy"]], SYSTEMS[system].busy, "`busy`")
     require("latency" not in worker, "a durable node takes its time in a `compute` step")
     require(worker.get("journal", {"replicas": 1})["replicas"] == 1, "the real server is one node")
     return Settings()
@@ -139,17 +158,8 @@ def read_channel(
 
 
 def read_node(name: str, node: dict[str, Any]) -> Node:
-    verbs = DURABLE_STEPS if "engine" in node else STEPS
-    steps = tuple(read_step(step, verbs) for step in node["do"])
+    steps = read_steps(node["do"], ENGINES[node["engine"]] if "engine" in node else HANDLER)
     return Node(name, steps, node.get("instances", 1), node.get("concurrency", 1), seconds(node.get("latency", "10ms")))
-
-
-def read_step(step: dict[str, Any], verbs: dict[str, str]) -> Step:
-    verb, name = next(iter(step.items()))
-    allow([verb], verbs, "this node")
-    allow(without(step, verb), keys(verbs[verb]), f"a step `{verb}`")
-    undo = read_step(step["undo"], verbs) if "undo" in step else None
-    return Step(verb, name, without(step, f"{verb} undo"), undo)
 
 
 def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable: bool) -> tuple[Fault, ...]:

@@ -13,6 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from client_script import ClientScript
 from experiment import Experiment, Failure, Fault
 from ledger import Ledger
 from outcome import outcome
@@ -81,6 +82,8 @@ class RealRun:
         for fault in self.experiment.faults:
             if fault not in self.ledger.struck:
                 raise Failure(f"the {fault} never struck")
+        if self.ledger.decisions > len(self.experiment.script):
+            raise Failure("the script has too few answers")
         effects = list(self.ledger.effects)
         return Observation(
             server,
@@ -175,7 +178,9 @@ class RealRun:
 
     def send(self, trigger: int) -> None:
         experiment = self.experiment
-        identity = experiment.value(experiment.key or "id", trigger)
+        if experiment.client_steps:
+            return ClientScript(trigger, self.client, self.ledger, self.schedule).play(experiment.client_steps)
+        identity = experiment.identity(trigger)
         # To the server, a sender that missed the confirmation is one that sends again.
         repeats = [("drop", f"{experiment.entry} -> {experiment.client}")]
         repeats += [("duplicate", f"{experiment.client} -> {experiment.entry}")]

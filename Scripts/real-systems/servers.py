@@ -67,6 +67,21 @@ class Server:
         self.kill(wipe=True)
 
 
+class Embedded(Server):
+    """For a library that keeps its state in files of the worker."""
+
+    shared = False
+
+    def start(self) -> None:
+        pass
+
+    def stop(self) -> None:
+        pass
+
+    def kill(self, wipe: bool = False) -> None:
+        raise Failure("this system has no server to crash")
+
+
 class Redis(Server):
     shared = False
     configured_by = ("sync", "unsynced")
@@ -187,6 +202,7 @@ class MySQL(SQLServer):
 
 
 SERVERS: dict[str, type[Server]] = {
+    "embedded": Embedded,
     "redis": Redis,
     "nats": Nats,
     "rabbitmq": RabbitMQ,

@@ -11,6 +11,8 @@ class System:
     packages: tuple[str, ...]
     # The keys that the driver carries out. Any other is an error, so that a design cannot say more than is done.
     settings: frozenset[str]
+    # The values of `busy` that the driver carries out.
+    busy: frozenset[str] = frozenset()
 
 
 def keys(text: str) -> frozenset[str]:
@@ -45,7 +47,10 @@ SYSTEMS = {
     "rabbitmq_stream": System("rabbitmq", "drive_rabbitmq", ("pika",), keys("start resume")),
     "celery_redis": System("redis", "drive_celery", ("celery", "redis"), CELERY | keys("sync unsynced")),
     "celery_rabbitmq": System("rabbitmq", "drive_celery", ("celery",), CELERY | keys("max_hold")),
-    "temporal": System("temporal", "drive_temporal", ("temporalio",), ENGINE),
+    "temporal": System(
+        "temporal", "drive_temporal", ("temporalio",), ENGINE | keys("serial terminate"), keys("join refuse replace")
+    ),
+    "langgraph": System("embedded", "drive_langgraph", ("langgraph.txt",), keys("kind serial"), keys("replace")),
     "dbos": System("postgresql", "drive_dbos", ("dbos",), ENGINE | keys("default_executor_id")),
     # No entries: their experiments test rows and transactions, and race.py reads them.
     "postgres": System("postgresql", "drive_postgres", ("psycopg", "psycopg-binary"), frozenset()),

@@ -31,6 +31,15 @@ scenarios:
     load: {count: 2, every: 1s, same: [customer]}
     faults: [{crash: mailer, after: mail}]
 """
+AGENT = """
+#| compare: effects
+#| script: [pay]
+horizon: 30s
+nodes:
+  desk: {kind: client, do: [{call: bot, await: false, reliable: true}]}
+  bot: {engine: langgraph, do: [{do: [{choose: {pay: [{effect: refund}], done: []}}], retry: 0}]}
+scenarios: {calm: {faults: []}}
+"""
 LIMIT = "#| limit: {model: [STUCK], because: a reason}\n"
 FIRST, SECOND = [("mail", 1), ("archive", 1)], [("mail", 2), ("archive", 2)]
 
@@ -68,8 +77,8 @@ class SuiteTests(unittest.TestCase):
             experiment, [Observation("a server", ["DUP"], {}, {})], "a client"
         )
 
-    def exit_code(self, text: str, model: list[str], unstruck: bool = False) -> int:
-        run = {"outcome": model, "complete": True, "endless": False, "unstruck": ["a fault"] * unstruck}
+    def exit_code(self, text: str, model: list[str], unstruck: bool = False, **more: object) -> int:
+        run = more | {"outcome": model, "complete": True, "endless": False, "unstruck": ["a fault"] * unstruck}
         program = self.folder / "headway"
         program.write_text(f"#!/bin/sh\necho '{json.dumps({'graphs': [{'scenarios': [run]}]})}'\n")
         program.chmod(0o755)
@@ -125,6 +134,39 @@ class SuiteTests(unittest.TestCase):
             with self.subTest(why):
                 self.assertEqual(self.exit_code(text, model), code)
         self.assertEqual(self.exit_code(DESIGN, ["DUP"], unstruck=True), 1, "a fault did not strike in the model")
+
+    def test_effects_are_compared_by_their_counts(self) -> None:
+        text = "#| compare: effects\n" + DESIGN
+        experiment = self.experiment(text)
+        real = outcome(experiment, [("mail", 1), ("mail", 2)], State(), True)
+        self.assertEqual(real, ["mail=2"])
+        self.assertEqual(outcome(experiment, [], State(waiting=1), False), ["STUCK"])
+        Observations(self.folder, "jetstream").record(experiment, [Observation("a server", real, {}, {})], "a client")
+        for counts, codes, code in [
+            (["{mail: 2}"], [], 0),
+            (["{mail: 1}"], [], 1),
+            (["{mail: 2}", "{archive: 1}"], [], 1),
+            ([], [], 1),
+            (["{mail: 2}"], ["STUCK"], 1),
+        ]:
+            with self.subTest(counts=counts, codes=codes):
+                self.assertEqual(self.exit_code(text, codes, mismatches=[{"actual": each} for each in counts]), code)
+
+    def test_an_agent_has_only_what_its_driver_carries_out(self) -> None:
+        self.folder = self.folder.with_name("langgraph")
+        self.folder.mkdir()
+        self.assertNotEqual(self.experiment(AGENT).hash, self.experiment(AGENT.replace("[pay]", "[done]")).hash)
+        for old, new in [
+            ("#| compare: effects", ""),
+            ("[pay]", "[swap]"),
+            ("retry: 0", "retry: 0, within: 5s"),
+            (", retry: 0", ""),
+            ("{effect: refund}", "{effect: refund, undo: {effect: charge}}"),
+            ("{effect: refund}", "{wait: 5s}"),
+            ("engine: langgraph", "engine: langgraph, serial: {by: id, busy: join}"),
+        ]:
+            with self.subTest(new=new), self.assertRaises(Failure):
+                self.experiment(AGENT.replace(old, new))
 
     def test_an_observation_needs_its_experiment(self) -> None:
         self.store(self.experiment())

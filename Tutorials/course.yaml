@@ -25,10 +25,12 @@ Workflows:
   - choreograph-honestly
   - who-is-responsible
   - agents-and-streams
+  - ask-first
   - decide
   - from-log-to-table
   - stuck-job
   - one-decision
+  - approved-once
   - whole-trip
   - whole-checkout
 Replicated logs:

@@ -13,17 +13,14 @@ nodes:
     team: agents
     trigger: board
     do:
-      - {when: Question, call: model, timeout: 2m}
-      - {when: Question, publish: board, event: Draft}
-      - {when: Critique, call: model, timeout: 2m}
-      - {when: Critique, publish: board, event: Draft}
+      - {when: Question, do: [{call: model, timeout: 2m}, {publish: board, event: Draft}]}
+      - {when: Critique, do: [{call: model, timeout: 2m}, {publish: board, event: Draft}]}
   critic:
     kind: agent
     team: agents
     trigger: board
     do:
-      - {when: Draft, call: model, timeout: 2m}
-      - {when: Draft, publish: board, event: Critique}
+      - {when: Draft, do: [{call: model, timeout: 2m}, {publish: board, event: Critique}]}
   model: {kind: external, latency: 40s}
 workflow: {start: user, core: [writer, critic, model], must_complete: true}
 

@@ -4,55 +4,60 @@
 name: split-handlers
 summary: A loan as rows and timers. Its wait survives a restart, and depends on the guard on one row.
 horizon: 7d
+rows:
+  application: {by: loan_id, states: [open, approved, expired]}
 channels:
-  reviews: {kind: queue, dlq: true, redrive: team-branch}
+  payouts: {kind: queue, dlq: true, redrive: team-loans}
   expiries: {kind: queue, dlq: true, redrive: team-loans}
 nodes:
-  customer: {kind: client, do: [{call: loan.apply, key: loan_id, retry: 3}]}
+  branch:                               # submits the application, and a day later the approval
+    kind: client
+    backoff: [1s, 1m, 5m]
+    do: [{call: loan.apply, key: loan_id, retry: 3}, {wait: 26h}, {call: loan.approve, key: loan_id, retry: 3}]
   loan:
     team: loans
     handlers:
       apply:
         - tx:
-            - {write: application, key: loan_id}
-            - {send: reviews, key: loan_id}
+            - {write: application, to: open}
             - {send: expiries, key: loan_id, delay: 3d}     # the timer, stored before the customer is told anything
-      approve: [{write: settled, key: loan_id}]             # paid, unless it is settled already
-      expiries: [{write: settled, key: loan_id}]            # refused, unless it is settled already
-  officer:
-    team: branch
-    work: durable                       # the officer's backlog: an application stays there until it is done
-    trigger: reviews
-    do: [{compute: read_it, takes: 26h}, {call: loan.approve, key: loan_id}]
-workflow: {start: customer, core: [loan, officer], must_complete: true}
+      approve:
+        - tx:
+            - {write: application, from: [open], to: approved, else: [{stop: settled}]}
+            - {send: payouts, key: loan_id}
+      expiries: [{write: application, from: [open], to: expired, else: []}]
+      payouts: [{effect: money_paid, key: loan_id}]
+workflow: {start: branch, core: [loan], unique: [loan_id]}
 expect:
-  once: [application, settled]          # without its key: DUP, which is a loan both paid and refused
-  all_or_none: [[application, settled]]
+  ends: {application: [approved, expired]}
+  implies:
+    - {if: money_paid, then: {application: approved}, always: true}
+    - {if: {application: approved}, then: money_paid}
   rides_out: 5m
 
 scenarios:
   calm:
     summary: Approved after a day. Two days later the expiry still fires, and finds nothing to do.
     result: done
-    effects: {settled: 1}
+    effects: {money_paid: 1}
     outcome: []
   deployed-during-the-wait:
     summary: The restart changes nothing. The approval settles the loan, and the expiry still arrives.
     faults: [{crash: loan, at: 2h}]
     result: done
-    effects: {settled: 1}
+    effects: {money_paid: 1}
     outcome: []
   approved-twice:
     summary: The second approval finds the loan settled.
-    faults: [{duplicate: officer -> loan}]
+    faults: [{duplicate: branch -> loan, nth: 2}]
     result: done
-    effects: {settled: 1}
+    effects: {money_paid: 1}
     outcome: []
   approved-after-it-expired:
     summary: >-
       The officer is away for 80 hours, so the expiry settles the loan. The late approval is answered with ok, and
       writes nothing.
-    faults: [{pause: officer, at: 1h, for: 80h}]
+    faults: [{pause: branch, at: 1h, for: 80h}]
     result: done
-    effects: {settled: 1}
+    effects: {money_paid: 0}
     outcome: []

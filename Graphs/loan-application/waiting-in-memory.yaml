@@ -1,22 +1,18 @@
-# Design (a): the application waits in a thread. The customer is told "accepted", and the officer calls back a day
+# Design (a): the application waits in a thread. The customer is told "accepted", and an officer approves a day
 # later. Until then, the application exists only in memory.
 name: waiting-in-memory
 summary: A loan that waits for a human in memory. One deployment loses the application.
 horizon: 7d
 nodes:
-  customer: {kind: client, do: [{call: loan.apply}]}
+  customer: {kind: client, do: [{call: loan}]}
   loan:
     team: loans
     concurrency: 100                    # each waiting application holds a thread
-    handlers:
-      apply:
-        - {call: officer, await: false}
-        - reply: accepted
-        - {wait: approval, timeout: 3d}
-        - {effect: money_paid}
-      approve: [{signal: approval, key: loan_id}]
-  officer: {team: branch, do: [{compute: read_it, takes: 26h}, {call: loan.approve, key: loan_id, retry: 3}]}
-workflow: {start: customer, core: [loan, officer]}
+    do:
+      - reply: accepted
+      - {wait: approval, from: outside, takes: 26h, timeout: 3d, else: [{stop: expired}]}
+      - {effect: money_paid}
+workflow: {start: customer, core: [loan]}
 expect: {once: [money_paid]}
 
 scenarios:
@@ -27,12 +23,6 @@ scenarios:
     result: lost
     effects: {money_paid: 0}
     outcome: [LOST, ORPHAN]
-  approved-twice:
-    summary: The first approval ends the wait, and the second one matches no wait.
-    faults: [{duplicate: officer -> loan}]
-    result: done
-    effects: {money_paid: 1}
-    outcome: [ORPHAN]
   applied-twice:
     summary: A request that arrives twice is two applications, and one loan too many.
     faults: [{duplicate: customer -> loan}]

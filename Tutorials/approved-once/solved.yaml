@@ -1,0 +1,25 @@
+name: approved-once
+nodes:
+  inbox: {kind: client, do: [{call: agent, key: mail_id, retry: 3}]}
+  agent:
+    kind: agent
+    work: durable
+    do:
+      - reply: started
+      - loop: 2
+        by: call_id
+        choose:
+          pay:
+            - wait: {approved: [], rejected: [{stop: rejected}]}
+              from: outside
+              timeout: 1d
+              else:
+                - {effect: reminder, key: call_id}
+                - wait: {approved: [], rejected: [{stop: rejected}]}
+                  from: outside
+            - {effect: transfer, key: call_id}
+          finish: []
+expect:
+  implies:
+    - {if: transfer, then: approved, always: true}
+    - {if: approved, then: transfer}

@@ -8,4 +8,4 @@ nodes:
       - {reply: started}
       - {do: [{call: cards, key: order_id}], retry: forever, backoff: 1m, within: 3d, on_error: [{fail: unpaid}]}
   cards: {do: [{effect: charge, key: order_id}]}
-expect: {at_most_once: [charge]}
+expect: {at_most_once: [charge], all_or_none: []}

@@ -30,8 +30,8 @@ struct RecoveryState: Sendable {
   var judgement: Judgement
   var load: LoadReport?
   var reruns: [Rerun] = []
-  /// True if the redrive returned several requests of a load at once.
-  var wasBurst = false
+  /// True if the redrive returned several requests of a load at once, or one that an open run may refuse.
+  var mayCollide = false
 
   var hasBegun: Bool { if case .notBegun = stage { false } else { true } }
 }
@@ -177,9 +177,10 @@ extension Execution {
     // A single dead letter has its batch to itself.
     let mayShareBatch = hasBatches && letters != 1
     let isBurst = load.isMeasured && deployment.rules > .release5 && letters + resumesOfEachRun.count > 1
-    recovery?.wrappedValue.wasBurst = isBurst
+    let mayCollide = isBurst || deployment.graph.nodes.contains { $0.busy == .refuse }
+    recovery?.wrappedValue.mayCollide = mayCollide
     let incomplete = judging.takeovers(facts: facts).filter { !$0.isComplete }
-    perform(redrives, then: mayShareBatch || isBurst ? .redriven : .last)
+    perform(redrives, then: mayShareBatch || mayCollide ? .redriven : .last)
     guard !incomplete.isEmpty else { return }
     recovery?.wrappedValue.stage = .awaiting(incomplete)
     if ending != nil { redrive(leftBy: incomplete) }
@@ -198,10 +199,10 @@ extension Execution {
     // A broker that a person has stopped in the lab would be asked without end.
     let batches = deadLettersWithoutTakeover.filter { $0.areBatched && simulator.cluster[$0.broker].status == .up }
     perform(batches.map { redrive(of: $0, singly: true) }, then: .redriven)
-    if batches.isEmpty, recovery?.wrappedValue.wasBurst == true { beginOneByOne() }
+    if batches.isEmpty, recovery?.wrappedValue.mayCollide == true { beginOneByOne() }
   }
 
-  /// A redrive of everything can itself overflow a queue, exceed a rate or meet a half-open breaker.
+  /// A redrive of everything can itself overflow a queue, exceed a rate, or meet a half-open breaker or a busy run.
   private mutating func beginOneByOne() {
     let operations = redrivesOfEachLetter + resumesOfEachRun
     // In a run that never rests, each operation would take a whole horizon.

@@ -7,7 +7,7 @@ import Results
 extension Execution {
   /// The expectations that this run tested. Empty for a run that was cut short, which might still have violated any.
   package func tested(by judgement: Judgement) -> [Expectation] {
-    guard isComplete else { return [] }
+    guard isComplete, !judge.awaitsAbsentSender else { return [] }
     let (graph, coverage, measures) = (deployment.graph, coverage, loadReport)
     var (nodes, steps) = (coverage.nodes, coverage.steps)
     if cohorts != nil, let measures {
@@ -25,7 +25,9 @@ extension Execution {
   package func untested(by judgement: Judgement) -> [Expectation: String] {
     let tested = Set(tested(by: judgement))
     let rest = judgement.expectations.map(\.expectation).filter { !tested.contains($0) }
-    let reasons = rest.map { isComplete ? $0.untestedReason(in: deployment.graph, under: load) : "the run did not end" }
+    let ofSender = judge.awaitsAbsentSender ? "the run waits for a signal from another entry point" : nil
+    let common = isComplete ? ofSender : "the run did not end"
+    let reasons = rest.map { common ?? $0.untestedReason(in: deployment.graph, under: load) }
     return Dictionary(zip(rest, reasons)) { first, _ in first }
   }
 

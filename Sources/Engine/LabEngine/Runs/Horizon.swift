@@ -133,12 +133,13 @@ struct Horizon: Sendable {
     case .lock(let unit, let change):
       guard case .taken = change, let lease = graph[unit.node].lockLease?.finite else { break }
       delay(by: lease, Delay(.handler, unit.root, unit.handler.index, attempt: 1), at: now)
-    case .waiting(let unit, let step):
+    // A person's time begins with the choice of the response, which a pause can put off.
+    case .waiting(let unit, let step), .chose(let unit, let step, _, _):
       if let limit = longestWait(at: step), !hasComeRound(unit) { postpone(Place(unit, step), until: now + limit) }
     case .effect(let effect):
       let wait = deployment[effect.step].sendDelay
       if wait > .zero, !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
-    case .attached, .accepted, .performed, .ended, .replayed, .chose, .finished, .checkpointed, .rewound, .failed,
+    case .attached, .accepted, .performed, .ended, .replayed, .finished, .checkpointed, .rewound, .failed,
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
       .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
       .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
@@ -223,8 +224,9 @@ struct Horizon: Sendable {
   private func mostExecutions(of step: StepID) -> Int {
     let activities = graph.bodies(around: step).filter { graph[$0].verb.isActivity }
     let retries = activities.map { graph.limitedRetries(of: $0) ?? Self.countedRetries }
-    let questions = graph[step].verb.waitsForOutside ? Self.countedRetries : 1
     let attempts = retries.reduce(1) { min(1_000_000, $0 * ($1 + 1)) }
+    // Each question counts as it is asked, and again at its choice.
+    let questions = graph[step].verb.waitsForOutside ? 2 * max(attempts, Self.countedRetries) : 1
     return graph.mostExecutions(of: step, countsStrands: false) * max(attempts, questions)
   }
 

@@ -19,3 +19,12 @@ extension Evidence {
     return ledger.works.indices.contains { work in endlessWaits(of: work).contains { waits.contains($0.step) } }
   }
 }
+
+extension WorkJudge {
+  /// True if the run's end is not judged, because work waits for an entry point that it does not start.
+  package var awaitsAbsentSender: Bool {
+    guard !catalogue.signalLinks.isEmpty else { return false }
+    return Evidence(ledger: ledger, catalogue: catalogue, facts: RunFacts()).awaitsAbsentSender(
+      of: catalogue.signalLinks)
+  }
+}

@@ -12,7 +12,7 @@ struct DesignStructure: Sendable {
     case node(Node, isStart: Bool, isCore: Bool, ridesOut: SimDuration?)
     case channel(Channel, ridesOut: SimDuration?)
     case handler([Trigger], [Reader])
-    case step(Verb, RowAccess?, isRecorded: Bool, Isolation?, within: SimDuration?)
+    case step(Verb, RowAccess?, isRecorded: Bool, isTask: Bool, Isolation?, within: SimDuration?)
     /// `unique` is the name itself, if `rows` or `implies` has it: those parts have no symmetry.
     case name(isFresh: Bool, isExpected: [Bool], tolerated: [Expectations.Tolerance], unique: NameID?)
     case allOrNone, exclusive
@@ -88,7 +88,8 @@ struct DesignStructure: Sendable {
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
       refer(to: graph[id].cancelledBy.map(Part.step))
       return .step(
-        blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded, graph[id].isolation,
+        blank(graph[id].verb), graph[id].row.map { blank($0) }, isRecorded: graph[id].isRecorded,
+        isTask: graph[id].isTask, graph[id].isolation,
         within: graph[id].within)
     case .name(let id): return label(id, in: graph)
     case .allOrNone(let group):

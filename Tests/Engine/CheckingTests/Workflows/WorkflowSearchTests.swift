@@ -9,7 +9,7 @@ import Tracing
 
 /// The search knows people, blocks, second starts and signals from other entry points.
 ///
-/// Method: the first line of each fixture has its verdict, which is reasoned in the second.
+/// Method: the first line of each fixture has its verdict without the design rules, which is reasoned in the second.
 @Suite struct WorkflowSearchTests {
   private static let folder = Repository.path("Tests/Fixtures/workflows")
 
@@ -48,9 +48,9 @@ import Tracing
   }
 
   @Test(arguments: [
-    ("person-takes-days", ["somebody answers at `order/approved`"]),
+    ("person-takes-days", ["somebody answers at `order/wait`"]),
     ("person-under-a-deadline", []), ("answers-sound", []),
-    ("signal-of-another-client", ["`boss` signals each run that waits at `order/approved`"]),
+    ("signal-of-another-client", ["`boss` signals each run that waits at `order/wait`"]),
     ("second-start-join-by-key", ["requests with the same `order_id` ask for the same work"]),
   ])
   func `a pass says what it takes for granted`(name: String, assumptions: [String]) throws {

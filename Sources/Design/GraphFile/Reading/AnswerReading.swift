@@ -68,10 +68,11 @@ extension GraphAssembly {
 
   /// An arm that is meant as the timer would be a signal, and the wait would have no limit.
   private mutating func checkIsSignal(_ arm: Pair) {
-    guard arm.value.elements != nil, arm.key.duration != nil || ["timeout", "else"].contains(arm.name) else { return }
+    let duration = try? Shape.Scalar.duration.canonical(arm.name)
+    guard arm.value.elements != nil, duration != nil || ["timeout", "else"].contains(arm.name) else { return }
     findings.error(
       .misplacedKey, at: arm.key, "the entries of a `wait` are signals, and `\(shortened(arm.name))` cannot name one",
-      hint: "write `timeout: \(arm.key.duration?.written ?? "1d"), else: [STEPS]` beside `wait`")
+      hint: "write `timeout: \(duration ?? "1d"), else: [STEPS]` beside `wait`")
   }
 
   private mutating func reportSignalKeys(onTimer item: Item) {

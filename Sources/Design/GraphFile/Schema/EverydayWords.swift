@@ -40,6 +40,9 @@ struct EverydayWords: Sendable {
       let entry = entry(for: pair.name, in: keys, where: { name in valid.contains { $0.name == name } })
     else { return nil }
     let value = written(pair.value)
+    if entry.meant == "call", pair.value.elements?.first?.pairs != nil {
+      return Correction(hint: "write these steps as a block: `{do: [STEPS], retry: N}`", word: "do")
+    }
     // A list of groups has the right form already.
     if let advice = entry.advice, value != nil || entry.meant != "all_or_none" {
       return Correction(hint: advice.replacing("VALUE", with: value ?? "NAME"))

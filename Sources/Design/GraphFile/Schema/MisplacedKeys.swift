@@ -14,6 +14,7 @@ extension Findings {
 
   /// The help for an unknown key: a valid key that it resembles, where it belongs, or else the valid keys.
   mutating func help(forUnknown pair: Pair, of noun: String, among keys: [Table.Key]) -> String {
+    if pair.name == "name", noun == "`do`" { return "write it as a `#` comment: blocks are called `do`, `do-2`, …" }
     let valid = keys.map(\.name).withoutRepeats
     let nearest = names.isExhausted ? nil : names.nearest(to: pair.name, among: valid)
     let locations = KeyLocation.all(of: pair.name)

@@ -29,7 +29,7 @@ enum StepAdvice {
   static func forValue(of pair: Pair, in table: Table) -> String? {
     let value = pair.value
     switch (table.keys[0].name, pair.name) {
-    case ("wait", "wait") where value.elements != nil || value.children.contains { $0.text != nil }:
+    case ("wait", "wait") where value.elements != nil || value.children.contains { $0.text != nil || $0.isEmpty }:
       return signalMap + ", with `from`, `timeout` and `else` beside `wait`"
     case ("wait", "from") where value.text != nil && value.text != "outside":
       return "write `from: outside` for a person; leave it out if a node sends the `signal`"

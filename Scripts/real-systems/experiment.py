@@ -169,12 +169,6 @@ class Experiment:
     def restart(self) -> Fault | None:
         return next((fault for fault in self.faults if fault.kind == "restart"), None)
 
-    @property
-    def effects(self) -> list[str]:
-        nodes = (self.worker, *self.services.values())
-        steps = [*flatten(self.client_steps), *(step for node in nodes for step in node.all_steps)]
-        return sorted({step.name for step in steps if step.verb == "effect"})
-
     def option_number(self, name: str) -> int:
         """The position of a scripted answer among the options of its decision, from 1."""
         numbers = {list(step.arms).index(name) + 1 for step in self.worker.all_steps if name in step.arms}

@@ -1,12 +1,9 @@
 """Asks Headway for the outcome of an experiment, and compares it with the real one."""
 
 import json
+import re
 import subprocess
-import tempfile
-from pathlib import Path
-from typing import Any
-
-import yaml
+from collections import Counter
 
 from experiment import Experiment, Failure
 from outcome import counted
@@ -21,36 +18,22 @@ def require_program(program: str) -> None:
         raise Failure(f"{program} does not run")
 
 
-def predict(program: str, experiment: Experiment) -> list[str]:
-    if experiment.compares_effects:
-        run = run_declaring_no_effects(program, experiment)
-        effects: dict[str, int] = {}
-        for mismatch in run.get("mismatches", []):
-            effects |= yaml.safe_load(mismatch["actual"])
-        outcome = counted(effects, "STUCK" in run["outcome"])
-    else:
-        run = run_scenario(program, experiment, experiment.path)
-        outcome = sorted(set(run["outcome"]) - {"FAIL"})
-    # Every fault struck in the real run, so one that does not is a difference.
-    return outcome + (["UNSTRUCK"] if run["unstruck"] else [])
-
-
-def run_declaring_no_effects(program: str, experiment: Experiment) -> Any:
-    """A report has the count of an effect only where the scenario declares another."""
-    design = yaml.safe_load(experiment.path.read_text())
-    design["scenarios"][experiment.scenario]["effects"] = dict.fromkeys(experiment.effects, 0)
-    with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder, experiment.path.name)
-        path.write_text(yaml.safe_dump(design, sort_keys=False))
-        return run_scenario(program, experiment, path)
-
-
-def run_scenario(program: str, experiment: Experiment, path: Path) -> Any:
-    command = [program, "run", str(path), "--scenario", experiment.scenario, "--format", "json", "--quiet"]
+def run_scenario(program: str, experiment: Experiment, *options: str) -> "subprocess.CompletedProcess[str]":
+    command = [program, "run", str(experiment.path), "--scenario", experiment.scenario, "--quiet", *options]
     if experiment.script:
         choices = (f"{number}={experiment.option_number(name)}" for number, name in enumerate(experiment.script, 1))
         command += ["--choose", ",".join(choices)]
-    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+
+
+def count_effects(program: str, experiment: Experiment) -> Counter[str]:
+    """From the trace, because the JSON report does not list effects."""
+    trace = run_scenario(program, experiment, "--story", "--color", "never").stdout
+    return Counter(re.findall(r" {2}performs (?:the effect )?(\w+) for ", trace))
+
+
+def predict(program: str, experiment: Experiment) -> list[str]:
+    done = run_scenario(program, experiment, "--format", "json")
     try:
         (graph,) = json.loads(done.stdout)["graphs"]
     except (ValueError, KeyError):
@@ -60,7 +43,11 @@ def run_scenario(program: str, experiment: Experiment, path: Path) -> Any:
     (run,) = graph["scenarios"]
     if not run["complete"] and not run["endless"]:
         raise Failure("the model's run was cut short")
-    return run
+    outcome = sorted(set(run["outcome"]) - {"FAIL"})
+    if experiment.compares_effects:
+        outcome = counted(count_effects(program, experiment), "STUCK" in outcome)
+    # Every fault struck in the real run, so one that does not is a difference.
+    return outcome + (["UNSTRUCK"] if run["unstruck"] else [])
 
 
 def difference(experiment: Experiment, model: list[str], real: list[str]) -> str | None:

@@ -77,10 +77,11 @@ class SuiteTests(unittest.TestCase):
             experiment, [Observation("a server", ["DUP"], {}, {})], "a client"
         )
 
-    def exit_code(self, text: str, model: list[str], unstruck: bool = False, **more: object) -> int:
-        run = more | {"outcome": model, "complete": True, "endless": False, "unstruck": ["a fault"] * unstruck}
+    def exit_code(self, text: str, model: list[str], unstruck: bool = False, trace: str = "") -> int:
+        run = {"outcome": model, "complete": True, "endless": False, "unstruck": ["a fault"] * unstruck}
         program = self.folder / "headway"
-        program.write_text(f"#!/bin/sh\necho '{json.dumps({'graphs': [{'scenarios': [run]}]})}'\n")
+        report = json.dumps({"graphs": [{"scenarios": [run]}]})
+        program.write_text(f"#!/bin/sh\ncase $* in *--story*) echo '{trace}' ;; *) echo '{report}' ;; esac\n")
         program.chmod(0o755)
         comparison = Comparison([self.experiment(text)], str(program))
         with contextlib.redirect_stdout(io.StringIO()):
@@ -142,15 +143,16 @@ class SuiteTests(unittest.TestCase):
         self.assertEqual(real, ["mail=2"])
         self.assertEqual(outcome(experiment, [], State(waiting=1), False), ["STUCK"])
         Observations(self.folder, "jetstream").record(experiment, [Observation("a server", real, {}, {})], "a client")
-        for counts, codes, code in [
-            (["{mail: 2}"], [], 0),
-            (["{mail: 1}"], [], 1),
-            (["{mail: 2}", "{archive: 1}"], [], 1),
+        for effects, codes, code in [
+            (["mail", "mail"], [], 0),
+            (["mail"], [], 1),
+            (["mail", "mail", "archive"], [], 1),
             ([], [], 1),
-            (["{mail: 2}"], ["STUCK"], 1),
+            (["mail", "mail"], ["STUCK"], 1),
         ]:
-            with self.subTest(counts=counts, codes=codes):
-                self.assertEqual(self.exit_code(text, codes, mismatches=[{"actual": each} for each in counts]), code)
+            trace = "\n".join(f"mailer  performs {effect} for shop-1" for effect in effects)
+            with self.subTest(effects=effects, codes=codes):
+                self.assertEqual(self.exit_code(text, codes, trace=trace), code)
 
     def test_an_agent_has_only_what_its_driver_carries_out(self) -> None:
         self.folder = self.folder.with_name("langgraph")

@@ -14,11 +14,11 @@ nodes:
       - reply: accepted
       - {wait: approval, from: outside, takes: 26h, timeout: 3d, else: [{fail: expired}]}
       - {effect: money_paid, key: loan_id}
-workflow: {start: customer, core: [loan], must_complete: true}
+workflow: {start: customer, core: [loan]}
 expect:
   once: [money_paid]
   all_or_none: [[credit_held, money_paid]]
-  implies: [{if: money_paid, then: approval, always: true}]
+  implies: [{if: money_paid, then: approval, always: true}, {if: approval, then: money_paid}]
   rides_out: 5m
 
 scenarios:

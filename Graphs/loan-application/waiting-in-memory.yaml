@@ -18,11 +18,11 @@ expect: {once: [money_paid]}
 scenarios:
   calm: {result: done, outcome: []}
   deployed-during-the-wait:
-    summary: The customer was told "accepted". A day later the approval arrives, and matches no application.
+    summary: The customer was told "accepted". After the restart, nothing waits for the approval.
     faults: [{crash: loan, at: 2h}]
     result: lost
     effects: {money_paid: 0}
-    outcome: [LOST, ORPHAN]
+    outcome: [LOST]
   applied-twice:
     summary: A request that arrives twice is two applications, and one loan too many.
     faults: [{duplicate: customer -> loan}]

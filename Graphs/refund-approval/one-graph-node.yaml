@@ -8,9 +8,10 @@ nodes:
   agent:
     kind: agent
     engine: langgraph
+    dedup_window: forever               # the program looks for the ticket's thread before it invokes the graph
     do:
       - reply: started
-      - retry: 0                        # a graph node without a RetryPolicy
+      - retry: forever                  # a block with `retry` is one graph node
         do:
           - {effect: notification}
           - wait:
@@ -28,3 +29,6 @@ scenarios:
     result: done
     effects: {notification: 2}
     outcome: [DUP]
+
+allow:
+  - {rule: HW202, because: "the repeated node is the point of this file; separate-graph-nodes splits it"}

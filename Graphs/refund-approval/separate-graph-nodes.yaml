@@ -1,5 +1,5 @@
 # Design (b): the interrupt has a graph node of its own, so a resume repeats nothing. A crash still repeats the node
-# that was running, so each tool has a key. The program starts no second run for a ticket that has a thread.
+# that was running, so each tool has a key.
 name: separate-graph-nodes
 summary: An agent with one graph node each for the question, the interrupt and the tool. One approval, one refund.
 nodes:
@@ -8,6 +8,7 @@ nodes:
     kind: agent
     engine: langgraph
     dedup_window: forever               # the program looks for the ticket's thread before it invokes the graph
+    retry: forever                      # for the node of the interrupt
     do:
       - reply: started
       - {do: [{effect: notification, key: ticket_id}], retry: forever}

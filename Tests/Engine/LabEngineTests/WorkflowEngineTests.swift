@@ -1,5 +1,6 @@
 import EngineTesting
 import Foundation
+import GraphNodes
 import LabTesting
 import ProgressGraph
 import Results
@@ -7,6 +8,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 @testable import Tracing
 
 /// An engine's server, reliable calls and second starts. Each scenario states how often its effects happen, as reasoned
@@ -26,5 +28,22 @@ import Testing
       let replay = Lab.replay(try #require(Lab.record(loaded, plan, RunOptions(), hashEvery: 1)))
       #expect(replay.replay?.difference == nil, "\(scenario.name)")
     }
+  }
+
+  @Test func `a handler named like a wait completes it for another entry point`() throws {
+    let (loaded, _) = try graph(
+      """
+      nodes:
+        web: {kind: client, do: [{call: order.place, key: id, retry: 3}]}
+        boss: {kind: client, do: [{call: order.approved, key: id, retry: 3}]}
+        order:
+          engine: temporal
+          dedup_window: forever
+          handlers:
+            place: [{reply: started}, {wait: approved}, {effect: parcel, key: id}]
+            approved: [{reply: noted}]
+      """)
+    let report = Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+    #expect(try #require(report.search).violations.isEmpty)
   }
 }

@@ -46,3 +46,7 @@ scenarios:
     load: {count: 2, every: 1s, same: [thread_id]}
     faults: [{down: order, at: 2500ms, for: 5s}]
     effects: {debit: 2, refund: 1, credit: 1}
+  unrecorded-debit:
+    load: {count: 2, every: 1s, same: [thread_id]}
+    faults: [{crash: order, during: debit, restart: 2s}]
+    effects: {debit: 2, refund: 1, credit: 1}

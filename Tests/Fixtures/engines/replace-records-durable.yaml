@@ -28,6 +28,7 @@ scenarios:
     faults: [{crash: order, after: refund}]
     effects: {debit: 2, refund: 1, credit: 1}
   unrecorded-debit:
-    load: {count: 2, every: 1s, same: [thread_id]}
-    faults: [{crash: order, during: debit, restart: 2s}]
+    # The second record arrives while the journal is read, before a replay has registered the undo again.
+    load: {count: 2, every: 1016ms, same: [thread_id]}
+    faults: [{crash: order, during: debit, restart: 1s}]
     effects: {debit: 2, refund: 1, credit: 1}

@@ -16,6 +16,7 @@ scenarios:
     faults: []
     effects: {debit: 2, refund: 1, credit: 1}
   first-record-twice:
-    load: {count: 2, every: 1s, same: [thread_id]}
+    # The second message arrives while the copy of the finished first one runs, and must not undo that.
+    load: {count: 2, every: 15s, same: [thread_id]}
     faults: [{duplicate: messages}]
-    effects: {debit: 2, refund: 1, credit: 1}
+    effects: {debit: 2, refund: 0, credit: 2}

@@ -42,6 +42,8 @@ extension NodeMachine {
     if isRecognised(arrival) { return stored(.replaced, of: startKey(of: arrival).value) == nil ? nil : .repeatError }
     guard let field = node.serial, isInHand(field, of: arrival, besides: nil) else { return nil }
     let open = units.first { !$0.isStrand && competes($0.trigger, with: arrival) }
+    // Replacing it would undo finished work, and joining it would start nothing at all.
+    if let open, repeatsFinishedWork(open) { return nil }
     switch node.busy {
     case .wait: return nil
     case .refuse:
@@ -128,7 +130,6 @@ extension NodeMachine {
     let step = isBeforeSteps ? nil : currentStep(of: run)
     interrupt(run, into: &out)
     out.observe(.failed(units[run].work, step, .replaced))
-    if recognisesRepeats { store(0, as: .replaced, of: startKey(of: units[run].trigger).value, into: &out) }
     units[run].compensation.cause = .replaced
     units[run].compensation.undos.reverse()
     if node.work == .durable { recordReplacement(of: run, into: &out) } else { beginCompensation(run, into: &out) }
@@ -164,7 +165,16 @@ extension NodeMachine {
     guard recognisesRepeats, !isRecognised(units[unit].trigger) else { return }
     let key = startKey(of: units[unit].trigger)
     commit(.applied(key), into: &out)
-    store(nil, as: .replaced, of: key.value, into: &out)
+    for fact in [StoredFact.replaced, .finished] { store(nil, as: fact, of: key.value, into: &out) }
+  }
+
+  func rememberEnd(of unit: UnitHandle, _ failure: FailureReason?, into out: inout LabOutbox) {
+    guard recognisesRepeats, failure == nil || failure == .replaced else { return }
+    store(0, as: failure == nil ? .finished : .replaced, of: startKey(of: units[unit].trigger).value, into: &out)
+  }
+
+  private func repeatsFinishedWork(_ unit: UnitHandle) -> Bool {
+    recognisesRepeats && stored(.finished, of: startKey(of: units[unit].trigger).value) != nil
   }
 
   private func startKey(of arrival: Arrival) -> DedupKey { DedupKey((~arrival.identity).fingerprint) }

@@ -221,6 +221,7 @@ extension NodeMachine {
     // Work that is killed cannot release a lock with a lease.
     if storesLock, !isKilled || node.lockLease == nil { unlock(holder: lockHolder(unit), .released, into: &out) }
     if failure?.isTerminal ?? true { forgetProgress(of: unit, into: &out) }
+    if node.busy != .wait { rememberEnd(of: unit, failure, into: &out) }
     answer(unit, failure, into: &out)
     if failure?.isTerminal ?? true {
       closeTick(root: units[unit].work.trigger, into: &out)

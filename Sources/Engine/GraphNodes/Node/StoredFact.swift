@@ -21,6 +21,8 @@ enum StoredFact: UInt64 {
   case decision
   /// Newer work has ended it.
   case replaced
+  /// An attempt has done all its steps.
+  case finished
 
   fileprivate func row(of subject: UInt64) -> UInt64 { (subject &+ rawValue.fingerprint).fingerprint }
 }

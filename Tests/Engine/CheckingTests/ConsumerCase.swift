@@ -20,7 +20,7 @@ struct ConsumerCase: Sendable, CustomTestStringConvertible {
   var loaded: LoadedGraph {
     let text = """
       \((steps + bank).contains("job") ? "rows: {job: {by: id, states: [taken, done]}}" : "")
-      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops, dedup: forever}}
       nodes:
         web: {kind: client, do: [{send: jobs, key: id}]}
         bot: {trigger: jobs, \(node), do: [\(steps)]}

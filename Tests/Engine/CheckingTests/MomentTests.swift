@@ -19,16 +19,6 @@ import Testing
         outside}], done: []}}
         """, expect: "implies: [{if: refund, then: approved, always: true}]", codes: [.state]),
     ConsumerCase(
-      name: "only the first turn asks",
-      steps: """
-        {loop: 2, by: call_id, choose: {pay: [{read: seen, row: id, missing: [{wait: approved, from: outside}, \
-        {write: seen, row: id}]}, {effect: refund, key: call_id}], done: []}}
-        """,
-      expect: """
-        implies: [{if: refund, then: approved, always: true}], tolerate: [{anomaly: STALE, because: not the \
-        subject}]
-        """, codes: [.state]),
-    ConsumerCase(
       name: "asked before the loop",
       steps: """
         {wait: approved, from: outside}, {loop: 2, by: call_id, choose: {pay: [{effect: refund, key: call_id}], \

@@ -135,6 +135,13 @@ import Testing
       name: "a replaced run releases its hold",
       steps: "{effect: hold, key: id, undo: {effect: release, key: id}}, {compute: think, takes: 2s}",
       node: "work: durable, serial: {by: thread, busy: replace}", codes: []),
+    ConsumerCase(
+      name: "a replayed member of a group is undone",
+      steps: """
+        {effect: hold, key: id, undo: {effect: release, key: id}}, {compute: think, takes: 2s}, {effect: answer, \
+        key: id, undo: {effect: recall, key: id}}
+        """, expect: "all_or_none: [[hold, answer]]", node: "work: durable, serial: {by: thread, busy: replace}",
+      codes: []),
   ]
 
   @Test(arguments: cases)

@@ -12,7 +12,7 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
       // Triggers that race through one handler with one key may each apply a part of the group.
       func isDeduplicated(_ name: NameID) -> Bool {
         evidence.catalogue.isLocalGroup[position] && evidence.catalogue.values.fields[name] == nil
-          && !evidence.effects(named: name).isEmpty
+          && !evidence.effects(named: name).isEmpty && evidence.effects(named: name, under: root.root).isEmpty
           && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap {
             evidence.ledger.works[$0].rare.recognised
           }

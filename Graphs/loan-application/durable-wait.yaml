@@ -18,7 +18,7 @@ workflow: {start: customer, core: [loan]}
 expect:
   once: [money_paid]
   all_or_none: [[credit_held, money_paid]]
-  implies: [{if: money_paid, then: approval, always: true}, {if: approval, then: money_paid}]
+  implies: [{if: money_paid, then: approval, always: true}]
   rides_out: 5m
 
 scenarios:

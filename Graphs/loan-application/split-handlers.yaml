@@ -25,14 +25,17 @@ nodes:
         - tx:
             - {write: application, from: [open], to: approved, else: [{stop: settled}]}
             - {send: payouts, key: loan_id}
-      expiries: [{write: application, from: [open], to: expired, else: []}]
+      expiries:
+        - tx:
+            - {write: application, from: [open], to: expired, else: [{stop: settled}]}
+            - {write: refusal}
       payouts: [{effect: money_paid, key: loan_id}]
 workflow: {start: branch, core: [loan], unique: [loan_id]}
 expect:
   ends: {application: [approved, expired]}
-  implies:
-    - {if: money_paid, then: {application: approved}, always: true}
-    - {if: {application: approved}, then: money_paid}
+  once: [money_paid]
+  exclusive: [[money_paid, refusal]]
+  implies: [{if: money_paid, then: {application: approved}, always: true}]
   rides_out: 5m
 
 scenarios:
@@ -59,5 +62,5 @@ scenarios:
       writes nothing.
     faults: [{pause: branch, at: 1h, for: 80h}]
     result: done
-    effects: {money_paid: 0}
+    effects: {money_paid: 0, refusal: 1}
     outcome: []

@@ -1,4 +1,7 @@
+import Checking
+import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Arms, blocks and second starts are judged by the rules for branches, caught errors and superseded work.
@@ -106,11 +109,11 @@ import Testing
     ConsumerCase(
       name: "join, durable", steps: "{compute: think, takes: 2s}, {effect: answer, key: id}",
       expect: "eventually: [answer], never: [LOST]",
-      node: "work: durable, concurrency: 2, serial: {by: thread, busy: join}", codes: []),
+      node: "work: durable, concurrency: 2, serial: {by: thread, busy: join}", codes: [.lost]),
     ConsumerCase(
       name: "join, in memory", steps: "{compute: think, takes: 2s}, {effect: answer, key: id}",
-      expect: "eventually: [answer], never: [LOST]", node: "concurrency: 2, serial: {by: thread, busy: join}", codes: []
-    ),
+      expect: "eventually: [answer], never: [LOST]", node: "concurrency: 2, serial: {by: thread, busy: join}",
+      codes: [.lost]),
     ConsumerCase(
       name: "refuse, durable", steps: "{compute: think, takes: 2s}, {effect: answer, key: id}",
       expect: "eventually: [answer], never: [LOST]",
@@ -136,16 +139,32 @@ import Testing
       steps: "{effect: hold, key: id, undo: {effect: release, key: id}}, {compute: think, takes: 2s}",
       node: "work: durable, serial: {by: thread, busy: replace}", codes: []),
     ConsumerCase(
-      name: "a replayed member of a group is undone",
-      steps: """
-        {effect: hold, key: id, undo: {effect: release, key: id}}, {compute: think, takes: 2s}, {effect: answer, \
-        key: id, undo: {effect: recall, key: id}}
-        """, expect: "all_or_none: [[hold, answer]]", node: "work: durable, serial: {by: thread, busy: replace}",
+      name: "a joined request has the same value", steps: "{compute: think, takes: 2s}, {effect: answer, key: thread}",
+      expect: "once: [{answer: thread}], never: [LOST]", node: "work: durable, serial: {by: thread, busy: join}",
       codes: []),
   ]
 
   @Test(arguments: cases)
   func `a check finds exactly these violations`(design: ConsumerCase) throws {
     #expect(try design.foundCodes() == design.codes)
+  }
+
+  @Test func `a group is whole if a replayed member is undone`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: bot, key: id, retry: 3}]}
+        bot:
+          work: durable
+          serial: {by: thread, busy: replace}
+          do:
+            - {reply: started}
+            - {effect: debit, key: id, undo: {effect: refund, key: id}}
+            - {compute: think, takes: 2s}
+            - {effect: credit, key: id, undo: {effect: recall, key: id}}
+      expect: {all_or_none: [[debit, credit]]}
+      """
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    let search = try #require(Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal))).search)
+    #expect(search.violations.map(\.code) == [])
   }
 }

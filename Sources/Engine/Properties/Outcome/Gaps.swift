@@ -284,6 +284,11 @@ struct Gaps {
     } else if work.isFinished && gap.state == .skipped || gap.state.isCaught {
       splitOffConfused(.skipped, from: &gap, at: step, in: position)
     }
+    if gap.state == .displaced {
+      splitOff(
+        gap.effects.elements.filter { evidence.isLostByJoining($0, at: step, in: work) }, as: .runShared, from: &gap,
+        at: step, in: position)
+    }
     if !gap.effects.isEmpty { add(gap, .step(step, work: position), gap.effects, to: work.unit.root) }
   }
 
@@ -302,10 +307,16 @@ struct Gaps {
       if reason == .skipped { return evidence.isRowTooCoarse(before: step, for: name, in: work, item: gap.items) }
       return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
     }
+    splitOff(confused, as: reason, from: &gap, at: step, in: work)
+  }
+
+  private mutating func splitOff(
+    _ confused: [NameID], as reason: AnomalyReason, from gap: inout Gap, at step: StepID, in work: Int
+  ) {
     guard !confused.isEmpty else { return }
     var lost = gap
     (lost.state, lost.confusion, lost.isGuarded) = (.lost, reason, false)
-    add(lost, .step(step, work: work), IdentifierSet(confused), to: lineage.root)
+    add(lost, .step(step, work: work), IdentifierSet(confused), to: ledger.works[work].unit.root)
     gap.effects = IdentifierSet(gap.effects.elements.filter { !confused.contains($0) })
   }
 

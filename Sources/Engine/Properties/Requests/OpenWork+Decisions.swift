@@ -21,7 +21,7 @@ extension OpenWork {
   /// True if a decision explains every failure of this work, and there is one.
   private func hasDeclined(_ position: Int) -> Bool {
     let work = ledger.works[position]
-    if work.isDisplaced { return true }
+    if work.isDisplaced { return !gaps.contains { $0.work == position && $0.confusion != nil } }
     let failed = work.calls.filter { ledger.calls[$0].hasFailed }
     guard failed.allSatisfy({ ledger.calls[$0].callees.contains { $0 > position && hasDeclined($0) } }) else {
       return false

@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// LOST: a key or a row of another value made work skip an effect, which its own value now lacks.
 func confusedValues(_ evidence: Evidence) -> [Anomaly] {
-  guard evidence.catalogue.values.canConfuseValues else { return [] }
+  guard evidence.catalogue.values.canConfuseValues || evidence.catalogue.hasControlEvents else { return [] }
   return evidence.ledger.roots.flatMap { root in
     evidence.gaps[root.root].filter { $0.confusion != nil }.grouped(by: \.handler).compactMap { same -> Anomaly? in
       let gap = same[0]

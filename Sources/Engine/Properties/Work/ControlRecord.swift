@@ -23,6 +23,8 @@ struct ControlRecord: Sendable {
   var silentWaits = IdentifierSet<StepID>()
   /// When `busy` replaced it or joined it to another run; nil once it has begun again.
   var displacedAt: EventStep?
+  /// The trigger of the run that it joined, if that is how it was last displaced.
+  var joinedRoot: UInt64?
 
   mutating func noteError(of block: StepID, at step: StepID, in unit: WorkUnit) {
     // An attempt that has timed out runs on, and can fail after the block has caught that timeout.
@@ -50,6 +52,7 @@ struct ControlRecord: Sendable {
   func feed(into fingerprinter: inout Fingerprinter) {
     guard !errors.isEmpty || !silentWaits.isEmpty || displacedAt != nil else { return }
     fingerprinter.feed(numbers: errors.count, displacedAt == nil ? 0 : 1)
+    fingerprinter.feed(joinedRoot)
     silentWaits.feed(into: &fingerprinter)
     for error in errors {
       fingerprinter.feed(numbers: error.block.index, error.cause.index, error.isCaught ? 1 : 0)
@@ -61,6 +64,13 @@ struct ControlRecord: Sendable {
 
 extension WorkRecord {
   var isDisplaced: Bool { rare.control.displacedAt != nil }
+
+  /// It has no run of its own, even if an engine's server had stored its start.
+  mutating func join(runOf root: UInt64, at step: EventStep) {
+    acceptedAt = never
+    rare.control.displacedAt = step
+    rare.control.joinedRoot = root
+  }
 
   /// True if a person has let one of its waits time out.
   var hasMetSilence: Bool { hasTimedOut && !rare.control.silentWaits.isEmpty }

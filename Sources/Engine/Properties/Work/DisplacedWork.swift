@@ -7,6 +7,19 @@ extension Evidence {
   /// True for work that is no longer owed because of other work: it was displaced, or its own trigger cancelled it.
   func isWithdrawn(_ work: WorkRecord) -> Bool { work.isDisplaced || isCancelled(work) }
 
+  /// True if the work joined a run whose effect cannot stand for its own: it is counted or keyed by another value.
+  func isLostByJoining(_ name: NameID, at step: StepID, in work: WorkRecord) -> Bool {
+    guard let openRoot = work.rare.control.joinedRoot, !isApplied(name, for: work.unit.lineage) else { return false }
+    let below = catalogue.index.handlers(below: [catalogue.index.vertex(after: step)].compactMap(\.self))
+    let applying = ([step] + below.flatMap(catalogue.index.steps(of:))).filter {
+      catalogue.names[$0.index].contains(name)
+    }
+    let keys = applying.compactMap { graph[$0].verb.identity }.filter { !graph.isFresh($0) }
+    return (catalogue.values.fields[name].map { [$0] } ?? keys).contains {
+      catalogue.value(of: $0, for: work.unit.lineage) != catalogue.value(of: $0, for: Lineage(root: openRoot))
+    }
+  }
+
   /// True if a forward effect of the work, or of its calls, remains.
   func hasLeftEffect(_ work: Int) -> Bool {
     effects(below: work).contains { stands($0) && catalogue.index[ledger.effects[$0].step].role == .forward }

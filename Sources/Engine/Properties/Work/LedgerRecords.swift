@@ -105,7 +105,10 @@ struct WorkRecord: Sendable {
   mutating func noteFailure(_ reason: FailureReason, at step: EventStep) {
     failedAt = step
     if reason == .cancelled { wasRefused = true }
-    if reason == .replaced { rare.control.displacedAt = step }
+    if reason == .replaced {
+      rare.control.displacedAt = step
+      rare.control.joinedRoot = nil
+    }
   }
 
   mutating func noteRetry(of step: StepID, count: Int) {

@@ -487,8 +487,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
         return
       }
       noteArrival(of: unit, step: step)
-      note(unit, step) { $0.rare.control.displacedAt = step }
-      note(unit, step) { $0.acceptedAt = never }
+      note(unit, step) { $0.join(runOf: openRoot, at: step) }
     }
   }
 

@@ -25,8 +25,8 @@ struct FaultSearch {
 
   /// The runs of the last three rounds for each order with up to two holds. It can be off by a factor of four.
   private static let deepRunsPerOrder = 5
-  /// The same for each path of a second arrival, which gets all later faults.
-  private static let deepRunsPerArrival = 200
+  /// The same for each path of a second arrival, which gets faults of its own.
+  private static let deepRunsPerArrival = 100
 
   /// - Parameter setups: one for each load, all of one design.
   init(_ setups: [RunSetup], _ options: SearchOptions, crew: any Crew) {

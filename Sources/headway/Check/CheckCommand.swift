@@ -210,7 +210,7 @@ struct CheckCommand: ParsableCommand {
     // A line stays the same when the search finds a milder run.
     var observer = FindingsObserver { found in
       let failing = found.filter { areRunsJudged && !$0.isDeclared }
-      announce(failing.map { "\($0.code.rawValue) \($0.code.headline(of: clipped($0.subject)))" })
+      announce(failing.map { "\($0.code.rawValue) \($0.momentHeadline ?? $0.code.headline(of: clipped($0.subject)))" })
     }
     observer.beforeSearch = { [failOn = verdict.failOn] report in
       let failing = report.problems.filter { $0.isOpen && $0.severity >= failOn && $0.scenario?.isComplete != false }

@@ -16,10 +16,10 @@ struct BranchVariations {
     var holds: [Fault] = []
     /// True for a way that the search for races has found, and so has searched already.
     var isRace = false
-    /// True if its only hold is a `LateArrival.holdUntilRest`.
+    /// True if its only hold is a `LateArrival.holdUntilRest`. Decisions after that hold are not varied.
     var hasLateArrival = false
-    /// How many actions it has in common with such a way.
-    var searchedActions = 0
+    /// Of a second arrival: the actions that get faults. Other ways stand for the rest.
+    var faultedActions: ClosedRange<Int>?
   }
 
   private struct Branch: Hashable {
@@ -73,8 +73,8 @@ struct BranchVariations {
   init(pairsRequests: Bool = false) { (self.pairsRequests, waiting) = (pairsRequests, [Plan()]) }
 
   /// Varies the decisions that follow the fault or the holds of a plan.
-  init(from first: Plan, keeping choices: Int, pairsRequests: Bool = false) {
-    self.pairsRequests = pairsRequests
+  init(from first: Plan, keeping choices: Int) {
+    pairsRequests = false
     waiting = [first]
     kept = choices
   }

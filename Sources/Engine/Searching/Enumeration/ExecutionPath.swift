@@ -18,7 +18,7 @@ final class ExecutionPath: Sendable {
   let sites: [FaultSite]
   /// The injection points that `FaultWalk` did not list.
   let omissions: Omissions
-  /// On a path that a race leads to, the number of actions before the order changes; otherwise 0.
+  /// On a path that a race leads to, the number of actions before its first hold; otherwise 0.
   let firstHold: Int
   /// The actions in which a step first sees or writes some state of a row.
   let firstAccesses: [Int]
@@ -26,7 +26,7 @@ final class ExecutionPath: Sendable {
   init(_ plan: BranchVariations.Plan, number: Int, _ setup: RunSetup, pace: () -> Pace) {
     var trail = Trail(setup.start(plan.holds, plan.choices), setup.menu)
     var sites = trail.begin()
-    var firstHold = plan.searchedActions
+    var firstHold = 0
     var notes = Notes()
     while let found = trail.advance(pace: pace) {
       sites += found

@@ -11,8 +11,18 @@ import Simulation
 ///
 /// A run in which that work comes last shows the steps. Each of them is then a run of its own, under one or two holds.
 final class ArrivalSearch {
-  /// The orders that get faults.
-  private(set) var paths: [(plan: BranchVariations.Plan, number: Int)] = []
+  /// An order that gets faults, and whose later decisions are varied.
+  struct Path {
+    fileprivate let plan: BranchVariations.Plan
+    let number: Int
+    /// Nil where the work comes last.
+    fileprivate let moment: LateArrival.Moment?
+    fileprivate let hasNewSteps: Bool
+  }
+
+  private(set) var paths: [Path] = []
+  /// What the paths of this load have reached, those without a second arrival included.
+  var coverage: SearchCoverage
 
   private let setup: RunSetup
   private let options: SearchOptions
@@ -24,15 +34,22 @@ final class ArrivalSearch {
   /// For lookup only.
   private var seen: Set<Seen> = []
 
+  private struct Trial {
+    let plan: BranchVariations.Plan
+    let run: BranchRun
+    let hasNewSteps: Bool
+  }
+
   private enum Seen: Hashable {
     case history(LateArrival, UInt64)
     case pause(LateArrival, Fault)
     case outcome(effects: UInt64, steps: [Bool])
-    case step(Int)
   }
 
   /// A fan-out or a timer can start a node hundreds of times.
   private static let mostArrivals = 6
+  /// After a fault, the moments at steps that a run without faults has too.
+  private static let mostKnownMoments = 3
 
   /// Nil if no work of this load can meet an open run.
   init?(_ setup: RunSetup, firstNumber: Int, _ options: SearchOptions, _ control: SearchControl, _ faults: PathFaults) {
@@ -43,6 +60,7 @@ final class ArrivalSearch {
     self.control = control
     self.faults = faults
     nextNumber = firstNumber
+    coverage = SearchCoverage(setup.deployment.graph)
   }
 
   // MARK: Without faults
@@ -57,55 +75,78 @@ final class ArrivalSearch {
     {
       guard arrivals.count < Self.mostArrivals else { return control.tally.omissions.add(.raceOrder) }
       arrivals.append(arrival)
-      let last = BranchVariations.Plan(choices: path.choices, holds: [arrival.holdUntilRest(setup.menu)])
-      runBranches(BranchVariations(from: last, keeping: 0, pairsRequests: true)) { plan, run in
-        var plan = plan
-        plan.hasLateArrival = true
-        let isNew = reachesNewStep(run)
+      let holds = [arrival.holdUntilRest(setup.menu)]
+      var branches = BranchVariations(
+        from: .init(choices: path.choices, holds: holds, hasLateArrival: true), keeping: 0)
+      while let last = runNext(of: &branches) {
         let known = paths.count
-        for moment in newMoments(of: arrival, under: plan.holds, plan.choices) {
-          race(at: moment, plan.choices, getsFaults: seen.insert(.pause(arrival, moment.pause)).inserted)
+        for moment in newMoments(of: arrival, under: holds, last.plan.choices) {
+          race(at: moment, last.plan.choices, isFirst: seen.insert(.pause(arrival, moment.pause)).inserted)
         }
-        if isNew || paths.count > known { keep(plan, run) }
+        if last.hasNewSteps || paths.count > known { keep(last, at: nil) }
       }
     }
   }
 
-  private func race(at moment: LateArrival.Moment, _ choices: ForcedChoices, getsFaults: Bool) {
-    for order in moment.plans(after: choices) {
-      runBranches(BranchVariations(from: order, keeping: moment.choices)) { plan, run in
-        let outcome = Seen.outcome(effects: run.execution.judge.appliedEffects, steps: run.tally.coverage.steps)
-        let isCandidate = getsFaults && plan.choices == order.choices
-        // Whatever its outcome, a fault can prolong the step until work that is on its way arrives.
-        let isDistinct = isCandidate && (seen.insert(outcome).inserted || !plan.holds.contains(moment.pause))
-        if reachesNewStep(run) || isDistinct { keep(plan, run) }
+  /// - Parameter isFirst: false if other branches have led to this moment before.
+  private func race(at moment: LateArrival.Moment, _ choices: ForcedChoices, isFirst: Bool) {
+    for plan in moment.plans(after: choices) {
+      guard let trial = run(plan) else { continue }
+      let outcome = Seen.outcome(
+        effects: trial.run.execution.judge.appliedEffects, steps: trial.run.tally.coverage.steps)
+      // Whatever its outcome, a fault can prolong the step until work that is on its way arrives.
+      let isDistinct = isFirst && (seen.insert(outcome).inserted || !plan.holds.contains(moment.pause))
+      if trial.hasNewSteps || isDistinct { keep(trial, at: moment) }
+    }
+  }
+
+  private func keep(_ trial: Trial, at moment: LateArrival.Moment?) {
+    let run = trial.run.execution
+    guard let judged = trial.run.judged, run.isComplete, !run.isEndless else { return }
+    paths.append(Path(plan: trial.plan, number: judged.way, moment: moment, hasNewSteps: trial.hasNewSteps))
+    guard setup.deployment.hasRows, run.firstRest == .settled else { return }
+    faults.raceCandidates.offer(judged, profile: run.raceProfile(thinsCounters: setup.thinsRepeats))
+  }
+
+  /// Takes each branch that follows an arrival.
+  func varyDecisions() {
+    guard setup.deployment.graph.steps.contains(where: \.verb.isDecision) else { return }
+    for path in paths {
+      var plan = path.plan
+      plan.hasLateArrival = false
+      var branches = BranchVariations(
+        from: plan, keeping: path.moment?.choices ?? plan.choices.entries.last?.ordinal ?? 0)
+      while let trial = runNext(of: &branches) {
+        if trial.hasNewSteps { keep(trial, at: path.moment) }
       }
     }
   }
 
-  private func reachesNewStep(_ run: BranchRun) -> Bool {
-    let steps = run.tally.coverage.steps
-    return steps.indices.count { steps[$0] && seen.insert(.step($0)).inserted } > 0
-  }
+  // MARK: With a fault
 
-  private func keep(_ plan: BranchVariations.Plan, _ run: BranchRun) {
-    guard let judged = run.judged else { return }
-    paths.append((plan, judged.way))
-    guard setup.deployment.hasRows, run.execution.firstRest == .settled else { return }
-    faults.raceCandidates.offer(judged, profile: run.execution.raceProfile(thinsCounters: setup.thinsRepeats))
+  /// Unless it has steps of its own, a path differs from the others only while two requests are open.
+  func planForFaults(on path: Path) -> BranchVariations.Plan {
+    var plan = path.plan
+    guard control.isWithinBounds else { return plan }
+    let first = path.moment?.actions ?? 0
+    let start = setup.start(plan.holds, plan.choices)
+    let last = path.hasNewSteps ? nil : LateArrival.endOfOverlap(in: start, pace: control.sharedProgress().pace)
+    plan.faultedActions = first...max(first, last ?? .max)
+    return plan
   }
-
-  // MARK: After a fault
 
   /// Tries the arrival in the retries, fallbacks and undos that a fault has led to.
   func reorderRunsWithFaults() {
     for base in exchange(&faults.lateArrivalRuns, with: RaceCandidates()).shortest {
       for arrival in arrivals where arrival.holdUntilRest(setup.menu) == base.faults[0] {
-        for moment in newMoments(of: arrival, under: base.faults, base.choices) {
-          for var plan in moment.plans(after: base.choices) {
-            plan.holds += base.faults.dropFirst()
-            runBranches(BranchVariations(from: plan, keeping: moment.choices), ranks: base.ranks) { _, _ in }
-          }
+        let all = newMoments(of: arrival, under: base.faults, base.choices)
+        let moments = all.enumerated().filter {
+          seen.insert(.pause(arrival, $0.element.pause)).inserted || $0.offset < Self.mostKnownMoments
+        }
+        control.tally.omissions.add(.sameRaces, count: all.count - moments.count)
+        for var plan in moments.flatMap({ $0.element.plans(after: base.choices) }) {
+          plan.holds += base.faults.dropFirst()
+          run(plan, ranks: base.ranks)
         }
       }
     }
@@ -124,24 +165,31 @@ final class ArrivalSearch {
     return moments.filter { seen.insert(.history(arrival, $0.history)).inserted }
   }
 
-  /// - Parameter receive: gets each run that has an end.
-  private func runBranches(
-    _ first: BranchVariations, ranks: [FaultMenu.Rank] = [], receive: (BranchVariations.Plan, BranchRun) -> Void
-  ) {
-    var branches = first
-    while control.isWithinBounds, let plan = branches.next() {
-      let progress = control.sharedProgress()
-      let ranks = ranks + [FaultMenu.Rank(.hold, plan.holds.count, nth: nextNumber)]
-      let run = BranchRun(plan, number: nextNumber, ranks: ranks, setup, options, &branches, pace: progress.pace)
-      nextNumber += 1
-      var tally = run.tally
-      tally.raceRuns = tally.runs
-      guard control.accept(tally, of: setup, pace: progress.report(control.status())) else {
-        return control.leave(.bound, count: branches.remaining + 1)
-      }
-      if run.execution.isComplete, !run.execution.isEndless { receive(plan, run) }
+  @discardableResult
+  private func run(_ plan: BranchVariations.Plan, ranks: [FaultMenu.Rank] = []) -> Trial? {
+    var single = BranchVariations(from: plan, keeping: .max)
+    return runNext(of: &single, ranks: ranks)
+  }
+
+  /// Nil after the last way, and beyond the bounds.
+  private func runNext(of branches: inout BranchVariations, ranks: [FaultMenu.Rank] = []) -> Trial? {
+    guard control.isWithinBounds, let plan = branches.next() else {
+      control.leave(.bound, count: branches.remaining)
+      return nil
     }
-    control.leave(.bound, count: branches.remaining)
+    let progress = control.sharedProgress()
+    let ranks = ranks + [FaultMenu.Rank(.hold, plan.holds.count, nth: nextNumber)]
+    let run = BranchRun(plan, number: nextNumber, ranks: ranks, setup, options, &branches, pace: progress.pace)
+    nextNumber += 1
+    var tally = run.tally
+    tally.raceRuns = tally.runs
+    guard control.accept(tally, of: setup, pace: progress.report(control.status())) else {
+      control.leave(.bound, count: branches.remaining + 1)
+      return nil
+    }
+    let known = coverage.steps
+    coverage.merge(tally.coverage)
+    return Trial(plan: plan, run: run, hasNewSteps: coverage.steps != known)
   }
 }
 
@@ -151,7 +199,7 @@ extension LateArrival.Moment {
     var earlier = forced
     for entry in forced.entries where entry.ordinal > choices { earlier[entry.ordinal] = nil }
     let orders = release.map { [[$0], [$0, pause]] } ?? [[pause]]
-    return orders.map { BranchVariations.Plan(choices: earlier, holds: $0, searchedActions: actions) }
+    return orders.map { BranchVariations.Plan(choices: earlier, holds: $0) }
   }
 }
 

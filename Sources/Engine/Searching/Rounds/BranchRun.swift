@@ -28,9 +28,11 @@ struct BranchRun {
   ) {
     _execution = Boxed(wrappedValue: setup.start(plan.holds, plan.choices))
     tally = SearchTally(setup.deployment.graph)
+    var variesDecisions = true
     while execution.advance(pace: pace) != nil {
       let events = execution.simulator.events
-      branches.observe(events)
+      if plan.hasLateArrival, execution.simulator.hasJustReleasedWork { variesDecisions = false }
+      if variesDecisions { branches.observe(events) }
       if plan.holds.isEmpty, execution.recoveryStep == nil { note(events) }
     }
     tally.isComplete = execution.isComplete

@@ -68,7 +68,9 @@ final class PathSearch {
       faults.tryLongFaults()
       faults.varyDecisions()
       if options.mostSteps != .max { runCombinations() }
-    case .deepRaces: for index in paths.indices { finishRaces(of: &paths[index]) }
+    case .deepRaces:
+      arrivals?.varyDecisions()
+      for index in paths.indices { finishRaces(of: &paths[index]) }
     case .faultsAfterRaces:
       searchPathsOfArrivals()
       searchPathsOfRaces()
@@ -101,7 +103,7 @@ final class PathSearch {
   private func searchPathsOfArrivals() {
     guard let arrivals, options.faults > 0 else { return }
     for path in arrivals.paths {
-      faults.tryShortFaults(on: path.plan, number: path.number)
+      faults.tryShortFaults(on: arrivals.planForFaults(on: path), number: path.number)
       faults.tryLongFaults()
     }
     faults.varyDecisions()
@@ -133,6 +135,7 @@ final class PathSearch {
     if longestPath == nil { retriedCall = result.retriedCall }
     longestPath = max(longestPath ?? .zero, run.simulator.now - .start)
     size += run.simulator.steps
+    arrivals?.coverage.merge(result.tally.coverage)
     guard !plan.isRace else { return path }
     control.tally.note(state: run.stateHash)
     guard let races else { return path }

@@ -94,10 +94,33 @@ struct LateArrival: Hashable, Sendable {
     }
     return Array(moments.prefix(whileOpen ?? 0))
   }
+
+  /// The first action in which a step begins once all requests but one have ended; nil if there is none.
+  ///
+  /// - Parameter start: a run that has not begun.
+  static func endOfOverlap(in start: Execution, pace: () -> Pace) -> Int? {
+    var run = start
+    var seen: [(root: UInt64, action: Int)] = []
+    var beginnings: [Int] = []
+    while run.advance(pace: pace) != nil, run.recoveryStep == nil {
+      for case .observed(_, .work(let observation)) in run.simulator.events {
+        guard let root = observation.work?.root else { continue }
+        // A firing that only scans rows is no request.
+        if case .tick(let handler, _) = RootNumber(root),
+          run.deployment.pollers.contains(where: { $0.handler == handler })
+        {
+          continue
+        }
+        seen.append((root, run.simulator.steps))
+        if case .began = observation { beginnings.append(run.simulator.steps) }
+      }
+    }
+    return seen.last { $0.root != seen.last?.root }.flatMap { end in beginnings.first { $0 > end.action } }
+  }
 }
 
 extension Simulator {
-  fileprivate var hasJustReleasedWork: Bool {
+  var hasJustReleasedWork: Bool {
     interferences.contains { if case .releasedWork = $0.kind { true } else { false } }
   }
 }

@@ -53,8 +53,14 @@ struct FaultSelector {
     selection.isCyclic = path.run.rest == .limit && selection.sites.count > Self.mostFaultsOfUnsettled
     if selection.isCyclic { selection.omit(.laterCycle) { !$0.isNews } }
     // Up to its first hold the run is one that has been searched, and so have the races after those faults.
-    if path.firstHold > 0 {
+    if path.plan.isRace {
       selection.omit(.beforeRace) { $0.action < path.firstHold && known.contains($0.offer.fault) }
+    }
+    if let actions = path.plan.faultedActions {
+      // A poison, or an outage of a node that only this path reaches, is injected from the start.
+      selection.omit(.beforeRace) {
+        !actions.contains($0.action) && (!$0.isFromStart || known.contains($0.offer.fault))
+      }
     }
     candidates += selection.sites.filter { known.insert($0.offer.fault).inserted }
     if let scope = options.scope { narrow(&selection, to: scope, on: path) }

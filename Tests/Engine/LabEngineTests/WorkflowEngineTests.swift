@@ -34,8 +34,8 @@ import Testing
     let (loaded, _) = try graph(
       """
       nodes:
-        web: {kind: client, do: [{call: order.place, key: id, retry: 3}]}
-        boss: {kind: client, do: [{call: order.approved, key: id, retry: 3}]}
+        web: {kind: client, do: [{call: order.place, key: id, retry: forever}]}
+        boss: {kind: client, do: [{call: order.approved, key: id, retry: forever}]}
         order:
           engine: temporal
           dedup_window: forever

@@ -201,7 +201,7 @@ struct SurvivalEvents {
       trace[$0].isRepeat && (subject == nil || trace[$0].object == subject)
         || trace[$0].isOne(
           of: .compensating, .parked, .discarded, .expired, .suspended, .redriven, .resumedRun, .rerun, .stopped,
-          .shortCircuited, .timerMissed, .caught, .blockRestarted, .joinedRun, .refusedAsBusy,
+          .shortCircuited, .timerMissed, .caught, .deadlinePassed, .blockRestarted, .joinedRun, .refusedAsBusy,
           .replacedRun)
     }
     let rollback = trace.firstIndex { $0.isOne(of: .rewound) }
@@ -209,7 +209,8 @@ struct SurvivalEvents {
       trace[fault...].firstIndex { $0.isOne(of: .becameLeader) && $0.place == trace[fault].place }
     }
     let plain = others.grouped { trace[$0].verb.tag }.map { $0[0] } + [rollback, election].compactMap { $0 }
-    return plain.map { link($0, .plain, rank: .cause) } + (failure.map { [Link(position: $0, rank: .cause)] } ?? [])
+    return plain.filter { $0 != failure }.map { link($0, .plain, rank: .cause) }
+      + (failure.map { [Link(position: $0, rank: .cause)] } ?? [])
   }
 
   /// Of a request that nothing has turned from its path: its start, the end of a fault that it outlasts, its effects.

@@ -40,13 +40,13 @@ extension AttemptRecorder {
     case .performed(_, let step), .deduplicated(_, let step): note(.performed(step), in: attempt)
     case .effect(let effect): if graph[effect.step].verb.output != nil { note(.stored(effect.step), in: attempt) }
     case .ended(_, let step): note(.ended(step), in: attempt)
-    case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step),
-      .control(_, let step, .interrupted):
+    case .callFailed(_, let step, _, _), .strandFailed(_, let step, _), .timedOut(_, let step):
       note(.failed(step), in: attempt)
     case .row(let access):
       if [.refused, .unserializable, .deadlocked].contains(access.outcome) { note(.failed(access.step), in: attempt) }
     case .control(_, let block, .blockFailed(let step, _)): note(.blockFailed(block, at: step), in: attempt)
-    case .failed(_, let step, _): note(.gaveUp(step), in: attempt)
+    case .control(_, let step, .interrupted): note(.interrupted(step), in: attempt)
+    case .failed(_, let step, let reason): note(.gaveUp(reason == .replaced ? nil : step), in: attempt)
     case .replayed(let work, let step):
       if graph[work.node].work != .durable {
         let earlier = (attemptsOfRoot[work.root] ?? []).suffix(Self.mostOverlapping).filter { $0 < attempt }

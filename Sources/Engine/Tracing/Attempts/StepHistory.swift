@@ -12,6 +12,8 @@ struct StepHistory: Sendable {
     case stored(StepID)
     case ended(StepID)
     case failed(StepID)
+    /// A step that has taken effect by then stays done.
+    case interrupted(StepID)
     case blockFailed(StepID, at: StepID)
     /// The whole attempt has failed.
     case gaveUp(StepID?)
@@ -67,6 +69,7 @@ package struct StepMarks: Equatable, Sendable {
     case .stored(let step): if self[step] == .notReached, steps.contains(step) { self[step] = .done }
     case .ended(let step): end(step, among: steps, graph)
     case .failed(let step): self[step] = .failed
+    case .interrupted(let step): if self[step] == .notReached { self[step] = .failed }
     case .blockFailed(let block, let failed):
       self[block] = .failed
       self[failed] = .failed

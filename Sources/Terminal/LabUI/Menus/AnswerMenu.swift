@@ -43,6 +43,7 @@ extension AppState {
     if let later = history.decisions.first(where: { $0.step > decision.step }), !hidesFuture {
       items.append(item(for: later, "next", key: ">"))
     }
+    if let place = decision.event.place { reveal(place) }
     open(.menu(Menu(title: question(of: decision), items: items)))
     return seek(decision.step)
   }

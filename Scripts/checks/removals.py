@@ -115,7 +115,7 @@ def steps_in(value: Any) -> list[Map]:
         return []
     steps = [value]
     for key, inner in value.items():
-        if key in ("choose", "is", "on_error") and isinstance(inner, dict):
+        if key in ("choose", "wait", "is", "on_error") and isinstance(inner, dict):
             steps += steps_in(list(inner.values()))
         elif key in ("tx", "do", "parallel", "undo", "else", "on_error", "found", "missing"):
             steps += steps_in(inner)
@@ -181,7 +181,8 @@ def drop_references(graph: Map, gone: set[str]) -> None:
 def parts(step: Map) -> Iterator[tuple[str, ...]]:
     """The compensations and guards of a step, each as the keys that lead to it."""
     for key in ("undo", *CONDITIONS, "version", "lock", "isolation", "cancels"):
-        if step.get(key, False) is not False:
+        # The `from` of a wait says who answers, and guards nothing.
+        if step.get(key, False) is not False and not (key == "from" and "wait" in step):
             yield (key,)
     for key in ("on_error", "else", "found", "missing", "is"):
         value = step.get(key)

@@ -67,9 +67,9 @@ public enum GraphJSON {
       writer.field("step", graph[step].label)
       writer.field("verb", graph[step].keyword)
       writer.field("parent", graph[step].parent.map { graph[$0].label })
-      if let block = graph.block(around: step) { writer.words("under", block.path) }
       writer.field("undo", graph[step].undo.map { graph[$0].label })
       write(graph.settings(of: step), to: &writer)
+      if let block = graph.block(around: step) { writer.words("under", block.path) }
     }
   }
 

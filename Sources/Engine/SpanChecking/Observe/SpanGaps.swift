@@ -251,7 +251,7 @@ struct SpanGaps {
       Gap("`busy: \($0.busy.rawValue)` of `\($0.name)`", "spans do not show what became of a second start")
     }
     return gap(branching, "spans do not show which answer came, only the steps that followed")
-      + gap(catching, "a caught error may have no span, so no step of the block counts as missing")
+      + gap(catching, "a caught error may have no span, so missing steps and ORPHAN are not judged there")
       + gap(
         deadlines, "`within` counts only from the first span, and not in loops, retried blocks or engine activities")
       + secondStarts

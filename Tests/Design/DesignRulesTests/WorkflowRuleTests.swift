@@ -16,6 +16,7 @@ import Testing
         shop: {\(settings.isEmpty ? "" : settings + ", ")do: [\(steps)]}
         pay: {latency: 500ms, do: [{effect: charge, key: id}]}
         mailer: {do: [{effect: letter}]}
+        model: {kind: external, do: [{compute: think}]}
       \(steps.contains("seen") ? "rows: {seen: {by: id, states: [taken]}}" : "")
       \(steps.contains("parcel") ? "expect: {all_or_none: [[parcel, charge]]}" : "")
       workflow: {start: web, core: [shop]}
@@ -59,6 +60,7 @@ import Testing
     ("HW407", durable, "{wait: «go|fine, from: outside»}"),
     ("HW504", "kind: agent", "{choose: {a: [{do: [\(pay)], retry: 1}], b: []}«|, recorded: true»}"),
     ("HW507", durable, "{do: [{\(decision)«|, recorded: true»}], retry: 2}"),
+    ("HW504", "kind: agent", "{choose: {a: [{call: «pay|model», key: id}], b: []}, loop: 2}"),
     ("HW507", durable, "{do: [{compute: now}]«|, retry: 2»}"),
   ]
 

@@ -9,7 +9,8 @@ enum ForgetfulAgent: Rule {
     what: """
       An agent that is not durable has an effect or call inside a `choose` that is not `recorded`, or any agent \
       makes an unkeyed call to a node that does not deduplicate. It is a warning if a decision leads back to itself \
-      through a message or one-way call, because no `loop` or timeout limits the iterations. A plain `choose` runs once.
+      through a message or one-way call, because no `loop` or timeout limits the iterations. A plain `choose` runs \
+      once. A call that changes nothing, such as one to a model, does not count.
       """,
     why: """
       A model can give different answers to the same question. A restarted run makes a new plan and calls other tools, \
@@ -63,7 +64,8 @@ enum ForgetfulAgent: Rule {
     let name = design.node(of: step).name
     return Finding(
       name, "`\(name)` does not store its decision: a second run can differ, and both take effect", at: .step(step),
-      related: [.init(.step(acts), "already done when the second run picks another branch")])
+      related: [.init(.step(acts), "already done when the second run picks another branch")]
+    ).exempt(if: !design.changesState(design.steps(in: step)))
   }
 
   private static func firstWork(in steps: [StepID], _ design: Design) -> StepID? {

@@ -56,17 +56,17 @@ enum UnrecordedChance: Rule {
     }
   }
 
-  /// Only a warning, because a second decision does no harm if the branches only read.
+  /// Only a warning, because a second decision does no harm if the branches have the same keyed effects.
   private static func repeatedDecision(_ step: StepID, _ design: Design) -> Finding? {
     let graph = design.graph
     guard case .choose(let choose) = graph[step].verb, choose.isRecorded != true,
       let block = graph.blocks(repeating: step).first
     else { return nil }
     let node = design.node(of: step)
-    let work = design.index.steps(of: graph[step].handler).filter {
-      design.bearsWork($0) && graph.nesting(of: $0).contains(step)
-    }
-    guard work.contains(where: { node.work == .durable || design.repetitionByBlock(of: $0) != nil }) else { return nil }
+    let work = design.steps(in: step).filter(design.bearsWork)
+    guard design.changesState(work),
+      work.contains(where: { node.work == .durable || design.repetitionByBlock(of: $0) != nil })
+    else { return nil }
     return Finding(
       node.name, "`\(node.name)` can pick another branch when its block runs again, after the first one had effects",
       at: .step(step), related: [.init(.step(block, key: "retry"), "this block starts from its top")], grade: .warning,

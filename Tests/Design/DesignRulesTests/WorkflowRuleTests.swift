@@ -56,6 +56,7 @@ import Testing
       "HW403", durable,
       "{effect: parcel, key: id}, {do: [{fail: odd}], on_error: «{timeout: []}|ignore», within: 1s}, \(pay)"
     ),
+    ("HW403", durable, "{effect: parcel, key: id}, «|\(pay), »{call: model, within: 5s}«, \(pay)|»"),
     ("HW407", durable, "{do: [{wait: go}]«|, within: 1h»}"),
     ("HW407", durable, "{wait: «go|fine, from: outside»}"),
     ("HW504", "kind: agent", "{choose: {a: [{do: [\(pay)], retry: 1}], b: []}«|, recorded: true»}"),

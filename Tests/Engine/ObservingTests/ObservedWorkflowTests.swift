@@ -37,7 +37,8 @@ import Testing
 
   @Test func `a write that a block repeats is a duplicate`() throws {
     let spans = ["client main 1-2 sql=INSERT+INTO+orders", "client main 5-6 sql=INSERT+INTO+orders"]
-    #expect(try shop("{do: [{write: order}], retry: 1}", spans).findings == ["DUP order"])
+    #expect(
+      try shop("{do: [{write: order}], retry: 1}", spans, keys: "expect: {once: [order]}").findings == ["DUP order"])
   }
 
   @Test(arguments: [(", on_error: ignore", []), ("", ["PARTIAL shop"])])

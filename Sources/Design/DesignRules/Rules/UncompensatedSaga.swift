@@ -135,8 +135,19 @@ private struct SagaPaths {
     design.index[one].transaction.map { $0 == design.index[other].transaction } ?? false
   }
 
+  /// True if a failure of the step neither skips a member nor undoes one.
+  private func isGroupSettled(before step: StepID) -> Bool {
+    let index = design.index
+    let steps = index.steps(of: graph[step].handler)
+    guard steps.allSatisfy({ graph[$0].undo == nil }) else { return false }
+    let rest = steps.filter { !index.neverFollows($0, step) }
+    let below = index.handlers(below: rest.compactMap(index.vertex(after:))).flatMap(index.steps(of:))
+    return members.isDisjoint(with: rest + below)
+  }
+
   private func canFail(_ step: StepID) -> Bool {
     let isDurable = design.node(of: step).work == .durable
+    if isDurable, graph.deadlineOwner(of: step) != nil, isGroupSettled(before: step) { return false }
     if let access = graph[step].row, access.isGuarded, access.otherwise == nil {
       return graph.lacksFallback(at: step, for: [.failed])
     }

@@ -63,6 +63,12 @@ enum UnstoredWaiter: Rule {
         guard let timeout = question(step, design.graph) else { return nil }
         if !isStored {
           isStored = true
+          if design.graph[step].verb.waitsForOutside {
+            return Finding(
+              node.name, "a restart of `\(node.name)` forgets the open question, so its answer finds no run",
+              at: .step(step),
+              fix: "wait in a `work: durable` node, or `write` the question before the wait")
+          }
           return Finding(
             node.name, "after a restart, `\(node.name)` cannot match the reply to its request", at: .step(step)
           )

@@ -92,6 +92,8 @@ public struct RemedyKind: Hashable, Sendable {
     needs: "an existing row to lock, since PostgreSQL locks no missing one, or an advisory lock before the first read")
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
+  public static let earlySignals = Self(
+    "earlySignals", "`early: kept`", to: "keep a signal that arrives before its wait", .design)
   public static let busy = Self("busy", "`busy: wait`", to: "let new work wait for the open run", .design)
   public static let precondition = Self(
     "precondition", "a later position", to: "move the step after the effect that it requires", .design)

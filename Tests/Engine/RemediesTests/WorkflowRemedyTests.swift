@@ -18,6 +18,21 @@ import Testing
 
   private static let designs = [
     workflow(
+      "{call: peer}, {wait: pong, early: «dropped|kept», timeout: 1d, else: [{effect: alarm, key: id}]}",
+      "  peer: {do: [{signal: pong}]}\nexpect: {never: [alarm]}"),
+    workflow(
+      "{call: peer}, {wait: pong, early: «dropped|kept, timeout: 1h»}, {effect: done, key: id}",
+      "  peer: {do: [{signal: pong}]}\nexpect: {once: [done]}"),
+    workflow(
+      "{call: bank, key: id, is: {declined: [{stop: unpaid}]}}, {effect: parcel, key: id}",
+      """
+        bank:
+          kind: external
+          idempotency: true
+          do: [{choose: {good: [{effect: charge, key: id}], bad: [{reply: declined}]}«|, recorded: true»}]
+      expect: {all_or_none: [[charge, parcel]]}
+      """),
+    workflow(
       "{do: [{effect: invoice«|, key: id»}, {call: cards, key: id}], retry: forever}",
       "  cards: {do: [{effect: charge, key: id}]}\nexpect: {once: [invoice, charge]}"),
     workflow(

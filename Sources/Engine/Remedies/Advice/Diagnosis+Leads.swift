@@ -41,7 +41,7 @@ extension Diagnosis {
     let lacksWork = showsUnfinishedWork || shows(.state)
     return lead(.confirmation, at: nodes(.sentUnconfirmed, .called), if: lacksWork)
       + lead(.propagation, at: nodes(.gaveUp), if: lacksWork) + lead(.pinned, at: nodes(.codeChanged))
-      + lead(.busy, at: nodes(.began), if: lacksWork) + lead(.precondition, if: shows(.state))
+      + lead(.busy, .earlySignals, at: nodes(.began), if: lacksWork) + lead(.precondition, if: shows(.state))
   }
 
   private var lockLeases: [Lead] {
@@ -87,8 +87,12 @@ extension Diagnosis {
   }
 
   private var ordering: [Lead] {
-    lead(.recorded, at: nodes(.began).filter { graph[$0].work == .durable })
+    lead(.recorded, at: nodes(.began).filter { graph[$0].work == .durable || branchesOnAnswer($0) })
       + lead(.order, .version, at: suspects, if: shows(.ooo))
+  }
+
+  private func branchesOnAnswer(_ node: NodeID) -> Bool {
+    graph[node].handlers.flatMap(index.steps).contains { !graph[$0].verb.arms.isEmpty }
   }
 
   private var calls: [Lead] {

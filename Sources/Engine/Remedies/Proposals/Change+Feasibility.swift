@@ -11,7 +11,9 @@ extension Change {
     return operations.allSatisfy { operation in
       let (node, channel) = operation.part.owners(in: graph)
       // An external service cannot be edited, except to state that it accepts idempotency keys (a choice of provider).
-      guard node?.kind != .external || kind == .providerKeys else { return false }
+      // A provider that accepts them can also be stated to keep its decision for a key.
+      let describesProvider = kind == .providerKeys || kind == .recorded && node?.acceptsKeys == true
+      guard node?.kind != .external || describesProvider else { return false }
       // The client of an imported design stands for callers that no file describes.
       guard !graph.isOnPlatform || node?.kind != .client else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }

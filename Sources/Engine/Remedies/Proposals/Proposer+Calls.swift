@@ -66,10 +66,16 @@ extension Proposer {
       !graph[step].verb.awaitedSignals.isEmpty && !graph[step].verb.waitsForOutside
         && graph.timeLimit(ofWait: step) == nil
     }
-    return [
-      graph.isOnPlatform ? shorterRuntimes : nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) },
-      longerDeadlines,
-    ]
+    // A timeout alone would only hide that an early signal was dropped.
+    let waits = [true, false].map { keepsSignals in
+      endless.map { step in
+        var timeout = set("timeout", "1h", on: step, .timeouts)
+        guard let kept = keepingEarlySignals(at: step) else { return timeout }
+        timeout.isLastResort = true
+        return keepsSignals ? Change(kept.kind, kept.subject, kept.operations + timeout.operations) : timeout
+      }
+    }
+    return [graph.isOnPlatform ? shorterRuntimes : nestedTimeouts] + waits + [longerDeadlines]
   }
 
   /// Edits that lower a function's timeout to that of its API, because a cloud platform limits how long an API waits.

@@ -23,6 +23,26 @@ extension Proposer {
     }
   }
 
+  func keepingEarlySignals(at step: StepID) -> Change? {
+    guard case .wait(let wait) = graph[step].verb, wait.early == .dropped else { return nil }
+    return set("early", "kept", on: step, .earlySignals)
+  }
+
+  /// Proposals to record the decisions behind an answer on which a suspect branches, so that a retry gets the same one.
+  var recordedAnswers: [Proposal] {
+    steps.filter { !graph[$0].verb.arms.isEmpty }.compactMap { graph[$0].verb.callee }.map { callee in
+      let node = graph[graph[callee].node]
+      return index.steps(of: callee).compactMap { step in
+        guard case .choose(let choose) = graph[step].verb, choose.isRecorded == nil, node.work != .durable else {
+          return nil
+        }
+        var change = set("recorded", "true", on: step, .recorded)
+        change.assumption = "the real `\(clipped(node.name))` stores its decision before it acts, and repeats it"
+        return change
+      }
+    }
+  }
+
   /// Edits that raise each `within` that passes before one of its calls can be answered.
   var longerDeadlines: Proposal {
     let bounded = coupling.wiring.calls.filter { $0.isAwaited && nodes.contains($0.from) }

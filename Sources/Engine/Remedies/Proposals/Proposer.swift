@@ -93,7 +93,7 @@ final class Proposer: ChangeSource {
       case .runtime: runtimes
       case .version: [steps.filter { isWrite($0) }.map { set("version", "version", on: $0, kind) }]
       case .order: orders
-      case .recorded: [steps.filter(isUnrecorded).map { set("recorded", "true", on: $0, kind) }]
+      case .recorded: [steps.filter(isUnrecorded).map { set("recorded", "true", on: $0, kind) }] + recordedAnswers
       case .durableTimer: nodes.map(durableTimers)
       case .reorder: reorderings
       case .log: logs
@@ -111,6 +111,7 @@ final class Proposer: ChangeSource {
       case .lockLease: lockLeases
       case .pinned: pins
       case .busy: waitingStarts
+      case .earlySignals: steps.compactMap(keepingEarlySignals).map { [$0] }
       case .precondition: preconditions
       // `LoadRemedy` proposes limits, and only users make the other kinds of edit.
       default: []

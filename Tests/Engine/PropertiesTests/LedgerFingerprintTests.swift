@@ -51,7 +51,7 @@ import Testing
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
         "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "lookUps",
-        "rows", "values",
+        "rows", "values", "terms",
         // Found again from the records, or in the sum.
         "applied", "deepest", "workIndex", "effectIndex", "storedIndex", "messageIndex", "rootIndex", "signalIndex",
         "triggered", "latest",

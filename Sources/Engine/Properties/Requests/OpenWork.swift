@@ -237,14 +237,17 @@ struct OpenWork {
       return false
     }
     // Another step's effect of the same name does not make up for this one.
-    guard gap.effects.isEmpty else { return false }
+    guard gap.effects.isEmpty, !endsAtFail(gap) else { return false }
     guard case .work(let handler) = gap.omitted else { return true }
     let steps = catalogue.index.forwardSteps(of: handler)
     // Nothing shows how many more turns a loop would take.
     guard !steps.contains(where: { graph[$0].verb.iterations != nil && !graph[$0].verb.forks }) else { return false }
     let unfinished = works.filter { ledger.works[$0].unit.handler == handler && !ledger.works[$0].isFinished }
     guard !unfinished.isEmpty else { return !steps.isEmpty && steps.allSatisfy(addsNothing) }
-    return !steps.isEmpty
+    let isInFallback = unfinished.flatMap { ledger.works[$0].current.map(\.step) }.contains {
+      catalogue.index[$0].role == .fallback && !graph[$0].verb.endsHandler
+    }
+    return !steps.isEmpty && !isInFallback
       && unfinished.allSatisfy { work in steps.filter { isLeft($0, in: work) }.allSatisfy(addsNothing) }
   }
 
@@ -278,8 +281,25 @@ struct OpenWork {
   private func endsAtFail(_ gap: Gap) -> Bool {
     guard case .work(let handler) = gap.omitted else { return false }
     // The holder of called work is its caller.
-    return gap.work.map(hasRejected) == true
-      || handler != gap.handler && works.contains { ledger.works[$0].unit.handler == handler && hasRejected($0) }
+    func hasFailed(_ work: Int) -> Bool { hasRejected(work) || hasFailedAtTimeout(ledger.works[work]) }
+    return gap.work.map(hasFailed) == true
+      || handler != gap.handler && works.contains { ledger.works[$0].unit.handler == handler && hasFailed($0) }
+  }
+
+  /// True if a wait took none of its arms, and the work failed in its `else` or for lack of one.
+  private func hasFailedAtTimeout(_ work: WorkRecord) -> Bool {
+    guard !work.isFinished, work.hasTimedOut else { return false }
+    return work.rare.decisions.grouped(by: \.choose).compactMap(\.last).contains { decision in
+      let step = decision.choose
+      guard case .wait(let wait) = graph[step].verb, decision.option == wait.arms.count, !graph.isCompensation(step)
+      else { return false }
+      guard !wait.otherwise.isEmpty else {
+        return !work.ended.contains(step) && catalogue.catchingBlock(around: step, in: work) == nil
+      }
+      return work.begun.elements.contains {
+        catalogue.hasFailed(work, at: $0) && catalogue.nestings[$0.index].contains(where: wait.otherwise.contains)
+      }
+    }
   }
 
   /// A handler that leads to no effect and no row stands for work that the design does not describe.

@@ -43,6 +43,9 @@ struct ControlRecord: Sendable {
 
   mutating func clearError(of block: StepID, in unit: WorkUnit) { errors.removeAll { $0.belongs(to: block, in: unit) } }
 
+  /// Work that has finished owes no compensation of an earlier attempt.
+  mutating func clearErrorsOfUndos(in graph: Graph) { errors.removeAll { graph.isCompensation($0.block) } }
+
   /// The step whose error this one passes on, or else itself.
   func cause(at step: StepID, in unit: WorkUnit) -> StepID {
     errors.first { $0.belongs(to: step, in: unit) }?.cause ?? step

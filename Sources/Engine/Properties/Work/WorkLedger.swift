@@ -465,6 +465,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     {
       works[work].rare.control.clearError(of: at, in: unit)
     }
+    if case .finished(let unit) = observation, let work = position(of: unit) {
+      works[work].rare.control.clearErrorsOfUndos(in: catalogue.graph)
+    }
     guard case .began(let unit, let at) = observation, let work = position(of: unit),
       let displacedAt = works[work].rare.control.displacedAt
     else { return }

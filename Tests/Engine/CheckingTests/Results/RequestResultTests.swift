@@ -34,6 +34,7 @@ import Testing
     ("{call: pay, on_error: [{write: failure}]}", outage, "failed ok"),
     ("{choose: {a: [{effect: left}], b: [{effect: right}]}}, {compute: log}", "{poison: shop/log}", "done error"),
     ("{parallel: [[{call: pay}], [{effect: spare}]], join: any}", outage, "done ok"),
+    ("{effect: hold}, {wait: {go: [{effect: ship}]}, timeout: 9ms, else: [{fail: late}]}", outage, "partial error"),
     ("{read: price}", "{down: shop, at: 0s, for: 1s}", "refused error"),
   ])
   func `the result of a call`(steps: String, fault: String, expected: String) throws {
@@ -43,6 +44,11 @@ import Testing
   @Test(arguments: [
     ("do: [{call: pay}]", "", outage, "done ok"),
     ("do: [{call: pay}]", parking, outage, "parked ok"),
+    (
+      "do: [{effect: hold, key: id}, {wait: 2s, timeout: 1s, else: [{compute: note}]}]", parking,
+      "{poison: worker/note}",
+      "parked ok"
+    ),
     ("do: [{call: pay}]", "", "{poison: pay/charge}", "waiting ok"),
     ("do: [{call: pay}]", "max_deliveries: 2", outage, "lost ok"),
     ("do: [{write: order, key: id}, {call: pay}]", "max_deliveries: 2", outage, "partial ok"),

@@ -19,7 +19,7 @@ import Testing
       expect: {once: [\(once)]}
       \(rest)
       """
-    ).check(faults: 0)
+    ).check()
   }
 
   private func assumption(_ field: String) -> [String] {
@@ -57,6 +57,6 @@ import Testing
         app: {kind: client, do: [{publish: transfers}]}
         ledger: {trigger: transfers, do: [{effect: debit, key: account_id}]}
       """)
-    #expect(ledger.check(faults: 0).assumptions == assumption("account_id"))
+    #expect(ledger.check().assumptions == assumption("account_id"))
   }
 }

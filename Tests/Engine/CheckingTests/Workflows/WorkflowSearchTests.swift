@@ -38,7 +38,7 @@ import Tracing
     ("cancel-by-the-same-client", .race), ("signal-between-two-waits", .race), ("signal-dropped-if-early", .race),
   ])
   func `a response and a second arrival are no faults`(name: String, cause: Cause) throws {
-    #expect(try design(name).check(faults: 0).search?.violations.map(\.cause).min() == cause)
+    #expect(try design(name).check().search?.violations.map(\.cause).min() == cause)
   }
 
   @Test func `a run without the sender waits, and is not stuck`() throws {
@@ -54,6 +54,6 @@ import Tracing
     ("second-start-join-by-key", ["requests with the same `order_id` ask for the same work"]),
   ])
   func `a pass says what it takes for granted`(name: String, assumptions: [String]) throws {
-    #expect(try design(name).check(faults: 0).assumptions == assumptions)
+    #expect(try design(name).check().assumptions == assumptions)
   }
 }

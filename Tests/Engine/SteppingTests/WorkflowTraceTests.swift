@@ -5,6 +5,7 @@ import Results
 import SessionText
 import Stepping
 import Testing
+import Tracing
 
 /// What traces and stories say of blocks, named replies, second starts and an engine's server.
 @Suite struct WorkflowTraceTests {
@@ -65,14 +66,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("0s", ["its server stores the start"]),
-    ("1s", ["its server stores approved", "its server stores that the time of a wait is up"]),
+    ("0s", 0, ["its server stores the start"]),
+    ("1s", 0, ["its server stores the answer approved", "the person answers approved"]),
+    ("1s", 1, ["its server stores a timeout", "nobody answers within 30s"]),
   ])
-  func `the story says what the server has stored`(crash: String, parts: [String]) throws {
+  func `the story says what the server has stored`(crash: String, option: Int, parts: [String]) throws {
     var session = try run(
       "{wait: approved, from: outside, timeout: 30s}, {effect: parcel, key: order_id}", settings: "engine: temporal",
       scenario: "faults: [{crash: flow, at: \(crash), restart: 1m}]")
-    session.go(to: .max)
+    let decision = try #require(session.history.decisions.first)
+    session.take(decision.options[option], at: decision)
     expect(parts, inOrderIn: Story(session.explainCourse()).lines.map(\.text))
   }
 }

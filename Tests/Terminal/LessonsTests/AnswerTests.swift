@@ -26,7 +26,7 @@ import Testing
     for (name, refunds) in [("no answer", 0), ("approved", 1), ("rejected", 0)] {
       try practice.carryOut(Move("decide \(name)"), crew: OneByOne()) { .goOn }
       #expect(
-        practice.isTrue(try Lessons.Expression("decided(\"\(name)\") = 1 and times(refund) = \(refunds) and ended")))
+        practice.isTrue(try Lessons.Expression("decided('\(name)') = 1 and times(refund) = \(refunds) and ended")))
     }
     #expect(throws: LessonMistake.self) { try practice.carryOut(.decide("maybe"), crew: OneByOne()) { .goOn } }
   }

@@ -13,6 +13,10 @@ struct ServerEvents: Sendable {
   private var refusing: Set<MachineID> = []
   /// The ids of the work that a worker has begun. For lookup only.
   private var begun: Set<UInt64> = []
+  /// The latest decision, until its wait has set an alarm.
+  @Boxed private var intention: TraceEvent? = nil
+  /// The alarms that stand for a person's answer, and not for a timeout. For lookup only.
+  private var answers: [NodeTimer: TraceEvent.Subject] = [:]
 
   /// Nil for a design without a server.
   init?(_ graph: Graph) {
@@ -22,11 +26,14 @@ struct ServerEvents: Sendable {
   /// Has to see every event, and changes its translation if it is the server's.
   mutating func attribute(_ traced: inout TraceEvent?, of event: Event<LabMachine>, in deployment: Deployment) {
     follow(event)
-    if case .fired(let machine, let armed) = event, stopped.contains(machine),
-      case .node(.alarm(_, _, let step)) = armed.timer
+    if case .observed(_, .work(.chose)) = event { intention = traced }
+    if case .armed(_, let armed) = event, case .node(let timer) = armed.timer, case .alarm(_, _, let step) = timer,
+      intention?.site == step, let asked = intention.take()
     {
-      traced = TraceEvent(deployment.lane(of: machine), .serverStoredTimer)
-      traced?.site = step
+      answers[timer] = asked.verb == .willBeAnswered ? asked.subject : nil
+    }
+    if case .fired(let machine, let armed) = event, stopped.contains(machine), case .node(let timer) = armed.timer {
+      traced = stored(timer, at: deployment.lane(of: machine))
     }
     guard case .observed(let machine, .work(let observation)) = event, let node = deployment.node(at: machine),
       deployment.graph[node].attemptKeeper == .server
@@ -42,6 +49,14 @@ struct ServerEvents: Sendable {
     } else if case .signalled = observation, isStopped || refusing.contains(machine) {
       traced?.detail = .byServer
     }
+  }
+
+  private func stored(_ timer: NodeTimer, at lane: TraceEvent.Lane) -> TraceEvent? {
+    if case .within = timer { return TraceEvent(lane, .serverStoredTimer) }
+    guard case .alarm(_, _, let step) = timer else { return nil }
+    var event = TraceEvent(lane, .serverStoredTimer, answers[timer])
+    event.site = step
+    return event
   }
 
   private mutating func follow(_ event: Event<LabMachine>) {

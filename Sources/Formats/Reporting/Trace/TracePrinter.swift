@@ -144,7 +144,8 @@ extension TracePrinter.Parts {
     case .waiting: "waits for \(subject)" + (detail.isEmpty ? "" : ", at most \(detail)")
     case .timedOut: "times out waiting for \(subject)"
     case .serverStoredStart: "has no worker for \(key) yet: its server stores the start"
-    case .serverStoredTimer: "has no worker: its server stores that the time of a wait is up"
+    case .serverStoredTimer:
+      "has no worker: its server stores \(subject.isEmpty ? "a timeout" : "the answer \(subject)")"
     case .receivedSignal where isByServer: "has no worker: its server stores \(subject) for \(key)"
     case .receivedSignal: "receives \(subject) for \(key)"
     case .tookSignal: "continues after \(subject)"

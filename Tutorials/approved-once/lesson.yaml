@@ -7,14 +7,13 @@ design: approved-once.yaml
 steps:
   - say: |
       An agent reads a mail with up to two invoices, and asks an accountant before
-      it pays each. After a day without an answer it sends a reminder. A mail has
-      a `mail_id`, and each tool call a `call_id`.
+      it pays each. A mail has a `mail_id`, and each tool call a `call_id`.
     task: Pay each approved invoice exactly once, and no other.
-    challenge: {counts: edits, par: 3, budget: 8}
+    challenge: {counts: edits, par: 3, budget: 8, fields: [call_id]}
     hints:
-      - Follow each answer that can come after the reminder.
+      - Follow each answer to the step after the wait.
       - Two invoices need two keys, and a key has to outlive a crash.
-      - Stop at the second `rejected` too, key `transfer` by `call_id`, and make `agent` durable.
+      - Stop at `rejected`, key `transfer` by `call_id`, and make `agent` durable.
     solution: [design solved.yaml, check]
     done: >-
       Every path to the transfer now passes an approval. The journal keeps the tool call and its id, so the bank can

@@ -12,11 +12,6 @@ nodes:
           pay:
             - wait: {approved: [], rejected: [{stop: rejected}]}
               from: outside
-              timeout: 1d
-              else:
-                - {effect: reminder, key: call_id}
-                - wait: {approved: [], rejected: [{stop: rejected}]}
-                  from: outside
             - {effect: transfer, key: call_id}
           finish: []
 expect:

@@ -168,8 +168,11 @@ import Tracing
   @Test func `a durable wait prints no lease expiry, unless the node is unreachable`() throws {
     let design = Self.worker("engine: temporal,", start: "{call: worker, reliable: true}", middle: "{wait: 1m}")
     #expect(try !session(design).history.events.contains { $0.verb == .leaseExpired })
-    #expect(
-      try session(design, ["{pause: worker, at: 2s, for: 20s}"]).history.events.contains { $0.verb == .leaseExpired })
+    // An engine's server stays reachable while its worker is paused.
+    let pause = ["{pause: worker, at: 2s, for: 20s}"]
+    #expect(try !session(design, pause).history.events.contains { $0.verb == .leaseExpired })
+    let withoutServer = design.replacing("engine: temporal", with: "work: durable")
+    #expect(try session(withoutServer, pause).history.events.contains { $0.verb == .leaseExpired })
   }
 
   /// Method: a branch is forked in the middle, and its record is compared with its events and with the nodes.

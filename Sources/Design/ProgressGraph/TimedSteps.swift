@@ -60,8 +60,8 @@ extension Graph {
 
   /// The handler's leading `reply`, if the engine's server gives that answer without a worker.
   public func serverReply(of handler: HandlerID) -> NameID? {
-    guard self[self[handler].node].attemptKeeper == .server, let first = self[handler].steps.first,
-      self[first].when == nil, case .reply(let name) = self[first].verb
+    guard self[self[handler].node].attemptKeeper == .server, let first = inliningPlainBlocks(self[handler].steps).first,
+      nesting(of: first).allSatisfy({ self[$0].when == nil }), case .reply(let name) = self[first].verb
     else { return nil }
     return name
   }

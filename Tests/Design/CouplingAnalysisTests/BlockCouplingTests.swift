@@ -49,8 +49,10 @@ import Testing
 
   @Test(arguments: [("engine: temporal", 0), ("work: durable", 1)])
   func `an engine's server takes a start without its worker`(settings: String, needed: Int) throws {
-    let report = try shop("{call: pay}", pay: "\(settings), do: [{reply: started}, {effect: charge}]")
-    #expect(report.coupling.sizes[1] == needed)
+    for reply in ["{reply: started}", "{do: [{reply: started}]}"] {
+      let report = try shop("{call: pay}", pay: "\(settings), do: [\(reply), {effect: charge}]")
+      #expect(report.coupling.sizes[1] == needed)
+    }
   }
 
   @Test(arguments: [("retry: 1", 2_100), ("retry: forever, within: 1m", 60_000), ("within: 1m", 0)])

@@ -95,8 +95,8 @@ extension Arrival: Fingerprintable {
     fingerprinter.feed(work)
     fingerprinter.feed(identity)
     fingerprinter.feed(event)
-    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4))
-    if isStored { fingerprinter.feed(isStored) }
+    let stored: UInt64 = isStored ? 8 : 0
+    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4) | stored)
     if let batch { fingerprinter.feed(batch) }
     fingerprinter.feed(blackBox)
     fingerprinter.feed(waiters.first?.machine)

@@ -325,11 +325,11 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(trigger.work)
     fingerprinter.feed(identity)
     fingerprinter.feed(trigger.event)
+    let stored: UInt64 = trigger.isStored ? 32768 : 0
     fingerprinter.feed(
       phase.code | (trigger.isCompensation ? 256 : 0) | (compensation.isRunning ? 512 : 0)
         | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)
-        | (replay.isResumed ? 8192 : 0) | (replay.isDue ? 16384 : 0))
-    if trigger.isStored { fingerprinter.feed(trigger.isStored) }
+        | (replay.isResumed ? 8192 : 0) | (replay.isDue ? 16384 : 0) | stored)
     if let batch = trigger.batch { fingerprinter.feed(batch) }
     for kind in errors { fingerprinter.feed(name: kind.rawValue) }
     fingerprinter.feed(replay.openWaits.count)

@@ -146,7 +146,7 @@ public struct Expectations: Equatable, Sendable {
 extension Graph {
   /// The branches of a `choose`, a call or a wait, as `exclusive` names them. The last one of a wait is its `else`.
   public func exclusiveBranches(of step: StepID) -> [Block] {
-    guard self[step].row == nil else { return [] }
+    guard self[step].verb.isDecision || !self[step].verb.arms.isEmpty else { return [] }
     let isWaitWithArms = !self[step].verb.arms.isEmpty && self[step].verb.callee == nil
     return inlineBlocks(of: step).filter { $0.kind == .alternative || isWaitWithArms }
   }

@@ -119,6 +119,11 @@ import Testing
     expectError(in: decode(activity, node: "work: none"), at: "recorded", help: "`work: durable`")
   }
 
+  @Test func `a hold can come between an effect and its journal entry`() throws {
+    let design = OneReader(node: "work: durable", steps: "{effect: a}", fault: "{hold: worker, during: a, until: work}")
+    #expect(try design.read().graph.scenarios[0].faults.count == 1)
+  }
+
   @Test func `a plain block has no fault point`() {
     let design = OneReader(steps: "{do: [{effect: a}]}", fault: "{crash: worker, after: do}")
     expectError(in: design.decoded, at: "do", help: "a step in it")

@@ -27,7 +27,7 @@ extension StepTables {
     case .required, .optional: points
     case .counted: []
     case .beforeOrAfter:
-      [.init("before", .path, "Before this step, or `work`."), .init("after", .path, "After this step.")]
+      points.filter { ["before", "during"].contains($0.name) } + [.init("after", .path, "After this step.")]
     case .instant: [.init("at", .duration, "A moment of virtual time.", default: "once the run is at rest")]
     }
   }
@@ -63,7 +63,7 @@ extension StepTables {
       ]),
     fault(
       .hold, "A work unit at a node or at `CHANNEL/broker` waits until another has overtaken it.",
-      details: "It takes at most one of `before` and `after`. See [holds](graph-file.md#holds).",
+      details: "It takes at most one of `before`, `during` and `after`. See [holds](graph-file.md#holds).",
       [
         .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
         .init("times", .count(1...1_000_000), "How often that has to happen.", default: "`1`"),

@@ -126,8 +126,8 @@ extension Evidence {
       }
       if graph[parent].writesRow { return !work.rare.outdated.contains(parent) }
       guard graph[parent].readsRow else {
-        return work.rare.decisions.contains { decision in
-          guard decision.choose == parent, decision.option != branch else { return false }
+        return decisions(at: parent, before: step, in: work).contains { decision in
+          guard decision.option != branch else { return false }
           guard graph[parent].verb.callee != nil, catalogue.canFollowClaim(arm: branch, of: parent) else { return true }
           return catalogue.canFollowClaim(arm: decision.option, of: parent)
             || !isOwnClaim(parent) && !isMisleading(parent)
@@ -152,6 +152,15 @@ extension Evidence {
           return isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
         }
       }
+  }
+
+  /// The decisions that can have led the work past the step. Attempts can overlap, so any may be that of the one that
+  /// finished. But an error that cut the step off followed the last, and unfinished work goes by its last answer.
+  private func decisions(at decider: StepID, before step: StepID, in work: WorkRecord) -> [Decision] {
+    let all = work.rare.decisions.filter { $0.choose == decider }
+    guard all.count > 1, catalogue.hasControlEvents else { return all }
+    let isLastKnown = work.isFinished ? catcher(cuttingOff: step, in: work) != nil : !graph[decider].verb.arms.isEmpty
+    return isLastKnown ? all.grouped(by: \.strand).compactMap(\.last) : all
   }
 
   /// True if an attempt began the `on_error` around this step, and its own claim then let the call succeed.

@@ -149,6 +149,18 @@ import Testing
     #expect(try design.foundCodes() == design.codes)
   }
 
+  @Test func `an error is caught by an entry that has no step for the event`() throws {
+    let design = try ResultDesign(
+      """
+      channels: {news: {kind: topic}}
+      nodes:
+        web: {kind: client, do: [{publish: news, event: closed}, {publish: news, event: opened}]}
+        bot: {trigger: news, do: [{call: bank, on_error: {failed: [{compute: log, when: opened}]}}]}
+        bank: {do: [{effect: charge, key: id}]}
+      """)
+    #expect(try design.run(["{poison: bank/charge}"], load: "1").violatingCodes.isEmpty)
+  }
+
   @Test func `a group is whole if a replayed member is undone`() throws {
     let design = """
       nodes:

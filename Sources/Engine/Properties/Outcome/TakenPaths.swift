@@ -73,8 +73,11 @@ extension Evidence {
   private func hasHandledFailure(at step: StepID, in work: WorkRecord) -> Bool {
     guard case .call(let call) = graph[step].verb, call.onError != .fail else { return work.hasCaughtError(in: step) }
     let begun = work.begun
-    // An `on_error` map may not have caught this error.
-    guard call.catches.isEmpty || call.catches.contains(where: \.steps.isEmpty) || hasFallenBack(from: step, begun)
+    // An `on_error` map may not have caught this error. An entry that has no step for this event leaves no trace.
+    var hasSilentEntry: Bool {
+      graph.blocks(of: step).contains { $0.kind == .fallback && $0.steps.allSatisfy { graph[$0].when != nil } }
+    }
+    guard call.catches.isEmpty || hasFallenBack(from: step, begun) || hasSilentEntry
     else { return false }
     // A poisoned call fails before it is made.
     let hasAnswer = work.rare.decisions.contains { $0.choose == step }

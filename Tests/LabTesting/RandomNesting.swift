@@ -74,7 +74,7 @@ public struct RandomNesting {
     let first = list(depth: depth - 1, effect: effect)
     let second = list(depth: depth - 1, effect: effect)
     let skipped = Piece(text: "")
-    if hasBlocks, one(in: 2) { return blockOrAnswer(first, second) }
+    if hasBlocks, one(in: 2) { return blockOrAnswer(first, second, isInUndo: effect == "refund") }
     switch generator.next(below: 10) {
     case 0: return anyOf([first], "{tx: \(first.text), dedup: false}")
     case 1: return anyOf([first, second], "{choose: {a: \(first.text), b: \(second.text)}}")
@@ -85,8 +85,8 @@ public struct RandomNesting {
     case 6: return allOf([first], "{each: 1, do: \(first.text)}")
     case 7:
       let undo = step(depth: depth - 1, effect: "refund").text
-      // An `undo` is one step, and no plain block. A conditional write comes with its read.
-      let single = undo.hasPrefix(Self.read) || undo.hasPrefix("{do:") ? "{tx: [\(undo)]}" : undo
+      // An `undo` is one step, and a conditional write comes with its read.
+      let single = undo.hasPrefix(Self.read) ? "{tx: [\(undo)]}" : undo
       return Piece(text: "{effect: charge, key: id, undo: \(single)}")
     default:
       return anyOf(
@@ -94,12 +94,12 @@ public struct RandomNesting {
     }
   }
 
-  /// No block is repeated, since the model describes one attempt at it.
-  private mutating func blockOrAnswer(_ first: Piece, _ second: Piece) -> Piece {
+  /// No block is repeated, since the model describes one attempt at it. An `undo` cannot be a plain block.
+  private mutating func blockOrAnswer(_ first: Piece, _ second: Piece, isInUndo: Bool) -> Piece {
     let skipped = Piece(text: "")
     keys += 1
     switch generator.next(below: 8) {
-    case 0: return anyOf([first], "{do: \(first.text)\(one(in: 2) ? "" : ", retry: 0")}")
+    case 0: return anyOf([first], "{do: \(first.text)\(one(in: 2) && !isInUndo ? "" : ", retry: 0")}")
     case 1: return anyOf([first, second], "{call: pay, is: {ok: \(first.text), partly: \(second.text)}}")
     case 2: return anyOf([first, second, skipped], "{call: pay, is: {ok: \(first.text)}, on_error: \(second.text)}")
     case 3:

@@ -18,15 +18,21 @@ struct Moments {
 
   /// None is empty.
   private(set) var all: [[Fact]] = []
-  private var namesOfSignals: [UInt64: NameID] = [:]
+  private var signals: [UInt64: ReceivedSignal] = [:]
+  private var taken: Set<UInt64> = []
   /// True if no step has begun or ended since the last write of a transaction.
   private var isCommitting = false
 
+  func hasUnreadSignal(_ name: NameID, of root: UInt64) -> Bool {
+    signals.values.contains { $0.name == name && $0.root == root && !taken.contains($0.id) }
+  }
+
   mutating func read(_ event: WorkObservation, at time: SimInstant, in graph: Graph) {
     switch event {
-    case .signalled(let signal): namesOfSignals[signal.id] = signal.name
+    case .signalled(let signal): signals[signal.id] = signal
     case .signalTaken(let unit, let step, let signal):
-      if let name = namesOfSignals[signal] { all.append([Fact(name: name, unit: unit, step: step, time: time)]) }
+      taken.insert(signal)
+      if let name = signals[signal]?.name { all.append([Fact(name: name, unit: unit, step: step, time: time)]) }
     case .effect(let effect):
       let isWrite = if case .write = graph[effect.step].verb { true } else { false }
       let isInTransaction =

@@ -42,8 +42,7 @@ struct OutcomeTable {
     var choices: [UInt64: [StepID: Int]] = [:]
     var changedChoices: Set<StepID> = []
     var triggers: Set<UInt64> = []
-    /// True if an attempt in the recovery has reached a `fail` in a branch of a `choose`.
-    var isRejected = false
+    var hasFailedInRecovery = false
     /// By `WorkUnit.path`: a sender that decides again can send a second event.
     var arrivedEvents: Set<UInt64> = []
     var finishedEvents: Set<UInt64> = []
@@ -55,6 +54,10 @@ struct OutcomeTable {
     var isDisplaced = false
     /// The waits from outside at which the person last chose silence or a late answer.
     var silences: Set<StepID> = []
+    /// The `fail` steps of the latest attempt that no block has caught or retried.
+    var fails: Set<StepID> = []
+    /// True if `busy` has joined it to the run of other work.
+    var hasJoined = false
 
     mutating func decide(_ step: StepID, option: Int, path: UInt64) {
       let first = choices[path, default: [:]].updateValue(option, forKey: step)
@@ -131,6 +134,7 @@ struct OutcomeTable {
     readWork(event, from: machine)
     readSteps(event)
     readControl(event)
+    readFails(event)
     readRecords(event)
   }
 
@@ -161,6 +165,7 @@ struct OutcomeTable {
     case .failed(let unit, _, let reason):
       endAttempt(unit)
       self[unit].failure = reason
+      self[unit].hasFailedInRecovery = isRecovering
     case .rewound: crash(machine)
     case .aborted(let unit): self[unit].isAborted = true
     case .suspended(let unit, _): self[unit].isPaused = true
@@ -177,12 +182,6 @@ struct OutcomeTable {
     case .began(let unit, let step), .replayed(let unit, let step):
       self[unit].begun.insert(step)
       self[unit].path.insert(step)
-      guard isRecovering, case .fail(_, isRetryable: false) = graph[step].verb, design[step].role == .forward else {
-        break
-      }
-      if graph.nesting(of: step).contains(where: { graph[$0].verb.isDecision || !graph[$0].verb.arms.isEmpty }) {
-        self[unit].isRejected = true
-      }
     case .ended(let unit, let step): self[unit].ended.insert(step)
     case .recovery(.began): isRecovering = true
     case .outdated(let unit, let step): self[unit].results[step] = .outdated
@@ -229,8 +228,22 @@ struct OutcomeTable {
       self[unit].uncaught.insert(step)
     case .secondStart(let unit, _) where graph[unit.node].busy == .join, .failed(let unit, _, .replaced):
       self[unit].isDisplaced = true
+      self[unit].hasJoined = graph[unit.node].busy == .join
     case .arrived(let unit, _) where graph[unit.node].work != .durable, .accepted(let unit):
       self[unit].isDisplaced = false
+      self[unit].caughtBlocks = self[unit].caughtBlocks.filter { !graph.isCompensation($0) }
+    default: break
+    }
+  }
+
+  private mutating func readFails(_ event: WorkObservation) {
+    let graph = graph
+    switch event {
+    case .arrived(let unit, _) where graph[unit.node].work != .durable, .accepted(let unit): self[unit].fails = []
+    case .began(let unit, let step):
+      if case .fail = graph[step].verb, !graph.isCompensation(step) { self[unit].fails.insert(step) }
+    case .retrying(let unit, let block, _), .control(let unit, let block, .caught), .recovery(.resumed(let unit, let block)):
+      self[unit].fails = self[unit].fails.filter { !graph.bodies(around: $0).contains(block) }
     default: break
     }
   }
@@ -285,8 +298,8 @@ struct OutcomeTable {
     case .leaseExpired(let record):
       update(~record.message, root: record.root) { if $0.first == $0.last { $0.first = time } }
     case .parked(let record):
-      let steps = design.consumers(of: record.channel).flatMap { self[Key(root: record.root, handler: $0)].begun }
-      if steps.contains(where: { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }) { break }
+      let failures = design.consumers(of: record.channel).map { self[Key(root: record.root, handler: $0)].failure }
+      if failures.contains(.terminal) { break }
       update(~record.message, root: record.root) { $0.patience = max($0.last - ($0.first ?? $0.last), .seconds(1)) }
     case .timedOut(let unit, let step) where self[unit].silences.contains(step): break
     case .timedOut(let unit, _), .control(let unit, _, .deadlinePassed):

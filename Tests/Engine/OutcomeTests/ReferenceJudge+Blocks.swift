@@ -46,6 +46,23 @@ extension ReferenceJudge {
     return parts.flatMap { $0.remaining(key.root) }.contains { leads(key, to: $0.step) } ? .gaveUp : .superseded
   }
 
+  /// Joined work loses an effect for which the open run has another value.
+  func isLostByJoin(_ step: StepID, _ gap: Gap) -> Bool {
+    guard table[gap.holder].hasJoined, state(ofDisplaced: gap.holder) != nil else { return false }
+    return (countingField(of: step) ?? graph[step].verb.key).map { !sharedFields.contains($0) } ?? false
+  }
+
+  /// True if the way to the step is through the arm of a wait that timed out, although the signal for it arrived.
+  func hasMissedSignal(before step: StepID, _ root: UInt64) -> Bool {
+    lineage(step).filter { design[$0].role == .forward }.flatMap(graph.blocks(around:)).contains { arm in
+      let work = table[Key(root: root, handler: graph[arm.owner].handler)]
+      let signals = graph[arm.owner].verb.awaitedSignals
+      guard !signals.isEmpty, !work.silences.contains(arm.owner) else { return false }
+      return work.choices.values.contains { $0[arm.owner] == signals.count }
+        && table.moments.hasUnreadSignal(signals[arm.position], of: root)
+    }
+  }
+
   private func isInOtherRowBranch(_ step: StepID, of work: OutcomeTable.Work) -> Bool {
     graph.blocks(around: step).contains { $0.name == "missing" && work.writesBeforeGuards[$0.owner] != nil }
   }

@@ -37,7 +37,9 @@ extension ReferenceJudge {
         let key = work(finding)
         let isOwn = group(finding)?.compactMap(step).allSatisfy { graph[$0].handler == key.handler } ?? true
         let isAborted = tables.contains { $0[key].isAborted }
-        return node(key).name == words[1] && (finding.anomaly.code == .partial || isAborted && isOwn)
+        let left = parts.flatMap { $0.remaining(key.root) }.filter { design[$0.step].role == .forward }.map(\.name)
+        let hasLeftMember = group(finding)?.contains(where: left.contains) ?? true
+        return node(key).name == words[1] && (finding.anomaly.code == .partial || isAborted && isOwn && hasLeftMember)
       }
     case "ordered":
       return violations(.ooo) { finding in

@@ -22,7 +22,8 @@ extension ReferenceJudge {
     return gaps(before: step, root).map { gap in
       let isRefused = lineage(step).contains(where: table[gap.holder].refusedCalls.contains)
       let isPassedOver = gap.state == .skipped || isRefused && [.handled, .ignored].contains(gap.state)
-      return isTaken && isPassedOver ? Gap(state: .lost, holder: gap.holder) : gap
+      let isLost = isTaken && isPassedOver || isLostByJoin(step, gap)
+      return isLost ? Gap(state: .lost, holder: gap.holder) : gap
     }
   }
 
@@ -36,7 +37,7 @@ extension ReferenceJudge {
       let isStarted =
         graph[starter].verb.callee == nil
         ? table.effects.contains { $0.step == starter && $0.unit.root == root }
-        : table[key].hasArrived || !table[key].records.isEmpty
+        : table[key].hasArrived || table[key].isJournaled || table[key].isDisplaced || !table[key].records.isEmpty
       if case .call(let call) = graph[starter].verb, !call.isAwaited, !isStarted {
         // A one-way request that is lost is the callee's work.
         let caller = table[Key(root: root, handler: graph[starter].handler)]
@@ -68,7 +69,7 @@ extension ReferenceJudge {
     let metOwnClaim = work.ownClaims.contains {
       graph[$0].writesRow ? step > $0 : design.steps(guardedBy: $0).contains(step)
     }
-    if isSkipped, isDeclined(step, by: work) || !metOwnClaim { return gap(.skipped) }
+    if isSkipped, isDeclined(step, by: work) || !metOwnClaim || design[step].role != .forward { return gap(.skipped) }
     return graph.isLeftBehind(step) ? Gap(state: .handled, holder: key, isSpare: true) : gap(.lost)
   }
 
@@ -110,7 +111,13 @@ extension ReferenceJudge {
 
   /// True if the recovery has shown that the design itself rejects the work.
   func isRejected(_ key: Key) -> Bool {
-    table[key].isRejected
+    let hasChosenToFail = tables.contains { table in
+      let chosen = table[key].fails.filter { step in
+        design[step].role == .forward && graph.blocks(around: step).contains { $0.kind == .alternative && graph[$0.owner].row == nil }
+      }
+      return !chosen.isEmpty || !table[key].silences.isEmpty
+    }
+    return table[key].hasFailedInRecovery && hasChosenToFail
       || design.steps(of: key.handler).compactMap { graph[$0].verb.callee }.contains {
         isRejected(Key(root: key.root, handler: $0))
       }

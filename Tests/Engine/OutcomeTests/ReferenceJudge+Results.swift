@@ -49,7 +49,10 @@ extension ReferenceJudge {
     openEffects(root).isEmpty
       && blockedWork(root).allSatisfy { gap in
         let work = table[gap.holder]
-        let steps = design.forwardSteps(of: gap.holder.handler)
+        let steps = design.steps(of: gap.holder.handler).filter { step in
+          let isEntered = graph.blocks(around: step).allSatisfy { $0.kind != .fallback || $0.steps.contains(where: work.path.contains) }
+          return isEntered && !graph.isCompensation(step) && !graph[step].verb.isBlock && !self.isForOtherEvent(step, root)
+        }
         let hasLoop = steps.contains {
           if case .choose = graph[$0].verb { graph[$0].verb.iterations != nil } else { false }
         }
@@ -85,12 +88,16 @@ extension ReferenceJudge {
 
   private func blockedWork(_ root: UInt64) -> [Gap] {
     let begun = works(of: root).filter {
-      table[$0].hasUnfinishedEvent || !table[$0].isFinished && !table[$0].records.isEmpty
+      table[$0].hasUnfinishedEvent || !table[$0].isFinished && (table[$0].isJournaled || !table[$0].records.isEmpty)
     }
     return begun.compactMap { key -> Gap? in
       let gap = unfinished(key)
       let isBlocked = gap.state == .parked || gap.state == .stuck && !isOutside(gap.holder)
-      return isBlocked || hasEndedAtFail(key) && ![.handled, .ignored].contains(gap.state) ? gap : nil
+      let leadsToEffect = graph.stepIDs.contains { step in
+        graph[step].verb.ownEffect != nil && leads(key, to: step) && lineage(step).allSatisfy { design[$0].role == .forward }
+      }
+      if !leadsToEffect, gap.holder == key, [.lost, .expired, .gaveUp].contains(gap.state) { return gap }
+      return isBlocked || hasEndedAtFail(key) && ![.handled, .ignored, .superseded].contains(gap.state) ? gap : nil
     }
   }
 
@@ -109,7 +116,10 @@ extension ReferenceJudge {
       let isCaught = holder.isFinished && lineage(step).contains { holder.results[$0] == .callFailed }
       if isCaught, gap.state != .skipped, loop(above: step) != nil { return gap }
       guard gap.state == .skipped || isOffPath(step, root) || hasFailedAtStop(before: step, root) else { return gap }
-      return isSkippedByFallback(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
+      if hasMissedSignal(before: step, root), !isForOtherEvent(step, root) {
+        return gap.state == .skipped ? Gap(state: .gaveUp, holder: gap.holder) : gap
+      }
+      return isSkippedByFallback(step, root) && !isOffPath(step, root) && !isForOtherEvent(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
     }
   }
 
@@ -139,6 +149,12 @@ extension ReferenceJudge {
     }
   }
 
+  /// True if a `when` on the way to the step names an event that the request did not publish.
+  private func isForOtherEvent(_ step: StepID, _ root: UInt64) -> Bool {
+    let published = table.allEffects.filter { $0.unit.root == root }.compactMap { graph[$0.step].verb.event }
+    return !published.isEmpty && lineage(step).compactMap { design[$0].event }.contains { !published.contains($0) }
+  }
+
   /// True if the work was about to stop before the step anyway.
   private func hasFailedAtStop(before step: StepID, _ root: UInt64) -> Bool {
     lineage(step).contains { step in
@@ -150,13 +166,16 @@ extension ReferenceJudge {
   private func isSkippedByFallback(_ step: StepID, _ root: UInt64) -> Bool {
     lineage(step).contains { step in
       let work = table[Key(root: root, handler: graph[step].handler)]
-      let hasStopped = work.begun.contains { $0 < step && graph[$0].verb.isStop && design[$0].role == .fallback }
+      let hasStopped = work.begun.contains { stop in
+        guard stop < step, graph[stop].verb.isStop else { return false }
+        return graph.blocks(around: stop).first { $0.kind == .fallback }.map { !work.silences.contains($0.owner) } ?? false
+      }
       return hasStopped && design[step].role == .forward && !work.begun.contains(step)
     }
   }
 
   private func hasEndedAtFail(_ key: Key) -> Bool {
-    table[key].begun.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop && design[$0].role == .forward }
+    !table[key].fails.isEmpty
   }
 
   // MARK: What remains

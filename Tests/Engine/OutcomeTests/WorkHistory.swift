@@ -28,6 +28,7 @@ struct WorkHistory {
   private var isOverlapped = false
 
   /// Leaves out work that overlaps with another attempt at it, because a trace does not tell their steps apart.
+  /// That includes the steps of an activity from the moment that its server gives an attempt up.
   static func all(in trace: RunTrace) -> [WorkHistory] {
     var reader = Reader(graph: trace.design.graph)
     for entry in trace.entries {
@@ -44,6 +45,8 @@ struct WorkHistory {
   private struct Reader {
     let graph: Graph
     var histories: [WorkHistory] = []
+    /// The activities of which an attempt runs on, although its server has given it up.
+    var abandoned: [(root: UInt64, activity: StepID)] = []
     var namesOfSignals: [UInt64: NameID] = [:]
 
     mutating func crash(_ machine: MachineID) {
@@ -54,7 +57,10 @@ struct WorkHistory {
 
     mutating func read(_ event: WorkObservation, from machine: MachineID, at time: SimInstant) {
       func add(_ action: Action, _ unit: WorkUnit, _ step: StepID) {
-        guard let index = latest(of: unit) else { return }
+        let endsAttempt = action == .control(.interrupted) || action == .control(.blockFailed(at: step, .timedOut))
+        if endsAttempt, graph.serverTimeout(of: step) != nil { abandoned.append((unit.root, step)) }
+        let isAbandoned = abandoned.contains { $0.root == unit.root && graph.bodies(around: step).contains($0.activity) }
+        guard let index = latest(of: unit), !isAbandoned || action == .replaced else { return }
         histories[index].events.append(Event(action: action, step: step, items: unit.items, time: time))
       }
       switch event {

@@ -281,9 +281,21 @@ struct OpenWork {
   private func endsAtFail(_ gap: Gap) -> Bool {
     guard case .work(let handler) = gap.omitted else { return false }
     // The holder of called work is its caller.
-    func hasFailed(_ work: Int) -> Bool { hasRejected(work) || hasFailedAtTimeout(ledger.works[work]) }
+    func hasFailed(_ work: Int) -> Bool {
+      hasRejected(work) || hasFailedAtTimeout(ledger.works[work]) || hasFailedInFallback(ledger.works[work])
+    }
     return gap.work.map(hasFailed) == true
       || handler != gap.handler && works.contains { ledger.works[$0].unit.handler == handler && hasFailed($0) }
+  }
+
+  /// True if the work ended at a `fail` in a fallback that does more than pass the fallback's own error on.
+  private func hasFailedInFallback(_ work: WorkRecord) -> Bool {
+    guard !work.isFinished else { return false }
+    return catalogue.index.steps(of: work.unit.handler).contains { step in
+      guard catalogue.index[step].role == .fallback, catalogue.hasFailed(work, at: step) else { return false }
+      let innermost = graph.blocks(around: step).first { !graph[$0.owner].isPlainBlock }
+      return innermost?.kind != .fallback && !graph.isCompensation(step)
+    }
   }
 
   /// True if a wait took none of its arms, and the work failed in its `else` or for lack of one.

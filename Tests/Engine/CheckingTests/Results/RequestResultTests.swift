@@ -35,6 +35,10 @@ import Testing
     ("{choose: {a: [{effect: left}], b: [{effect: right}]}}, {compute: log}", "{poison: shop/log}", "done error"),
     ("{parallel: [[{call: pay}], [{effect: spare}]], join: any}", outage, "done ok"),
     ("{effect: hold}, {wait: {go: [{effect: ship}]}, timeout: 9ms, else: [{fail: late}]}", outage, "partial error"),
+    (
+      "{effect: hold}, {wait: 2s, timeout: 9ms, else: [{choose: {a: [{fail: late}], b: [{fail: full}]}}]}", outage,
+      "partial error"
+    ),
     ("{read: price}", "{down: shop, at: 0s, for: 1s}", "refused error"),
   ])
   func `the result of a call`(steps: String, fault: String, expected: String) throws {

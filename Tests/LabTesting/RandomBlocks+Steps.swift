@@ -12,6 +12,14 @@ extension RandomBlocks {
     return scope.depth > 1 && budget > 0 && random.one(in: 2) ? container(in: inner) : blockOrAnswer(in: inner)
   }
 
+  /// A call or block that always fails. Otherwise too few runs would get to the steps that are nested in `on_error`.
+  mutating func certainFallback(in scope: Scope) -> String {
+    let fallback = "on_error: \(list([nestingStep(in: scope)], in: scope))"
+    guard random.one(in: 2) else { return "{do: [\(effect(in: scope)), {fail: Declined}], \(fallback)}" }
+    random.nodes.append("  closed: {do: [{fail: Declined}]}")
+    return "{call: closed, \(fallback)}"
+  }
+
   mutating func effect(in scope: Scope, undo: String? = nil) -> String {
     let hasKey = undo != nil || scope.isInUndo || !random.one(in: 4)
     let words = ["\(random.pick(["effect", "write"])): \(newEffect(in: scope))"]

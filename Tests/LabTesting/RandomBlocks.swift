@@ -43,10 +43,10 @@ public struct RandomBlocks {
     var design = RandomBlocks(
       random: RandomWorkflow(generator: generator.fork(label: "blocks")),
       wrapping: isWrapped ? generator.fork(label: "wrapping") : nil)
-    return design.text()
+    return design.text(isInFallback: seed % 20 == 19)
   }
 
-  private mutating func text() -> String {
+  private mutating func text(isInFallback: Bool) -> String {
     let scope = Scope(depth: 3, work: random.pick(Self.kindsOfWork), hasEvents: random.one(in: 4))
     let busy = random.one(in: 3) ? random.pick(["wait", "join", "refuse", "replace", "replace"]) : nil
     let isCalled = !scope.hasEvents && random.one(in: 2)
@@ -54,7 +54,7 @@ public struct RandomBlocks {
 
     var steps = isCalled ? random.sometimes("{reply: accepted}") : []
     if random.one(in: 2) { steps.append(effect(in: scope)) }
-    steps.append(nestingStep(in: scope))
+    steps.append(isInFallback ? certainFallback(in: scope) : nestingStep(in: scope))
     if forwardEffects.isEmpty || random.one(in: 2) { steps.append(effect(in: scope)) }
 
     var settings = [scope.work] + (isCalled ? [] : ["trigger: jobs"])

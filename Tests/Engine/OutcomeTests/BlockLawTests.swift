@@ -7,7 +7,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Method: random designs with blocks run under random faults, and their traces are held to the manual. No judge helps.
+/// Method: random designs with blocks run under random faults, and their traces are held to the manual.
 @Suite struct BlockLawTests {
   private static let seeds = Sweep.designs(5_000, small: 200)
 

@@ -29,7 +29,8 @@ import Testing
     #expect(unused.sorted() == [])
   }
 
-  @Test func `random designs have blocks and answers in every kind of step and node`() throws {
+  @Test(.enabled(if: Sweep.level != .small, "it reads thousands of designs"))
+  func `random designs have blocks and answers in every kind of step and node`() throws {
     var written = BlockCoverage()
     for seed in 0..<UInt64(5_000) {
       let text = RandomBlocks.text(seed: seed)

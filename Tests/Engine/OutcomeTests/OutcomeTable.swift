@@ -48,13 +48,15 @@ struct OutcomeTable {
     var finishedEvents: Set<UInt64> = []
     /// The blocks whose last execution ended with an error that they caught.
     var caughtBlocks: Set<StepID> = []
+    var caughtAtFinish: Set<StepID> = []
+    var hasEffectSinceFinish = false
     /// The steps whose last error went on to a block around them, or that were interrupted by one.
     var uncaught: Set<StepID> = []
     /// True if `busy` has replaced or joined it, and it has not begun again.
     var isDisplaced = false
     /// The waits from outside at which the person last chose silence or a late answer.
     var silences: Set<StepID> = []
-    /// The `fail` steps of the latest attempt that no block has caught or retried.
+    /// The `fail` steps of all attempts that no block has caught or run again.
     var fails: Set<StepID> = []
     /// True if `busy` has joined it to the run of other work.
     var hasJoined = false
@@ -75,6 +77,8 @@ struct OutcomeTable {
     var last: SimInstant
     /// Set if the last attempt failed: a fault that is longer than this explains why.
     var patience: SimDuration?
+    /// The step and item that gave up.
+    var place: (step: StepID, item: [Int])?
   }
 
   let design: GraphIndex
@@ -156,10 +160,16 @@ struct OutcomeTable {
     case .accepted(let unit):
       self[unit].isJournaled = true
       self[unit].isAborted = false
+      self[unit].triggers.insert(unit.trigger)
+    // A crash can come between the journal's write and the event that tells of it.
+    case .began(let unit, _) where graph[unit.node].work == .durable: self[unit].isJournaled = true
+    case .effect(let effect): self[effect.unit].hasEffectSinceFinish = true
     case .finished(let unit):
       endAttempt(unit)
       self[unit].finishedEvents.insert(unit.path)
       self[unit].finishedPath = self[unit].path
+      self[unit].caughtAtFinish = self[unit].caughtBlocks
+      self[unit].hasEffectSinceFinish = false
       if graph[unit.node].kind != .stream { self[unit].isFinished = true }
     case .checkpointed(let unit, _): self[unit].isFinished = true
     case .failed(let unit, _, let reason):
@@ -167,7 +177,9 @@ struct OutcomeTable {
       self[unit].failure = reason
       self[unit].hasFailedInRecovery = isRecovering
     case .rewound: crash(machine)
-    case .aborted(let unit): self[unit].isAborted = true
+    case .aborted(let unit):
+      self[unit].isAborted = true
+      self[unit].isPaused = false
     case .suspended(let unit, _): self[unit].isPaused = true
     case .recovery(.resumed(let unit, _)): self[unit].isPaused = false
     case .replied(let unit, nil): self[unit].repliedOK = true
@@ -239,10 +251,11 @@ struct OutcomeTable {
   private mutating func readFails(_ event: WorkObservation) {
     let graph = graph
     switch event {
-    case .arrived(let unit, _) where graph[unit.node].work != .durable, .accepted(let unit): self[unit].fails = []
     case .began(let unit, let step):
+      self[unit].fails = self[unit].fails.filter { !graph.bodies(around: $0).contains(step) }
       if case .fail = graph[step].verb, !graph.isCompensation(step) { self[unit].fails.insert(step) }
-    case .retrying(let unit, let block, _), .control(let unit, let block, .caught), .recovery(.resumed(let unit, let block)):
+    case .retrying(let unit, let block, _), .control(let unit, let block, .caught),
+      .recovery(.resumed(let unit, let block)):
       self[unit].fails = self[unit].fails.filter { !graph.bodies(around: $0).contains(block) }
     default: break
     }
@@ -273,13 +286,22 @@ struct OutcomeTable {
       if isNew || !retries.contains(where: { $0.id == id }) { retries.append(Retries(root: root, id: id, last: time)) }
       if let index = retries.lastIndex(where: { $0.id == id }) { change(&retries[index]) }
     }
+    func forgetFailures(at step: StepID, of unit: WorkUnit) {
+      for index in retries.indices where retries[index].root == unit.root {
+        if let place = retries[index].place, place == (step, unit.item) { retries[index].patience = nil }
+      }
+    }
+    func timeOut(at step: StepID, of unit: WorkUnit) {
+      update(0, root: unit.root, isNew: true) { ($0.patience, $0.place) = (.seconds(1), (step, unit.item)) }
+    }
     switch event {
     case .called(let unit, _, let request, let attempt):
       update(request, root: unit.root, isNew: attempt == 1) {
         $0.last = time
         $0.patience = nil
       }
-    case .answered(let unit, _, let request): update(request, root: unit.root) { $0.patience = nil }
+    case .retrying(let unit, let step, _) where graph[step].verb.callee == nil, .answered(let unit, let step, _):
+      forgetFailures(at: step, of: unit)
     case .callFailed(let unit, let step, let request, let reason):
       guard case .call(let call) = graph[step].verb, !reason.isTerminal else { break }
       update(request, root: unit.root) { series in
@@ -287,6 +309,7 @@ struct OutcomeTable {
           reason == .refused ? .zero : reason == .timedOut ? max(call.timeout, .seconds(5)) : nil
         series.patience = series.first.map { series.last - $0 } ?? single
         series.first = series.first ?? time
+        series.place = (step, unit.item)
       }
     // A reliable call has the same id as its record, so that of a record is inverted.
     case .delivered(let record, _):
@@ -298,12 +321,16 @@ struct OutcomeTable {
     case .leaseExpired(let record):
       update(~record.message, root: record.root) { if $0.first == $0.last { $0.first = time } }
     case .parked(let record):
-      let failures = design.consumers(of: record.channel).map { self[Key(root: record.root, handler: $0)].failure }
-      if failures.contains(.terminal) { break }
+      let fails = design.consumers(of: record.channel).flatMap { self[Key(root: record.root, handler: $0)].fails }
+      if fails.contains(where: { if case .fail(_, isRetryable: false) = graph[$0].verb { true } else { false } }) {
+        break
+      }
       update(~record.message, root: record.root) { $0.patience = max($0.last - ($0.first ?? $0.last), .seconds(1)) }
     case .timedOut(let unit, let step) where self[unit].silences.contains(step): break
-    case .timedOut(let unit, _), .control(let unit, _, .deadlinePassed):
-      update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
+    case .timedOut(let unit, let step): timeOut(at: step, of: unit)
+    case .control(let unit, let block, .blockFailed(let step, .timedOut)) where step == block:
+      timeOut(at: step, of: unit)
+    case .control(let unit, _, .deadlinePassed): update(0, root: unit.root, isNew: true) { $0.patience = .seconds(1) }
     default: break
     }
   }

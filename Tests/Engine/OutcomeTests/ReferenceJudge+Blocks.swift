@@ -10,8 +10,9 @@ extension ReferenceJudge {
     let isOffPath = isDeclined(step, by: work) || isInOtherRowBranch(step, of: work)
     guard !isOffPath || work.begun.contains(step) else { return nil }
     return graph.blocks(around: step).prefix { $0.kind != .compensation }.first { block in
-      block.kind == .body && work.caughtBlocks.contains(block.owner)
-        || block.kind == .alternative && hasCaughtError(ofCall: block.owner, in: work)
+      block.kind == .body && work.caughtAtFinish.contains(block.owner)
+        || block.kind == .alternative && work.finishedPath.contains(block.owner)
+          && hasCaughtError(ofCall: block.owner, in: work)
     }?.owner
   }
 

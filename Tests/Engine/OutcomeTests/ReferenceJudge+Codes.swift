@@ -37,9 +37,9 @@ extension ReferenceJudge {
         let key = work(finding)
         let isOwn = group(finding)?.compactMap(step).allSatisfy { graph[$0].handler == key.handler } ?? true
         let isAborted = tables.contains { $0[key].isAborted }
-        let left = parts.flatMap { $0.remaining(key.root) }.filter { design[$0.step].role == .forward }.map(\.name)
-        let hasLeftMember = group(finding)?.contains(where: left.contains) ?? true
-        return node(key).name == words[1] && (finding.anomaly.code == .partial || isAborted && isOwn && hasLeftMember)
+        guard node(key).name == words[1] else { return false }
+        guard finding.anomaly.code == .saga else { return true }
+        return isAborted && isOwn && group(finding).map { hasLeftMember(of: $0, key) } ?? true
       }
     case "ordered":
       return violations(.ooo) { finding in
@@ -48,6 +48,15 @@ extension ReferenceJudge {
           || callers.contains { graph[$0].channels.contains { graph[$0].name == words[1] } }
       }
     default: return nil
+    }
+  }
+
+  /// True if the run that gave up has itself left a member outside its fallbacks. A replaced run can be whole.
+  private func hasLeftMember(of group: [NameID], _ key: Key) -> Bool {
+    if table[key].isFinished, !tables.contains(where: { $0[key].hasEffectSinceFinish }) { return false }
+    if table[key].isDisplaced, result(of: key.root) == .done { return false }
+    return parts.flatMap { $0.remaining(key.root) }.contains {
+      group.contains($0.name) && design[$0.step].role == .forward
     }
   }
 

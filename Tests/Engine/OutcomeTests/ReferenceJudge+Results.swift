@@ -49,14 +49,16 @@ extension ReferenceJudge {
     openEffects(root).isEmpty
       && blockedWork(root).allSatisfy { gap in
         let work = table[gap.holder]
-        let steps = design.steps(of: gap.holder.handler).filter { step in
-          let isEntered = graph.blocks(around: step).allSatisfy { $0.kind != .fallback || $0.steps.contains(where: work.path.contains) }
-          return isEntered && !graph.isCompensation(step) && !graph[step].verb.isBlock && !self.isForOtherEvent(step, root)
+        let steps = design.forwardSteps(of: gap.holder.handler).filter {
+          !graph[$0].verb.isBlock && !self.isForOtherEvent($0, root)
+        }
+        let isInFallback = work.path.subtracting(work.ended).contains {
+          design[$0].role == .fallback && !graph[$0].verb.endsHandler && !work.uncaught.contains($0)
         }
         let hasLoop = steps.contains {
           if case .choose = graph[$0].verb { graph[$0].verb.iterations != nil } else { false }
         }
-        guard !hasLoop, !hasEndedAtFail(gap.holder) else { return false }
+        guard !hasLoop, !isInFallback, !hasEndedAtFail(gap.holder) else { return false }
         let left = steps.filter { step in
           let isForOtherEvent =
             graph[step].when != nil && !work.begun.contains(step) && work.begun.contains { $0 > step }
@@ -91,13 +93,19 @@ extension ReferenceJudge {
       table[$0].hasUnfinishedEvent || !table[$0].isFinished && (table[$0].isJournaled || !table[$0].records.isEmpty)
     }
     return begun.compactMap { key -> Gap? in
-      let gap = unfinished(key)
+      var gap = unfinished(key)
+      // A dead letter that the design rejects breaks no expectation, but it is still parked.
+      if gap.state == .skipped, table[key].records.values.contains(.parked) { gap.state = .parked }
       let isBlocked = gap.state == .parked || gap.state == .stuck && !isOutside(gap.holder)
       let leadsToEffect = graph.stepIDs.contains { step in
-        graph[step].verb.ownEffect != nil && leads(key, to: step) && lineage(step).allSatisfy { design[$0].role == .forward }
+        graph[step].verb.ownEffect != nil && leads(key, to: step)
+          && lineage(step).allSatisfy { design[$0].role == .forward }
       }
-      if !leadsToEffect, gap.holder == key, [.lost, .expired, .gaveUp].contains(gap.state) { return gap }
-      return isBlocked || hasEndedAtFail(key) && ![.handled, .ignored, .superseded].contains(gap.state) ? gap : nil
+      if !leadsToEffect, !table[key].isDisplaced, gap.holder == key, [.lost, .expired, .gaveUp].contains(gap.state) {
+        return gap
+      }
+      return isBlocked || hasEndedAtFail(key) && ![.handled, .ignored, .superseded, .skipped].contains(gap.state)
+        ? gap : nil
     }
   }
 
@@ -111,15 +119,16 @@ extension ReferenceJudge {
       if gap.isSpare || isOptional(name, at: gap) { return nil }
       // A key has skipped the step, whatever a later attempt decided.
       if gap.state == .lost, table[gap.holder].results[step] == .deduplicated { return gap }
-      // So has a call that failed in a turn.
+      // So has a call that failed.
       let holder = table[gap.holder]
       let isCaught = holder.isFinished && lineage(step).contains { holder.results[$0] == .callFailed }
-      if isCaught, gap.state != .skipped, loop(above: step) != nil { return gap }
+      if isCaught, gap.state != .skipped { return gap }
       guard gap.state == .skipped || isOffPath(step, root) || hasFailedAtStop(before: step, root) else { return gap }
       if hasMissedSignal(before: step, root), !isForOtherEvent(step, root) {
         return gap.state == .skipped ? Gap(state: .gaveUp, holder: gap.holder) : gap
       }
-      return isSkippedByFallback(step, root) && !isOffPath(step, root) && !isForOtherEvent(step, root) ? Gap(state: .gaveUp, holder: gap.holder) : nil
+      return isSkippedByFallback(step, root) && !isOffPath(step, root) && !isForOtherEvent(step, root)
+        ? Gap(state: .gaveUp, holder: gap.holder) : nil
     }
   }
 
@@ -168,14 +177,20 @@ extension ReferenceJudge {
       let work = table[Key(root: root, handler: graph[step].handler)]
       let hasStopped = work.begun.contains { stop in
         guard stop < step, graph[stop].verb.isStop else { return false }
-        return graph.blocks(around: stop).first { $0.kind == .fallback }.map { !work.silences.contains($0.owner) } ?? false
+        return graph.blocks(around: stop).first { $0.kind == .fallback }.map { !work.silences.contains($0.owner) }
+          ?? false
       }
       return hasStopped && design[step].role == .forward && !work.begun.contains(step)
     }
   }
 
+  /// A `fail` that only passes on the error of its fallback does not count.
   private func hasEndedAtFail(_ key: Key) -> Bool {
-    !table[key].fails.isEmpty
+    table[key].fails.contains { step in
+      let blocks = graph.blocks(around: step).filter { !graph[$0.owner].isPlainBlock }
+      let followsTimeout = blocks.contains { $0.kind == .fallback && graph[$0.owner].verb.awaitedSignals.count > 1 }
+      return followsTimeout || blocks.first?.kind != .fallback
+    }
   }
 
   // MARK: What remains
@@ -191,7 +206,8 @@ extension ReferenceJudge {
     let isOnUsualPath = graph.stepIDs.contains { step in
       graph[step].verb.ownEffect == effect.name && entry.map { leads($0, to: step) } == true
     }
-    if design[effect.step].role != .forward || !isOnUsualPath { return true }
+    let followsFallback = lineage(effect.step).contains { design[$0].role == .fallback }
+    if design[effect.step].role != .forward || followsFallback || !isOnUsualPath { return true }
     if case .effect = graph[effect.step].verb { return false }
     return !listed.contains(effect.name)
   }

@@ -56,6 +56,7 @@ extension ReferenceJudge {
     if isWithinLoop, group.allSatisfy({ isInUndecidedTurn($0, root) || isOffPath($0, root) }) { return [] }
     return table.allEffects.filter { effect in
       guard effect.unit.root == root, group.contains(effect.step) else { return false }
+      if parts.contains(where: { $0.table.effects.contains(effect) && $0.isUndone(effect) }) { return false }
       if isDoneBySibling(effect.step, root) { return true }
       guard !isWithinLoop, let loop = loop(above: effect.step) else { return false }
       let isInItemOfTurn = design.itemOwners(above: effect.step).last != loop

@@ -271,8 +271,9 @@ struct ReferenceJudge {
   func isOwed(_ step: StepID, _ root: UInt64) -> Bool {
     let listed = graph.expectations.impliesEventually ? [] : graph.expectations.eventually
     if isForbidden(step) || isInUndecidedTurn(step, root) || awaitsDeadLetter(step, root) { return false }
-    return design[step].role == .forward || listed.contains { $0 == graph[step].verb.ownEffect }
-      || table[Key(root: root, handler: graph[step].handler)].begun.contains(step)
+    let handling = lineage(step).filter { design[$0].role == .fallback || $0 == step && design[$0].role != .forward }
+    return listed.contains { $0 == graph[step].verb.ownEffect }
+      || handling.allSatisfy { table[Key(root: root, handler: graph[$0].handler)].begun.contains($0) }
   }
 
   func isForbidden(_ step: StepID) -> Bool {

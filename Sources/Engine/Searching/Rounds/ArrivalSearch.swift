@@ -95,7 +95,7 @@ final class ArrivalSearch {
       let outcome = Seen.outcome(
         effects: trial.run.execution.judge.appliedEffects, steps: trial.run.tally.coverage.steps)
       // Whatever its outcome, a fault can prolong the step until work that is on its way arrives.
-      let isDistinct = isFirst && (seen.insert(outcome).inserted || !plan.holds.contains(moment.pause))
+      let isDistinct = isFirst && (seen.insert(outcome).inserted || plan.holds.last == moment.release)
       if trial.hasNewSteps || isDistinct { keep(trial, at: moment) }
     }
   }
@@ -194,11 +194,12 @@ final class ArrivalSearch {
 }
 
 extension LateArrival.Moment {
-  /// The arrival during the step, and before it.
+  /// The arrival during the step, before it, and before its journal entry.
   fileprivate func plans(after forced: ForcedChoices) -> [BranchVariations.Plan] {
     var earlier = forced
     for entry in forced.entries where entry.ordinal > choices { earlier[entry.ordinal] = nil }
-    let orders = release.map { [[$0], [$0, pause]] } ?? [[pause]]
+    let pauses = [pause, latePause].compactMap(\.self)
+    let orders = release.map { release in [[release]] + pauses.map { [release, $0] } } ?? pauses.map { [$0] }
     return orders.map { BranchVariations.Plan(choices: earlier, holds: $0) }
   }
 }

@@ -22,6 +22,8 @@ struct LateArrival: Hashable, Sendable {
     let release: Fault?
     /// Makes the step wait for this work.
     let pause: Fault
+    /// Makes the step's journal entry wait instead, where this work can replace the run.
+    let latePause: Fault?
   }
 
   /// The work is delayed as the `nth` arrival at this machine.
@@ -58,15 +60,21 @@ struct LateArrival: Hashable, Sendable {
     menu.offer(.hold(menu.end(machine), until: step, times: times), .at(.start), nth, .init(.hold, 0)).fault
   }
 
+  private func pause(at point: FaultPoint, nth: Int, _ menu: FaultMenu) -> Fault {
+    menu.offer(.hold(.node(node), until: nil, times: 1), point, nth, .init(.hold, 0)).fault
+  }
+
   /// The steps of any node, from the first work at the meeting node to its last.
   ///
   /// - Parameter start: a run that has not begun, whose only hold is `holdUntilRest`.
   func moments(in start: Execution, _ menu: FaultMenu, pace: () -> Pace) -> [Moment] {
     let graph = menu.deployment.graph
+    let isReplaceable = graph[node].busy == .replace && graph[node].work == .durable
     var run = start
     var history = Fingerprinter()
     start.plannedFacts.feedDemands(into: &history)
     var begun = Array(repeating: 0, count: graph.steps.count)
+    var performed = begun
     var endedInHold = begun
     var lastEnd: (step: StepID, actions: Int)?
     var moments: [Moment] = []
@@ -78,18 +86,20 @@ struct LateArrival: Hashable, Sendable {
           endedInHold[step.index] += 1
           lastEnd = (step, run.simulator.steps - 1)
         }
+        if case .performed(_, let step) = observation { performed[step.index] += 1 }
         guard case .began(let unit, let step) = observation else { continue }
         begun[step.index] += 1
         guard whileOpen != nil, graph[unit.node].kind != .client, begun[step.index] <= Self.mostRepeats else {
           continue
         }
         history.feed(step)
-        let pause = FaultKind.hold(.node(node), until: nil, times: 1)
+        let hasHalf = isReplaceable && unit.node == node && graph[step].verb.hasSideEffect
         moments.append(
           Moment(
             history: history.value, choices: run.simulator.choiceCount, actions: lastEnd?.actions ?? 0,
             release: lastEnd.map { hold(until: $0.step, times: endedInHold[$0.step.index], menu) },
-            pause: menu.offer(pause, .before(.step(step)), begun[step.index], .init(.hold, 0)).fault))
+            pause: pause(at: .before(.step(step)), nth: begun[step.index], menu),
+            latePause: hasHalf ? pause(at: .during(.step(step)), nth: performed[step.index] + 1, menu) : nil))
       }
     }
     return Array(moments.prefix(whileOpen ?? 0))

@@ -35,7 +35,8 @@ import Tracing
 
   @Test(arguments: [
     ("answers-broken", Cause.noFault), ("cancel-broken", .race), ("cancel-after-silence", .race),
-    ("cancel-by-the-same-client", .race), ("signal-between-two-waits", .race), ("signal-dropped-if-early", .race),
+    ("cancel-after-the-last-effect", .race), ("cancel-by-the-same-client", .race), ("signal-between-two-waits", .race),
+    ("signal-dropped-if-early", .race),
   ])
   func `a response and a second arrival are no faults`(name: String, cause: Cause) throws {
     #expect(try design(name).check().search?.violations.map(\.cause).min() == cause)

@@ -12,6 +12,8 @@ struct StartGroups {
   static let mostTriples = 10
   /// Bounds the pairs that share only an effect or an external, and so cannot race. Eight entry points have this many.
   static let mostLoosePairs = 28
+  /// Of the signals to one waiter, in one run.
+  static let mostSenders = 6
 
   /// Something through which the work of two entry points can interact.
   private enum Resource: Hashable {
@@ -55,7 +57,8 @@ struct StartGroups {
     }
   }
 
-  /// A waiter with each sender in both orders, and with any two, whose signals race.
+  /// A waiter with each sender in both orders, with any two, whose signals race, and with all: a step can
+  /// need every signal.
   private mutating func addSenders(of links: [SignalLink]) {
     var triples: [[Int]] = []
     for waiter in links.flatMap(\.waiters).withoutRepeats {
@@ -64,6 +67,8 @@ struct StartGroups {
         all += [[waiter, sender], [sender, waiter]].filter { !all.contains($0) }
         triples += senders.filter { $0 > sender }.map { [waiter, sender, $0] }
       }
+      if senders.count > 2 { addInAnyOrder([waiter] + senders.prefix(Self.mostSenders)) }
+      if senders.count > 3 { omitted += 1 }
     }
     for triple in triples.prefix(Self.mostTriples) { addInAnyOrder(triple) }
     omitted += max(0, triples.count - Self.mostTriples)
@@ -155,7 +160,8 @@ struct StartGroups {
         resources.append(.effect(name))
         resources += exclusions.indices.filter { exclusions[$0].contains(name) }.map(Resource.exclusion)
       }
-      for name in effects + step.verb.awaitedSignals {
+      let undone = graph.expectations.compensatedBy.filter { effects.contains($0.undoneBy) }.map(\.effect)
+      for name in effects + undone + step.verb.awaitedSignals {
         resources += graph.expectations.implies.indices.filter { position in
           graph.expectations.implies[position].terms.contains { graph.name(in: $0) == name }
         }.map(Resource.implication)

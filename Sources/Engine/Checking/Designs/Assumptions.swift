@@ -9,7 +9,7 @@ extension Graph {
   /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
-    let others = [answerAssumption, isolationAssumption, freshReadAssumption]
+    let others = [answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
 
@@ -26,6 +26,16 @@ extension Graph {
   private var answerAssumption: String? {
     let waits = stepIDs.filter { self[$0].verb.waitsForOutside && timeLimit(ofWait: $0) == nil }
     return waits.isEmpty ? nil : "somebody answers at \(list(waits.map(FaultText(graph: self).path)))"
+  }
+
+  /// A search tries one time for an answer, and that matters where the wait races with a deadline or another branch.
+  private var responseTimeAssumption: String? {
+    let waits = stepIDs.filter { step in
+      guard case .wait(let wait) = self[step].verb, wait.isFromOutside, wait.takes == nil else { return false }
+      return nesting(of: step).contains { self[$0].within != nil || self[$0].verb.forks }
+    }
+    guard !waits.isEmpty else { return nil }
+    return "no answer at \(list(waits.map(FaultText(graph: self).path))) comes at the last moment (`takes`)"
   }
 
   private var senderAssumptions: [String] {

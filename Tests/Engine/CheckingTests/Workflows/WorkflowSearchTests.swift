@@ -50,7 +50,8 @@ import Tracing
 
   @Test(arguments: [
     ("person-takes-days", ["somebody answers at `order/wait`"]),
-    ("person-under-a-deadline", []), ("answers-sound", []),
+    ("person-under-a-deadline", ["no answer at `order/wait` comes at the last moment (`takes`)"]),
+    ("answers-sound", []),
     ("signal-of-another-client", ["`boss` signals each run that waits at `order/wait`"]),
     ("second-start-join-by-key", ["requests with the same `order_id` ask for the same work"]),
   ])

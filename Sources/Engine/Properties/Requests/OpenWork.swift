@@ -90,6 +90,7 @@ struct OpenWork {
   private func isOnPath(_ gap: Gap) -> Bool {
     guard excuses.state(of: gap, row.root) != .superseded, !gap.isSpare else { return false }
     guard case .step(let step, let work) = gap.omitted else { return gap.state != .skipped }
+    if gap.state != .skipped, isRolledBackInFallback(step, of: ledger.works[work]) { return true }
     guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work, item: gap.items)
     else {
       return true
@@ -98,6 +99,12 @@ struct OpenWork {
     // A path that a failure has forced on the work is not one that the design chose.
     return catalogue.index[step].role == .forward && !evidence.isPassedBy(step, ledger.works[work])
       && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
+  }
+
+  /// A step that has ended, and whose effect is still missing, was rolled back.
+  private func isRolledBackInFallback(_ step: StepID, of work: WorkRecord) -> Bool {
+    guard !work.isFinished, catalogue.index[step].role == .fallback else { return false }
+    return work.ended.contains(step) && graph[step].verb.ownEffect != nil
   }
 
   /// True for a redriven record whose work chose to fail. It breaks no expectation, but is a dead letter once more.

@@ -53,6 +53,10 @@ import Testing
       "{poison: worker/note}",
       "parked ok"
     ),
+    (
+      "do: [{effect: lock, key: id}, {wait: 2s, timeout: 1s, else: [{write: note}, {fail: no}]}], work: transactional",
+      parking, outage, "parked ok"
+    ),
     ("do: [{call: pay}]", "", "{poison: pay/charge}", "waiting ok"),
     ("do: [{call: pay}]", "max_deliveries: 2", outage, "lost ok"),
     ("do: [{write: order, key: id}, {call: pay}]", "max_deliveries: 2", outage, "partial ok"),

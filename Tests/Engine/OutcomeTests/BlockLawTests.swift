@@ -78,6 +78,11 @@ import Testing
       guard !run.plan.faults.contains(where: { $0.kind.keyword == .deploy }) else {
         return .skipped("the code changes")
       }
+      // LangGraph repeats the steps before a wait, and a call can then get another answer.
+      let hasUnrecordedCall = run.graph.steps.contains {
+        $0.verb.callee != nil && !$0.verb.arms.isEmpty && !$0.isRecorded
+      }
+      if hasUnrecordedCall, run.text.contains("langgraph") { return .skipped("an answer is not recorded") }
       guard let trace = RunTrace(run) else { return .skipped("the run is too long") }
       var hasReplayed = false
       for case .observed(.work(let event), _, _) in trace.entries {

@@ -45,7 +45,7 @@ extension DesignDiff {
   func replyChanges(of handler: HandlerID, to same: HandlerID) -> [DesignChange] {
     let handled = oldIndex.callers(of: handler).flatMap(old.handledReplies)
     guard !handled.isEmpty else { return [] }
-    let (before, after) = (oldIndex.replies(of: handler), newIndex.replies(of: same))
+    let (before, after) = (old.replyNames(of: handler), new.replyNames(of: same))
     let remarks: [Remark?] = [
       list(before.filter(handled.contains), without: after).map {
         .breaking("no longer replies \($0)", because: "callers that are not updated branch on it")
@@ -67,14 +67,5 @@ extension DesignDiff {
 extension Graph {
   fileprivate func handledReplies(at step: StepID) -> [String] {
     self[step].verb.arms.filter { !$0.steps.isEmpty }.map { self[$0.name] }
-  }
-}
-
-extension GraphIndex {
-  fileprivate func replies(of handler: HandlerID) -> [String] {
-    let names = steps(of: handler).compactMap { step -> String? in
-      if case .reply(let name) = graph[step].verb { graph[name] } else { nil }
-    }
-    return names.isEmpty ? [NamedAnswer.implicitReply] : names.withoutRepeats
   }
 }

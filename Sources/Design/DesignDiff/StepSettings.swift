@@ -171,16 +171,12 @@ extension DesignDiff {
   private func decisions(_ before: Choose, _ after: Choose, _ label: String, of one: StepID, _ other: StepID)
     -> Settings
   {
-    func isRecorded(_ choose: Choose, _ step: StepID, _ graph: Graph) -> Bool {
-      choose.isRecorded
-        ?? (graph[graph[graph[step].handler].node].work == .durable && graph.activity(around: step) == nil)
-    }
     func weights(_ choose: Choose) -> [String] { choose.branches.map { "\($0.name) \($0.weight)" }.sorted() }
     return [
       "recorded": before.isRecorded == after.isRecorded
         ? nil
         : .flip(
-          from: isRecorded(before, one, old), to: isRecorded(after, other, new),
+          from: old.recordsDecision(at: one), to: new.recordsDecision(at: other),
           on: .safe("records its decision at `\(label)`", because: "a resumed run decides the same"),
           off: .risky(
             "no longer records its decision at `\(label)`", because: "a resumed run may differ", by: "HW507")),

@@ -69,3 +69,41 @@ extension Graph {
     return min(.hours(1), share ?? .forever)
   }
 }
+
+extension Graph {
+  /// The replies that a call to this handler can get.
+  public func replyNames(of handler: HandlerID) -> [String] {
+    handlersSharingReplies(with: handler).flatMap { replier -> [String] in
+      let paths = pathsWithoutReply(through: self[replier].steps)
+      return writtenReplies(in: self[replier].steps) + (paths.goOn || paths.stop ? [NamedAnswer.implicitReply] : [])
+    }.withoutRepeats
+  }
+
+  /// A request that joins an open run gets that run's reply, whichever handler it is in.
+  public func handlersSharingReplies(with handler: HandlerID) -> [HandlerID] {
+    let node = self[handler].node
+    return self[node].busy == .join ? self[node].handlers : [handler]
+  }
+
+  private func writtenReplies(in steps: [StepID]) -> [String] {
+    steps.flatMap { id -> [String] in
+      if case .reply(let name) = self[id].verb { return [self[name]] }
+      return blocks(of: id).flatMap { writtenReplies(in: $0.steps) }
+    }
+  }
+
+  /// Whether a path without a `reply` may reach the end of these steps, or a `stop`. In doubt, it may.
+  private func pathsWithoutReply(through steps: [StepID]) -> (goOn: Bool, stop: Bool) {
+    var stop = false
+    for id in steps {
+      let verb = self[id].verb
+      let inner = inlineBlocks(of: id).map { pathsWithoutReply(through: $0.steps) }
+      stop = stop || verb.isStop || inner.contains(where: \.stop)
+      // A caught error can skip the `reply` in a block, and a loop can end before its first turn.
+      let alwaysRunsOne = verb.isGroup && !verb.forks && verb.iterations == nil && verb.onError != .ignore
+      let endsPath = verb.category == .reply || verb.endsHandler || alwaysRunsOne && !inner.contains(where: \.goOn)
+      if endsPath, self[id].when == nil { return (false, stop) }
+    }
+    return (true, stop)
+  }
+}

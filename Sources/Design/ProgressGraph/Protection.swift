@@ -133,15 +133,19 @@ extension Graph {
     sequence(first: step) { self[$0].parent }.contains { !self[$0].isRecorded }
   }
 
+  /// True for a `choose` that keeps its decision. By default only a durable node does, outside its activities.
+  public func recordsDecision(at step: StepID) -> Bool {
+    guard case .choose(let choose) = self[step].verb else { return false }
+    return choose.isRecorded ?? (self[self[self[step].handler].node].work == .durable && activity(around: step) == nil)
+  }
+
   /// The loops that give this field new values when their handler runs again, because they record no decision.
   public func loops(renewing field: NameID) -> [StepID] {
     (itemField(field)?.steps ?? []).flatMap { [$0] + itemSteps(around: $0) }.filter { step in
-      guard case .choose(let choose) = self[step].verb else { return false }
-      if self[self[self[step].handler].node].work == .durable {
-        let isRecorded = choose.isRecorded ?? (activity(around: step) == nil)
-        return !isRecorded || isOutsideJournal(step)
-      }
-      return choose.isRecorded != true || transaction(around: step) != nil
+      guard case .choose = self[step].verb else { return false }
+      guard recordsDecision(at: step) else { return true }
+      let isDurable = self[self[self[step].handler].node].work == .durable
+      return isDurable ? isOutsideJournal(step) : transaction(around: step) != nil
     }
   }
 

@@ -14,12 +14,9 @@ extension GraphAssembly {
     for id in graph.stepIDs where graph[id].verb.waitsForOutside { checkResponseTime(at: id) }
     let calls = graph.stepIDs.filter { graph[$0].verb.callee != nil && !graph[$0].verb.arms.isEmpty }
     guard !calls.isEmpty else { return }
-    let steps = Dictionary(grouping: graph.steps, by: \.handler)
     for sameCallee in calls.grouped(by: { graph[$0].verb.callee }) {
       guard case .call(let call) = graph[sameCallee[0]].verb else { continue }
-      // A request that joins an open run gets that run's reply, whichever handler it is in.
-      let handlers = graph[call.target].busy == .join ? graph[call.target].handlers : [call.handler]
-      let given = handlers.flatMap { replyNames(of: $0, steps: steps[$0] ?? []) }.withoutRepeats
+      let given = graph.replyNames(of: call.handler)
       let known = Set(given)
       for arm in sameCallee.flatMap({ sources.steps[$0.index].entries("is") }) where !known.contains(arm.name) {
         reportUnknownReply(arm, of: call, given: given)
@@ -125,28 +122,5 @@ extension GraphAssembly {
     findings.unknown(
       .unknownName, at: arm.key, "`\(callee)` never replies `\(name)`", word: arm.name,
       candidates: isError ? [] : given, otherwise: hint)
-  }
-
-  private func replyNames(of handler: HandlerID, steps: [Step]) -> [String] {
-    let written = steps.compactMap { step -> String? in
-      if case .reply(let name) = step.verb { graph[name] } else { nil }
-    }
-    let paths = pathsWithoutReply(through: graph[handler].steps)
-    return written + (paths.goOn || paths.stop ? [NamedAnswer.implicitReply] : [])
-  }
-
-  /// Whether a path without a `reply` may reach the end of these steps, or a `stop`. In doubt, it may.
-  private func pathsWithoutReply(through steps: [StepID]) -> (goOn: Bool, stop: Bool) {
-    var stop = false
-    for id in steps {
-      let verb = graph[id].verb
-      let inner = graph.inlineBlocks(of: id).map { pathsWithoutReply(through: $0.steps) }
-      stop = stop || verb.isStop || inner.contains(where: \.stop)
-      // A caught error can skip the `reply` in a block, and a loop can end before its first turn.
-      let alwaysRunsOne = verb.isGroup && !verb.forks && verb.iterations == nil && verb.onError != .ignore
-      let endsPath = verb.category == .reply || verb.endsHandler || alwaysRunsOne && !inner.contains(where: \.goOn)
-      if endsPath, graph[id].when == nil { return (false, stop) }
-    }
-    return (true, stop)
   }
 }

@@ -101,7 +101,7 @@ package struct StepMarks: Equatable, Sendable {
       return
     }
     let node = graph[graph[graph[step].handler].node]
-    if node.work == .durable, graph[step].isJournaled {
+    if node.work == .durable, graph.isJournaled(step) {
       let coversItsSteps = graph[step].verb.isTransaction || graph[step].verb.isActivity
       for other in steps where self[other] == .done {
         if other == step || coversItsSteps && graph.nesting(of: other).contains(step) { self[other] = .saved }
@@ -130,10 +130,8 @@ extension Graph {
       StepID($0)
     }
   }
-}
 
-extension Step {
-  fileprivate var isJournaled: Bool {
-    if case .choose(let choose) = verb { choose.isRecorded ?? true } else { isRecorded }
+  fileprivate func isJournaled(_ step: StepID) -> Bool {
+    if case .choose = self[step].verb { recordsDecision(at: step) } else { self[step].isRecorded }
   }
 }

@@ -29,6 +29,33 @@ extension DesignDiff {
     ]
   }
 
+  func firstTimeoutRemark(_ wait: Wait, _ label: String) -> Remark {
+    .risky(
+      "has a timeout at `\(label)` now",
+      because: new.alwaysExits(wait.otherwise)
+        ? "a slow answer now comes too late" : "the later steps also run without an answer")
+  }
+
+  /// The text of a `reply` matters only where an `is` names it.
+  func replyNameRemark(_ one: StepID, _ other: StepID) -> Remark? {
+    guard let before = old.outcomeName(of: one), let after = new.outcomeName(of: other), before != after else {
+      return nil
+    }
+    let tested = oldIndex.testedReplies(of: old[one].handler) + newIndex.testedReplies(of: new[other].handler)
+    guard tested.contains(before) || tested.contains(after) else { return nil }
+    return .risky("replies `\(after)` instead of `\(before)`", because: "a caller's `is` tells them apart")
+  }
+
+  /// The text of a `fail` matters only where an `on_error` names it. A retryable error has no name.
+  func errorNameRemark(_ one: StepID, _ other: StepID) -> Remark? {
+    guard case .fail(let before, isRetryable: false) = old[one].verb,
+      case .fail(let after, isRetryable: false) = new[other].verb, old[before] != new[after]
+    else { return nil }
+    let caught = old.caughtErrorNames + new.caughtErrorNames
+    guard caught.contains(old[before]) || caught.contains(new[after]) else { return nil }
+    return .risky("fails with `\(new[after])` instead of `\(old[before])`", because: "an `on_error` tells them apart")
+  }
+
   /// An arm without steps does what an unlisted reply does.
   func replyRemark(_ one: StepID, _ other: StepID) -> Remark? {
     let label = new[other].label
@@ -65,7 +92,32 @@ extension DesignDiff {
 }
 
 extension Graph {
+  fileprivate var caughtErrorNames: [String] {
+    steps.flatMap(\.verb.catches).compactMap { if case .named(let name) = $0.error { self[name] } else { nil } }
+  }
+
+  /// True if every path through these steps comes to a `stop`, or to a `fail` that no block can catch.
+  fileprivate func alwaysExits(_ steps: [StepID]) -> Bool {
+    steps.contains { id in
+      let verb = self[id].verb
+      guard self[id].when == nil else { return false }
+      if verb.endsHandler { return verb.isStop || catchers(of: id).isEmpty }
+      return verb.alwaysRunsABlock && inlineBlocks(of: id).allSatisfy { alwaysExits($0.steps) }
+    }
+  }
+
   fileprivate func handledReplies(at step: StepID) -> [String] {
     self[step].verb.arms.filter { !$0.steps.isEmpty }.map { self[$0.name] }
+  }
+}
+
+extension GraphIndex {
+  /// True for a `reply` of a handler on whose replies some caller branches.
+  func isTestedReply(_ step: StepID) -> Bool {
+    graph[step].verb.category == .reply && !testedReplies(of: graph[step].handler).isEmpty
+  }
+
+  fileprivate func testedReplies(of handler: HandlerID) -> [String] {
+    graph.handlersSharingReplies(with: handler).flatMap { callers(of: $0) }.flatMap(graph.handledReplies)
   }
 }

@@ -47,7 +47,7 @@ extension DesignDiff {
       guard let block = blocks.first(where: { before.contains($0.old) != after.contains($0.new) }) else { return nil }
       let side = after.contains(block.new) ? "inside" : "outside"
       let remark = Remark.risky(
-        "performs `\(new[step.new].label)` \(side) the block `\(new[block.new].label)` now",
+        "\(new.predicate(of: step.new)) \(side) the block `\(new[block.new].label)` now",
         because: "other retries, deadlines and fallbacks apply to it")
       return DesignChange(name, remark, at: .step(step.new))
     }

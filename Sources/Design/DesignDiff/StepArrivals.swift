@@ -32,6 +32,8 @@ extension DesignDiff {
       return .risky(change, because: "it continues without \(wait.isFromOutside ? "asking anybody" : "waiting")")
     case .checkpoint: return .risky(change, because: "a crashed run repeats more work")
     case .fail, .stop: return .risky(change, because: "work that ended there now continues")
+    case .reply where oldIndex.isTestedReply(step):
+      return .risky(change, because: "a caller's `is` may get another reply")
     case .reply: return .risky(change, because: "it replies only at the end, when its caller may have timed out")
     case .read where old[step].readsRow:
       return .risky(change, because: "what follows no longer depends on whether that row has been written")
@@ -63,6 +65,8 @@ extension DesignDiff {
     case .fail(_, isRetryable: true): return .risky(change, because: "an attempt that continued there now fails")
     case .fail: return .risky(change, because: "work that continued there now fails and is undone")
     case .stop: return .risky(change, because: "the later steps are skipped")
+    case .reply where newIndex.isTestedReply(step):
+      return .risky(change, because: "a caller's `is` may get another reply")
     case .reply: return .safe(change, because: "its caller need not wait for the rest")
     case .wait: return .risky(change, because: "the later steps run later, or never")
     case .signal, .checkpoint, .compute, .read: return .unused(change)

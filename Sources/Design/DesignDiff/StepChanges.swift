@@ -46,20 +46,21 @@ extension DesignDiff {
     let partly: [[String?]] = [signals.first, signals.last].map { [$0.map { "wait: \(graph[$0])" } ?? phrase] }
     let heard = said + [index[step].event.map { graph[$0] }]
     let placed = heard + graph.conditions(of: step)
-    return [placed + [graph[step].verb.key.map { graph[$0] }], placed, heard, said, [phrase]] + partly
+    let detail = graph[step].verb.key.map { graph[$0] } ?? graph.outcomeName(of: step)
+    return [placed + [detail], placed, heard + [graph.outcomeName(of: step)], heard, said, [phrase]] + partly
   }
 
   // MARK: Around the step
 
   private func settings(of one: StepID, _ other: StepID) -> Settings {
     let label = new[other].label
+    let steersWork = new[other].readsRow || new[other].verb.waitsForOutside || newIndex.isTestedReply(other)
     return [
       "when": nil, "event": nil, "key": keyRemark(on: one, other),
       "by": itemRemark(old[one].itemField.map { old[$0] }, new[other].itemField.map { new[$0] }, label),
       "undo": undoRemark(old[one].undo, new[other].undo, label),
       "cancels": cancelsRemark(old[one].cancels.map { old[$0] }, new[other].cancels.map { new[$0] }, label),
-      nil: hasConsequence(other) || new[other].readsRow || new[other].verb.waitsForOutside
-        ? surroundings(of: one, other, label) : nil,
+      nil: hasConsequence(other) || steersWork ? surroundings(of: one, other) : nil,
       "recorded": .flip(
         from: old[one].isRecorded, to: new[other].isRecorded,
         on: .safe("records `\(label)` in its journal", because: "a replay skips it", by: "HW510"),
@@ -115,17 +116,18 @@ extension DesignDiff {
     }
   }
 
-  private func surroundings(of one: StepID, _ other: StepID, _ label: String) -> Remark? {
+  private func surroundings(of one: StepID, _ other: StepID) -> Remark? {
+    let action = new.predicate(of: other)
     let (before, after) = (old.conditions(of: one), new.conditions(of: other))
     if before != after {
       return .risky(
-        "performs `\(label)` under a different condition", because: "different runs reach that step"
+        "\(action) under a different condition", because: "different runs reach that step"
       )
     }
     return .flip(
       from: oldIndex[one].transaction != nil, to: newIndex[other].transaction != nil,
-      on: .safe("performs `\(label)` in a `tx`", because: "it commits atomically with the rest", by: "HW201"),
-      off: .risky("performs `\(label)` outside the `tx`", because: "a crash can separate them", by: "HW201"))
+      on: .safe("\(action) in a `tx`", because: "it commits atomically with the rest", by: "HW201"),
+      off: .risky("\(action) outside the `tx`", because: "a crash can separate them", by: "HW201"))
   }
 
   /// True for what somebody else can notice.
@@ -160,12 +162,19 @@ extension DesignDiff {
     }
     return lists.flatMap { zip($0, $0.dropFirst()) }.compactMap { one, next in
       guard next.old < one.old, new.phrase(of: one.new) != new.phrase(of: next.new) else { return nil }
-      return DesignChange(
-        name,
-        .risky(
-          "performs `\(new[next.new].label)` after `\(new[one.new].label)` now",
-          because: "a failure in between leaves different effects"), at: .step(next.new))
+      return DesignChange(name, swapRemark(first: one.new, second: next.new), at: .step(next.new))
     }
+  }
+
+  private func swapRemark(first: StepID, second: StepID) -> Remark {
+    if new[second].verb.awaitedSignals.isEmpty {
+      return .risky(
+        "\(new.predicate(of: second)) after `\(new[first].label)` now",
+        because: "a failure in between leaves different effects")
+    }
+    return .risky(
+      "\(new.predicate(of: first)) before `\(new[second].label)` now",
+      because: "`\(new[first].label)` no longer waits for the answer")
   }
 
   // MARK: Keys

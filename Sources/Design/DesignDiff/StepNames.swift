@@ -20,6 +20,23 @@ extension Graph {
     return self[step].keyword + (object.map { ": \($0)" } ?? "")
   }
 
+  /// The text of a `reply`, a `fail` or a `stop`; nil for every other step.
+  func outcomeName(of step: StepID) -> String? {
+    if case .reply(let name) = self[step].verb { return self[name] }
+    if case .fail(let name, _) = self[step].verb { return self[name] }
+    return if case .stop(let name) = self[step].verb { self[name] } else { nil }
+  }
+
+  /// What a node does at the step, as the predicate of a sentence.
+  func predicate(of step: StepID) -> String {
+    let verb = self[step].verb
+    guard let name = outcomeName(of: step) else {
+      return "\(verb.category == .wait ? "waits at" : "performs") `\(self[step].label)`"
+    }
+    if verb.category == .reply { return "replies `\(name)`" }
+    return "\(verb.isStop ? "stops" : "fails") with `\(name)`"
+  }
+
   /// The signals of a wait, sorted.
   func signalNames(at step: StepID) -> [String] { self[step].verb.awaitedSignals.map { self[$0] }.sorted() }
 

@@ -22,7 +22,10 @@ extension DesignDiff {
       return attempts(before, after, of: one, other) + errorHandling(of: one, other)
     case .fail(_, let before):
       guard case .fail(_, let after) = verb else { return [:] }
-      return ["retry": failureRemark(wasRetryable: before, isRetryable: after, label)]
+      return [
+        "retry": failureRemark(wasRetryable: before, isRetryable: after, label), "fail": errorNameRemark(one, other),
+      ]
+    case .reply: return ["reply": replyNameRemark(one, other)]
     case .send(let before):
       guard case .send(let after) = verb else { return [:] }
       return delivery(before, after, label)
@@ -68,7 +71,7 @@ extension DesignDiff {
           up: .risky("takes longer for `\(label)`", because: "its callers may time out", by: "M8"),
           down: .safe("takes less time for `\(label)`", because: "its callers get their reply sooner", by: "M8"))
       ]
-    case .publish, .effect, .checkpoint, .signal, .reply, .stop: return [:]
+    case .publish, .effect, .checkpoint, .signal, .stop: return [:]
     }
   }
 
@@ -160,7 +163,9 @@ extension DesignDiff {
         up: after.limit == nil
           ? .risky("waits forever at `\(label)`", because: "a lost signal blocks it forever", by: "HW407")
           : .safe("waits longer at `\(label)`", because: "a late signal still counts"),
-        down: .risky("waits a shorter time at `\(label)`", because: "a slow signal now comes too late")),
+        down: before.limit == nil
+          ? firstTimeoutRemark(after, label)
+          : .risky("waits a shorter time at `\(label)`", because: "a slow signal now comes too late")),
       "early": .flip(
         from: before.early == .dropped, to: after.early == .dropped,
         on: .risky("drops a signal that comes before `\(label)`", because: "the wait does not see it"),

@@ -31,6 +31,10 @@ extension Verb {
 
   public var waitsForOutside: Bool { if case .wait(let wait) = self { wait.isFromOutside } else { false } }
 
+  /// True if work gets past this step only through the end of one of its blocks. An ignored error skips the rest of a
+  /// block, and a loop can end before its first turn.
+  public var alwaysRunsABlock: Bool { isGroup && !forks && iterations == nil && onError != .ignore }
+
   /// True if the design leaves the step's outcome open, so that a search tries each option.
   public var isDecision: Bool { if case .choose = self { true } else { waitsForOutside } }
 }
@@ -99,9 +103,8 @@ extension Graph {
       let verb = self[id].verb
       let inner = inlineBlocks(of: id).map { pathsWithoutReply(through: $0.steps) }
       stop = stop || verb.isStop || inner.contains(where: \.stop)
-      // A caught error can skip the `reply` in a block, and a loop can end before its first turn.
-      let alwaysRunsOne = verb.isGroup && !verb.forks && verb.iterations == nil && verb.onError != .ignore
-      let endsPath = verb.category == .reply || verb.endsHandler || alwaysRunsOne && !inner.contains(where: \.goOn)
+      let endsPath =
+        verb.category == .reply || verb.endsHandler || verb.alwaysRunsABlock && !inner.contains(where: \.goOn)
       if endsPath, self[id].when == nil { return (false, stop) }
     }
     return (true, stop)

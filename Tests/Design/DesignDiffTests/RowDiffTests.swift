@@ -20,7 +20,7 @@ import Testing
     ("else: []", "else: [{stop: late}]", .risky, "has the new step `stop`"),
     ("row: id", "row: user", .risky, "has a row for each user at `paid` instead of each id"),
     (", row: id, if: unchanged, else: []", "", .risky, "no longer has a row at `paid-2`"),
-    ("found", "missing", .risky, "performs `done` under a different condition"),
+    ("found", "missing", .risky, "stops with `done` under a different condition"),
     (", found: [{stop: done}]", "", .risky, "no longer has the step `stop`"),
     (guardRead + ", ", "", .risky, "no longer has the step `read: paid`"),
     ("lease: 2m", "lease: 1m", .risky, "has a shorter lease on its lock"),

@@ -52,8 +52,6 @@ extension TraceEvent {
 
   /// True for what a person is going to do, which the run does not know yet.
   var isIntention: Bool { isOne(of: .willBeAnswered, .willBeIgnored, .willBeAnsweredLate) }
-  /// True where work goes on with one of several possible replies or signals.
-  var takesAnswer: Bool { isOne(of: .branched, .tookSignal) && detail == .namedAnswer }
   var changesState: Bool { isEffect || isOne(of: .movedRow) }
   var writesRow: Bool { attempt != nil && isOne(of: .wrote, .movedRow) }
   /// True for what a channel does about a record for one consumer.

@@ -169,6 +169,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
 
   public var actor: String { lane.actor }
   public var place: Edge.End? { lane.place }
+  /// True where work goes on with one of several possible replies or signals.
+  public var takesAnswer: Bool { detail == .namedAnswer && (verb == .branched || verb == .tookSignal) }
 
   public var kind: Kind {
     switch verb {

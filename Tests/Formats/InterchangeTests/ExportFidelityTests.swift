@@ -96,6 +96,23 @@ import Testing
     #expect(lines.contains("Note over pay: performs charge for web-1: second time"))
   }
 
+  @Test func `a diagram shows the answers that were given and taken`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: flow}]}
+        flow:
+          work: durable
+          do: [{reply: started}, {call: bank, is: {declined: [{wait: approved, from: outside}]}}]
+        bank: {do: [{reply: declined}]}
+      """
+    let diagram = try text(.mermaid, record([], design: design))
+    #expect(diagram.contains("bank-->>flow: declined web-1") && !diagram.contains(": ok"))
+    #expect(diagram.contains("Note over flow: takes the branch for the reply declined"))
+    #expect(diagram.contains("Note over flow: continues after approved"))
+    let plain = design.replacing(", is: {declined: [{wait: approved, from: outside}]}", with: "")
+    #expect(try text(.mermaid, record([], design: plain)).contains("bank-->>flow: ok web-1"))
+  }
+
   @Test func aLostMessageIsACross() throws {
     let lines = try text(.mermaid, record(["{drop: shop -> pay}"]))
     #expect(lines.contains("shop-xpay: call web-1"))

@@ -52,6 +52,11 @@ public struct Passage: Equatable, Sendable {
   public var isDuplicate = false
   public var sent: RunStep
   public var fate = Fate.underWay
+  /// What to call a successful reply in a design with `is`, where `ok` would be taken for its name.
+  public var answer: String?
+
+  /// One word for what it carries.
+  public var name: String { answer ?? content.rawValue }
 
   /// Nil while it is under way.
   public var ended: RunStep? {

@@ -9,6 +9,7 @@ package struct TrafficWriter: Sendable {
   private(set) var traffic = Traffic()
 
   let deployment: Deployment
+  private let branchesOnReplies: Bool
   /// By envelope: the position of its passage, while it is under way.
   package private(set) var underWay: [EnvelopeID: Int] = [:]
   /// By the call's number: the position of its passage. An answer names its call alone.
@@ -22,7 +23,10 @@ package struct TrafficWriter: Sendable {
     let number: UInt64
   }
 
-  init(_ deployment: Deployment) { self.deployment = deployment }
+  init(_ deployment: Deployment) {
+    self.deployment = deployment
+    branchesOnReplies = deployment.graph.steps.contains { $0.verb.callee != nil && !$0.verb.arms.isEmpty }
+  }
 
   /// - Parameter cluster: as the action left it.
   mutating func record(
@@ -84,7 +88,15 @@ package struct TrafficWriter: Sendable {
     guard case .node(let message) = envelope.message, let content = content(of: message),
       let from = deployment.place(of: envelope.from), let to = deployment.place(of: envelope.to), from != to
     else { return nil }
-    return Passage(from: from, to: to, content: content, about: about(message), isDuplicate: isDuplicate, sent: step)
+    return Passage(
+      from: from, to: to, content: content, about: about(message), isDuplicate: isDuplicate, sent: step,
+      answer: answer(in: message))
+  }
+
+  /// A reply carries its name only where a caller tests it.
+  private func answer(in message: NodeMessage) -> String? {
+    guard branchesOnReplies, case .reply(let reply) = message, reply.failure == nil else { return nil }
+    return reply.text.map { deployment.graph[$0] } ?? "reply"
   }
 
   private mutating func remember(_ message: NodeMessage) {

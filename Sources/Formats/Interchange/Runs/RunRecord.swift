@@ -50,7 +50,7 @@ struct RunLanes {
 
   init(_ record: RunRecord) {
     let messages = record.history.traffic.passages.filter(Self.isShown).map { Line.message($0) }
-    let notes = record.history.events.filter { Self.isShown($0.kind) }.map { Line.note($0.place, $0) }
+    let notes = record.history.events.filter { Self.isShown($0.kind) || $0.takesAnswer }.map { Line.note($0.place, $0) }
     lines = Self.merged(
       messages.enumerated().sorted { ($0.element.step, $0.offset) < ($1.element.step, $1.offset) }
         .map(\.element), notes)

@@ -275,7 +275,7 @@ extension TraceEvent {
 
 extension Passage {
   /// The message's label, such as `call order-1`.
-  public var words: String { (isDuplicate ? "duplicate " : "") + content.rawValue + (about.isEmpty ? "" : " \(about)") }
+  public var words: String { (isDuplicate ? "duplicate " : "") + name + (about.isEmpty ? "" : " \(about)") }
 }
 
 extension Passage.Loss {

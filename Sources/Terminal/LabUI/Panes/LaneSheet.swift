@@ -162,7 +162,7 @@ struct LaneSheet {
 
 extension Passage {
   /// Without the trigger.
-  fileprivate var shortWords: String { isDuplicate ? "dup \(content.rawValue)" : content.rawValue }
+  fileprivate var shortWords: String { isDuplicate ? "dup \(name)" : name }
 
   fileprivate var style: Style {
     if isDuplicate { return Style(.warning, bold: true) }

@@ -45,6 +45,8 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var state: String?
   /// For STATE and for a stuck row: what should have held, such as `map=done`.
   public var expected: String?
+  /// As `Anomaly.isPremature`; nil stands for false.
+  public var isPremature: Bool?
   /// Nil unless only the recovery has shown that it breaks an expectation.
   public var recovery: RecoveryRole?
   /// For a violation of `rides_out`: what became of the request.

@@ -16,6 +16,7 @@ extension Anomaly {
     account.effects = standing.map { graph[$0] }
     account.waits = waits.links.map(graph.wait)
     account.recovery = recovery
+    if isPremature { account.isPremature = true }
     account.cycleStart = waits.cycleStart
     addRow(to: &account, in: graph)
     return account

@@ -40,6 +40,9 @@ extension Evidence {
     }
     anomaly.expectation = .implies(position)
     guard !implication.isNegated else { return anomaly.because(.contradiction) }
+    if case .effect(let name) = implication.condition, let step = change.step {
+      anomaly.isPremature = graph[step].effect == name
+    }
     return anomaly.because(implication.isAlways ? .preconditionMissing : .consequenceMissing)
   }
 

@@ -80,6 +80,8 @@ public struct Anomaly: Equatable, Sendable {
   public var isForgotten = false
   /// LOST: a reader without a stored offset began to read after the record.
   public var isOffsetLost = false
+  /// STATE: an `always` broke when the effect in its `if` happened, and not when its `then` ceased to hold.
+  public var isPremature = false
   /// It breaks no expectation, because no design could have avoided it under these faults.
   public var isExcused = false
   /// The entry of `Expectations.tolerate` that accepts it, by position, whether or not an expectation forbids it.

@@ -27,7 +27,8 @@ struct AnomalyWording {
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"
     case .state:
-      "guard each transition with `from` or `if: unchanged`, act only after it, and write related rows in one `tx`"
+      "guard each transition with `from` or `if: unchanged`, act only after it, and write related rows in one `tx`. "
+        + "For an approval, put the effect in the arm of that answer, or `stop` in every other arm and in `else`"
     case .stuck:
       "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest. "
         + "Give every call and wait a `timeout` and every stored lock a `lease`, and make durable nodes `pinned`"

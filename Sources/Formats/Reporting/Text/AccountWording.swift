@@ -142,7 +142,9 @@ struct AccountWording {
     case .consequenceMissing: ("\(other) holds\(about), but \(expected) does not", "\(other) holds without \(expected)")
     case .preconditionMissing:
       (
-        "\(other) holds\(about) at a moment when \(expected) does not",
+        account.isPremature == true
+          ? "\(other) happened\(about) without \(expected)"
+          : "\(other) holds\(about) at a moment when \(expected) does not",
         story?.premature(lacking: expected) ?? "\(other) holds without \(expected)"
       )
     case .forbiddenEffect: ("\(subject) happened\(about), but must never happen", story?.forbidden)

@@ -8,6 +8,12 @@ import Testing
 @Suite struct ControlVerdictTests {
   private static let cases = [
     ConsumerCase(
+      name: "an arm asks again",
+      steps: """
+        {do: [{call: bank, is: {pending: [{effect: note, key: id}, {fail: again, retry: true}], \
+        ready: [{effect: mail, key: id}]}}], retry: 1, on_error: ignore}
+        """, bank: "{choose: {a: [{reply: pending}], b: [{reply: ready}]}}", codes: []),
+    ConsumerCase(
       name: "a journal keeps the answer",
       steps: """
         {wait: {approved: [{effect: refund, key: id}], rejected: [{effect: letter, key: id}]}, from: outside, \

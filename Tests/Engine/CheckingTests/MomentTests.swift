@@ -112,6 +112,32 @@ import Testing
     #expect(try design.foundCodes() == design.codes)
   }
 
+  @Test(arguments: [true, false])
+  func `another request can take the consequence back`(isAlways: Bool) throws {
+    let design = try ResultDesign(
+      """
+      nodes:
+        web: {kind: client, do: [{call: order, key: id, retry: 3}]}
+        desk: {kind: client, do: [{wait: 1h}, {effect: refund, key: id}]}
+        order: {work: durable, do: [{reply: ok}, {effect: charge, key: id}, {wait: 1d}, {effect: parcel, key: id}]}
+      expect:
+        once: [{charge: id}, {parcel: id}, {refund: id}]
+        compensated_by: {charge: refund}
+        implies: [{if: parcel, then: charge, always: \(isAlways)}]
+      """)
+    #expect(design.check().search?.violations.contains { $0.code == .state } == true)
+  }
+
+  @Test(arguments: [
+    ("{wait: go, from: outside}, {wait: go, from: outside}", ["give each question its own answer name"]),
+    ("{wait: go, from: outside, timeout: 1d, else: [{wait: go, from: outside}]}", []),
+  ])
+  func `two questions need two answer names`(waits: String, hints: [String]) {
+    let design = ConsumerCase(
+      name: "", steps: waits + ", {effect: refund}", expect: "implies: [{if: refund, then: go}]", codes: [])
+    #expect(design.loaded.diagnostics.compactMap(\.hint) == hints)
+  }
+
   @Test(arguments: [
     ("never: [refnud]", "did you mean `refund`?"), ("never: [refund], once: [refund]", "remove it from one of them"),
     ("implies: [{if: refund, then: aproved}]", "did you mean `approved`?"),

@@ -198,6 +198,7 @@ extension GraphAssembly {
     }
     addCountingFields(design)
     judgeImplicationsByRow(design)
+    rejectAmbiguousSignals(design)
     if item?["eventually"] == nil, graph.workflow.mustComplete {
       let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }
       completeEventually(MainPath(design, roots: starts), design, compensations)
@@ -235,12 +236,23 @@ extension GraphAssembly {
   private mutating func completeExclusive() {
     for step in graph.stepIDs {
       let item = sources.steps[step.index]
-      let branches = graph.exclusiveBranches(of: step).filter { graph[step].verb.arms.isEmpty || !$0.steps.isEmpty }
+      let branches = graph.exclusiveBranches(of: step).filter {
+        graph[step].verb.arms.isEmpty || !$0.steps.isEmpty && !asksAgain($0)
+      }
       guard !branches.isEmpty else { continue }
       graph.expectations.impliesExclusive = true
       let group = branches.map { intern($0.name, at: item["choose"] ?? item) }
       if group.count > 1, !graph.expectations.exclusive.contains(group) { graph.expectations.exclusive.append(group) }
     }
+  }
+
+  /// True if every path through the branch fails the attempt, so that another answer is meant to follow.
+  private func asksAgain(_ branch: Block) -> Bool {
+    graph.alwaysFails(branch.steps)
+      && graph.stepIDs.allSatisfy { step in
+        guard case .fail(_, isRetryable: false) = graph[step].verb else { return true }
+        return !graph.blocks(around: step).contains(branch)
+      }
   }
 
   // MARK: Budgets and waivers

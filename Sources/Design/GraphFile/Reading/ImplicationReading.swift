@@ -60,6 +60,22 @@ extension GraphAssembly {
     return nil
   }
 
+  /// A signal holds from the first wait that takes it, so the answer to one question would cover the next.
+  mutating func rejectAmbiguousSignals(_ design: GraphIndex) {
+    for case .signal(let name) in graph.expectations.implies.filter({ !$0.isNegated }).map(\.consequence) {
+      let waits = graph.stepIDs.filter { graph[$0].verb.awaitedSignals.contains(name) }
+      for second in waits {
+        guard let first = waits.first(where: { $0 < second && design.areSeparateQuestions($0, second) }) else {
+          continue
+        }
+        findings.error(
+          .conflictingKeys, at: sources.steps[second.index],
+          "two waits of one run take `\(shortened(graph[name]))`, so `implies` cannot tell which one it answers",
+          hint: "give each question its own answer name", see: (sources.steps[first.index], "the other one"))
+      }
+    }
+  }
+
   /// Effects that follow one row belong together, whichever triggers apply them.
   mutating func judgeImplicationsByRow(_ design: GraphIndex) {
     guard !graph.expectations.implies.isEmpty else { return }
@@ -111,5 +127,17 @@ extension GraphAssembly {
         hint: "remove it from one of them")
     }
     if !expected.forbidden.contains(effect) { graph.expectations.forbidden.append(effect) }
+  }
+}
+
+extension GraphIndex {
+  /// True if one run or turn can come to both waits. One in the `else` of the other only repeats its question.
+  fileprivate func areSeparateQuestions(_ first: StepID, _ second: StepID) -> Bool {
+    func loops(around step: StepID) -> [StepID] { graph.itemSteps(around: step).filter { !graph[$0].verb.forks } }
+    let hasOwnTurn = !loops(around: second).allSatisfy(loops(around: first).contains)
+    let isReminder = graph.blocks(around: second).contains { $0.owner == first && $0.kind == .fallback }
+    let canBothRun =
+      graph[first].handler == graph[second].handler && !excludes(first, second) && !areForDifferentEvents(first, second)
+    return canBothRun && !hasOwnTurn && !isReminder
   }
 }

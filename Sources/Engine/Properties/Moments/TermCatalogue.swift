@@ -39,6 +39,12 @@ extension Expectations.Term {
 }
 
 extension EffectCatalogue {
+  /// True if all triggers of the load have one value of the field that counts the effect, or else of its key. One of
+  /// them can then compensate what another did.
+  func isOfSharedValue(_ name: NameID, at step: StepID) -> Bool {
+    (values.fields[name] ?? graph[step].verb.identity).map(shared.contains) == true
+  }
+
   /// The effects that take this one back.
   ///
   /// - Parameter steps: its own step, and the calls above its work.

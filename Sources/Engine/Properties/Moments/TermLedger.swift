@@ -56,8 +56,10 @@ struct TermLedger: Sendable {
   ) {
     let graph = catalogue.graph
     let names = IdentifierSet([effect.name] + catalogue.names[effect.step.index])
+    let isOfSharedValue = catalogue.isOfSharedValue(effect.name, at: effect.step)
     func isUndone(_ fact: TermValues.Fact) -> Bool {
-      fact.value.root == change.root && fact.compensations.intersects(names)
+      (fact.value.root == change.root || isOfSharedValue && fact.isOfSharedValue)
+        && fact.compensations.intersects(names)
         && !graph.areSiblings(fact.value.items, effect.unit.items)
     }
     update(by: change, catalogue) { side, facts in
@@ -65,8 +67,17 @@ struct TermLedger: Sendable {
       guard names.contains(name) else { return facts.contains(where: isUndone) ? facts.filter { !isUndone($0) } : nil }
       let items = side.field == nil ? effect.unit.items : graph.items(effect.unit.items, deciding: side.field)
       var fact = TermValues.Fact(value: Lineage(root: change.root, items: items), change: change)
+      fact.isOfSharedValue = isOfSharedValue
       fact.compensations = catalogue.compensations(of: name, at: [effect.step] + calls)
       return facts.filter { $0.value != fact.value } + [fact]
+    }
+    guard isOfSharedValue, catalogue.canUndo else { return }
+    let own = catalogue.terms.sides.compactMap { positions[Self.key($0, root: change.root)] }
+    for other in all.indices
+    where !own.contains(other) && (all[other].conditions + all[other].consequences).contains(where: isUndone) {
+      all[other].conditions.removeAll(where: isUndone)
+      all[other].consequences.removeAll(where: isUndone)
+      test(other, after: change, catalogue)
     }
   }
 
@@ -117,13 +128,16 @@ struct TermLedger: Sendable {
       guard let facts = changed(side, facts(of: side, under: change.root)) else { continue }
       let position = position(of: side, root: change.root)
       all[position][isCondition: side.isCondition] = facts
-      if catalogue.graph.expectations.implies[side.implication].isAlways { touched.append(position) }
+      touched.append(position)
     }
-    for position in touched {
-      // Only the rest of the same commit can take a breach back.
-      if let breach = all[position].breach, !catalogue.areOneMoment(breach.change, change) { continue }
-      all[position].breach = all[position].counterexample(in: catalogue.graph).map { (change, $0) }
-    }
+    for position in touched { test(position, after: change, catalogue) }
+  }
+
+  private mutating func test(_ position: Int, after change: TermChange, _ catalogue: EffectCatalogue) {
+    guard catalogue.graph.expectations.implies[all[position].implication].isAlways else { return }
+    // Only the rest of the same commit can take a breach back.
+    if let breach = all[position].breach, !catalogue.areOneMoment(breach.change, change) { return }
+    all[position].breach = all[position].counterexample(in: catalogue.graph).map { (change, $0) }
   }
 
   func feed(into fingerprinter: inout Fingerprinter) {

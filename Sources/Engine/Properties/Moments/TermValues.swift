@@ -10,6 +10,8 @@ struct TermValues: Sendable {
     var holds = true
     /// The effects that end it.
     var compensations = IdentifierSet<NameID>()
+    /// True if those of another trigger can.
+    var isOfSharedValue = false
     let change: TermChange
   }
 
@@ -77,6 +79,7 @@ extension TermValues.Fact: Fingerprintable {
     fingerprinter.feed(value.root)
     fingerprinter.feed(value.items)
     fingerprinter.feed(holds)
+    fingerprinter.feed(isOfSharedValue)
     compensations.feed(into: &fingerprinter)
   }
 }

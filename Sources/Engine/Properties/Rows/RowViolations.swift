@@ -189,7 +189,9 @@ extension Evidence {
   {
     switch term {
     case .effect(let name):
-      let standing = roots.flatMap { effects(named: name, under: $0) }.filter { !isUndone[$0] && counts($0, for: item) }
+      let standing = roots.flatMap { effects(named: name, under: $0) }.filter {
+        !isUndone[$0] && counts($0, for: item) && !isUndoneByAnotherTrigger($0)
+      }
       return standing.max().map { (ledger.effects[$0].works.last, ledger.effects[$0].lastAt) }
     case .signal(let name): return taking(of: name, among: roots, item: item).map { ($0.work, $0.at) }
     case .row(let row, let states):
@@ -198,6 +200,17 @@ extension Evidence {
       let entries = roots.compactMap(ledger.root).flatMap(entryHandlers)
       let isMeant = !isCondition || entries.contains { catalogue.rows.flow.rows(startedAt: $0).has(row) }
       return isMeant && states.contains(graph.rows[row].initial) ? (nil, 0) : nil
+    }
+  }
+
+  private func isUndoneByAnotherTrigger(_ position: Int) -> Bool {
+    let effect = ledger.effects[position]
+    guard catalogue.canUndo, catalogue.isOfSharedValue(effect.identity.name, at: effect.step) else { return false }
+    let names = graph.expectations.compensatedBy.filter { isNamed($0.effect, position) }.map(\.undoneBy)
+    return names.flatMap { effects(named: $0) }.contains { other in
+      let later = ledger.effects[other]
+      return later.identity.root != effect.identity.root && later.lastAt > effect.lastAt
+        && catalogue.isOfSharedValue(later.identity.name, at: later.step) && counts(other, for: item(of: effect))
     }
   }
 

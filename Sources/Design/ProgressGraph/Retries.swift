@@ -112,8 +112,8 @@ public struct RetryPolicy: Hashable, Sendable {
 }
 
 extension Graph {
-  /// The retry policy of a call or a block, including inherited settings. Any other step has that of its node, unless an
-  /// activity repeats it.
+  /// The retry policy of a call or a block, including inherited settings. Any other step has that of its node, unless
+  /// an activity repeats it.
   public func policy(of step: StepID) -> RetryPolicy {
     if case .call(let call) = self[step].verb { return call.policy }
     if case .block(let block) = self[step].verb { return block.policy ?? RetryPolicy() }

@@ -71,8 +71,8 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// Whether it sends over a reliable transport, which `notice` stands for. It never changes.
   var noticesLosses: Bool { get }
 
-  /// Learns what a transport would find out by acknowledgements and heartbeats. As messages, those would keep a run busy
-  /// for as long as anything waits. The machine may be paused, so it only arms timers.
+  /// Learns what a transport would find out by acknowledgements and heartbeats. As messages, those would keep a run
+  /// busy for as long as anything waits. The machine may be paused, so it only arms timers.
   mutating func notice(_ loss: Loss<Self>, into out: inout Outbox<Self>)
 
   // MARK: A server that outlives the process

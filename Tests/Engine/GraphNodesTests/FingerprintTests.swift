@@ -231,14 +231,6 @@ import Testing
       ("stragglers", changed { $0.stragglers = [Self.unit()] }), ("isOwnerAway", changed { $0.isOwnerAway = true }),
       ("invokedRuns", changed { $0.history.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
       ("server", changed { $0.server.worker = .stopped }),
-      ("server, starts", changed { $0.server.starts = [Self.unit().trigger] }),
-      ("server, stored", changed { $0.server.starts = [Self.unit { $0.trigger.markAsStored() }.trigger] }),
-      ("server, signals", changed { $0.server.signals = [Self.signal()] }),
-      ("server, promised", changed { $0.server.promisedRuns.insert(1) }),
-      ("server, orphans", changed { $0.server.orphans = [Self.unit()] }),
-      ("server, alarms", changed { $0.server.heldAlarms = [.log] }),
-      ("server, inputs", changed { $0.server.delayedInputs = [1] }),
-      ("server, order", changed { $0.server.order.append(1) }),
       ("closedChannels", changed { $0.closedChannels = [ChannelID(0)] }),
       ("peersWithLine", changed { $0.peersWithLine = 2 }),
       ("bucket", changed { _ = $0.bucket.take(at: Rate(perHour: 1)) }),
@@ -257,6 +249,22 @@ import Testing
     #expect(renamed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(Set(Self.fields(of: plain, parts: ["job", "history"])) == Set(fed + constant + names))
+  }
+
+  @Test func `every field of an engine's server is fed`() throws {
+    let plain = NodeMachine(NodeID(1), in: Deployment(try graph(Self.deployed), logs: .ideal))
+    func changed(_ change: (NodeMachine) -> Void) -> NodeMachine { Self.clone(plain, change) }
+    let changes: [(String, NodeMachine)] = [
+      ("starts", changed { $0.server.starts = [Self.unit().trigger] }),
+      ("stored", changed { $0.server.starts = [Self.unit { $0.trigger.markAsStored() }.trigger] }),
+      ("signals", changed { $0.server.signals = [Self.signal()] }),
+      ("promised", changed { $0.server.promisedRuns.insert(1) }),
+      ("orphans", changed { $0.server.orphans = [Self.unit()] }),
+      ("alarms", changed { $0.server.heldAlarms = [.log] }),
+      ("inputs", changed { $0.server.delayedInputs = [1] }),
+      ("order", changed { $0.server.order.append(1) }),
+    ]
+    Self.expectAllDiffer(changes, plain)
   }
 
   @Test func `every field of a broker that decides its future is fed`() throws {

@@ -236,12 +236,12 @@ extension GraphAssembly {
   private mutating func completeExclusive() {
     for step in graph.stepIDs {
       let item = sources.steps[step.index]
-      let branches = graph.exclusiveBranches(of: step).filter {
+      let alternatives = graph.exclusiveBranches(of: step).filter {
         graph[step].verb.arms.isEmpty || !$0.steps.isEmpty && !asksAgain($0)
       }
-      guard !branches.isEmpty else { continue }
+      guard !alternatives.isEmpty else { continue }
       graph.expectations.impliesExclusive = true
-      let group = branches.map { intern($0.name, at: item["choose"] ?? item) }
+      let group = alternatives.map { intern($0.name, at: item["choose"] ?? item) }
       if group.count > 1, !graph.expectations.exclusive.contains(group) { graph.expectations.exclusive.append(group) }
     }
   }

@@ -45,7 +45,7 @@ extension Tables {
       "serial", .mixed(scalar: [.name(.other)], list: nil, map: .table(lock)),
       "One work unit at a time for each value of this field.",
       details: "That is an actor or, as a map, [a stored lock](graph-file.md#locks).",
-      in: .computed { (node: Node) in 
+      in: .computed { (node: Node) in
         SettingMap([("by", node.serial), ("lease", node.lockLease), ("busy", node.busy == .wait ? nil : node.busy)])
       }),
     .init(

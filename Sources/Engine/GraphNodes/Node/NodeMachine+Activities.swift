@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// What later attempts at an activity keep of earlier ones, in a durable node: tasks, and the ends of waits for signals.
+/// What the attempts at a durable node's activity keep of earlier ones: tasks, and the ends of waits for signals.
 extension NodeMachine {
   // MARK: Tasks
 

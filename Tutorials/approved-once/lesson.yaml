@@ -9,11 +9,11 @@ steps:
       An agent reads a mail with up to two invoices, and asks an accountant before
       it pays each. A mail has a `mail_id`, and each tool call a `call_id`.
     task: Pay each approved invoice exactly once, and no other.
-    challenge: {counts: edits, par: 3, budget: 8, fields: [call_id]}
+    challenge: {counts: edits, par: 4, budget: 8, fields: [call_id]}
     hints:
       - Follow each answer to the step after the wait.
       - Two invoices need two keys, and a key has to outlive a crash.
-      - Stop at `rejected`, key `transfer` by `call_id`, and make `agent` durable.
+      - Move `transfer` under `approved`, key it by `call_id`, and make `agent` durable.
     solution: [design solved.yaml, check]
     done: >-
       Every path to the transfer now passes an approval. The journal keeps the tool call and its id, so the bank can

@@ -10,9 +10,8 @@ nodes:
         by: call_id
         choose:
           pay:
-            - wait: {approved: [], rejected: [{stop: rejected}]}
+            - wait: {approved: [{effect: transfer, key: call_id}], rejected: []}
               from: outside
-            - {effect: transfer, key: call_id}
           finish: []
 expect:
   implies:

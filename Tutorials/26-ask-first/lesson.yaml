@@ -72,7 +72,7 @@ steps:
     task: Apply the edit, and check the design (<check>).
     begin: [design key-of-the-ticket.yaml, select agent]
     edit: key-of-the-call.yaml
-    goal: checked and found(LOST) + found(DUP) + found(STATE) + found(STUCK) = 0
+    goal: checked and found(LOST) = 0 and found(DUP) = 0 and found(STATE) = 0
     ask: Would this key work if the decision were not stored?
     choices:
       - {wrong: "yes", because: "A model that is asked again makes a new tool call, with a new id."}

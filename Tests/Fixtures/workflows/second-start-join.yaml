@@ -1,5 +1,5 @@
 # check: PASS
-# The second message starts nothing.
+# The second message starts nothing, and no expectation requires its effects.
 nodes:
   user: {kind: client, do: [{send: messages, key: message_id}]}
   bot:
@@ -10,4 +10,4 @@ nodes:
     do: [{effect: debit, key: message_id}, {compute: think, takes: 2s}, {effect: credit, key: message_id}]
 channels:
   messages: {kind: queue, dlq: true, redrive: support}
-expect: {all_or_none: [[debit, credit]]}
+expect: {at_most_once: [debit, credit], all_or_none: [[debit, credit]]}

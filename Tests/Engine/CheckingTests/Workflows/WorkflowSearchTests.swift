@@ -29,7 +29,8 @@ import Tracing
     #expect(code == nil || violations.contains { $0.code.rawValue == code }, "\(found)")
     for violation in violations {
       let run = Lab.run(loaded, try #require(Lab.plan(of: violation, in: loaded)), ResultDesign.options)
-      #expect(run.scenarios.first?.violatingCodes.contains(violation.code) == true, "\(violation.faults.texts)")
+      let again = try #require(run.scenarios.first)
+      #expect(!again.passed && again.outcome.contains(violation.code), "\(violation.faults.texts)")
     }
   }
 

@@ -90,7 +90,7 @@ struct OpenWork {
   private func isOnPath(_ gap: Gap) -> Bool {
     guard excuses.state(of: gap, row.root) != .superseded, !gap.isSpare else { return false }
     guard case .step(let step, let work) = gap.omitted else { return gap.state != .skipped }
-    if gap.state != .skipped, isRolledBackInFallback(step, of: ledger.works[work]) { return true }
+    if gap.state != .skipped, isCutShortInFallback(step, of: ledger.works[work]) { return true }
     guard gap.state == .skipped || !ledger.works[work].isFinished && evidence.isOffPath(step, in: work, item: gap.items)
     else {
       return true
@@ -101,16 +101,17 @@ struct OpenWork {
       && (hasStoppedInFallback(work, before: step) || metClosedRow(work))
   }
 
-  /// A step that has ended, and whose effect is still missing, was rolled back.
-  private func isRolledBackInFallback(_ step: StepID, of work: WorkRecord) -> Bool {
+  /// True for a call that a fallback began, and for an effect that it ended: if that is missing, it was rolled back.
+  private func isCutShortInFallback(_ step: StepID, of work: WorkRecord) -> Bool {
     guard !work.isFinished, catalogue.index[step].role == .fallback else { return false }
+    if graph[step].verb.callee != nil { return work.begun.contains(step) }
     return work.ended.contains(step) && graph[step].verb.ownEffect != nil
   }
 
   /// True for a redriven record whose work chose to fail. It breaks no expectation, but is a dead letter once more.
   private func isRejectedAgain(_ gap: Gap) -> Bool {
     guard gap.state == .skipped, case .work = gap.omitted, let work = gap.work else { return false }
-    return evidence.isRejected(work)
+    return !ledger.works[work].isFinished && evidence.isRejected(work)
   }
 
   private func omittedHandler(at gap: Gap) -> HandlerID {

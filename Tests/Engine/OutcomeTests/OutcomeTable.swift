@@ -48,7 +48,6 @@ struct OutcomeTable {
     var finishedEvents: Set<UInt64> = []
     /// The blocks whose last execution ended with an error that they caught.
     var caughtBlocks: Set<StepID> = []
-    var caughtAtFinish: Set<StepID> = []
     var hasEffectSinceFinish = false
     /// The steps whose last error went on to a block around them, or that were interrupted by one.
     var uncaught: Set<StepID> = []
@@ -134,6 +133,12 @@ struct OutcomeTable {
     if case .stored(let record) = event { storedRoots.insert(record.root) }
     readRetries(event, at: time)
     moments.read(event, at: time, in: graph)
+    // A `fail` in one item rejects the record of all.
+    if case .strandFailed(let unit, let step, .terminal) = event, graph[step].verb.endsHandler,
+      graph.catchers(of: step).isEmpty
+    {
+      self[unit].fails.insert(step)
+    }
     guard isOwn else { return }
     readWork(event, from: machine)
     readSteps(event)
@@ -168,7 +173,6 @@ struct OutcomeTable {
       endAttempt(unit)
       self[unit].finishedEvents.insert(unit.path)
       self[unit].finishedPath = self[unit].path
-      self[unit].caughtAtFinish = self[unit].caughtBlocks
       self[unit].hasEffectSinceFinish = false
       if graph[unit.node].kind != .stream { self[unit].isFinished = true }
     case .checkpointed(let unit, _): self[unit].isFinished = true

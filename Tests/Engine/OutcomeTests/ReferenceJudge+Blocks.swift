@@ -7,10 +7,11 @@ extension ReferenceJudge {
   /// The innermost call or block whose caught error has cut the step off.
   func catcher(cuttingOff step: StepID, in key: Key) -> StepID? {
     let work = table[key]
-    let isOffPath = isDeclined(step, by: work) || isInOtherRowBranch(step, of: work)
+    let hasStopped = work.finishedPath.contains { $0 < step && graph[$0].verb.isStop }
+    let isOffPath = hasStopped || isDeclined(step, by: work) || isInOtherRowBranch(step, of: work)
     guard !isOffPath || work.begun.contains(step) else { return nil }
     return graph.blocks(around: step).prefix { $0.kind != .compensation }.first { block in
-      block.kind == .body && work.caughtAtFinish.contains(block.owner)
+      block.kind == .body && work.caughtBlocks.contains(block.owner)
         || block.kind == .alternative && work.finishedPath.contains(block.owner)
           && hasCaughtError(ofCall: block.owner, in: work)
     }?.owner

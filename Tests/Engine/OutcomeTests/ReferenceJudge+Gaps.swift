@@ -113,7 +113,8 @@ extension ReferenceJudge {
   func isRejected(_ key: Key) -> Bool {
     let hasChosenToFail = tables.contains { table in
       let chosen = table[key].fails.filter { step in
-        design[step].role == .forward && graph.blocks(around: step).contains { $0.kind == .alternative && graph[$0.owner].row == nil }
+        design[step].role == .forward
+          && graph.blocks(around: step).contains { $0.kind == .alternative && graph[$0.owner].row == nil }
       }
       return !chosen.isEmpty || !table[key].silences.isEmpty
     }

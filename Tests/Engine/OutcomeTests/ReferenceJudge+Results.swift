@@ -58,7 +58,13 @@ extension ReferenceJudge {
         let hasLoop = steps.contains {
           if case .choose = graph[$0].verb { graph[$0].verb.iterations != nil } else { false }
         }
-        guard !hasLoop, !isInFallback, !hasEndedAtFail(gap.holder) else { return false }
+        let callees = design.steps(of: gap.holder.handler).compactMap { graph[$0].verb.callee }.map {
+          Key(root: root, handler: $0)
+        }
+        let hasFailed =
+          isRejected(gap.holder) || hasEndedAtFail(gap.holder)
+          || callees.contains { !table[$0].isFinished && hasEndedAtFail($0) }
+        guard !hasLoop, !isInFallback, !hasFailed else { return false }
         let left = steps.filter { step in
           let isForOtherEvent =
             graph[step].when != nil && !work.begun.contains(step) && work.begun.contains { $0 > step }

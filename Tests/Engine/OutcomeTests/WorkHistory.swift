@@ -59,7 +59,9 @@ struct WorkHistory {
       func add(_ action: Action, _ unit: WorkUnit, _ step: StepID) {
         let endsAttempt = action == .control(.interrupted) || action == .control(.blockFailed(at: step, .timedOut))
         if endsAttempt, graph.serverTimeout(of: step) != nil { abandoned.append((unit.root, step)) }
-        let isAbandoned = abandoned.contains { $0.root == unit.root && graph.bodies(around: step).contains($0.activity) }
+        let isAbandoned = abandoned.contains {
+          $0.root == unit.root && graph.bodies(around: step).contains($0.activity)
+        }
         guard let index = latest(of: unit), !isAbandoned || action == .replaced else { return }
         histories[index].events.append(Event(action: action, step: step, items: unit.items, time: time))
       }

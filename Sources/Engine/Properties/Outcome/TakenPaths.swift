@@ -158,11 +158,12 @@ extension Evidence {
   }
 
   /// The decisions that can have led the work past the step. Attempts can overlap, so any may be that of the one that
-  /// finished. But an error that cut the step off followed the last, and unfinished work goes by its last answer.
+  /// finished. But an error that cut the step off followed the last, and unfinished work goes by its last one.
   private func decisions(at decider: StepID, before step: StepID, in work: WorkRecord) -> [Decision] {
     let all = work.rare.decisions.filter { $0.choose == decider }
     guard all.count > 1, catalogue.hasControlEvents else { return all }
-    let isLastKnown = work.isFinished ? catcher(cuttingOff: step, in: work) != nil : !graph[decider].verb.arms.isEmpty
+    let isLastKnown =
+      work.isFinished ? catcher(cuttingOff: step, in: work) != nil : graph[decider].verb.iterations == nil
     return isLastKnown ? all.grouped(by: \.strand).compactMap(\.last) : all
   }
 

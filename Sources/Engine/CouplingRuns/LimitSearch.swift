@@ -53,7 +53,7 @@ struct LimitSearch {
   private let ladder: [SimDuration]
   private let isCapped: Bool
 
-  private var graph: Graph { experiments.deployment.graph }
+  private var graph: Graph { _read { yield experiments.deployment.graph } }
 
   init(_ experiments: Experiments, _ traffic: OutageTraffic, runs: JudgedRuns) {
     self.traffic = traffic

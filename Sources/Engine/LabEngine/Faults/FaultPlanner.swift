@@ -13,7 +13,7 @@ package struct FaultPlanner {
   package init(deployment: Deployment) {
     self.deployment = deployment
   }
-  private var graph: Graph { deployment.graph }
+  private var graph: Graph { _read { yield deployment.graph } }
 
   /// Nil for a fault on a machine that does not exist: an ideal log has no replica to break, a table without a source
   /// no job.

@@ -16,7 +16,7 @@ struct OpenWork {
   let evidence: Evidence
   private let allGaps: [Gap]
 
-  var ledger: WorkLedger { evidence.ledger }
+  var ledger: WorkLedger { _read { yield evidence.ledger } }
   var catalogue: EffectCatalogue { evidence.catalogue }
   var graph: Graph { _read { yield evidence.graph } }
 
@@ -376,10 +376,11 @@ struct OpenWork {
     let handler = ledger.works[position].unit.handler
     return lastWrites.contains { write in
       let writer = graph[write.step].handler
-      let own = catalogue.index.forwardSteps(of: handler).compactMap { graph[$0].row }
-        .filter { $0.declared == graph[write.step].row?.declared }
-      return write.at < ledger.works[position].lastSeenAt && !own.isEmpty
-        && (writer != handler && isSweep(writer) || catalogue.index[write.step].role != .forward)
+      let isRepair = writer != handler && isSweep(writer) || catalogue.index[write.step].role != .forward
+      guard isRepair, write.at < ledger.works[position].lastSeenAt else { return false }
+      return catalogue.index.forwardSteps(of: handler).contains {
+        graph[$0].row != nil && graph[$0].row?.declared == graph[write.step].row?.declared
+      }
     }
   }
 }

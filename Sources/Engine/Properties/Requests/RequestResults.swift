@@ -12,7 +12,7 @@ final class RequestResults {
   private lazy var storedRoots = Set(ledger.stored.map(\.root))
 
   private var evidence: Evidence { outcome.evidence }
-  private var ledger: WorkLedger { outcome.evidence.ledger }
+  private var ledger: WorkLedger { _read { yield outcome.evidence.ledger } }
   private var catalogue: EffectCatalogue { outcome.evidence.catalogue }
   private var graph: Graph { _read { yield outcome.evidence.graph } }
 

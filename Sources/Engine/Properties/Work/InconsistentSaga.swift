@@ -29,7 +29,7 @@ func splitGroups(_ evidence: Evidence) -> [Anomaly] {
       let remaining = group.map { applied($0).filter { !evidence.isUndone[$0] } }
       let items = evidence.judgedItems(of: group.map { evidence.catalogue.values.fields[$0] }, under: [root.root])
       func members(of item: JudgedItem) -> [[Int]] { remaining.map { $0.filter { evidence.counts($0, for: item) } } }
-      func isSplit(_ members: [[Int]]) -> Bool { members.contains(where: \.isEmpty) && !members.allSatisfy(\.isEmpty) }
+      func isSplit(_ members: [[Int]]) -> Bool { members.contains([]) && members.contains { !$0.isEmpty } }
       guard let item = items.first(where: { isSplit(members(of: $0)) }) else { continue }
       let standing = members(of: item)
       let present = standing.filter { !$0.isEmpty }

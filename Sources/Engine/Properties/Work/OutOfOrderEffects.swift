@@ -63,7 +63,7 @@ private struct EffectOrder {
     hasOrders = evidence.catalogue.orderFields.contains { !$0.isEmpty }
   }
 
-  private var ledger: WorkLedger { evidence.ledger }
+  private var ledger: WorkLedger { _read { yield evidence.ledger } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
 
   mutating func take(_ application: Application) {

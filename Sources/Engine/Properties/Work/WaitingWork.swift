@@ -14,7 +14,7 @@ struct WaitingWork {
   /// Dead-lettered work is excluded: an attempt that still waits keeps its slot, so no redrive can run.
   private let stored: Set<Int>
 
-  private var ledger: WorkLedger { evidence.ledger }
+  private var ledger: WorkLedger { _read { yield evidence.ledger } }
 
   init(_ evidence: Evidence, graph: WaitGraph, beside anomalies: [Anomaly]) {
     self.evidence = evidence

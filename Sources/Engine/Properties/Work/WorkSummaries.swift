@@ -40,7 +40,7 @@ struct WorkSummaries {
   private let evidence: Evidence
   private var byWork: [WorkSummary] = []
 
-  private var ledger: WorkLedger { evidence.ledger }
+  private var ledger: WorkLedger { _read { yield evidence.ledger } }
   private var catalogue: EffectCatalogue { evidence.catalogue }
   private var graph: Graph { _read { yield evidence.graph } }
 

@@ -94,7 +94,7 @@ package final class FaultMenu: Sendable {
     self.targets = targets
   }
 
-  private var graph: Graph { deployment.graph }
+  private var graph: Graph { _read { yield deployment.graph } }
 
   // MARK: At a point of a node's work
 

@@ -125,10 +125,12 @@ extension ReferenceJudge {
       if gap.isSpare || isOptional(name, at: gap) { return nil }
       // A key has skipped the step, whatever a later attempt decided.
       if gap.state == .lost, table[gap.holder].results[step] == .deduplicated { return gap }
-      // So has a call that failed.
+      // So has a call that failed, unless the callee chose a branch without the step.
       let holder = table[gap.holder]
       let isCaught = holder.isFinished && lineage(step).contains { holder.results[$0] == .callFailed }
-      if isCaught, gap.state != .skipped { return gap }
+      let owner = Key(root: root, handler: graph[step].handler)
+      let hasCalleeDeclined = owner != gap.holder && isDeclined(step, by: table[owner])
+      if isCaught, !hasCalleeDeclined, gap.state != .skipped { return gap }
       guard gap.state == .skipped || isOffPath(step, root) || hasFailedAtStop(before: step, root) else { return gap }
       if hasMissedSignal(before: step, root), !isForOtherEvent(step, root) {
         return gap.state == .skipped ? Gap(state: .gaveUp, holder: gap.holder) : gap

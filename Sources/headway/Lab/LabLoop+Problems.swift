@@ -11,6 +11,8 @@ extension LabLoop {
   struct RunningCheck {
     let work: SideWork
     let faults: Int
+    /// True if the lab has started it by itself.
+    let isAutomatic: Bool
     /// True if the user is waiting for its results.
     var isRequested: Bool
   }
@@ -36,11 +38,18 @@ extension LabLoop {
     if let checking { handle(.busy(checking.work.words)) }
   }
 
+  /// The automatic check goes on in the background, or the title would stay without a verdict.
   func stopRequestedCheck() {
     guard let checking, checking.isRequested else { return }
+    if checking.isAutomatic {
+      self.checking?.isRequested = false
+      return
+    }
     checking.work.letGo()
     self.checking = nil
-    handle(checked.map { .listed($0.report) } ?? .checking(.stopped, found: nil))
+    if checked == nil { handle(.checking(.stopped, found: nil)) }
+    // A check of pairs may have replaced the automatic one.
+    startFirstCheck()
   }
 
   private func startCheck(faults: Int, isRequested: Bool) {
@@ -48,7 +57,7 @@ extension LabLoop {
     let work = SideWork("checking") { [design, lastFailures] in
       .checked(design.check(faults: faults, suspects: lastFailures, $0), faults: faults)
     }
-    checking = RunningCheck(work: work, faults: faults, isRequested: isRequested)
+    checking = RunningCheck(work: work, faults: faults, isAutomatic: !isRequested, isRequested: isRequested)
     handle(.checking(.running(work.words), found: nil))
   }
 

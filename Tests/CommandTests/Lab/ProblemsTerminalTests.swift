@@ -57,6 +57,12 @@ import Testing
     #expect(!lab.screen.text.contains("Why"))
   }
 
+  @Test func `the first check goes on when Esc ends the wait for it`() throws {
+    // The keys arrive together, long before the check of this design ends.
+    try folder.write("shop.yaml", LargeDesign.bus(publishers: 2, readers: 4, careless: [0]))
+    try open(["--step", "0"]).show("shop.yaml  FAIL", after: "v\u{1B}\u{1B}")
+  }
+
   @Test func `only a lab that was used is resumed`() throws {
     for keys in ["q", Self.left + "q"] {
       let lab = try open()

@@ -96,7 +96,9 @@ final class PseudoTerminal {
   func settleWholly() throws {
     try wait(until: "came to rest", looking: 5) {
       let before = wakings
-      drain(for: 70)
+      // Output ends a read early, and the program wakes up only every 50 ms.
+      let end = ContinuousClock.now + .milliseconds(70)
+      while ContinuousClock.now < end { drain(for: 10) }
       return hasEnded || isIdle && wakings == before
     }
   }

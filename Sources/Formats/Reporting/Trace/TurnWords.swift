@@ -15,15 +15,15 @@ struct TurnWords {
 
   /// Such as `turn 2: bot decides on refund and asks a person`.
   func text(of event: TraceEvent, followedBy actions: [TraceEvent]) -> String {
-    var clauses: [(actor: String, deeds: [String])] = []
+    var clauses: [(actor: String, phrases: [String])] = []
     let answer = answer(event)
     for action in (answer == nil ? [event] : []) + actions {
-      guard let deed = deed(action) else { continue }
+      guard let phrase = phrase(for: action) else { continue }
       let actor = words.worker(action)
       if clauses.last?.actor != actor { clauses.append((actor, [])) }
-      clauses[clauses.count - 1].deeds.append(deed)
+      clauses[clauses.count - 1].phrases.append(phrase)
     }
-    let told = clauses.map { "\($0.actor) \(enumerated($0.deeds.withoutRepeats, limit: 4))" }.withoutRepeats
+    let told = clauses.map { "\($0.actor) \(enumerated($0.phrases.withoutRepeats, limit: 4))" }.withoutRepeats
     let rest = told.count > 3 ? ["and more"] : []
     return Self.prefix(of: event) + ([answer].compactMap(\.self) + told.prefix(3) + rest).joined(separator: "; ")
   }
@@ -42,7 +42,7 @@ struct TurnWords {
   private func isForPerson(_ event: TraceEvent) -> Bool { words.step(of: event)?.verb.waitsForOutside == true }
 
   /// The event without its actor; nil if the call before it says as much.
-  private func deed(_ event: TraceEvent) -> String? {
+  private func phrase(for event: TraceEvent) -> String? {
     if event.verb == .did, event.object == event.node { return nil }
     if event.verb == .leftLoop { return "decides to exit the loop" }
     if event.verb == .waiting { return isForPerson(event) ? "asks a person" : "waits for \(shortName(event.object))" }

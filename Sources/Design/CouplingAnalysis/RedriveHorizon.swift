@@ -105,7 +105,7 @@ extension Graph {
     return longest.finite
   }
 
-  /// For how long a call or a block repeats itself by its own `retry`; nil for ever.
+  /// For how long a call or a block repeats itself by its own `retry`; nil if unlimited.
   private func retryTime(of step: StepID) -> SimDuration? {
     guard case .times(let extra) = retry(of: step) else { return nil }
     guard extra > 0 else { return .zero }

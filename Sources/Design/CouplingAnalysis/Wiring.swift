@@ -19,7 +19,7 @@ public struct WiredCall: Equatable, Sendable {
   public var isMandatory: Bool
   /// The caller has answered its own caller before it makes this call.
   public var isAfterReply: Bool
-  /// At least 1, with the retries of the blocks around the call; nil for ever.
+  /// At least 1, with the retries of the blocks around the call; nil if unlimited.
   public var attempts: Int?
   /// The caller replies only after this call returns. A durable caller counts only if its own caller awaits the reply.
   public var isBeforeAnswer: Bool

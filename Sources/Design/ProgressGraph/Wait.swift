@@ -34,7 +34,7 @@ public struct Wait: Hashable, Sendable {
   /// The answers, if the wait branches on them.
   public var arms: [NamedAnswer] { answers.count == 1 && answers[0].steps.isEmpty ? [] : answers }
 
-  /// How long it can last; nil for ever.
+  /// How long it can last; nil if unlimited.
   public var limit: SimDuration? {
     switch subject {
     case .duration(let length): timeout.map { min($0, length) } ?? length

@@ -52,4 +52,3 @@ scenarios:
 allow:
   - {rule: HW202, because: "a user who asks again gets a second mail; the next file gives it a key"}
   - {rule: HW204, on: model, because: "a model takes no key: each start pays for everything again"}
-  - {rule: HW504, because: "choices in memory; durable-steps records them"}

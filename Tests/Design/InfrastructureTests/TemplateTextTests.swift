@@ -39,6 +39,38 @@ struct TemplateTextTests {
     #expect(found.map { "\($0.code) \($0.span.line):\($0.span.column)" } == ["HW012 2:28"])
   }
 
+  private static let template = """
+    Resources:
+      Scans:
+        Type: AWS::SQS::Queue
+        Properties:
+          FifoQueue: true
+          RedrivePolicy: null
+      Reader:
+        Type: AWS::Serverless::Function
+        Properties:
+          Description: reads
+          Events:
+            Old: {Type: Schedule, Properties: {Schedule: rate(1 hour), Enabled: false}}
+            Scan: {Type: SQS, Properties: {Queue: !GetAtt Scans.Arn}}
+    """
+
+  @Test(arguments: [
+    ("null", "Null"), ("null", "NULL"), ("null", "~"), ("null", "!!null NULL"), ("true", "TRUE"), ("true", "yes"),
+    ("true", "On"), ("false", "No"), ("false", "off"), ("reads", "{Null: {tag: true}}"), ("reads", "reads ? why?"),
+    ("  Scans:\n    Type", "  ? Scans\n  : Type"), ("  Scans:\n    Type:", "  ? 'Scans'\n  : ? Type\n    :"),
+    ("reads", "\n      - ? \(String(repeating: "k", count: 130))\n        : 1"), ("reads", "|\n        ? why"),
+  ])
+  func `every spelling of YAML is read`(usual: String, other: String) throws {
+    let respelled = Self.template.replacing(usual, with: other)
+    #expect(respelled != Self.template)
+    #expect(try design(respelled, as: "template.yaml") == design(Self.template, as: "template.yaml"))
+  }
+
+  @Test func `in a graph file, Null is a name`() {
+    #expect(GraphReader.decode("nodes: {web: {kind: client, do: [{call: Null}]}}", file: "g.yaml").graph != nil)
+  }
+
   private static let terraform = """
     # The queue and its reader.
     resource "aws_sqs_queue" "scans" {

@@ -44,7 +44,7 @@ extension SourceText {
   private func tokenLength(of item: Item, in line: [Unicode.Scalar]) -> Int {
     switch item.content {
     case .empty:
-      return line.first == "~" ? 1 : (line.starts(with: "null".unicodeScalars) ? 4 : 0)
+      return ["~", "null", "Null", "NULL"].first { line.starts(with: $0.unicodeScalars) }?.count ?? 0
     case .faulty: return untilComment(line)
     case .scalar(let canonical, let isPlain):
       let text = item.typed ?? canonical

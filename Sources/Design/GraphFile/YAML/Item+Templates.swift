@@ -6,8 +6,10 @@ extension Item {
 
   /// All scalars in this subtree, in order.
   package var texts: [String] { text.map { [$0] } ?? children.flatMap(\.texts) }
-  package var isOn: Bool { text?.lowercased() == "true" }
-  package var isOff: Bool { text?.lowercased() == "false" }
+  /// CloudFormation reads YAML 1.1, in which an unquoted `yes` or `on` is true as well.
+  package var isOn: Bool { text?.lowercased() == "true" || ["yes", "on"].contains(plainText?.lowercased()) }
+  package var isOff: Bool { text?.lowercased() == "false" || ["no", "off"].contains(plainText?.lowercased()) }
+  package var isTrueOrFalse: Bool { ["true", "false"].contains(text?.lowercased()) }
   package var wholeNumber: Int? { text.flatMap(Double.init).flatMap { abs($0) < 1e12 ? Int($0) : nil } }
 
   /// Every value stored under `key` in this tree, at any depth.

@@ -52,7 +52,7 @@ package struct YamlDocument {
 
   private mutating func read() -> Item? {
     do {
-      guard let root = try YamlParser.document(in: source.bytes, hasDecimalCommas: !isForeign) else { return empty() }
+      guard let root = try YamlParser.document(in: source.bytes, isForeign: isForeign) else { return empty() }
       if let plain = root.plainTree { return plain }
       let document = item(root, depth: 0).item
       // What is left of a bomb says nothing about the design.
@@ -239,7 +239,9 @@ package struct YamlDocument {
   private mutating func report(_ problem: String, context: String?, at place: Place) {
     // What is left of `? key` when the parser does not know it (`YamlParser`).
     if source.rest(from: place).starts(with: ": ".unicodeScalars) {
-      add(.malformedYaml, place, "this value has no key", hint: "write `key: value`, on one line")
+      add(
+        .malformedYaml, place, "this value has no key",
+        hint: "write `key: value`, on one line; `? key` is not supported here")
       return
     }
     if problem.contains("<document start>") {

@@ -15,7 +15,7 @@ extension Intrinsics {
   /// Evaluates a CloudFormation condition; nil if there is none, or if it is malformed or not declared.
   func holds(_ condition: Item?, _ depth: Int = 0) -> Bool? {
     guard let condition, stack.files.spend(depth: depth, at: condition) else { return nil }
-    if condition.isOn || condition.isOff { return condition.isOn }
+    if condition.isTrueOrFalse { return condition.isOn }
     if let name = condition.text { return holds(named: bound(name), depth + 1) }
     guard let call = condition.pairs?.first else { return nil }
     switch call.name {
@@ -28,7 +28,7 @@ extension Intrinsics {
       let sides = call.value.children.map { operand($0, depth + 1) }
       guard sides.count == 2 else { return nil }
       // YAML reads an unquoted `True` as `true`, also as the default of a parameter.
-      let isSwitch = call.value.children.contains { $0.plainText != nil && ($0.isOn || $0.isOff) }
+      let isSwitch = call.value.children.contains { $0.plainText != nil && $0.isTrueOrFalse }
       return isSwitch ? sides[0].lowercased() == sides[1].lowercased() : sides[0] == sides[1]
     default: return nil
     }
@@ -101,7 +101,7 @@ extension Intrinsics {
   /// One side of `Fn::Equals`. A side that stays unknown is an input of its own, so that it has one value everywhere.
   private func operand(_ side: Item, _ depth: Int) -> String {
     let result = deciding.value(side, depth)
-    if result.isOn || result.isOff, let plain = side.plainText { return plain.lowercased() }
+    if result.isTrueOrFalse, let plain = side.plainText { return plain.lowercased() }
     if let text = result.text, !text.contains("${") { return text }
     if result.isEmpty || result.elements != nil { return result.texts.joined(separator: ",") }
     let name = result.typed ?? result.text ?? side.texts.joined(separator: ".")

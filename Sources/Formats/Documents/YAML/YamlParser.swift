@@ -3,7 +3,8 @@ import CLibYAML
 /// The wrapper around libyaml, and the only code that uses it. It expands no alias and interprets no tag.
 ///
 /// Before libyaml sees a text, `*` and `?` are replaced by private-use characters, so that it neither follows an alias
-/// nor accepts a collection as a key. Either could make its work more than linear.
+/// nor accepts a collection as a key. Either could make its work more than linear. In another tool's file, the `?` before
+/// a long key stays.
 package struct YamlParser {
   package enum Failure: Error {
     /// A syntax error, with libyaml's message.
@@ -21,6 +22,7 @@ package struct YamlParser {
 
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let bytes: [UInt8]
+  private let isForeign: Bool
   /// The latest position that libyaml reported, zero-based, with its offset in `bytes`. It only moves forward.
   private var cursor = (line: 0, column: 0, offset: 0)
   /// False until a value is parsed that is more than an anchor or a tag.
@@ -28,10 +30,10 @@ package struct YamlParser {
 
   /// Parses a text; nil if it has no document or an empty one. Precondition: it is valid UTF-8.
   ///
-  /// - Parameter hasDecimalCommas: true to read `{timeout: 0,5s}` as one pair.
-  package static func document(in bytes: [UInt8], hasDecimalCommas: Bool) throws(Failure) -> Item? {
+  /// - Parameter isForeign: false for a graph file, in which `{timeout: 0,5s}` is one pair and `Null` can be a name.
+  package static func document(in bytes: [UInt8], isForeign: Bool) throws(Failure) -> Item? {
     if let json = JSONReader.yamlDocument(in: bytes) { return json }
-    let text = disarmed(hasDecimalCommas ? DecimalCommas.replaced(in: bytes, by: commaMark) : bytes)
+    let text = disarmed(isForeign ? bytes : DecimalCommas.replaced(in: bytes, by: commaMark), keepsKeyMarks: isForeign)
     let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
     let input = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: text.count + 1)
     yaml_parser_initialize(parser)
@@ -42,7 +44,7 @@ package struct YamlParser {
     }
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(parser, input.baseAddress, input.initialize(fromContentsOf: text))
-    var reader = YamlParser(parser: parser, bytes: bytes)
+    var reader = YamlParser(parser: parser, bytes: bytes, isForeign: isForeign)
     return try reader.document()
   }
 
@@ -66,12 +68,12 @@ package struct YamlParser {
       // Trim trailing whitespace from the value's range, because libyaml includes line breaks after a block scalar.
       while end > start, bytes[end - 1] == 0x20 || bytes[end - 1] == 0x0A || bytes[end - 1] == 0x0D { end -= 1 }
     case .list(var elements):
-      while let element = try self.item(depth: depth + 1) { elements.append(element) }
+      while let element = try self.item(depth: depth + 1) { elements.append(resolvingNull(element)) }
       item.content = .list(elements)
       end = item.isFlow ? cursor.offset : elements.last?.range.upperBound ?? end
     case .map(var pairs):
       while let key = try self.item(depth: depth + 1), let value = try self.item(depth: depth + 1) {
-        pairs.append(Pair(key: key, value: value))
+        pairs.append(Pair(key: key, value: resolvingNull(value)))
       }
       item.content = .map(pairs)
       // A one-pair map inside a flow list, as in `[a: 1]`, has no braces, so it ends with its value.
@@ -80,6 +82,15 @@ package struct YamlParser {
     }
     item.range = start..<end
     return item
+  }
+
+  /// For values only: as a key, `Null` is a condition operator of IAM policies.
+  private func resolvingNull(_ value: Item) -> Item {
+    guard isForeign, value.plainText == "Null" || value.plainText == "NULL" else { return value }
+    guard value.tag == nil || value.tag == "tag:yaml.org,2002:null" else { return value }
+    var null = value
+    null.content = .empty
+    return null
   }
 
   /// The next libyaml parser event, with the value that it begins, if any. Moves `cursor` to the end of the event.
@@ -143,18 +154,29 @@ package struct YamlParser {
     return scalar
   }
 
-  private static func disarmed(_ bytes: [UInt8]) -> [UInt8] {
+  private static func disarmed(_ bytes: [UInt8], keepsKeyMarks: Bool) -> [UInt8] {
     guard bytes.contains(0x2A) || bytes.contains(0x3F) else { return bytes }
     var result: [UInt8] = []
     result.reserveCapacity(bytes.count + 64)
-    for byte in bytes {
+    for (offset, byte) in bytes.enumerated() {
       switch byte {
       case 0x2A: result += aliasMark.utf8
+      case 0x3F where keepsKeyMarks && marksKey(at: offset, in: bytes): result.append(byte)
       case 0x3F: result += questionMark.utf8
       default: result.append(byte)
       }
     }
     return result
+  }
+
+  /// True for the `?` of `? key` at the start of a line or a list entry, which PyYAML writes for a long key.
+  private static func marksKey(at offset: Int, in bytes: [UInt8]) -> Bool {
+    guard offset + 2 < bytes.count, bytes[offset + 1] == 0x20, !"[{?".utf8.contains(bytes[offset + 2]) else {
+      return false
+    }
+    let previous = bytes[..<offset].last { $0 != 0x20 && $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: ":") }
+    let isSeparate = offset == 0 || bytes[offset - 1] <= 0x20
+    return isSeparate && (previous == nil || previous == 0x0A || previous == 0x0D)
   }
 
   /// Restores each `*` and `?` that was replaced by a private-use character to hide it from libyaml.

@@ -11,7 +11,7 @@ package struct YamlText: Sendable {
 
   /// Precondition: the bytes are valid UTF-8.
   package init(_ bytes: [UInt8]) throws(NoPlace) {
-    guard let root = try? YamlParser.document(in: bytes, hasDecimalCommas: true) else { throw NoPlace() }
+    guard let root = try? YamlParser.document(in: bytes, isForeign: false) else { throw NoPlace() }
     var anchors: [String: Item] = [:]
     (self.bytes, self.root) = (bytes, bytes.contains(UInt8(ascii: "&")) ? root.resolvingAliases(&anchors) : root)
   }

@@ -61,7 +61,7 @@ struct AsyncAPIBinding {
   }
 
   private mutating func read(queue: Item, parkedIn parked: Item? = nil) {
-    if queue["fifoQueue"]?.text == "true" { settings.append(("fifo", "true")) }
+    if queue["fifoQueue"]?.text?.lowercased() == "true" { settings.append(("fifo", "true")) }
     set("lease", queue["visibilityTimeout"], unit: "s", upTo: Self.mostSeconds)
     set("retention", queue["messageRetentionPeriod"], unit: "s", upTo: Self.mostSeconds)
     if queue["deliveryDelay"]?.text != "0" { leaveOut(["deliveryDelay"], of: queue) }
